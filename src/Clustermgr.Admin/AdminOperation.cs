@@ -61,7 +61,7 @@ public sealed class AdminOperation(
             session.WriteError(
                 $"sent, and then a bug in this program; please report it: {e.GetType().Name}: {e.Message}"
             );
-            return ExitCode.Unseen;
+            return AdminResult.Unseen;
         }
     }
 
@@ -81,7 +81,7 @@ public sealed class AdminOperation(
         {
             WasNoOp = true;
             WriteLine($"nothing to send: {already}");
-            return ExitCode.Done;
+            return AdminResult.Done;
         }
         foreach (var warning in plan.Guards.Warnings)
         {
@@ -89,7 +89,7 @@ public sealed class AdminOperation(
         }
         if (ReportObjections(plan.Guards))
         {
-            return ExitCode.Refused;
+            return AdminResult.Refused;
         }
         Show($"addresses from {origin}", WriteLine);
         Show("to be sent, once:", WriteLine);
@@ -98,7 +98,7 @@ public sealed class AdminOperation(
         if (options.DryRun)
         {
             WriteLine("not sent: --dry-run");
-            return ExitCode.Done;
+            return AdminResult.Done;
         }
         return null;
     }
@@ -129,12 +129,12 @@ public sealed class AdminOperation(
             objection = FindObjection();
             if (objection is null)
             {
-                return (plan, ExitCode.Done);
+                return (plan, AdminResult.Done);
             }
         }
         session.WriteError($"refused: {objection.Text}");
         var lost = read.Outcome is Outcome.Ok or Outcome.NoLeader or Outcome.ReadIndex or Outcome.Timeout;
-        return (null, lost ? ExitCode.Refused : ExitCode.CannotTell);
+        return (null, lost ? AdminResult.Refused : AdminResult.CannotTell);
 
         Objection? FindObjection() =>
             view.WriteRefusal is { } refusal ? new Objection(refusal)
@@ -218,20 +218,20 @@ public sealed class AdminOperation(
             {
                 WriteLine(plan.NextStep);
             }
-            return ExitCode.Done;
+            return AdminResult.Done;
         }
         var limit = ct.IsCancellationRequested
             ? "before it was stopped"
             : $"within {DurationText.Format(options.Wait)}";
         session.WriteError($"not seen {limit}: {observed.Sentence}");
         session.WriteError($"{(accepted ? "look again" : "check before sending it again")}: {call(plan.FollowUpVerb)}");
-        return ExitCode.Unseen;
+        return AdminResult.Unseen;
     }
 
     private int Refuse(string why)
     {
         session.WriteError(why);
-        return ExitCode.Refused;
+        return AdminResult.Refused;
     }
 
     private void WriteLine(string line)
@@ -291,8 +291,8 @@ internal static class ChangeWatcher
     }
 }
 
-/// <summary>Exit codes of the verbs that act on a cluster.</summary>
-public static class ExitCode
+/// <summary>How an operation on a cluster ended; also the exit code of its verb.</summary>
+public static class AdminResult
 {
     /// <summary>The change was made and observed, nothing had to be done, or the listing was printed.</summary>
     public const int Done = 0;

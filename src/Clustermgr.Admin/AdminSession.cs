@@ -31,7 +31,7 @@ public sealed record AdminSession(
         {
             WriteError(error);
         }
-        return ExitCode.CannotTell;
+        return AdminResult.CannotTell;
     }
 
     /// <summary>Prints a line to <see cref="Out"/>. It may contain text from a cluster, so characters that do not print

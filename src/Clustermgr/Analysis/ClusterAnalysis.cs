@@ -39,7 +39,7 @@ public sealed record ClusterAnalysis
 
     /// <summary>What a client would do that asks a member: one value per configured member, in configured order; null
     /// when unknown.</summary>
-    public ImmutableArray<ClientWrites?> ClientWrites { get; init; } = [];
+    public ImmutableArray<ClientWrites?> WritesByMember { get; init; } = [];
 
     /// <summary>Whether clients can write; null when unknown.</summary>
     public ClientAnswer? Writes { get; init; }
@@ -171,7 +171,7 @@ public sealed record ClusterAnalysis
         var answering = leader is { Up: true } ? leader : null;
         ImmutableArray<ClientWrites?> writes =
         [
-            .. snapshot.Members.Select(member => Analysis.ClientWrites.FromMember(snapshot, member, answering)),
+            .. snapshot.Members.Select(member => ClientWrites.FromMember(snapshot, member, answering)),
         ];
         ImmutableArray<Silence?> silences =
         [
@@ -204,7 +204,7 @@ public sealed record ClusterAnalysis
                 .. snapshot.Members.Select(member => Analysis.Quorum.IsSafeToRestart(snapshot, member, leader, peers)),
             ],
             Silences = silences,
-            ClientWrites = writes,
+            WritesByMember = writes,
             AreHostsBack = areHostsBack,
             ConcludedWrites = concluded,
             Writes = ClientAnswers.Write(snapshot, concluded)?.BecauseOf(deaf, areHostsBack),

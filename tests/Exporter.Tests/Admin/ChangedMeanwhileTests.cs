@@ -31,8 +31,8 @@ public sealed class ChangedMeanwhileTests : IDisposable
     }
 
     [Theory]
-    [InlineData("n", ExitCode.Refused, 0)]
-    [InlineData("y", ExitCode.Done, 1)]
+    [InlineData("n", AdminResult.Refused, 0)]
+    [InlineData("y", AdminResult.Done, 1)]
     public void ForceCoversOnlyWhatWasShown(string second, int expected, int sent)
     {
         _acted.Typed = "y";
@@ -61,7 +61,7 @@ public sealed class ChangedMeanwhileTests : IDisposable
 
         Assert.Equal(
             (
-                ExitCode.Refused,
+                AdminResult.Refused,
                 "warning: 4 voters remain: an even number; replace the member soon\n"
                     + Forced
                     + "not sent: the cluster has just changed; check before sending it again: "
@@ -83,7 +83,7 @@ public sealed class ChangedMeanwhileTests : IDisposable
             _acted.Typed = "n";
         };
 
-        Assert.Equal(ExitCode.Refused, _acted.Run($"member remove --peer=5 {Members}").Exit);
+        Assert.Equal(AdminResult.Refused, _acted.Run($"member remove --peer=5 {Members}").Exit);
 
         Assert.Contains("4 voters, quorum 3\nthe cluster has changed; ", _acted.Screen, StringComparison.Ordinal);
         Assert.Equal(0, _acted.Cluster.WritesReceived);
@@ -97,7 +97,7 @@ public sealed class ChangedMeanwhileTests : IDisposable
 
         var (exit, output, _) = _acted.Run($"task disable balance {Members}");
 
-        Assert.Equal(ExitCode.Done, exit);
+        Assert.Equal(AdminResult.Done, exit);
         Assert.EndsWith("nothing to send: balance is \"false\" (disabled) already\n", output, StringComparison.Ordinal);
         Assert.Equal(0, _acted.Cluster.WritesReceived);
     }

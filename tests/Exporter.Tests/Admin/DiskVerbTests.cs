@@ -24,7 +24,7 @@ public sealed class DiskVerbTests
 
         var (exit, output, error) = acted.Run("disk list --idc=z0 --idc=z1 --sort=used");
 
-        Assert.Equal((ExitCode.Done, ""), (exit, error));
+        Assert.Equal((AdminResult.Done, ""), (exit, error));
         GoldenFile.AssertMatches("tests/Exporter.Tests/Golden/disk-list.txt", output);
     }
 
@@ -207,7 +207,7 @@ public sealed class DiskVerbTests
     {
         using var acted = new AdminCliFixture(Small);
 
-        Assert.Equal((ExitCode.CannotTell, "", expected), acted.Run(command));
+        Assert.Equal((AdminResult.CannotTell, "", expected), acted.Run(command));
     }
 
     [Theory]

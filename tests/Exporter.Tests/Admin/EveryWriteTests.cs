@@ -41,7 +41,7 @@ public sealed class EveryWriteTests : IDisposable
         {
             _acted.Break(broken);
             var (exit, output, error) = _acted.Run($"{verb} --yes --force {Members}");
-            Assert.Equal((ExitCode.Refused, ""), (exit, output));
+            Assert.Equal((AdminResult.Refused, ""), (exit, output));
             Assert.StartsWith("refused: without a quorum nothing can be stored", error, StringComparison.Ordinal);
         }
         Assert.Equal(0, _acted.Cluster.WritesReceived);
@@ -53,7 +53,7 @@ public sealed class EveryWriteTests : IDisposable
     {
         _acted.Cluster.SetFaults(1, new MemberFaults { Writes = WriteFault.Ignore });
         var (exit, output, error) = _acted.Run($"{verb} --yes --wait=2s {Members}");
-        Assert.Equal(ExitCode.Unseen, exit);
+        Assert.Equal(AdminResult.Unseen, exit);
         Assert.EndsWith("sent: 200\n", output, StringComparison.Ordinal);
         Assert.EndsWith(
             $"not seen within 2s: {seen}\nlook again: clustermgr-exporter {look} {Members}\n",
@@ -69,7 +69,7 @@ public sealed class EveryWriteTests : IDisposable
     {
         _acted.Cluster.SetFaults(1, new MemberFaults { Writes = WriteFault.CutBefore });
         var (exit, _, error) = _acted.Run($"{verb} --yes --wait=2s {Members}");
-        Assert.Equal((ExitCode.Unseen, 1), (exit, _acted.Cluster.WritesReceived));
+        Assert.Equal((AdminResult.Unseen, 1), (exit, _acted.Cluster.WritesReceived));
         Assert.EndsWith(
             $"unknown whether it took effect: connection reset before an answer\nnot seen within 2s: {seen}\n"
                 + $"check before sending it again: clustermgr-exporter {look} {Members}\n",
@@ -78,7 +78,7 @@ public sealed class EveryWriteTests : IDisposable
         );
 
         _acted.Cluster.SetFaults(1, new MemberFaults { Writes = WriteFault.CutAfter });
-        Assert.Equal(ExitCode.Done, _acted.Run($"{verb} --yes --wait=15s {Members}").Exit);
+        Assert.Equal(AdminResult.Done, _acted.Run($"{verb} --yes --wait=15s {Members}").Exit);
         Assert.Equal(2, _acted.Cluster.WritesReceived);
     }
 }

@@ -39,7 +39,7 @@ public sealed class FlagOrderTests : IDisposable
     {
         var (exit, output, error) = _acted.Run(call.Replace("FLAG", Staging, StringComparison.Ordinal));
 
-        Assert.Equal((ExitCode.Done, ""), (exit, error));
+        Assert.Equal((AdminResult.Done, ""), (exit, error));
         Assert.Contains("POST http://10.0.0.1:9998/config/set", output, StringComparison.Ordinal);
         Assert.Equal("false", _acted.Stored("volume_inspect"));
     }
@@ -51,7 +51,7 @@ public sealed class FlagOrderTests : IDisposable
             "--clustermgr.url=http://10.0.0.1:9998 --clustermgr.url http://10.0.0.2:9998 task disable balance --yes"
         );
 
-        Assert.Equal(ExitCode.Done, exit);
+        Assert.Equal(AdminResult.Done, exit);
         Assert.Contains("addresses from --clustermgr.url\n", output, StringComparison.Ordinal);
     }
 
@@ -89,14 +89,14 @@ public sealed class FlagOrderTests : IDisposable
     {
         var (exit, _, error) = _acted.Run(call.Replace("FLAG", Staging, StringComparison.Ordinal));
 
-        Assert.Equal(ExitCode.CannotTell, exit);
+        Assert.Equal(AdminResult.CannotTell, exit);
         Assert.StartsWith($"{flag} is given with two different values; keep one\n", error, StringComparison.Ordinal);
         Assert.Equal(0, _acted.Cluster.WritesReceived);
     }
 
     [Fact]
     public void TheSameValueTwiceIsNoContradiction() =>
-        Assert.Equal(ExitCode.Done, _acted.Run($"{Staging} task disable balance --yes {Staging}").Exit);
+        Assert.Equal(AdminResult.Done, _acted.Run($"{Staging} task disable balance --yes {Staging}").Exit);
 
     [Fact]
     public void OfTwoValuesAReadingCommandTakesTheLast() =>

@@ -15,7 +15,7 @@ public sealed class LeaderVerbTests : IDisposable
         _acted.Cluster.SetReadOnly(3, true);
         Assert.Equal(
             (
-                ExitCode.Done,
+                AdminResult.Done,
                 """
                 prod-z0: node 1 (10.0.0.1:9998) leads in term 7; 3 voters, quorum 2
                   transfer    none under way
@@ -29,7 +29,7 @@ public sealed class LeaderVerbTests : IDisposable
         );
         Assert.Equal(
             (
-                ExitCode.Done,
+                AdminResult.Done,
                 """
                 {
                   "version": 2,
@@ -69,7 +69,7 @@ public sealed class LeaderVerbTests : IDisposable
         var (exit, output, error) = _acted.Run("leader show");
         Assert.Equal(
             (
-                ExitCode.CannotTell,
+                AdminResult.CannotTell,
                 "cannot tell: only the leader's own list shows the members, and the leader 10.0.0.1:9998 does not "
                     + "answer\n"
             ),
@@ -85,7 +85,7 @@ public sealed class LeaderVerbTests : IDisposable
     public void LeadershipIsHandedOverAndSeen(string source)
     {
         var (exit, output, error) = _acted.Run($"leader transfer --peer=2 --yes {source}");
-        Assert.Equal((ExitCode.Done, ""), (exit, error));
+        Assert.Equal((AdminResult.Done, ""), (exit, error));
         Assert.Contains(
             "  POST http://10.0.0.1:9998/leadership/transfer\n  {\"peer_id\":2}\nsent: 200\ndone: node 2 "
                 + "(10.0.0.2:9998) leads in term 8",
@@ -111,7 +111,7 @@ public sealed class LeaderVerbTests : IDisposable
         _acted.Break(broken);
         _acted.Pass(15);
         var (exit, _, error) = _acted.Run($"leader transfer --peer={target} --yes --force");
-        Assert.Equal((ExitCode.Refused, $"refused: {why}\n"), (exit, error));
+        Assert.Equal((AdminResult.Refused, $"refused: {why}\n"), (exit, error));
         Assert.Equal(0, _acted.Cluster.WritesReceived);
     }
 
@@ -130,7 +130,7 @@ public sealed class LeaderVerbTests : IDisposable
 
         var (exit, _, error) = _acted.Run("leader transfer --peer=2 --yes");
 
-        Assert.Equal((ExitCode.Done, ""), (exit, error));
+        Assert.Equal((AdminResult.Done, ""), (exit, error));
     }
 
     [Fact]
@@ -139,17 +139,17 @@ public sealed class LeaderVerbTests : IDisposable
         _acted.Cluster.Lag(2, 1001);
         Assert.Equal(
             (
-                ExitCode.Refused,
+                AdminResult.Refused,
                 "refused: node 2 (10.0.0.2:9998) lags 1001 entries behind: until it has caught up the leader takes "
                     + "no writes; --force sends it\n"
             ),
             _acted.Run("leader transfer --peer=2 --yes") is var (exit, _, error) ? (exit, error) : default
         );
-        Assert.Equal(ExitCode.Done, _acted.Run("leader transfer --peer=2 --yes --force").Exit);
+        Assert.Equal(AdminResult.Done, _acted.Run("leader transfer --peer=2 --yes --force").Exit);
 
         using var within = new AdminCliFixture();
         within.Cluster.Lag(2, 1000);
-        Assert.Equal(ExitCode.Done, within.Run("leader transfer --peer=2 --dry-run").Exit);
+        Assert.Equal(AdminResult.Done, within.Run("leader transfer --peer=2 --dry-run").Exit);
     }
 
     [Fact]
@@ -158,14 +158,14 @@ public sealed class LeaderVerbTests : IDisposable
         _acted.Cluster.SetFaults(2, new MemberFaults { RefuseTokens = true });
         Assert.Equal(
             (
-                ExitCode.Refused,
+                AdminResult.Refused,
                 "refused: node 2 (10.0.0.2:10110) is none of the members that answer; perhaps it is 10.0.0.2:9998: "
                     + "HTTP 403: the member asks for a token; "
                     + "configure the secret of its auth section; --force sends it\n"
             ),
             _acted.Run("leader transfer --peer=2 --yes") is var (exit, _, error) ? (exit, error) : default
         );
-        Assert.Equal(ExitCode.Done, _acted.Run("leader transfer --peer=2 --yes --force").Exit);
+        Assert.Equal(AdminResult.Done, _acted.Run("leader transfer --peer=2 --yes --force").Exit);
     }
 
     /// <summary>clustermgr refuses nothing because of that flag: it is for clients.</summary>
@@ -177,7 +177,7 @@ public sealed class LeaderVerbTests : IDisposable
         var (exit, _, error) = _acted.Run("leader transfer --peer=2 --yes --force");
         Assert.Equal(
             (
-                ExitCode.Refused,
+                AdminResult.Refused,
                 "refused: node 2 (10.0.0.2:9998) does not apply entries that are committed: it must not lead\n"
             ),
             (exit, error)
@@ -191,7 +191,7 @@ public sealed class LeaderVerbTests : IDisposable
     public void AReadOnlyPeerCanLead()
     {
         _acted.Cluster.SetReadOnly(2, true);
-        Assert.Equal(ExitCode.Done, _acted.Run("leader transfer --peer=2 --yes").Exit);
+        Assert.Equal(AdminResult.Done, _acted.Run("leader transfer --peer=2 --yes").Exit);
     }
 
     [Fact]
@@ -199,7 +199,7 @@ public sealed class LeaderVerbTests : IDisposable
     {
         _acted.BeforeSending = () => _acted.Break("hang 2");
         var (exit, output, error) = _acted.Run("leader transfer --peer=2 --yes --wait=4s");
-        Assert.Equal(ExitCode.Unseen, exit);
+        Assert.Equal(AdminResult.Unseen, exit);
         Assert.EndsWith("sent: 200\n", output, StringComparison.Ordinal);
         Assert.StartsWith(
             "not seen within 4s: node 1 (10.0.0.1:9998) leads in term 7; 3 voters, quorum 2; it is still "
@@ -232,7 +232,7 @@ public sealed class LeaderVerbTests : IDisposable
 
         var (exit, _, error) = _acted.Run("leader transfer --peer=2 --yes");
 
-        Assert.Equal(ExitCode.Refused, exit);
+        Assert.Equal(AdminResult.Refused, exit);
         Assert.StartsWith(
             "refused: node 2 (10.0.0.2:10110) is none of the members that answer; perhaps it is 10.0.0.2:9998: answered "
                 + "with the body of 10.0.0.1:9998 (node_id 1)",

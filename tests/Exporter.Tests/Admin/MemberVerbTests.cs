@@ -21,7 +21,7 @@ public sealed class MemberVerbTests : IDisposable
         _acted.Pass(15);
         Assert.Equal(
             (
-                ExitCode.Done,
+                AdminResult.Done,
                 """
                 prod-z0: node 1 (10.0.0.1:9998) leads in term 7; 3 voters and 1 learner, quorum 2
                   NODE  RAFT HOST       MEMBER         ROLE     STATE      LAG  HEARD  ANSWERS
@@ -42,7 +42,7 @@ public sealed class MemberVerbTests : IDisposable
     {
         _acted.Cluster.RemoveMember(3);
         var (exit, output, error) = _acted.Run("member list -o json");
-        Assert.Equal((ExitCode.Done, ""), (exit, error));
+        Assert.Equal((AdminResult.Done, ""), (exit, error));
         Assert.Equal(
             """
             {
@@ -93,7 +93,7 @@ public sealed class MemberVerbTests : IDisposable
     public void GivenOneFollowerTheListIsThatOfTheLeaderWhomItNames()
     {
         var (exit, output, _) = _acted.Run("member list --clustermgr.url=http://10.0.0.2:9998");
-        Assert.Equal(ExitCode.Done, exit);
+        Assert.Equal(AdminResult.Done, exit);
         Assert.Contains("  1     10.0.0.1:10110  10.0.0.1:9998  leader", output, StringComparison.Ordinal);
         Assert.Contains("  3     10.0.0.3:10110  10.0.0.3:9998  voter", output, StringComparison.Ordinal);
     }
@@ -104,7 +104,7 @@ public sealed class MemberVerbTests : IDisposable
         _acted.Break("kill 1");
         Assert.Equal(
             (
-                ExitCode.CannotTell,
+                AdminResult.CannotTell,
                 "",
                 "cannot tell: only the leader's own list shows the members, and the leader 10.0.0.1:9998 does not "
                     + "answer\n"
@@ -117,7 +117,7 @@ public sealed class MemberVerbTests : IDisposable
     public void AMemberIsAddedAndSeenInTheList()
     {
         _acted.Typed = "y";
-        Assert.Equal(ExitCode.Done, _acted.Run(New).Exit);
+        Assert.Equal(AdminResult.Done, _acted.Run(New).Exit);
         Assert.Equal(
             """
             prod-z0: node 1 (10.0.0.1:9998) leads in term 7; 3 voters, quorum 2
@@ -144,7 +144,7 @@ public sealed class MemberVerbTests : IDisposable
     public void ALearnerIsAddedAsOneAndWarnsOfNothing()
     {
         var (exit, output, error) = _acted.Run($"{New} --learner --yes");
-        Assert.Equal((ExitCode.Done, ""), (exit, error));
+        Assert.Equal((AdminResult.Done, ""), (exit, error));
         Assert.Contains("\"member_type\":1,", output, StringComparison.Ordinal);
         Assert.Contains("as a learner; now", output, StringComparison.Ordinal);
         Assert.Contains(_acted.Cluster.Members, member => member is { Id: 4, Learner: true });
@@ -172,7 +172,7 @@ public sealed class MemberVerbTests : IDisposable
     {
         _acted.Cluster.AddMember(5, "10.0.0.5:9998", "10.0.0.5:10110", learner: true);
         var (exit, _, error) = _acted.Run($"member add {member} --yes --force");
-        Assert.Equal((ExitCode.Refused, $"refused: {why}\n"), (exit, error));
+        Assert.Equal((AdminResult.Refused, $"refused: {why}\n"), (exit, error));
         Assert.Equal(0, _acted.Cluster.WritesReceived);
     }
 
@@ -182,12 +182,12 @@ public sealed class MemberVerbTests : IDisposable
         var call = "member add --peer=4 --host=10.0.0.4:10110 --node-host=10.0.0.3:9998 --learner --yes";
         Assert.Equal(
             (
-                ExitCode.Refused,
+                AdminResult.Refused,
                 "refused: 10.0.0.3:9998 is the HTTP address of node 3 (10.0.0.3:9998); --force sends it\n"
             ),
             _acted.Run(call) is var (exit, _, error) ? (exit, error) : default
         );
-        Assert.Equal(ExitCode.Done, _acted.Run($"{call} --force").Exit);
+        Assert.Equal(AdminResult.Done, _acted.Run($"{call} --force").Exit);
     }
 
     /// <summary>The server takes any address: the new voter would count, and no member could reach it.</summary>
@@ -216,11 +216,11 @@ public sealed class MemberVerbTests : IDisposable
 
         var (exit, _, error) = _acted.Run(call);
 
-        Assert.Equal(ExitCode.Refused, exit);
+        Assert.Equal(AdminResult.Refused, exit);
         Assert.StartsWith($"refused: {why}", error, StringComparison.Ordinal);
         Assert.EndsWith("; --force sends it\n", error, StringComparison.Ordinal);
         Assert.Equal(0, _acted.Cluster.WritesReceived);
-        Assert.Equal(ExitCode.Done, _acted.Run($"{call} --force").Exit);
+        Assert.Equal(AdminResult.Done, _acted.Run($"{call} --force").Exit);
     }
 
     /// <summary>A process at one more address, which answers everything with one status.</summary>
@@ -239,7 +239,7 @@ public sealed class MemberVerbTests : IDisposable
         var (exit, _, error) = _acted.Run($"{New} --yes");
         Assert.Equal(
             (
-                ExitCode.Refused,
+                AdminResult.Refused,
                 """
                 warning: 4 voters tolerate as many failures as 3: an odd number is better
                 refused: with it 4 voters need a majority of 3, and only 2 of them are healthy until it runs and has caught up: nothing could be stored meanwhile; repair or remove the others first; --force sends it
@@ -278,14 +278,14 @@ public sealed class MemberVerbTests : IDisposable
         "--host and --node-host are one address; the first is raft's, the second HTTP's\n"
     )]
     public void WhatIsNoMemberIsRefusedBeforeAnybodyIsAsked(string member, string why) =>
-        Assert.Equal((ExitCode.CannotTell, "", why), _acted.Run($"member add {member} --yes"));
+        Assert.Equal((AdminResult.CannotTell, "", why), _acted.Run($"member add {member} --yes"));
 
     [Fact]
     public void AMemberIsRemovedAndSeenToBeGone()
     {
         Assert.Equal(
             (
-                ExitCode.Done,
+                AdminResult.Done,
                 """
                 prod-z0: node 1 (10.0.0.1:9998) leads in term 7; 3 voters, quorum 2
                 from a minute after the removal until its process is stopped, clients' writes fail on and off
@@ -313,11 +313,11 @@ public sealed class MemberVerbTests : IDisposable
     {
         var (exit, output, error) = _acted.Run($"member remove --peer=3 --yes {members}");
 
-        Assert.Equal((ExitCode.Done, true), (exit, error.Contains("warning: 2 voters", StringComparison.Ordinal)));
+        Assert.Equal((AdminResult.Done, true), (exit, error.Contains("warning: 2 voters", StringComparison.Ordinal)));
         Assert.Contains("done: the leader no longer lists node 3", output, StringComparison.Ordinal);
         if (members.Contains("10.0.0.2", StringComparison.Ordinal))
         {
-            Assert.Equal(ExitCode.Done, _acted.Run($"member list {members}").Exit);
+            Assert.Equal(AdminResult.Done, _acted.Run($"member list {members}").Exit);
         }
     }
 
@@ -325,11 +325,11 @@ public sealed class MemberVerbTests : IDisposable
     public void AnIdWhoseOldProcessStillAnswersIsRefusedUnlessForced()
     {
         const string Again = "member add --peer=3 --host=10.0.0.4:10110 --node-host=10.0.0.4:9998 --yes";
-        Assert.Equal(ExitCode.Done, _acted.Run("member remove --peer=3 --yes").Exit);
+        Assert.Equal(AdminResult.Done, _acted.Run("member remove --peer=3 --yes").Exit);
 
         var (exit, _, error) = _acted.Run(Again);
 
-        Assert.Equal(ExitCode.Refused, exit);
+        Assert.Equal(AdminResult.Refused, exit);
         Assert.Contains("10.0.0.3:9998 still answers as node 3", error, StringComparison.Ordinal);
         Assert.DoesNotContain("10.0.0.3", _acted.Run("leader show").Output, StringComparison.Ordinal);
     }
@@ -340,7 +340,7 @@ public sealed class MemberVerbTests : IDisposable
         var (exit, _, error) = _acted.Run("member remove --peer=1 --yes --force");
         Assert.Equal(
             (
-                ExitCode.Refused,
+                AdminResult.Refused,
                 "refused: node 1 (10.0.0.1:9998) leads, and the server refuses to remove the leader; "
                     + $"hand leadership over first: clustermgr-exporter leader transfer --peer=2 {Members}\n"
             ),
@@ -348,8 +348,8 @@ public sealed class MemberVerbTests : IDisposable
         );
         Assert.Equal(0, _acted.Cluster.WritesReceived);
 
-        Assert.Equal(ExitCode.Done, _acted.Run(error.Trim().Split("clustermgr-exporter ")[1] + " --yes").Exit);
-        Assert.Equal(ExitCode.Done, _acted.Run("member remove --peer=1 --yes").Exit);
+        Assert.Equal(AdminResult.Done, _acted.Run(error.Trim().Split("clustermgr-exporter ")[1] + " --yes").Exit);
+        Assert.Equal(AdminResult.Done, _acted.Run("member remove --peer=1 --yes").Exit);
     }
 
     /// <summary>The others may be dead, as far as is seen here.</summary>
@@ -358,14 +358,14 @@ public sealed class MemberVerbTests : IDisposable
     {
         var (exit, _, error) = _acted.Run("member remove --peer=3 --yes --clustermgr.url=http://10.0.0.1:9998");
 
-        Assert.Equal(ExitCode.Done, exit);
+        Assert.Equal(AdminResult.Done, exit);
         Assert.Equal(1, Regex.Count(error, "waiting 21 s"));
     }
 
     [Fact]
     public void AnUnknownPeerIsRefused() =>
         Assert.Equal(
-            (ExitCode.Refused, "refused: there is no peer 7; the leader lists 1, 2, 3\n"),
+            (AdminResult.Refused, "refused: there is no peer 7; the leader lists 1, 2, 3\n"),
             _acted.Run("member remove --peer=7 --yes --force") is var (exit, _, error) ? (exit, error) : default
         );
 
@@ -374,7 +374,7 @@ public sealed class MemberVerbTests : IDisposable
     {
         _acted.Break("kill 3"); // the leader still calls it active
         var (exit, _, error) = _acted.Run("member remove --peer=2 --yes --force");
-        Assert.Equal(ExitCode.Refused, exit);
+        Assert.Equal(AdminResult.Refused, exit);
         Assert.StartsWith(
             "waiting 21 s: not every voter that must remain answers here",
             error,
@@ -393,21 +393,21 @@ public sealed class MemberVerbTests : IDisposable
     public void TheDeadOneItselfIsRemoved()
     {
         _acted.Break("kill 3");
-        Assert.Equal(ExitCode.Done, _acted.Run("member remove --peer=3 --yes").Exit);
+        Assert.Equal(AdminResult.Done, _acted.Run("member remove --peer=3 --yes").Exit);
     }
 
     [Fact]
     public void TheLastButOneIsNotRemovedUnlessForced()
     {
-        Assert.Equal(ExitCode.Done, _acted.Run("member remove --peer=3 --yes").Exit);
+        Assert.Equal(AdminResult.Done, _acted.Run("member remove --peer=3 --yes").Exit);
         var (exit, _, error) = _acted.Run("member remove --peer=2 --yes");
-        Assert.Equal(ExitCode.Refused, exit);
+        Assert.Equal(AdminResult.Refused, exit);
         Assert.EndsWith(
             "refused: 1 voter would remain, with the only copy of the metadata: add a member first; --force sends it\n",
             error,
             StringComparison.Ordinal
         );
-        Assert.Equal(ExitCode.Done, _acted.Run("member remove --peer=2 --yes --force").Exit);
+        Assert.Equal(AdminResult.Done, _acted.Run("member remove --peer=2 --yes --force").Exit);
     }
 
     /// <summary>Left over from a script, it would say whom a command removes.</summary>
@@ -421,7 +421,7 @@ public sealed class MemberVerbTests : IDisposable
     {
         _acted.Set($"CLUSTERMGR_EXPORTER_{variable}", value);
         var (exit, _, error) = _acted.Run(call);
-        Assert.Equal(ExitCode.CannotTell, exit);
+        Assert.Equal(AdminResult.CannotTell, exit);
         Assert.Contains(
             $"CLUSTERMGR_EXPORTER_{variable} is set to \"{value}\", and a write takes {flag} only from the command line",
             error,
@@ -435,13 +435,13 @@ public sealed class MemberVerbTests : IDisposable
     {
         _acted.Cluster.Lag(3, 5000);
         var (exit, _, error) = _acted.Run("member remove --peer=2 --yes");
-        Assert.Equal(ExitCode.Refused, exit);
+        Assert.Equal(AdminResult.Refused, exit);
         Assert.EndsWith(
             "and 1 is: it would depend on voters that lag or do not answer; --force sends it\n",
             error,
             StringComparison.Ordinal
         );
-        Assert.Equal(ExitCode.Done, _acted.Run("member remove --peer=2 --yes --force").Exit);
+        Assert.Equal(AdminResult.Done, _acted.Run("member remove --peer=2 --yes --force").Exit);
     }
 
     [Fact]
@@ -450,7 +450,7 @@ public sealed class MemberVerbTests : IDisposable
         _acted.Break("kill 3");
         _acted.Cluster.AddMember(5, "10.0.0.5:9998", "10.0.0.5:10110", learner: true);
         Assert.Equal(
-            (ExitCode.Done, ""),
+            (AdminResult.Done, ""),
             _acted.Run("member remove --peer=5 --yes") is var (exit, _, error) ? (exit, error) : default
         );
     }
@@ -460,7 +460,7 @@ public sealed class MemberVerbTests : IDisposable
     {
         _acted.BeforeSending = () => _acted.Cluster.AddMember(4, "10.0.0.9:9998", "10.0.0.9:10110", learner: false);
         var (exit, _, error) = _acted.Run($"{New} --yes");
-        Assert.Equal(ExitCode.Refused, exit);
+        Assert.Equal(AdminResult.Refused, exit);
         Assert.EndsWith(
             "the server refused it, and nothing has changed: HTTP 910: duplicated member info\n",
             error,
@@ -475,7 +475,7 @@ public sealed class MemberVerbTests : IDisposable
         var (exit, _, error) = _acted.Run(
             $"member remove --peer=2 --dry-run {Members} --clustermgr.url=http://node2.example:9998"
         );
-        Assert.Equal(ExitCode.Refused, exit);
+        Assert.Equal(AdminResult.Refused, exit);
         Assert.Matches(
             @"^refused: node 2 \(\S+\) answers, and is listed twice in the configuration: delete \S+ there instead",
             error
@@ -508,8 +508,8 @@ public sealed class MemberVerbTests : IDisposable
             _acted.Cluster.Members.Select(member => $"--clustermgr.url=http://{member.HttpHost}")
         );
 
-        Assert.Equal((ExitCode.Done, ""), Run($"task disable balance --yes {all}"));
-        Assert.Equal((ExitCode.Done, ""), Run($"member remove --peer=4 --yes {all}"));
+        Assert.Equal((AdminResult.Done, ""), Run($"task disable balance --yes {all}"));
+        Assert.Equal((AdminResult.Done, ""), Run($"member remove --peer=4 --yes {all}"));
 
         (int, string) Run(string line) => _acted.Run(line) is var (exit, _, error) ? (exit, error) : default;
     }

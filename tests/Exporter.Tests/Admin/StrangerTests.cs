@@ -66,7 +66,7 @@ public sealed class StrangerTests : IDisposable
     {
         Watch();
         var (exit, output, error) = Run("task disable disk_repair --yes", Follower);
-        Assert.True(exit == ExitCode.Done, error);
+        Assert.True(exit == AdminResult.Done, error);
         Assert.Contains("POST http://10.0.0.1:9998/config/set", output, StringComparison.Ordinal);
         Assert.Equal(["10.0.0.1:9998"], _written);
     }
@@ -78,7 +78,7 @@ public sealed class StrangerTests : IDisposable
     {
         Name("10.0.0.9:9999");
         var (exit, _, error) = Run(verb, Follower);
-        Assert.Equal(ExitCode.CannotTell, exit);
+        Assert.Equal(AdminResult.CannotTell, exit);
         Assert.Contains(
             "cannot tell: 10.0.0.2:9998 (node 2) names node 1 as its leader in term 7, at 10.0.0.9:9999",
             error,
@@ -171,7 +171,7 @@ public sealed class StrangerTests : IDisposable
         _acted.Cluster.RemoveMember(3);
         Watch();
         var (exit, _, error) = _acted.Run("task disable disk_repair --yes");
-        Assert.Equal((ExitCode.Done, ""), (exit, error));
+        Assert.Equal((AdminResult.Done, ""), (exit, error));
         Assert.Equal(["10.0.0.1:9998"], _written);
     }
 
@@ -181,7 +181,7 @@ public sealed class StrangerTests : IDisposable
         foreach (var verb in EveryWriteTests.Lines)
         {
             var (exit, _, error) = Run($"{verb} --yes --force", urls);
-            Assert.Equal(ExitCode.Refused, exit);
+            Assert.Equal(AdminResult.Refused, exit);
             Assert.Contains(why, error, StringComparison.Ordinal);
         }
         Assert.Empty(_written);

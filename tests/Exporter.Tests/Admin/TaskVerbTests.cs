@@ -20,7 +20,7 @@ public sealed class TaskVerbTests : IDisposable
         );
         Assert.Equal(
             (
-                ExitCode.Done,
+                AdminResult.Done,
                 """
                 prod-z0: node 1 (10.0.0.1:9998) leads in term 7; 3 voters, quorum 2
                   SWITCH                  STATE        VALUE      EXPECTED  NOTE
@@ -46,7 +46,7 @@ public sealed class TaskVerbTests : IDisposable
     public void AChangeIsJsonForScriptsAndItsPlanIsSeenBeforeItIsSent()
     {
         var (exit, output, error) = _acted.Run("task disable balance --yes -o json");
-        Assert.Equal(ExitCode.Done, exit);
+        Assert.Equal(AdminResult.Done, exit);
         using var document = JsonDocument.Parse(output);
         var root = document.RootElement;
         Assert.Equal(
@@ -84,14 +84,14 @@ public sealed class TaskVerbTests : IDisposable
     [Theory]
     [InlineData(
         "task disable balance -o json",
-        ExitCode.CannotTell,
+        AdminResult.CannotTell,
         "cannotTell",
         "--output=json never asks; give --yes or --dry-run with it"
     )]
-    [InlineData("task disable balance --dry-run -o json", ExitCode.Done, "planned", null)]
-    [InlineData("task enable balance --dry-run -o json", ExitCode.Done, "unchanged", null)]
-    [InlineData("task enable balance --yes -o json", ExitCode.Done, "unchanged", null)]
-    [InlineData("task disable blance --yes -o json", ExitCode.Refused, "refused", "refused: ")]
+    [InlineData("task disable balance --dry-run -o json", AdminResult.Done, "planned", null)]
+    [InlineData("task enable balance --dry-run -o json", AdminResult.Done, "unchanged", null)]
+    [InlineData("task enable balance --yes -o json", AdminResult.Done, "unchanged", null)]
+    [InlineData("task disable blance --yes -o json", AdminResult.Refused, "refused", "refused: ")]
     public void WhatWasNotSentIsSaidInJsonToo(string line, int code, string outcome, string? why)
     {
         _acted.Typed = "y"; // must not be used: JSON output asks no question
@@ -113,7 +113,7 @@ public sealed class TaskVerbTests : IDisposable
         _acted.Break("switch disk_repair Enable");
         Assert.Equal(
             (
-                ExitCode.Done,
+                AdminResult.Done,
                 """
                 {
                   "version": 2,
@@ -146,7 +146,7 @@ public sealed class TaskVerbTests : IDisposable
         _acted.Break("kill 2; kill 3");
         var (exit, output, error) = _acted.Run("task list");
         Assert.Equal(
-            (ExitCode.CannotTell, "unknown switches could not be read: each read needs a quorum\n"),
+            (AdminResult.CannotTell, "unknown switches could not be read: each read needs a quorum\n"),
             (exit, error)
         );
         Assert.Contains("disk_repair             unknown  -", output, StringComparison.Ordinal);
@@ -158,7 +158,7 @@ public sealed class TaskVerbTests : IDisposable
         _acted.Break("switch disk_repair Enable");
         Assert.Equal(
             (
-                ExitCode.Done,
+                AdminResult.Done,
                 """
                 prod-z0: node 1 (10.0.0.1:9998) leads in term 7; 3 voters, quorum 2
                 disk_repair is "Enable" (ineffective)
@@ -187,7 +187,7 @@ public sealed class TaskVerbTests : IDisposable
     public void NothingButTrueAndFalseIsEverWritten(string verb, string before, string after)
     {
         _acted.Break($"switch balance {before}");
-        Assert.Equal(ExitCode.Done, _acted.Run($"task {verb} balance --yes").Exit);
+        Assert.Equal(AdminResult.Done, _acted.Run($"task {verb} balance --yes").Exit);
         Assert.Equal(after, _acted.Stored("balance"));
     }
 
@@ -195,7 +195,7 @@ public sealed class TaskVerbTests : IDisposable
     public void WhatIsSetAlreadyIsNotSentUnlessForced()
     {
         var (exit, output, error) = _acted.Run("task enable disk_repair");
-        Assert.Equal((ExitCode.Done, ""), (exit, error));
+        Assert.Equal((AdminResult.Done, ""), (exit, error));
         Assert.EndsWith(
             "nothing to send: disk_repair is \"true\" (enabled) already\n",
             output,
@@ -203,7 +203,7 @@ public sealed class TaskVerbTests : IDisposable
         );
         Assert.Equal(0, _acted.Cluster.WritesReceived);
 
-        Assert.Equal(ExitCode.Done, _acted.Run("task enable disk_repair --yes --force").Exit);
+        Assert.Equal(AdminResult.Done, _acted.Run("task enable disk_repair --yes --force").Exit);
         Assert.Equal(1, _acted.Cluster.WritesReceived);
     }
 
@@ -225,7 +225,7 @@ public sealed class TaskVerbTests : IDisposable
     )]
     public void AKeyThatNothingReadsIsRefused(string call, string why)
     {
-        Assert.Equal((ExitCode.Refused, "", why), _acted.Run($"task {call}"));
+        Assert.Equal((AdminResult.Refused, "", why), _acted.Run($"task {call}"));
         Assert.Equal(0, _acted.Cluster.WritesReceived);
     }
 
@@ -233,7 +233,7 @@ public sealed class TaskVerbTests : IDisposable
     public void AnUnknownKeyIsSentWhenForced()
     {
         var (exit, output, error) = _acted.Run("task enable key_of_tomorrow --yes --force");
-        Assert.Equal((ExitCode.Done, "true"), (exit, _acted.Stored("key_of_tomorrow")));
+        Assert.Equal((AdminResult.Done, "true"), (exit, _acted.Stored("key_of_tomorrow")));
         Assert.StartsWith(
             "forced: \"key_of_tomorrow\" is not a switch that any version reads; known: ",
             error,
@@ -252,7 +252,7 @@ public sealed class TaskVerbTests : IDisposable
     {
         _acted.Break("switch data_inspect false; switch blob_delete false");
         var (exit, _, error) = _acted.Run($"task {call} --dry-run");
-        Assert.Equal((ExitCode.Done, warning), (exit, error));
+        Assert.Equal((AdminResult.Done, warning), (exit, error));
     }
 
     [Theory]
@@ -264,7 +264,7 @@ public sealed class TaskVerbTests : IDisposable
     {
         _acted.Typed = typed;
         var (exit, output, error) = _acted.Run("task disable balance");
-        Assert.Equal((ExitCode.Refused, why), (exit, error));
+        Assert.Equal((AdminResult.Refused, why), (exit, error));
         Assert.EndsWith("{\"key\":\"balance\",\"value\":\"false\"}\n", output, StringComparison.Ordinal);
         Assert.Equal(0, _acted.Cluster.WritesReceived);
     }
@@ -275,7 +275,7 @@ public sealed class TaskVerbTests : IDisposable
     public void AYesSendsIt(string typed)
     {
         _acted.Typed = typed;
-        Assert.Equal(ExitCode.Done, _acted.Run("task disable balance").Exit);
+        Assert.Equal(AdminResult.Done, _acted.Run("task disable balance").Exit);
         Assert.Equal("false", _acted.Stored("balance"));
     }
 
@@ -285,7 +285,7 @@ public sealed class TaskVerbTests : IDisposable
         _acted.Typed = "y";
         _acted.MeanwhileAsked = () => _acted.Break("kill 2; kill 3");
         var (exit, _, error) = _acted.Run("task disable balance");
-        Assert.Equal(ExitCode.Refused, exit);
+        Assert.Equal(AdminResult.Refused, exit);
         Assert.StartsWith("refused: without a quorum nothing can be stored", error, StringComparison.Ordinal);
         Assert.Equal(0, _acted.Cluster.WritesReceived);
     }
@@ -294,7 +294,7 @@ public sealed class TaskVerbTests : IDisposable
     public void ADryRunStopsBeforeSending()
     {
         var (exit, output, error) = _acted.Run("task disable balance --dry-run --yes");
-        Assert.Equal((ExitCode.Done, ""), (exit, error));
+        Assert.Equal((AdminResult.Done, ""), (exit, error));
         Assert.EndsWith(
             """
               {"key":"balance","value":"false"}
@@ -324,7 +324,7 @@ public sealed class TaskVerbTests : IDisposable
         _acted.Break("kill 1; kill 2; kill 3");
         Assert.Equal(
             (
-                ExitCode.CannotTell,
+                AdminResult.CannotTell,
                 "",
                 "prod-z0: no member answers: 10.0.0.1:9998 connection refused; "
                     + "10.0.0.2:9998 connection refused; 10.0.0.3:9998 connection refused\n"
@@ -338,7 +338,7 @@ public sealed class TaskVerbTests : IDisposable
     {
         _acted.BeforeSending = () => _acted.Break("kill 2; kill 3");
         var (exit, _, error) = _acted.Run("task disable balance --yes --wait=1s");
-        Assert.Equal(ExitCode.Unseen, exit);
+        Assert.Equal(AdminResult.Unseen, exit);
         Assert.StartsWith(
             "unknown whether it took effect: HTTP 906: raft propose error; it reached no majority in time, and may "
                 + "take effect later\nnot seen within 1s: no member has answered\n",
@@ -352,14 +352,14 @@ public sealed class TaskVerbTests : IDisposable
     {
         _acted.BeforeSending = () => _acted.Break("kill 1");
         var (exit, _, error) = _acted.Run("task disable balance --yes");
-        Assert.Equal((ExitCode.Refused, "not sent, and nothing has changed: connection refused\n"), (exit, error));
+        Assert.Equal((AdminResult.Refused, "not sent, and nothing has changed: connection refused\n"), (exit, error));
     }
 
     [Fact]
     public void GivenOneFollowerTheWriteGoesToTheLeaderWhomItNames()
     {
         var (exit, output, _) = _acted.Run("task disable balance --yes --clustermgr.url=http://10.0.0.2:9998");
-        Assert.Equal(ExitCode.Done, exit);
+        Assert.Equal(AdminResult.Done, exit);
         Assert.Contains("  POST http://10.0.0.1:9998/config/set\n", output, StringComparison.Ordinal);
     }
 
@@ -368,7 +368,7 @@ public sealed class TaskVerbTests : IDisposable
     {
         _acted.Cluster.SetFaults(1, new MemberFaults { RefuseTokens = true });
         var (exit, output, _) = _acted.Run("task disable balance --yes");
-        Assert.Equal((ExitCode.Done, "false"), (exit, _acted.Stored("balance")));
+        Assert.Equal((AdminResult.Done, "false"), (exit, _acted.Stored("balance")));
         Assert.Contains("  POST http://10.0.0.2:9998/config/set\n", output, StringComparison.Ordinal);
     }
 
@@ -380,7 +380,10 @@ public sealed class TaskVerbTests : IDisposable
         _acted.Set(variable, "true");
         var (exit, _, error) = _acted.Run("task disable balance");
         Assert.Equal(
-            (ExitCode.Refused, $"warning: {variable} is ignored: {flag} is accepted only on the command line\n{why}"),
+            (
+                AdminResult.Refused,
+                $"warning: {variable} is ignored: {flag} is accepted only on the command line\n{why}"
+            ),
             (exit, error)
         );
     }
@@ -390,7 +393,10 @@ public sealed class TaskVerbTests : IDisposable
     {
         _acted.Set("CLUSTERMGR_EXPORTER_DRY_RUN", "true");
         var (exit, _, error) = _acted.Run("task disable balance --yes");
-        Assert.Equal((ExitCode.Done, "warning: CLUSTERMGR_EXPORTER_DRY_RUN is true: nothing is sent\n"), (exit, error));
+        Assert.Equal(
+            (AdminResult.Done, "warning: CLUSTERMGR_EXPORTER_DRY_RUN is true: nothing is sent\n"),
+            (exit, error)
+        );
         Assert.Equal(0, _acted.Cluster.WritesReceived);
     }
 
@@ -418,7 +424,7 @@ public sealed class TaskVerbTests : IDisposable
         "--cluster \"prod\" is not a configured cluster; known: clustermgr\n"
     )]
     public void ACommandLineThatIsNoGoodSaysWhy(string call, string why) =>
-        Assert.Equal((ExitCode.CannotTell, "", why), _acted.Run(call));
+        Assert.Equal((AdminResult.CannotTell, "", why), _acted.Run(call));
 
     /// <summary>Every member has the address of its leader from its own file.</summary>
     [Theory]
@@ -430,7 +436,7 @@ public sealed class TaskVerbTests : IDisposable
 
         var (exit, _, error) = _acted.Run("task disable balance --yes");
 
-        Assert.Equal((ExitCode.Done, ""), (exit, error));
+        Assert.Equal((AdminResult.Done, ""), (exit, error));
     }
 
     private sealed class RenamingHandler(HttpMessageHandler cluster, string named) : DelegatingHandler(cluster)

@@ -31,7 +31,7 @@ internal static class StorageConditions
         var writes = analysis.Writes;
         if (snapshot.Settings.Sidecar)
         {
-            var members = snapshot.Members.Zip(analysis.ClientWrites).ToList();
+            var members = snapshot.Members.Zip(analysis.WritesByMember).ToList();
             return
             [
                 .. members.Select(member =>
@@ -81,7 +81,7 @@ internal static class StorageConditions
     private static bool MayFailAgain(ClusterAnalysis analysis) =>
         // A canary has not tried often enough, or does not always meet the one member that turns clients away.
         analysis.Snapshot.CanaryTries.Any(canary => canary.Put.IsFailing is null)
-        || (analysis.Writes?.Tried is not null && analysis.ClientWrites.Any(one => one is { CanWrite: false }))
+        || (analysis.Writes?.Tried is not null && analysis.WritesByMember.Any(one => one is { CanWrite: false }))
         // Some refreshes of a member that is cut off let clients in, for minutes.
         || analysis.Snapshot.Members.Any(member => Leadership.IsCutOff(analysis.Snapshot, member));
 

@@ -69,7 +69,7 @@ internal static class MemberCauses
 
     public static IEnumerable<Fault> FindCutOff(ClusterAnalysis analysis) =>
         analysis
-            .Snapshot.Members.Zip(analysis.ClientWrites)
+            .Snapshot.Members.Zip(analysis.WritesByMember)
             .Where(member =>
                 member.Second?.Obstacle == WriteObstacle.CutOff
                 || (analysis.Leader is { Up: true } && Leadership.IsCutOff(analysis.Snapshot, member.First))

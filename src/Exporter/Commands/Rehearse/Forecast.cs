@@ -6,8 +6,8 @@ namespace ClustermgrExporter.Commands;
 /// on a fast-forwarded clock.</summary>
 internal static class Forecast
 {
-    /// <summary>Each alert with the time from the beginning, in their order.</summary>
-    public static async Task<ImmutableArray<(FiringAlert Alert, TimeSpan At)>> PredictAsync(
+    /// <summary>Each alert as it first fires, with the time from the beginning, in their order.</summary>
+    public static async Task<ImmutableArray<(Rule Rule, AlertMessage Message, TimeSpan At)>> PredictAsync(
         Scenario scenario,
         SimulatorOptions options,
         string cluster,
@@ -38,18 +38,18 @@ internal static class Forecast
                 ],
             }
         );
-        var tracker = new AlertTracker(site);
-        var fired = ImmutableArray.CreateBuilder<(FiringAlert, TimeSpan)>();
-        for (var at = AlertTracker.Interval; at <= horizon; at += AlertTracker.Interval)
+        var rules = new RehearsedRules(site);
+        var fired = new Dictionary<string, (Rule, AlertMessage, TimeSpan)>(StringComparer.Ordinal);
+        for (var at = RehearsedRules.Interval; at <= horizon; at += RehearsedRules.Interval)
         {
-            clock.Advance(AlertTracker.Interval);
-            fired.AddRange(
-                tracker
-                    .Look(registry.Clusters.Single().Publication.Analysis, at, clock.GetUtcNow())
-                    .Fired.Select(alert => (alert, at))
-            );
+            clock.Advance(RehearsedRules.Interval);
+            var analysis = registry.Clusters.Single().Publication.Analysis;
+            foreach (var (rule, message) in rules.Look(analysis, at, clock.GetUtcNow()))
+            {
+                fired.TryAdd(message.Key, (rule, message, at));
+            }
         }
         await registry.StopAsync();
-        return fired.DrainToImmutable();
+        return [.. fired.Values.OrderBy(alert => alert.Item3)];
     }
 }

@@ -1,15 +1,22 @@
 namespace ClustermgrExporter.Commands;
 
 /// <summary>The course of an alert, with times from the start.</summary>
+/// <param name="Message">As it was sent last.</param>
 /// <param name="Sent">Null when Alertmanager did not accept it, or when none is used.</param>
-internal sealed record RehearsedAlert(FiringAlert Alert, TimeSpan Fired, TimeSpan? Sent, TimeSpan? Ended);
+internal sealed record RehearsedAlert(
+    Rule Rule,
+    AlertMessage Message,
+    TimeSpan Fired,
+    TimeSpan? Sent = null,
+    TimeSpan? Ended = null
+);
 
 /// <summary>A running rehearsal: evaluates the rules, prints which alerts fire, and sends them as an exporter
 /// does.</summary>
 /// <param name="outbox">Null when a Prometheus fires the alerts.</param>
 internal sealed class Rehearsal(
     Func<ClusterAnalysis> analysis,
-    AlertTracker tracker,
+    RehearsedRules rules,
     RehearsalOutbox? outbox,
     Action<string> say,
     TimeProvider time
@@ -21,18 +28,18 @@ internal sealed class Rehearsal(
     private static readonly TimeSpan EndingInterval = TimeSpan.FromSeconds(1);
 
     private readonly long _began = time.GetTimestamp();
-    private readonly Dictionary<FiringAlert, RehearsedAlert> _all = new(ReferenceEqualityComparer.Instance);
+    private readonly List<RehearsedAlert> _all = [];
 
     /// <summary>In the order in which they fired.</summary>
-    public ImmutableArray<RehearsedAlert> Alerts => [.. _all.Values.OrderBy(alert => alert.Fired)];
+    public IReadOnlyList<RehearsedAlert> Alerts => _all;
 
     /// <summary>True when Alertmanager accepted all alerts and their ends.</summary>
     public bool Delivered =>
-        _all.Values.All(alert => alert.Sent is not null) && outbox is not { HasDeliveredAll: false };
+        _all.TrueForAll(alert => alert.Sent is not null) && outbox is not { HasDeliveredAll: false };
 
     /// <summary>Whether Alertmanager accepted one of each.</summary>
     public bool HasSent(ImmutableArray<ExpectedAlert> expected) =>
-        expected.All(one => _all.Values.Any(alert => alert.Sent is not null && alert.Alert.Rule.Name == one.Rule.Name));
+        expected.All(one => _all.Exists(alert => alert.Sent is not null && alert.Rule.Name == one.Rule.Name));
 
     public TimeSpan Age => time.GetElapsedTime(_began);
 
@@ -45,14 +52,13 @@ internal sealed class Rehearsal(
             while (true)
             {
                 var isLast = Age >= duration;
-                var (fired, ended) = tracker.Look(analysis(), Age, time.GetUtcNow());
-                Note(fired, ended);
+                Note(rules.Look(analysis(), Age, time.GetUtcNow()));
                 await SendAsync(scenario);
                 if (isLast)
                 {
                     break;
                 }
-                var wait = Math.Clamp((duration - Age).Ticks, 0, AlertTracker.Interval.Ticks);
+                var wait = Math.Clamp((duration - Age).Ticks, 0, RehearsedRules.Interval.Ticks);
                 await Task.Delay(TimeSpan.FromTicks(wait), time, ct);
             }
         }
@@ -65,7 +71,7 @@ internal sealed class Rehearsal(
             return;
         }
         // All alerts are ended, also when it was stopped early, so that none outlives the simulation.
-        Note([], [.. tracker.Firing]);
+        Note([]);
         for (var tries = 1; ; tries++)
         {
             await SendAsync(scenario);
@@ -80,20 +86,29 @@ internal sealed class Rehearsal(
     /// <summary>1:05.</summary>
     public static string Clock(TimeSpan time) => $"{(int)time.TotalMinutes}:{time.Seconds:00}";
 
-    private void Note(ImmutableArray<FiringAlert> fired, ImmutableArray<FiringAlert> ended)
+    private void Note(ImmutableArray<(Rule Rule, AlertMessage Message)> firing)
     {
-        foreach (var alert in fired)
+        for (var i = 0; i < _all.Count; i++)
         {
-            _all[alert] = new RehearsedAlert(alert, Age, null, null);
-            say(
-                $"{Clock(Age)}  {alert.Rule.ShortName} ({alert.Rule.Severity}) "
-                    + $"{(outbox is null ? "should fire" : "fires")}: {alert.Summary}"
-            );
+            if (_all[i].Ended is null && !firing.Any(alert => alert.Message.Key == _all[i].Message.Key))
+            {
+                _all[i] = _all[i] with { Ended = Age };
+                say($"{Clock(Age)}  {_all[i].Rule.ShortName} ends");
+            }
         }
-        foreach (var alert in ended)
+        foreach (var (rule, message) in firing)
         {
-            _all[alert] = _all[alert] with { Ended = Age };
-            say($"{Clock(Age)}  {alert.Rule.ShortName} ends");
+            var i = _all.FindIndex(alert => alert.Ended is null && alert.Message.Key == message.Key);
+            if (i >= 0)
+            {
+                _all[i] = _all[i] with { Message = message };
+                continue;
+            }
+            _all.Add(new(rule, message, Age));
+            say(
+                $"{Clock(Age)}  {rule.ShortName} ({rule.Severity}) {(outbox is null ? "should fire" : "fires")}: "
+                    + message.Summary
+            );
         }
     }
 
@@ -103,13 +118,12 @@ internal sealed class Rehearsal(
         {
             return;
         }
-        var firing = _all.Values.Where(alert => alert.Ended is null).ToList();
-        await outbox.SendAsync(firing.Select(alert => alert.Alert), scenario, Age);
-        if (outbox.HasDeliveredAll)
+        await outbox.SendAsync(_all.Where(alert => alert.Ended is null).Select(alert => alert.Message), scenario, Age);
+        for (var i = 0; outbox.HasDeliveredAll && i < _all.Count; i++)
         {
-            foreach (var alert in firing.Where(alert => alert.Sent is null))
+            if (_all[i] is { Ended: null, Sent: null })
             {
-                _all[alert.Alert] = alert with { Sent = Age };
+                _all[i] = _all[i] with { Sent = Age };
             }
         }
     }

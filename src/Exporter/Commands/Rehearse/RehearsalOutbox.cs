@@ -24,10 +24,10 @@ internal sealed class RehearsalOutbox : IAsyncDisposable
     /// <summary>Completes when Alertmanager has accepted them, or has not.</summary>
     /// <param name="firing">All of them: one that is missing has ended.</param>
     /// <param name="age">Steady time since the start.</param>
-    public async Task SendAsync(IEnumerable<FiringAlert> firing, string scenario, TimeSpan age)
+    public async Task SendAsync(IEnumerable<AlertMessage> firing, string scenario, TimeSpan age)
     {
         var now = _time.GetUtcNow();
-        var messages = firing.Select(alert => CreateMessage(alert, scenario, now)).DistinctBy(message => message.Key);
+        var messages = firing.Select(message => SayWhatItIs(message, scenario));
         _sender.Send(new(messages.ToDictionary(message => message.Key), age.TotalSeconds, now));
         while (!_sender.Idle.IsCompleted)
         {
@@ -41,22 +41,25 @@ internal sealed class RehearsalOutbox : IAsyncDisposable
         await _log.DisposeAsync();
     }
 
-    private static AlertMessage CreateMessage(FiringAlert alert, string scenario, DateTimeOffset now) =>
-        new(
-            [.. alert.Labels],
+    private static AlertMessage SayWhatItIs(AlertMessage message, string scenario) =>
+        message with
+        {
+            Annotations =
             [
-                new("summary", $"REHEARSAL: {alert.Summary}"),
-                new(
-                    "description",
-                    $"{alert.Annotations.GetValueOrDefault("description", "")} This is a rehearsal of the scenario "
-                        + $"{scenario}: nothing is broken."
+                .. message.Annotations.Select(text =>
+                    KeyValuePair.Create(
+                        text.Key,
+                        text.Key switch
+                        {
+                            "summary" => $"REHEARSAL: {text.Value}",
+                            "description" => $"{text.Value} This is a rehearsal of the scenario {scenario}: nothing is "
+                                + "broken.",
+                            _ => text.Value,
+                        }
+                    )
                 ),
-                new("runbook_url", alert.Annotations.GetValueOrDefault("runbook_url", "")),
             ],
-            alert.At < now ? alert.At : now,
-            now + AlertDispatcher.Expiry,
-            Resolved: false
-        );
+        };
 
     private sealed class Screen(Action<string> say) : ILogEventSink
     {

@@ -58,15 +58,13 @@ internal static class RehearsalText
 
     public static string Summary(Rehearsal rehearsal, ImmutableArray<ExpectedAlert> expected, bool sent)
     {
-        var told = expected
-            .Where(alert => rehearsal.Alerts.Any(one => one.Alert.Rule.Name == alert.Rule.Name))
-            .ToList();
+        var told = expected.Where(alert => rehearsal.Alerts.Any(one => one.Rule.Name == alert.Rule.Name)).ToList();
         var text = new PlainLines()
             .Add("", $"over after {Rehearsal.Clock(rehearsal.Age)}; what should have reached its receiver:")
             .Add(told.Count == 0 ? ["  nothing"] : [])
             .AddTable([.. told.Select(alert => Row(alert, rehearsal, sent))]);
         var unforeseen = rehearsal
-            .Alerts.Select(one => one.Alert.Rule.ShortName)
+            .Alerts.Select(one => one.Rule.ShortName)
             .Distinct()
             .Except(told.Select(alert => alert.Rule.ShortName))
             .ToList();
@@ -86,7 +84,7 @@ internal static class RehearsalText
                     + "minutes."
             );
         }
-        else if (sent && rehearsal.Alerts.Length > 0)
+        else if (sent && rehearsal.Alerts.Count > 0)
         {
             text.Add(
                 "  All alerts have ended. Receivers with send_resolved are notified after the next group_interval."
@@ -100,7 +98,7 @@ internal static class RehearsalText
 
     private static ImmutableArray<string> Row(ExpectedAlert alert, Rehearsal rehearsal, bool sent)
     {
-        var own = rehearsal.Alerts.First(one => one.Alert.Rule.Name == alert.Rule.Name);
+        var own = rehearsal.Alerts.First(one => one.Rule.Name == alert.Rule.Name);
         var when =
             !sent ? $"fires from {Rehearsal.Clock(own.Fired)}"
             : own.Sent is { } at ? $"sent at {Rehearsal.Clock(at)}"

@@ -103,7 +103,7 @@ internal static class RehearseVerb
 
             ImmutableArray<ExpectedAlert> Expected(Func<TimeSpan, bool> within) =>
                 ExpectedAlert.FromFirings(
-                    fired.Where(alert => within(alert.At)).Select(alert => (alert.Alert.Rule, alert.At)),
+                    fired.Where(alert => within(alert.At)).Select(alert => (alert.Rule, alert.At)),
                     routes,
                     site.IsPage
                 );
@@ -205,7 +205,7 @@ internal static class RehearseVerb
         private Rehearsal CreateRehearsal(ClusterRegistry registry, RehearsalOutbox? outbox, Uri? page) =>
             new(
                 () => registry.Clusters.Single().Publication.Analysis,
-                new AlertTracker(site, page),
+                new RehearsedRules(site, page),
                 outbox,
                 line => Write($"{line}\n"),
                 TimeProvider.System

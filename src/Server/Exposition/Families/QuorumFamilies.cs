@@ -66,7 +66,7 @@ internal static class QuorumFamilies
             "0 if not: clustermgr_client_write_obstacle_info says why. The access service asks a random member every "
                 + "3 s, and writes only if read_only is false and writable_space is above 0. Absent while the member "
                 + "does not answer or reports no disk.",
-            analysis => analysis.Snapshot.Members.Zip(analysis.ClientWrites),
+            analysis => analysis.Snapshot.Members.Zip(analysis.WritesByMember),
             (lines, asked) => lines.Add(asked.Second?.CanWrite, asked.First.Name)
         ),
         PerCluster(
@@ -94,7 +94,7 @@ internal static class QuorumFamilies
                 + "are full), read_only_disks (all are), volumes (none can be allocated, and disks are silent), "
                 + "no_volume (there is none, or all are locked), or read_only. idc says where hosts or disks are "
                 + "missing, a line for each. Absent while clients can write.",
-            analysis => analysis.Snapshot.Members.Zip(analysis.ClientWrites),
+            analysis => analysis.Snapshot.Members.Zip(analysis.WritesByMember),
             (lines, asked) =>
             {
                 if (asked.Second is { CanWrite: false, Obstacle: { } obstacle, Idcs: var idcs })

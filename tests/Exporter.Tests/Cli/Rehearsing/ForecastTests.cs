@@ -34,7 +34,7 @@ public sealed class ForecastTests(ITestOutputHelper output)
         );
 
         var firsts = foretold
-            .GroupBy(alert => alert.Alert.Rule.ShortName)
+            .GroupBy(alert => alert.Rule.ShortName)
             .ToDictionary(group => group.Key, group => group.Min(alert => alert.At));
         output.WriteLine($"{fired}\n{string.Join('\n', firsts.Select(alert => $"{alert.Value} {alert.Key}"))}");
         Assert.Equal(fired.Alerts, firsts.Keys.Order(StringComparer.Ordinal));
@@ -44,7 +44,7 @@ public sealed class ForecastTests(ITestOutputHelper output)
                 .Distinct()
                 .Order(StringComparer.Ordinal),
             foretold
-                .Select(alert => $"{alert.Alert.Rule.ShortName}{{{Telling(alert.Alert)}}}")
+                .Select(alert => $"{alert.Rule.ShortName}{{{Telling(alert.Message)}}}")
                 .Distinct()
                 .Order(StringComparer.Ordinal)
         );
@@ -59,7 +59,7 @@ public sealed class ForecastTests(ITestOutputHelper output)
         );
     }
 
-    private static string Telling(FiringAlert alert) =>
+    private static string Telling(AlertMessage alert) =>
         string.Join(
             ',',
             alert

@@ -24,9 +24,14 @@ public sealed class RehearsalTests
         var said = new List<string>();
         var time = new FakeTimeProvider(DateTimeOffset.UnixEpoch.AddDays(1));
         await using var outbox = new RehearsalOutbox(new(alertmanager.Url), said.Add, time);
-        var rule = SitesOfTests.Shipped.Rules.All.Single(one => one.ShortName == "QuorumLost");
-        var labels = ImmutableSortedDictionary<string, string>.Empty;
-        var alert = new FiringAlert(rule, labels.Add("alertname", "QuorumLost"), labels, time.GetUtcNow());
+        var now = time.GetUtcNow();
+        var alert = new AlertMessage(
+            [new("alertname", "QuorumLost")],
+            [new("summary", "Writes fail soon")],
+            now,
+            now + AlertDispatcher.Expiry,
+            Resolved: false
+        );
 
         await outbox.SendAsync([alert], "quorum-lost", TimeSpan.Zero);
         Assert.False(outbox.HasDeliveredAll);
@@ -35,6 +40,7 @@ public sealed class RehearsalTests
         status = 200;
         await outbox.SendAsync([alert], "quorum-lost", TimeSpan.FromSeconds(10));
         Assert.True(outbox.HasDeliveredAll);
+        Assert.Contains("\"summary\":\"REHEARSAL: Writes fail soon\"", bodies.Last(), StringComparison.Ordinal);
         await outbox.SendAsync([], "quorum-lost", TimeSpan.FromSeconds(20));
         Assert.True(outbox.HasDeliveredAll);
         Assert.Contains("\"endsAt\":\"1970-01-02T00:00:00.000Z\"", bodies.Last(), StringComparison.Ordinal);
@@ -46,7 +52,7 @@ public sealed class RehearsalTests
         var healthy = ClusterAnalysis.FromSnapshot(Samples.Snapshot("prod"));
         var rehearsal = new Rehearsal(
             () => healthy,
-            new AlertTracker(SitesOfTests.Shipped),
+            new RehearsedRules(SitesOfTests.Shipped),
             null,
             _ => { },
             new FakeTimeProvider()

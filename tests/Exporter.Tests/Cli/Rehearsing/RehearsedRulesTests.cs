@@ -1,11 +1,13 @@
 namespace ClustermgrExporter.Tests.Cli.Rehearsing;
 
-public sealed class AlertTrackerTests
+public sealed class RehearsedRulesTests
 {
     private readonly FakeTimeProvider _clock = new();
-    private AlertTracker _tracker = new(SitesOfTests.Shipped);
+    private RehearsedRules _rules = new(SitesOfTests.Shipped);
 
     private TimeSpan _age;
+
+    private ImmutableArray<(Rule Rule, AlertMessage Message)> _firing = [];
 
     [Fact]
     public void AnAlertFiresAfterTheTimeOfItsRuleWithItsLabelsAndEndsWithItsCause()
@@ -20,7 +22,7 @@ public sealed class AlertTrackerTests
         var fired = Assert.Single(Run(registry, 30));
 
         Assert.Equal("QuorumLost", fired.Rule.ShortName);
-        Assert.Equal("prod-z0: Writes fail soon: only 1 of 3 members answers", fired.Summary);
+        Assert.Equal("prod-z0: Writes fail soon: only 1 of 3 members answers", fired.Message.Summary);
         Assert.Equal(
             [
                 ("alertname", "ClustermgrQuorumLost"),
@@ -29,13 +31,13 @@ public sealed class AlertTrackerTests
                 ("rehearsal", "true"),
                 ("severity", "page"),
             ],
-            fired.Labels.Select(label => (label.Key, label.Value))
+            fired.Message.Labels.Select(label => (label.Key, label.Value))
         );
-        Assert.Same(fired, Assert.Single(_tracker.Firing));
+        Assert.Equal(fired.Message.Key, Assert.Single(_firing).Message.Key);
         cluster.Start(2);
         cluster.Start(3);
         Run(registry, 120); // an election, and then the alert keeps firing for a while
-        Assert.Empty(_tracker.Firing);
+        Assert.Empty(_firing);
     }
 
     /// <summary>Where pages are called critical, and a label selects the team.</summary>
@@ -60,7 +62,7 @@ public sealed class AlertTrackerTests
             ),
             null
         );
-        _tracker = new(site, site.Exporter);
+        _rules = new(site, site.Exporter);
         using var cluster = new SimulatedCluster(new SimulatorOptions { FirstLeader = 1 }, _clock);
         var registry = Started(cluster);
         Run(registry, 60);
@@ -70,13 +72,11 @@ public sealed class AlertTrackerTests
         var fired = Run(registry, 60).Single(alert => alert.Rule.ShortName == "QuorumLost");
 
         Assert.True(site.IsPage(fired.Rule));
-        Assert.Equal(
-            ("critical", "storage", "true"),
-            (fired.Labels["severity"], fired.Labels["team"], fired.Labels["rehearsal"])
-        );
+        var labels = fired.Message.Labels.ToDictionary();
+        Assert.Equal(("critical", "storage", "true"), (labels["severity"], labels["team"], labels["rehearsal"]));
         Assert.StartsWith(
             "https://exporter.example.com/runbooks.md?",
-            fired.Annotations["runbook_url"],
+            fired.Message.Annotations.ToDictionary()["runbook_url"],
             StringComparison.Ordinal
         );
     }
@@ -91,7 +91,7 @@ public sealed class AlertTrackerTests
         cluster.Kill(3);
         var fired = Run(registry, 320)
             .Where(alert => alert.Rule.ShortName == "MemberDown")
-            .Select(alert => alert.Labels["member"]);
+            .Select(alert => alert.Message.Labels.ToDictionary()["member"]);
         Assert.Equal(["10.0.0.2:9998", "10.0.0.3:9998"], fired.Order());
     }
 
@@ -106,17 +106,19 @@ public sealed class AlertTrackerTests
         return registry;
     }
 
-    private List<FiringAlert> Run(ClusterRegistry registry, int seconds)
+    /// <returns>What began to fire.</returns>
+    private List<(Rule Rule, AlertMessage Message)> Run(ClusterRegistry registry, int seconds)
     {
-        var fired = new List<FiringAlert>();
+        var fired = new List<(Rule, AlertMessage)>();
         for (var i = 0; i < seconds; i++)
         {
             _clock.Advance(TimeSpan.FromSeconds(1));
             _age += TimeSpan.FromSeconds(1);
-            if (_age.Ticks % AlertTracker.Interval.Ticks == 0)
+            if (_age.Ticks % RehearsedRules.Interval.Ticks == 0)
             {
-                var analysis = registry.Clusters.Single().Publication.Analysis;
-                fired.AddRange(_tracker.Look(analysis, _age, _clock.GetUtcNow()).Fired);
+                var before = _firing;
+                _firing = _rules.Look(registry.Clusters.Single().Publication.Analysis, _age, _clock.GetUtcNow());
+                fired.AddRange(_firing.ExceptBy(before.Select(alert => alert.Message.Key), alert => alert.Message.Key));
             }
         }
         return fired;

@@ -33,30 +33,16 @@ internal sealed class AlertDispatcher
         AlertingConfig config
     )
     {
-        foreach (var alert in cluster.Active.Where(alert => alert.State == AlertState.Firing))
+        foreach (var alert in cluster.Active)
         {
-            if (GetLabels(alert.Labels.Pairs, config) is not { } labels)
+            var restarts = isSaved && sends && !DirectRules.IsWatchdog(alert.Rule);
+            var expiry = restarts ? ExpiryOverRestarts : Expiry;
+            if (CreateMessage(alert, cluster.Site, at, wall, expiry, config) is not { } message)
             {
                 continue;
             }
-            alert.StartsAt ??= wall - TimeSpan.FromSeconds(at.SteadySeconds - alert.FiredAt!.Value);
             alert.WasSent |= sends;
-            var ends = wall + (isSaved && sends && !DirectRules.IsWatchdog(alert.Rule) ? ExpiryOverRestarts : Expiry);
-            var name = alert.Labels["cluster"];
-            yield return new(
-                [.. labels],
-                alert.GetTexts(at, cluster.Site).Annotations,
-                // If the clock was set back it would end before it started, which Alertmanager rejects.
-                alert.StartsAt.Value < ends
-                    ? alert.StartsAt.Value
-                    : ends,
-                ends,
-                Resolved: false,
-                new Uri(
-                    cluster.Site.Page!,
-                    name == DirectRules.AllClusters ? "" : $"?cluster={Uri.EscapeDataString(name)}"
-                ).AbsoluteUri
-            )
+            yield return message with
             {
                 Sending =
                     sends ? Sending.Always
@@ -64,6 +50,38 @@ internal sealed class AlertDispatcher
                     : Sending.UntilTakenOver,
             };
         }
+    }
+
+    /// <returns>Null if it does not fire, or if the configuration drops it.</returns>
+    public static AlertMessage? CreateMessage(
+        ActiveAlert alert,
+        AlertSite site,
+        Instant at,
+        DateTimeOffset wall,
+        TimeSpan expiry,
+        AlertingConfig config
+    )
+    {
+        if (alert.State != AlertState.Firing || GetLabels(alert.Labels.Pairs, config) is not { } labels)
+        {
+            return null;
+        }
+        alert.StartsAt ??= wall - TimeSpan.FromSeconds(at.SteadySeconds - alert.FiredAt!.Value);
+        var ends = wall + expiry;
+        var name = alert.Labels["cluster"];
+        return new(
+            [.. labels],
+            alert.GetTexts(at, site).Annotations,
+            // If the clock was set back it would end before it started, which Alertmanager rejects.
+            alert.StartsAt.Value < ends
+                ? alert.StartsAt.Value
+                : ends,
+            ends,
+            Resolved: false,
+            site.Page is null ? ""
+                : name == DirectRules.AllClusters ? site.Page.AbsoluteUri
+                : new Uri(site.Page, $"?cluster={Uri.EscapeDataString(name)}").AbsoluteUri
+        );
     }
 
     /// <summary>Whether somebody has scraped for so long that Prometheus sends the alert.</summary>
