@@ -223,7 +223,7 @@ public sealed class ClusterView(
     /// <param name="address">host:port. It is asked by plain HTTP, as the raft port speaks nothing else.</param>
     public async Task<int?> ReadStatusAsync(string address, CancellationToken ct)
     {
-        var api = HttpApi.Create<IClustermgrReads>(transport, new Uri($"http://{address}"));
+        var api = HttpApi.Create<IStatReads>(transport, new Uri($"http://{address}"));
         try
         {
             return await Deadline.RunAsync(

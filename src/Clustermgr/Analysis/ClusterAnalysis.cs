@@ -50,18 +50,11 @@ public sealed record ClusterAnalysis
     /// <summary>Whether they can write, whatever canaries have tried.</summary>
     public ClientAnswer? ConcludedWrites { get; init; }
 
-    private ImmutableArray<Condition> _conditions;
-
     /// <summary>What may be wrong, each decided here and nowhere else.</summary>
-    public ImmutableArray<Condition> Conditions =>
-        _conditions.IsDefault ? _conditions = Analysis.Conditions.Find(this) : _conditions;
+    public ImmutableArray<Condition> Conditions { get; private set; } = [];
 
     /// <summary>What was wrong in earlier analyses.</summary>
-    public ImmutableArray<PastCondition> Earlier
-    {
-        get;
-        init => (field, _incidents) = (value, default);
-    } = [];
+    public ImmutableArray<PastCondition> Earlier { get; private init; } = [];
 
     /// <summary>What was wrong, and is not known now.</summary>
     public IEnumerable<PastCondition> NotKnownAnyMore =>
@@ -74,18 +67,20 @@ public sealed record ClusterAnalysis
             ?? Conditions.FirstOrDefault(one => one.IsAboutSame(new(condition.Name, default)))
         )?.State;
 
-    /// <summary>What a later analysis says if it knows less than this one, and since when. Nothing is decided for it:
-    /// what nobody has read needs no memory.</summary>
-    public ImmutableArray<PastCondition> Remember() =>
-        _conditions.IsDefaultOrEmpty
-            ? Earlier
-            :
-            [
-                .. NotKnownAnyMore,
-                .. _conditions
-                    .Where(one => one.State == ConditionState.Yes)
-                    .Select(one => new PastCondition(one, GetBegin(one), Snapshot.At)),
-            ];
+    /// <summary>Analyses the next snapshot. It remembers what was wrong, and since when.</summary>
+    public ClusterAnalysis Continue(ClusterSnapshot next) =>
+        Create(
+            next,
+            Conditions.IsEmpty
+                ? Earlier
+                :
+                [
+                    .. NotKnownAnyMore,
+                    .. Conditions
+                        .Where(one => one.State == ConditionState.Yes)
+                        .Select(one => new PastCondition(one, GetBegin(one), Snapshot.At)),
+                ]
+        );
 
     /// <summary>Since when a condition holds, as far as this program has seen.</summary>
     public DateTimeOffset GetBegin(Condition condition) =>
@@ -142,16 +137,15 @@ public sealed record ClusterAnalysis
     /// exporters know: where the network is split, each of them takes the members on the other side for dead.</summary>
     public ClusterAnalysis Scraped =>
         Snapshot.Settings.Beside is { } own
-            ? FromSnapshot(
+            ? Create(
                 Snapshot with
                 {
                     Members = [Snapshot.Members.First(member => member.Name == own)],
                     Settings = Snapshot.Settings with { Sidecar = true, Beside = null },
-                }
-            ) with
-            {
-                Whole = MayBeCutOff ? null : this,
-            }
+                },
+                [],
+                MayBeCutOff ? null : this
+            )
             : this;
 
     /// <summary>Whether the exporter's own machine may be cut off from the cluster: no packet comes from so many
@@ -160,7 +154,13 @@ public sealed record ClusterAnalysis
         Snapshot.Members.Count(member => member.Silence != Silence.Vanished) * 2 <= Snapshot.Members.Length;
 
     /// <summary>Analyses a snapshot. Pure: the same snapshot gives the same facts.</summary>
-    public static ClusterAnalysis FromSnapshot(ClusterSnapshot snapshot)
+    public static ClusterAnalysis FromSnapshot(ClusterSnapshot snapshot) => Create(snapshot, []);
+
+    private static ClusterAnalysis Create(
+        ClusterSnapshot snapshot,
+        ImmutableArray<PastCondition> earlier,
+        ClusterAnalysis? whole = null
+    )
     {
         var leader = Leadership.FindLeader(snapshot);
         ImmutableArray<PeerView> peers = leader is null ? [] : PeerView.FromLeader(leader, snapshot);
@@ -188,9 +188,11 @@ public sealed record ClusterAnalysis
                 && snapshot.Services.GetReturnedBlobnodes(snapshot.At).Count > 0
             );
         var concluded = ClientAnswers.FromMembers(snapshot, writes)?.BecauseOf(deaf, areHostsBack);
-        return new ClusterAnalysis
+        var analysis = new ClusterAnalysis
         {
             Snapshot = snapshot,
+            Earlier = earlier,
+            Whole = whole,
             Leader = leader,
             Peers = peers,
             MemberCount = list?.Voters.Length + list?.Learners.Length,
@@ -210,6 +212,8 @@ public sealed record ClusterAnalysis
             Writes = ClientAnswers.Write(snapshot, concluded)?.BecauseOf(deaf, areHostsBack),
             Reads = ClientAnswers.Read(snapshot),
         };
+        analysis.Conditions = Analysis.Conditions.Find(analysis);
+        return analysis;
     }
 }
 

@@ -154,60 +154,6 @@ public sealed record ClusterSnapshot
             ],
         };
 
-    /// <summary>
-    /// Carries what is known of the same cluster over to other settings: counters, first-seen times of disks, voters.
-    /// Members are identified by name and address.
-    /// </summary>
-    /// <param name="initial">An initial snapshot with the other settings.</param>
-    /// <param name="isSameCluster">True when it is known to be the same cluster even if its members changed, because
-    /// the DNS name that stands for them is the same.</param>
-    /// <returns>Null when most members differ: then it is another cluster with the same name.</returns>
-    public ClusterSnapshot? CarryOverTo(ClusterSnapshot initial, bool isSameCluster = false)
-    {
-        var mine = Members.ToDictionary(member => (member.Name, member.Address));
-        var stayed = initial.Members.Count(member => mine.ContainsKey((member.Name, member.Address)));
-        if (
-            initial.Cluster != Cluster
-            || (
-                !isSameCluster
-                && (
-                    initial.Settings.Sidecar != Settings.Sidecar
-                    || stayed * 2 < Math.Max(Members.Length, initial.Members.Length)
-                )
-            )
-        )
-        {
-            return null;
-        }
-        return this with
-        {
-            Settings = initial.Settings,
-            VolumeScan = initial.Settings.VolumeScanInterval > TimeSpan.Zero ? VolumeScan : null,
-            Scheduler = initial.Settings.SchedulerInterval > TimeSpan.Zero ? Scheduler : SchedulerRecord.None,
-            Proxies =
-                initial.Settings.SchedulerInterval > TimeSpan.Zero
-                    ? Proxies
-                    : [.. Proxies.Select(proxy => proxy.WithoutAnswers())],
-            Canaries =
-            [
-                .. initial.Canaries.Select(canary =>
-                    Canaries.FirstOrDefault(known => known.Access == canary.Access) ?? canary
-                ),
-            ],
-            Members =
-            [
-                .. initial.Members.Select(member => mine.GetValueOrDefault((member.Name, member.Address), member)),
-            ],
-            Switches =
-            [
-                .. Switches.Zip(
-                    initial.Switches,
-                    (known, anew) => known with { Expected = anew.Expected, AnsweredAt = null }
-                ),
-            ],
-        };
-    }
-
     /// <summary>By the names of a leader and of a member, while it is in doubt whether they are of one
     /// cluster.</summary>
     public ImmutableDictionary<(string Leader, string Member), CommitComparison> Commits { get; init; } =

@@ -78,9 +78,9 @@ public sealed class RemovalImpact(
             : "no volume would lack anything";
     }
 
-    public void Add(VolumePage page)
+    public void Add(VolumeBatch batch)
     {
-        foreach (var volume in page.Volumes)
+        foreach (var volume in batch.Volumes)
         {
             Add(volume);
         }

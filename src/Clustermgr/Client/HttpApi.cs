@@ -17,29 +17,28 @@ public static class HttpApi
     /// passes.</typeparam>
     /// <param name="transport">Not disposed with the client: the members of a cluster share one.</param>
     /// <param name="baseUrl">The paths of the interface are below it.</param>
-    [SuppressMessage(
-        "Reliability",
-        "CA2000",
-        Justification = "The client lives as long as the interface that it is behind."
-    )]
-    public static T Create<T>(HttpMessageHandler transport, Uri baseUrl) =>
-        RestService.ForGenerated<T>(
-            new HttpClient(transport, disposeHandler: false)
-            {
-                BaseAddress = baseUrl,
-                Timeout = Timeout.InfiniteTimeSpan,
-                // A caching proxy would go on answering for a member that is dead.
-                DefaultRequestHeaders = { { "User-Agent", BuildVersion.UserAgent }, { "Cache-Control", "no-cache" } },
-            },
-            RefitOptions
-        );
+    public static T Create<T>(HttpMessageHandler transport, Uri baseUrl) => Create<T>(CreateClient(transport, baseUrl));
 
     /// <summary>Creates the client of a member, which may require a token.</summary>
     public static T Create<T>(HttpMessageHandler transport, ClientOptions options, TimeProvider time) =>
-        Create<T>(
+        Create<T>(CreateClient(transport, options, time));
+
+    internal static T Create<T>(HttpClient client) => RestService.ForGenerated<T>(client, RefitOptions);
+
+    internal static HttpClient CreateClient(HttpMessageHandler transport, ClientOptions options, TimeProvider time) =>
+        CreateClient(
             options.Secret is { } secret ? new TokenHandler(secret, options.BaseUrl, time, transport) : transport,
             options.BaseUrl
         );
+
+    private static HttpClient CreateClient(HttpMessageHandler transport, Uri baseUrl) =>
+        new(transport, disposeHandler: false)
+        {
+            BaseAddress = baseUrl,
+            Timeout = Timeout.InfiniteTimeSpan,
+            // A caching proxy would go on answering for a member that is dead.
+            DefaultRequestHeaders = { { "User-Agent", BuildVersion.UserAgent }, { "Cache-Control", "no-cache" } },
+        };
 
     /// <summary>True for failures of the network. Any other exception is a bug and must not become an
     /// outcome.</summary>

@@ -26,9 +26,16 @@ public sealed class ClusterCollector(
 
     public DiskCollector Disks => field ??= new(this);
 
+    public NormalDiskCollector NormalDisks => field ??= new(this);
+
     public ServiceCollector Services => field ??= new(this);
 
     public VolumeCollector Volumes => field ??= new(this);
+
+    /// <summary>Null if schedulers and proxies are not asked, like the next.</summary>
+    public SchedulerCollector? Schedulers { get; init; }
+
+    public ProxyCollector? Proxies { get; init; }
 
     internal SteadyClock Clock => clock;
 

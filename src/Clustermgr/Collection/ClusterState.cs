@@ -21,7 +21,7 @@ public sealed class ClusterState(ClusterSnapshot start, SteadyClock clock, Analy
         lock (_applying)
         {
             var before = _analysis;
-            var after = ClusterAnalysis.FromSnapshot(
+            var after = before.Continue(
                 answer(before.Snapshot) with
                 {
                     WallClockOffset = clock.WallClockOffset,

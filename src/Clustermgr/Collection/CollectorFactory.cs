@@ -51,32 +51,6 @@ public sealed class CollectorFactory(TimeProvider time, RequestObserver? request
         return known ?? start;
     }
 
-    /// <summary>Creates the collector of a cluster's scheduler.</summary>
-    /// <param name="transport">The connections of the cluster; the caller disposes them.</param>
-    /// <param name="state">Provides the registered schedulers and receives the answers.</param>
-    public SchedulerCollector CreateSchedulerCollector(
-        ClusterConfig cluster,
-        ExporterConfig config,
-        HttpMessageHandler transport,
-        ClusterState state
-    ) =>
-        new(
-            cluster,
-            config,
-            host => new SchedulerClient(transport, host, config.Timeout, config.MaxBodyBytes, time),
-            state,
-            Clock,
-            requestObserver
-        );
-
-    /// <inheritdoc cref="CreateSchedulerCollector"/>
-    public ProxyCollector CreateProxyCollector(
-        ClusterConfig cluster,
-        ExporterConfig config,
-        HttpMessageHandler transport,
-        ClusterState state
-    ) => new(cluster, new(transport, config.Timeout, time), state, Clock);
-
     /// <param name="transport">The connections of the cluster; the caller disposes them.</param>
     /// <param name="initial">The initial snapshot; null for an empty one.</param>
     public ClusterCollector CreateCollector(
@@ -89,7 +63,14 @@ public sealed class CollectorFactory(TimeProvider time, RequestObserver? request
     {
         var state = new ClusterState(initial ?? CreateSnapshot(cluster, config, null, out _), Clock, analysisObserver);
         var clients = cluster.Members.Select(member => CreateClient(member, cluster, config, transport));
-        return new ClusterCollector([.. clients], state, Clock, requestObserver);
+        var asksServices = config.SchedulerInterval > TimeSpan.Zero;
+        return new ClusterCollector([.. clients], state, Clock, requestObserver)
+        {
+            Schedulers = asksServices ? new(cluster, config, Connect, state, Clock, requestObserver) : null,
+            Proxies = asksServices ? new(cluster, new(transport, config.Timeout, time), state, Clock) : null,
+        };
+
+        SchedulerClient Connect(Uri host) => new(transport, host, config.Timeout, config.MaxBodyBytes, time);
     }
 
     /// <summary>Creates the client of a member, or of a leader that a member names, with the secret and the

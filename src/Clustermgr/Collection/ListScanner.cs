@@ -1,47 +1,47 @@
 namespace Clustermgr.Collection;
 
 /// <summary>
-/// Reads a whole list page by page with low impact: one page in flight, a pause after each that bounds the share of a
-/// member's time, followers before the leader. A page that fails is read again, but none before it.
+/// Reads a whole list batch by batch with low impact: one batch in flight, a pause after each that bounds the share of a
+/// member's time, followers before the leader. A batch that fails is read again, but none before it.
 /// </summary>
-/// <param name="readPage">Reads one page from a member and counts the request.</param>
+/// <param name="readBatch">Reads one batch from a member and counts the request.</param>
 /// <param name="createScan">Creates an empty result with its start time.</param>
 /// <param name="dutyCycle">Share of a member's time that the scan may use, from 0 to 1.</param>
-public sealed class ListScanner<TPage, TScan>(
-    Func<int, ulong, CancellationToken, Task<Answer<TPage>>> readPage,
+public sealed class ListScanner<TBatch, TScan>(
+    Func<int, ulong, CancellationToken, Task<Answer<TBatch>>> readBatch,
     Func<DateTimeOffset, TScan> createScan,
     ClusterState state,
     SteadyClock clock,
     double dutyCycle
 )
-    where TPage : class, IListPage
-    where TScan : class, IListScan<TPage, TScan>
+    where TBatch : class, IListBatch
+    where TScan : class, IListScan<TBatch, TScan>
 {
-    /// <summary>Pause before the first retry of a page; doubled for each further one.</summary>
+    /// <summary>Pause before the first retry of a batch; doubled for each further one.</summary>
     private static readonly TimeSpan FirstPause = TimeSpan.FromSeconds(2);
 
     private static readonly TimeSpan MaxPause = TimeSpan.FromMinutes(1);
 
-    /// <summary>A scan that has failed for longer starts again, since its pages are out of date.</summary>
+    /// <summary>A scan that has failed for longer starts again, since its batches are out of date.</summary>
     private static readonly TimeSpan MaxInterruption = TimeSpan.FromHours(1);
 
-    /// <summary>Maximum number of pages, in case a list never ends.</summary>
-    private const int MaxPages = 100_000;
+    /// <summary>Maximum number of batches, in case a list never ends.</summary>
+    private const int MaxBatches = 100_000;
 
     /// <summary>Number of failures in a row after which the scan is given up; unlimited unless set.</summary>
     public int MaxFailures { get; init; } = int.MaxValue;
 
-    /// <param name="onPage">Called with each page as it arrives.</param>
+    /// <param name="onBatch">Called with each batch as it arrives.</param>
     /// <returns>Null when the list does not end, or was given up.</returns>
     /// <exception cref="OperationCanceledException"><paramref name="ct"/> was cancelled.</exception>
-    public async Task<TScan?> ScanAsync(Action<TPage, TScan>? onPage, CancellationToken ct)
+    public async Task<TScan?> ScanAsync(Action<TBatch, TScan>? onBatch, CancellationToken ct)
     {
         var scan = createScan(clock.Now);
         var marker = 0UL;
         var markers = new HashSet<ulong>();
         var failures = 0;
         var turn = 0;
-        while (markers.Count < MaxPages && failures < MaxFailures)
+        while (markers.Count < MaxBatches && failures < MaxFailures)
         {
             if (failures > 0 && clock.Now - scan.At > MaxInterruption)
             {
@@ -49,12 +49,12 @@ public sealed class ListScanner<TPage, TScan>(
                 marker = 0;
                 markers.Clear();
             }
-            var answer = SelectMember(turn) is { } member ? await readPage(member, marker, ct) : default;
-            // A marker that comes again would return the same pages forever. One that falls is none of the server's
+            var answer = SelectMember(turn) is { } member ? await readBatch(member, marker, ct) : default;
+            // A marker that comes again would return the same batches forever. One that falls is none of the server's
             // errors: with a filter, ids are ordered as text.
             if (
-                answer.Value is not { } page
-                || !(page.IsEmpty ? scan.IsComplete(state.Analysis) : markers.Add(page.Marker))
+                answer.Value is not { } batch
+                || !(batch.IsEmpty ? scan.IsComplete(state.Analysis) : markers.Add(batch.Marker))
             )
             {
                 // Switch to another member, and stay with it.
@@ -68,17 +68,17 @@ public sealed class ListScanner<TPage, TScan>(
                 continue;
             }
             failures = 0;
-            if (page.IsEmpty)
+            if (batch.IsEmpty)
             {
                 return scan.Complete(clock.Now);
             }
-            scan = scan.Add(page, clock.Now);
-            marker = page.Marker;
+            scan = scan.Add(batch, clock.Now);
+            marker = batch.Marker;
             if (!scan.IsWithinLimits)
             {
                 return null; // larger than any real cluster
             }
-            onPage?.Invoke(page, scan);
+            onBatch?.Invoke(batch, scan);
             await clock.DelayAsync(answer.Took * ((1 / dutyCycle) - 1), ct);
         }
         return null;

@@ -1,8 +1,23 @@
+using Clustermgr.Collection;
+
 namespace Clustermgr.Analysis;
 
-/// <summary>The rules between sources: what an answer of one says of the others.</summary>
+/// <summary>All sources, and the rules between them: what an answer of one says of the others.</summary>
 public static class AllSources
 {
+    /// <summary>In the order of their first reads.</summary>
+    public static readonly ImmutableArray<Source> All =
+    [
+        new StatSource(),
+        new SwitchSource(),
+        new DiskSource(),
+        new ServiceSource(),
+        new SchedulerSource(),
+        new ProxySource(),
+        new VolumeSource(),
+        new CanarySource(),
+    ];
+
     /// <summary>Counts one request of any endpoint and drops stale data.</summary>
     public static ClusterSnapshot CountRequest(
         this ClusterSnapshot before,
@@ -28,14 +43,37 @@ public static class AllSources
         return (before with { At = at, Members = before.Members.SetItem(index, member) }).DropStale();
     }
 
-    /// <summary>Drops values that were not read again within StaleAfter intervals.</summary>
     internal static ClusterSnapshot DropStale(this ClusterSnapshot snapshot) =>
-        snapshot
-            .WithoutStaleSwitches()
-            .WithoutStaleDisks()
-            .WithoutStaleScans()
-            .WithoutStaleTasks()
-            .WithoutStaleServices();
+        All.Aggregate(snapshot, static (known, source) => source.DropStale(known));
+
+    /// <summary>Carries what is known of the same cluster over to other settings: counters, first-seen times of disks,
+    /// voters.</summary>
+    /// <param name="initial">An initial snapshot with the other settings.</param>
+    /// <param name="isSameCluster">True when it is known to be the same cluster even if its members changed, because
+    /// the DNS name that stands for them is the same.</param>
+    /// <returns>Null when most members differ: then it is another cluster with the same name.</returns>
+    public static ClusterSnapshot? CarryOverTo(
+        this ClusterSnapshot before,
+        ClusterSnapshot initial,
+        bool isSameCluster = false
+    )
+    {
+        var stayed = initial.Members.Count(member =>
+            before.Members.Any(one => (one.Name, one.Address) == (member.Name, member.Address))
+        );
+        isSameCluster |=
+            initial.Settings.Sidecar == before.Settings.Sidecar
+            && stayed * 2 >= Math.Max(before.Members.Length, initial.Members.Length);
+        return initial.Cluster == before.Cluster && isSameCluster
+            ? All.Aggregate(
+                before with
+                {
+                    Settings = initial.Settings,
+                },
+                (known, source) => source.CarryOver(known, initial)
+            )
+            : null;
+    }
 
     /// <summary>Corrects the last answers by what is known now: /stat is read before the lists.</summary>
     internal static ClusterSnapshot WithCompleteDisks(this ClusterSnapshot next) =>

@@ -6,7 +6,7 @@ namespace ClustermgrExporter.Alerting;
 /// <param name="ExporterMetrics">The exporter's own series.</param>
 internal sealed record AlertingServices(
     ClusterRegistry Registry,
-    ExporterPage ExporterMetrics,
+    ExporterMetrics ExporterMetrics,
     ExporterTelemetry Telemetry,
     NameResolver Names,
     TimeProvider Time,

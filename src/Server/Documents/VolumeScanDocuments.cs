@@ -5,7 +5,7 @@ internal sealed class VolumeScanDocument(ClusterSnapshot snapshot, VolumeScan sc
 {
     public string At => JsonText.FormatTime(snapshot.ToWallClock(scan.At));
     public double Seconds => Math.Round((scan.At - scan.BeganAt).TotalSeconds, 3);
-    public int Pages => scan.Pages;
+    public int Pages => scan.Batches;
     public long Bytes => scan.Bytes;
     public long Volumes => scan.Volumes;
     public long Degraded => scan.Degraded;

@@ -11,7 +11,7 @@ internal sealed class RunningExporter : IAsyncDisposable
     private readonly ExporterTelemetry _telemetry;
     private readonly NameResolver _names = new();
     private readonly ActiveConfig _config;
-    private readonly ExporterPage _exporterPage;
+    private readonly ExporterMetrics _exporterPage;
     private RuleMonitor? _rules;
     private ExporterServer? _server;
 
@@ -33,7 +33,7 @@ internal sealed class RunningExporter : IAsyncDisposable
             canary => CollectorFactory.CreateCanaryTransport(canary, _names)
         );
         _config = new ActiveConfig(config, Registry, descriptors, time, log, options.StoragePath);
-        _exporterPage = new ExporterPage(_telemetry, time);
+        _exporterPage = new ExporterMetrics(_telemetry, time);
         Site = new PageRouter(options, Registry, _exporterPage, time, () => Reload?.Invoke() ?? Task.FromResult(false));
     }
 

@@ -45,15 +45,8 @@ internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory h
         var found = ClusterChanges.Between(before, after).ToList();
         lock (_publishing)
         {
-            var shown = _page.Analysis;
-            _page = _page with
-            {
-                Analysis = after with
-                {
-                    Earlier = shown.Remember(),
-                    IsExporterCutOff = ClusterFacts.IsBlind(after) && IsExporterCutOff(),
-                },
-            };
+            var isCutOff = ClusterFacts.IsBlind(after) && IsExporterCutOff();
+            _page = _page with { Analysis = isCutOff ? after with { IsExporterCutOff = true } : after };
             Record(found);
         }
         _hasChanged |= found.Count > 0 || before.Snapshot.PolledOnce != after.Snapshot.PolledOnce;

@@ -205,19 +205,8 @@ internal sealed class ClusterRegistry(
             Previous = continues ? before!.Publication : null,
             IsExporterCutOff = () => IsCutOff,
         };
-        var members = connections.Members;
-        var collector = _collectors.CreateCollector(cluster, config, members, start, publication.Publish);
-        var asksServices = config.SchedulerInterval > TimeSpan.Zero;
-        var poller = new ClusterPoller(
-            cluster,
-            config,
-            collector,
-            asksServices ? _collectors.CreateSchedulerCollector(cluster, config, members, collector.State) : null,
-            asksServices ? _collectors.CreateProxyCollector(cluster, config, members, collector.State) : null,
-            publication,
-            _scheduler,
-            time
-        );
+        var collector = _collectors.CreateCollector(cluster, config, connections.Members, start, publication.Publish);
+        var poller = new ClusterPoller(cluster, config, collector, publication, _scheduler, time);
         var stop = new CancellationTokenSource();
         var canaries =
             connections.Canary is { } access && cluster.Canary is { } canary

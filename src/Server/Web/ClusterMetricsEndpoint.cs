@@ -7,7 +7,7 @@ namespace ClustermgrExporter.Web;
 /// Pages of metrics of some clusters: /metrics?cluster=NAME, which may be repeated, and /probe?cluster=NAME, one
 /// cluster's page with probe_success.
 /// </summary>
-internal sealed class ClusterMetricsEndpoint(ClusterRegistry registry, ExporterPage exporter, TimeProvider clock)
+internal sealed class ClusterMetricsEndpoint(ClusterRegistry registry, ExporterMetrics exporter, TimeProvider clock)
 {
     private const int MaxNames = 100;
 

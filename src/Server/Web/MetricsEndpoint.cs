@@ -11,7 +11,7 @@ namespace ClustermgrExporter.Web;
 /// <param name="last">The lines that end the page; null for the exporter's own.</param>
 internal sealed class MetricsEndpoint(
     Func<ImmutableArray<ClusterPage>> clusters,
-    ExporterPage exporter,
+    ExporterMetrics exporter,
     bool whole = false,
     Func<ExporterLines>? last = null
 )
@@ -71,7 +71,7 @@ internal sealed class MetricsEndpoint(
         try
         {
             var lines = last?.Invoke() ?? exporter.GetCurrent();
-            return Render(new MetricsPage(clusters(), lines), format, gzip);
+            return Render(new MetricsBody(clusters(), lines), format, gzip);
         }
         finally
         {
@@ -83,7 +83,7 @@ internal sealed class MetricsEndpoint(
     }
 
     /// <summary>The bytes of a page as they are sent.</summary>
-    internal static ReadOnlyMemory<byte> Render(MetricsPage page, MetricsFormat format, bool gzip)
+    internal static ReadOnlyMemory<byte> Render(MetricsBody page, MetricsFormat format, bool gzip)
     {
         var target = new MemoryStream();
         if (gzip)

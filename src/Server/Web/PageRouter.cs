@@ -13,7 +13,7 @@ internal sealed class PageRouter
     public const string Rest = "rest";
 
     private readonly Dictionary<string, RouteEndpoint> _pages = new(StringComparer.Ordinal);
-    private readonly ExporterPage _exporterPage;
+    private readonly ExporterMetrics _exporterPage;
     private readonly RouteEndpoint _cluster,
         _unknownApi,
         _notFound;
@@ -22,18 +22,18 @@ internal sealed class PageRouter
     public PageRouter(
         ServerOptions options,
         ClusterRegistry registry,
-        ExporterPage exporterPage,
+        ExporterMetrics exporterMetrics,
         TimeProvider time,
         Func<Task<bool>> reload
     )
     {
         var telemetryPath = options.TelemetryPath;
-        _exporterPage = exporterPage;
-        var metrics = new MetricsEndpoint(() => registry.Pages, exporterPage, whole: true);
-        var selected = new ClusterMetricsEndpoint(registry, exporterPage, time);
-        var status = new StatusPage(registry, telemetryPath, options.PeerUrls, exporterPage);
+        _exporterPage = exporterMetrics;
+        var metrics = new MetricsEndpoint(() => registry.Pages, exporterMetrics, whole: true);
+        var selected = new ClusterMetricsEndpoint(registry, exporterMetrics, time);
+        var status = new StatusPage(registry, telemetryPath, options.PeerUrls, exporterMetrics);
         var lifecycle = new LifecycleEndpoints(options, registry, reload);
-        var api = new ApiEndpoints(registry, telemetryPath, exporterPage.Telemetry.Alerting);
+        var api = new ApiEndpoints(registry, telemetryPath, exporterMetrics.Telemetry.Alerting);
         Add(PagePaths.Status, status.ServeAsync);
         foreach (var file in PagePaths.Documents)
         {

@@ -11,7 +11,7 @@ internal sealed class StatusPage(
     ClusterRegistry registry,
     string telemetryPath,
     ImmutableArray<Uri> peers,
-    ExporterPage exporter
+    ExporterMetrics exporter
 )
 {
     public Task ServeAsync(HttpContext context)

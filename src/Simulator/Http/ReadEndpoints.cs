@@ -64,7 +64,7 @@ internal sealed class ReadEndpoints(SimulationState state)
         ListDisks(state.Inventory.ShardnodeDisks, request);
 
     public SimulatedAnswer DroppingList(Member member, SimulatedRequest request) =>
-        CreateDiskPage(state.Inventory.Disks.FindAll(d => d.Dropping), 0);
+        CreateDiskBatch(state.Inventory.Disks.FindAll(d => d.Dropping), 0);
 
     public SimulatedAnswer ServiceList(Member member, SimulatedRequest request) =>
         ListServices(state.Services.Where(service => service.Name != SimulatedAccess.Service && service.IsRegistered));
@@ -104,7 +104,7 @@ internal sealed class ReadEndpoints(SimulationState state)
         var most = state.Options.Version == ServerVersion.V32 ? 500 : 2000;
         var count = (int)Math.Min(request.Number("count")!.Value, most);
         var page = state.Volumes.All.Where(v => v.Id > request.Number("marker")).Take(count).ToList();
-        return CreateVolumePage(member, page, page.LastOrDefault()?.Id ?? 0);
+        return CreateVolumeBatch(member, page, page.LastOrDefault()?.Id ?? 0);
     }
 
     public SimulatedAnswer VolumeListV2(Member member, SimulatedRequest request)
@@ -112,7 +112,7 @@ internal sealed class ReadEndpoints(SimulationState state)
         var status = (VolumeStatus)request.Number("status")!.Value;
         return status == VolumeStatus.Idle ? SimulatedAnswer.Error(931, "not support idle status")
             : !Enum.IsDefined(status) ? SimulatedAnswer.IllegalArguments
-            : CreateVolumePage(member, state.Volumes.All.FindAll(v => v.Status == status), 0);
+            : CreateVolumeBatch(member, state.Volumes.All.FindAll(v => v.Status == status), 0);
     }
 
     private SimulatedAnswer ListDisks(List<Disk> disks, SimulatedRequest request)
@@ -140,10 +140,10 @@ internal sealed class ReadEndpoints(SimulationState state)
                 ? found.OrderBy(d => d.Id.ToString(CultureInfo.InvariantCulture), StringComparer.Ordinal)
                 : found;
         var page = ordered.SkipWhile(d => marker != 0 && d.Id != marker).Skip(marker == 0 ? 0 : 1).Take(count).ToList();
-        return CreateDiskPage(page, page.LastOrDefault()?.Id ?? 0);
+        return CreateDiskBatch(page, page.LastOrDefault()?.Id ?? 0);
     }
 
-    private SimulatedAnswer CreateDiskPage(List<Disk> disks, ulong marker)
+    private SimulatedAnswer CreateDiskBatch(List<Disk> disks, ulong marker)
     {
         state.Inventory.FillTo(state.Now);
         // v3.3 was seen to answer an empty list, master null.
@@ -185,7 +185,7 @@ internal sealed class ReadEndpoints(SimulationState state)
     }
 
     /// <summary>No volume: 200 with a body of no bytes and no content type.</summary>
-    private SimulatedAnswer CreateVolumePage(Member member, List<Volume> volumes, ulong marker)
+    private SimulatedAnswer CreateVolumeBatch(Member member, List<Volume> volumes, ulong marker)
     {
         if (volumes.Count == 0)
         {

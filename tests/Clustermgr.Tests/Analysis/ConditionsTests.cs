@@ -312,7 +312,7 @@ public sealed class ConditionsTests
         var snapshot = Healthy().Fold(DiskListKind.Broken, new DiskList(Start, [broken], false));
         snapshot = snapshot with
         {
-            HostChunks = new HostChunks(Start, Start).Add(new DiskPage([other], 8), Start).Complete(Start),
+            HostChunks = new HostChunks(Start, Start).Add(new DiskBatch([other], 8), Start).Complete(Start),
             Disks = snapshot.Disks with
             {
                 Progress = snapshot.Disks.Progress.Add(7, new(7, "disk_repair", 5, 5, Start, Start)),

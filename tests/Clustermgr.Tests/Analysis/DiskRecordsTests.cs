@@ -83,7 +83,7 @@ public sealed class DiskRecordsTests
         var record = ServiceRecord.Create(
             "proxy",
             registered,
-            new ServicePage([new("PROXY", "h1", "z0"), new("PROXY", "h9", "z9")]),
+            new ServiceList([new("PROXY", "h1", "z0"), new("PROXY", "h9", "z9")]),
             Start
         );
         Assert.Equal([new ServiceCount("proxy", "z0", 1, 1), new ServiceCount("proxy", "z1", 0, 1)], record.Counts);

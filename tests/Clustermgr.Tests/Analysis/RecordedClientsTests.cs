@@ -123,7 +123,7 @@ public sealed class RecordedClientsTests
         }
         if (row.Path.StartsWith("/volume/list", StringComparison.Ordinal))
         {
-            var volumes = VolumePageParser.Parse(row.Body, out _)!;
+            var volumes = VolumeBatchParser.Parse(row.Body, out _)!;
             return snapshot with
             {
                 CodeModes = new([new(CodeMode.Find("EC6P6"), 0, long.MaxValue)]),
@@ -132,7 +132,7 @@ public sealed class RecordedClientsTests
         }
         if (row.Path.EndsWith("=PROXY", StringComparison.Ordinal))
         {
-            var live = ServicePageParser.Parse(row.Body, out _)!;
+            var live = ServiceListParser.Parse(row.Body, out _)!;
             return snapshot.Apply(
                 ServiceRecord.Proxy,
                 ServiceRecord.Create(ServiceRecord.Proxy, live.Instances, live, at)

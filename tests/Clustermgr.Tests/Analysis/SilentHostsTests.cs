@@ -39,7 +39,7 @@ public sealed class SilentHostsTests
     [Fact]
     public void AUnitIsMissingOnceIfItsHostIsSilentAndItsDiskBroken()
     {
-        var page = new VolumePage(
+        var page = new VolumeBatch(
             [
                 new VolumeRow(1, 2, Missing: 0)
                 {
@@ -57,7 +57,7 @@ public sealed class SilentHostsTests
 
     private static HostChunks Listed() =>
         new HostChunks(Start, Start).Add(
-            new DiskPage(
+            new DiskBatch(
                 [.. Enumerable.Range(1, 6).Select(id => Disk((ulong)id, id <= 3 ? Silent : "http://10.1.0.2:8889"))],
                 6
             ),
@@ -71,7 +71,7 @@ public sealed class SilentHostsTests
         ServiceRecord.Create(
             "blobnode",
             [new("BLOBNODE", Silent, "z0"), new("BLOBNODE", "http://10.1.0.2:8889", "z0")],
-            new ServicePage([.. live.Select(host => new ServiceInstance("BLOBNODE", host, "z0"))]),
+            new ServiceList([.. live.Select(host => new ServiceInstance("BLOBNODE", host, "z0"))]),
             Start
         );
 }

@@ -64,7 +64,7 @@ public sealed class StalenessTests
             .Fold(DiskListKind.Broken, new DiskList(Start, [disk], false))
             .Apply(
                 "proxy",
-                ServiceRecord.Create("proxy", [new ServiceInstance("PROXY", "h", "z0")], new ServicePage([]), Start)
+                ServiceRecord.Create("proxy", [new ServiceInstance("PROXY", "h", "z0")], new ServiceList([]), Start)
             );
         var fresh = read.Says(0, Leader(1, 5, [1, 2, 3]), at: 180);
         Assert.Single(fresh.Disks.Disks);

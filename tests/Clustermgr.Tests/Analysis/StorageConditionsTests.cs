@@ -158,7 +158,10 @@ public sealed class StorageConditionsTests
         };
 
         AssertHolds(
-            Healthy().Apply(new VolumeScan(Start, Start) { Counts = counts.ToImmutableSortedDictionary() }),
+            Healthy() with
+            {
+                VolumeScan = new VolumeScan(Start, Start) { Counts = counts.ToImmutableSortedDictionary() },
+            },
             "volume_at_risk: 2 volumes of EC6P6 may have lost data already. 4 volumes of EC6P6 have nothing left to lose. "
                 + WorstCase,
             $"volume_one_loss_left: 1 volume of EC6P6 can lose only one more unit. {WorstCase}"

@@ -135,12 +135,12 @@ public sealed class VolumeTests
         new(id, $"http://{host}:8889", "/data", "z0", "", false) { FreeChunks = free, UsedChunks = 0 };
 
     private static HostChunks Hosts(params DiskReading[] disks) =>
-        new HostChunks(default, default).Add(new DiskPage([.. disks], 9), default).Complete(default);
+        new HostChunks(default, default).Add(new DiskBatch([.. disks], 9), default).Complete(default);
 
     private static VolumeRow Row(ulong id, int mode, int missing, params (ulong Disk, string Host)[] units) =>
         new(id, mode, missing) { Units = [.. units.Select(unit => new VolumeUnit(unit.Disk, unit.Host))] };
 
-    private static VolumePage Page(params VolumeRow[] rows) => new([.. rows], 99, 1);
+    private static VolumeBatch Page(params VolumeRow[] rows) => new([.. rows], 99, 1);
 
     private static VolumeScan Scan(params VolumeRow[] rows) =>
         new VolumeScan(DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch).Add(Page(rows), DateTimeOffset.UnixEpoch);

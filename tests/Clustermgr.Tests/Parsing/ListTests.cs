@@ -160,6 +160,6 @@ public sealed class ListTests : AskingTests
         );
     }
 
-    private Task<Answer<DiskPage>> DisksOfAsync(string body) =>
+    private Task<Answer<DiskBatch>> DisksOfAsync(string body) =>
         AnswerOfAsync(200, body, client => client.ListDisksAsync(DiskListKind.Broken, 0, Ct));
 }

@@ -29,8 +29,8 @@ public sealed partial class ParserProperties : AskingTests
                 {
                     ReadsOrSaysWhy(StatParser.Parse, bytes);
                     ReadsOrSaysWhy(SwitchParser.Parse, bytes);
-                    ReadsOrSaysWhy(DiskPageParser.Parse, bytes);
-                    ReadsOrSaysWhy(ServicePageParser.Parse, bytes);
+                    ReadsOrSaysWhy(DiskBatchParser.Parse, bytes);
+                    ReadsOrSaysWhy(ServiceListParser.Parse, bytes);
                     Assert.NotNull(ErrorBody.Parse(bytes).Text);
                 }
             )
@@ -73,7 +73,7 @@ public sealed partial class ParserProperties : AskingTests
                 Damaged([disks]).ToArbitrary(),
                 bytes =>
                 {
-                    var page = ReadsOrSaysWhy(DiskPageParser.Parse, bytes);
+                    var page = ReadsOrSaysWhy(DiskBatchParser.Parse, bytes);
                     var text = Encoding.UTF8.GetString(bytes);
                     Assert.All(
                         page?.Disks ?? [],
@@ -91,7 +91,7 @@ public sealed partial class ParserProperties : AskingTests
                 Damaged([services]).ToArbitrary(),
                 bytes =>
                 {
-                    ReadsOrSaysWhy(ServicePageParser.Parse, bytes);
+                    ReadsOrSaysWhy(ServiceListParser.Parse, bytes);
                 }
             )
             .Check(FsConfig.QuickThrowOnFailure.WithReplay(1, 1).WithMaxTest(1000));

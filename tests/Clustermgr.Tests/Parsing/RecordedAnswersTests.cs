@@ -79,7 +79,7 @@ public sealed class RecordedAnswersTests : AskingTests
         Assert.Contains(lists, list => list.Body.Contains("\"status\":3", StringComparison.Ordinal));
         foreach (var list in lists)
         {
-            var page = DiskPageParser.Parse(list.Utf8, out var reason);
+            var page = DiskBatchParser.Parse(list.Utf8, out var reason);
             Assert.True(page is not null, $"{list.File}: {reason}");
             var json = JsonNode.Parse(list.Body)!;
             Assert.Equal((ulong)json["marker"]!, page.Marker);
@@ -96,7 +96,7 @@ public sealed class RecordedAnswersTests : AskingTests
                     )),
                 page.Disks
             );
-            var counted = DiskPageParser.ParseWithChunks(list.Utf8, out reason);
+            var counted = DiskBatchParser.ParseWithChunks(list.Utf8, out reason);
             Assert.True(counted is not null, $"{list.File}: {reason}");
             Assert.Equal(
                 json["disks"]!.AsArray().Select(disk => (long?)disk!["free_chunk_cnt"]),
@@ -111,9 +111,9 @@ public sealed class RecordedAnswersTests : AskingTests
     public void ADiskWithoutItsChunksSpoilsTheListThatCountsThemAlone()
     {
         var body = DiskWith("");
-        Assert.Null(DiskPageParser.ParseWithChunks(body, out var reason));
+        Assert.Null(DiskBatchParser.ParseWithChunks(body, out var reason));
         Assert.Contains("disks[].free_chunk_cnt", reason, StringComparison.Ordinal);
-        Assert.NotNull(DiskPageParser.Parse(body, out _));
+        Assert.NotNull(DiskBatchParser.Parse(body, out _));
     }
 
     [Theory]
@@ -122,7 +122,7 @@ public sealed class RecordedAnswersTests : AskingTests
     [InlineData("9223372036854775808")]
     public void ADiskWhoseChunksCannotBeRightHasNone(string free)
     {
-        var page = DiskPageParser.ParseWithChunks(
+        var page = DiskBatchParser.ParseWithChunks(
             DiskWith($",\"free_chunk_cnt\":{free},\"used_chunk_cnt\":5"),
             out var reason
         );
@@ -143,7 +143,7 @@ public sealed class RecordedAnswersTests : AskingTests
     {
         foreach (var list in Recorded.Answers("/service/list").Where(a => a.Status == 200))
         {
-            var page = ServicePageParser.Parse(list.Utf8, out var reason);
+            var page = ServiceListParser.Parse(list.Utf8, out var reason);
             Assert.True(page is not null, $"{list.File}: {reason}");
             var nodes = JsonNode.Parse(list.Body)!["nodes"]?.AsArray() ?? [];
             Assert.Equal(

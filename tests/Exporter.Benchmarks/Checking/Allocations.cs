@@ -50,7 +50,7 @@ internal static class Allocations
         var own = new ExporterLines([], []);
         return Measure(() =>
         {
-            if (Compress(new MetricsPage([new ClusterPage(analysis)], own)) == 0)
+            if (Compress(new MetricsBody([new ClusterPage(analysis)], own)) == 0)
             {
                 throw new InvalidOperationException("nothing was compressed");
             }
@@ -61,7 +61,7 @@ internal static class Allocations
     public static (double Plain, double Gzip) BytesOfSeries()
     {
         var pages = Enumerable.Range(1, 100).Select(number => PolledCluster.Poll(number).Page);
-        var page = new MetricsPage([.. pages], new ExporterLines([], []));
+        var page = new MetricsBody([.. pages], new ExporterLines([], []));
         using var text = new MemoryStream();
         page.WriteTo(text, MetricsFormat.Text004);
         var lines = Encoding.UTF8.GetString(text.ToArray()).Split('\n', StringSplitOptions.RemoveEmptyEntries);
@@ -70,7 +70,7 @@ internal static class Allocations
     }
 
     /// <returns>Bytes of the compressed page.</returns>
-    private static int Compress(MetricsPage page) =>
+    private static int Compress(MetricsBody page) =>
         MetricsEndpoint.Render(page, MetricsFormat.Text004, gzip: true).Length;
 
     private static double Measure(Action work)

@@ -22,7 +22,7 @@ public class ScrapeBenchmarks
         var telemetry = new ExporterTelemetry(() => config, () => ProcessReading.Read());
         _endpoint = new MetricsEndpoint(
             () => [.. clusters.Select(cluster => cluster.Page)],
-            new ExporterPage(telemetry, TimeProvider.System)
+            new ExporterMetrics(telemetry, TimeProvider.System)
         );
     }
 

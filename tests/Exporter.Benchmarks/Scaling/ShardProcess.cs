@@ -47,7 +47,7 @@ internal static partial class ShardProcess
         builder.Logging.ClearProviders();
         builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, 0));
         await using var app = builder.Build();
-        var own = new ExporterPage(telemetry, TimeProvider.System);
+        var own = new ExporterMetrics(telemetry, TimeProvider.System);
         app.Run(new MetricsEndpoint(() => registry.Pages, own).InvokeAsync);
         await app.StartAsync(ct);
         Console.WriteLine(app.Urls.Single());

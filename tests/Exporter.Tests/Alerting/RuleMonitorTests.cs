@@ -29,7 +29,7 @@ public sealed class RuleMonitorTests : IDisposable
         var telemetry = new ExporterTelemetry(ReadConfig, () => null);
         await using var monitor = new RuleMonitor(
             config,
-            new(registry, new ExporterPage(telemetry, _time), telemetry, new NameResolver(), _time, _log.Logger),
+            new(registry, new ExporterMetrics(telemetry, _time), telemetry, new NameResolver(), _time, _log.Logger),
             null
         );
         await monitor.Prepare(config, new AlertingConfig { Alertmanagers = [], HeartbeatUrl = receiver.Url })();

@@ -115,7 +115,7 @@ internal sealed class SimulatedExporter
         _telemetry.RulesVersion = RulesVersion ?? DirectRules.LoadShipped().Version;
         _telemetry.CertificateExpiry = () => CertificateExpiresAt;
         var own = _telemetry.Collect();
-        var bytes = Samples.Bytes(new MetricsPage(_running.Registry.Pages, own));
+        var bytes = Samples.Bytes(new MetricsBody(_running.Registry.Pages, own));
         var samples = new Dictionary<string, string>(StringComparer.Ordinal);
         foreach (var line in Encoding.UTF8.GetString(bytes).Split('\n'))
         {

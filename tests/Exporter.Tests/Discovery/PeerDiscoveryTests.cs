@@ -93,7 +93,7 @@ public sealed class PeerDiscoveryTests : IDisposable
         _cluster.Isolate(3);
         await RunUntilAsync(registry, analysis => analysis.QuorumMargin < 0 && analysis.NamedLeader == 0);
 
-        var page = Encoding.UTF8.GetString(Samples.Bytes(new MetricsPage(registry.Pages, Samples.NoOwnLines)));
+        var page = Encoding.UTF8.GetString(Samples.Bytes(new MetricsBody(registry.Pages, Samples.NoOwnLines)));
         Assert.Contains("cm-3:9998 answers but knows no leader.", page, StringComparison.Ordinal);
         Assert.DoesNotContain("10.0.0.1:9998", page, StringComparison.Ordinal);
         await registry.StopAsync();

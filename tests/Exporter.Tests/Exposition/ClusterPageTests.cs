@@ -44,12 +44,12 @@ public sealed class ClusterPageTests
         var told = new List<string>();
         var page = new ClusterPage(broken, (family, fault) => told.Add($"{family}: {fault.GetType().Name}"));
 
-        var lines = Families(Samples.Bytes(new MetricsPage([page], Samples.NoOwnLines)));
+        var lines = Families(Samples.Bytes(new MetricsBody([page], Samples.NoOwnLines)));
 
         Assert.NotEmpty(told);
         Assert.Equal(told.Distinct(), told);
         Assert.All(told, line => Assert.EndsWith(": NullReferenceException", line, StringComparison.Ordinal));
-        var whole = Families(Samples.Bytes(new MetricsPage([new ClusterPage(full)], Samples.NoOwnLines)));
+        var whole = Families(Samples.Bytes(new MetricsBody([new ClusterPage(full)], Samples.NoOwnLines)));
         Assert.Equal(whole.Where(family => !told.Contains($"{family.Key}: NullReferenceException")), lines);
 
         static List<KeyValuePair<string, string>> Families(byte[] page) =>

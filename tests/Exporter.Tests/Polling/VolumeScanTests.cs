@@ -43,7 +43,7 @@ public sealed class VolumeScanTests : IDisposable
         Assert.Equal([0UL, 200, 400, 600, 800, 1000, 1010], _asked.Select(page => page.Marker));
         Assert.DoesNotContain("10.0.0.1:9998", _asked.Select(page => page.Member)); // the leader
         var scan = polled.Analysis.Snapshot.VolumeScan!;
-        Assert.Equal((1010, 0, 6), (scan.Volumes, scan.Degraded, scan.Pages));
+        Assert.Equal((1010, 0, 6), (scan.Volumes, scan.Degraded, scan.Batches));
         // Six pauses of 49 times the duration of a page: a load of 2 %.
         Assert.Equal(2.94, (scan.At - scan.BeganAt).TotalSeconds, 0.5);
         Assert.Contains(

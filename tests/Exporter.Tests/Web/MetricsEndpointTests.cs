@@ -116,7 +116,7 @@ public sealed class MetricsEndpointTests : IAsyncLifetime
                 mayRender.Wait(Ct);
                 return [];
             },
-            new ExporterPage(Samples.Telemetry(), _clock)
+            new ExporterMetrics(Samples.Telemetry(), _clock)
         );
 
         var scrapes = Task.WhenAll(

@@ -36,7 +36,7 @@ internal sealed class MetricsServer : IAsyncDisposable
         builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, 0));
         var app = builder.Build();
         MetricsServer? server = null;
-        var own = new ExporterPage(
+        var own = new ExporterMetrics(
             new ExporterTelemetry(() => new ConfigState(true, Samples.Now, 1), () => Samples.Process),
             clock
         );

@@ -29,7 +29,7 @@ public sealed class SignalTests
         var site = new PageRouter(
             options,
             registry,
-            new ExporterPage(telemetry, TimeProvider.System),
+            new ExporterMetrics(telemetry, TimeProvider.System),
             TimeProvider.System,
             () => Task.FromResult(false)
         );

@@ -90,7 +90,7 @@ internal sealed class StatusSite : IAsyncDisposable
         var site = new PageRouter(
             options,
             polled.Registry,
-            new ExporterPage(telemetry, polled.Clock),
+            new ExporterMetrics(telemetry, polled.Clock),
             polled.Clock,
             reload ?? (() => Task.FromResult(false))
         );

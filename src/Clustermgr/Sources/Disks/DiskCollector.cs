@@ -76,7 +76,7 @@ public sealed class DiskCollector(ClusterCollector cluster)
             Endpoint.Disks,
             round,
             client => client.ListNewDisksAsync(newest, ct),
-            (before, page, _) => before with { Disks = before.Disks.WithReplaced(before.HostChunks, page.Disks) }
+            (before, batch, _) => before with { Disks = before.Disks.WithReplaced(before.HostChunks, batch.Disks) }
         );
     }
 
@@ -88,7 +88,7 @@ public sealed class DiskCollector(ClusterCollector cluster)
                 Endpoint.Disks,
                 round,
                 client => client.ListBrokenShardnodeDisksAsync(ct),
-                (before, page, _) => before with { BrokenShardnodeDisks = page.Disks }
+                (before, batch, _) => before with { BrokenShardnodeDisks = batch.Disks }
             );
         }
         else if (!cluster.State.Snapshot.BrokenShardnodeDisks.IsEmpty)
@@ -105,12 +105,12 @@ public sealed class DiskCollector(ClusterCollector cluster)
                 Endpoint.Disks,
                 round,
                 client => client.ListUnlockingVolumesAsync(ct),
-                (before, page, _) =>
+                (before, batch, _) =>
                     before with
                     {
                         UnlockingVolumes =
                         [
-                            .. page.Volumes.Take(Thresholds.MaxUnlockingVolumes).Select(volume => volume.Id),
+                            .. batch.Volumes.Take(Thresholds.MaxUnlockingVolumes).Select(volume => volume.Id),
                         ],
                     }
             );
@@ -187,21 +187,21 @@ public sealed class DiskCollector(ClusterCollector cluster)
         {
             var from = marker;
             var answer = await cluster.AskAsync(Endpoint.Disks, round, client => client.ListDisksAsync(kind, from, ct));
-            if (answer is not { Value: { } page, At: var at })
+            if (answer is not { Value: { } batch, At: var at })
             {
                 return (answer?.Outcome, null);
             }
-            rows.AddRange(page.Disks);
-            cuts += page.Cuts;
-            // The last page still has a marker: only an empty page ends the list. A marker that comes again would
-            // return the same pages forever, and the rest of the list cannot be read.
-            var ended = kind == DiskListKind.Dropping || page.Disks.IsEmpty;
+            rows.AddRange(batch.Disks);
+            cuts += batch.Cuts;
+            // The last batch still has a marker: only an empty batch ends the list. A marker that comes again would
+            // return the same batches forever, and the rest of the list cannot be read.
+            var ended = kind == DiskListKind.Dropping || batch.Disks.IsEmpty;
             var limit = kind >= DiskListKind.Repaired ? MaxRowsOfOldDisks : Thresholds.MaxDiskRows;
-            if (ended || rows.Count > limit || !markers.Add(page.Marker))
+            if (ended || rows.Count > limit || !markers.Add(batch.Marker))
             {
                 return (Outcome.Ok, new DiskList(at, rows.DrainToImmutable(), !ended) { Cuts = cuts });
             }
-            marker = page.Marker;
+            marker = batch.Marker;
         }
     }
 }

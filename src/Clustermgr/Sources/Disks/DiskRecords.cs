@@ -238,9 +238,9 @@ public sealed record DiskReading(ulong Id, string Host, string Path, string Idc,
     public long? Used { get; init; }
 }
 
-/// <summary>One page of disks. An empty page is the last one, whatever its marker.</summary>
-/// <param name="Marker">Where the next page starts.</param>
-public sealed record DiskPage(ImmutableArray<DiskReading> Disks, ulong Marker) : IListPage
+/// <summary>One batch of disks. An empty batch is the last one, whatever its marker.</summary>
+/// <param name="Marker">Where the next batch starts.</param>
+public sealed record DiskBatch(ImmutableArray<DiskReading> Disks, ulong Marker) : IListBatch
 {
     public bool IsEmpty => Disks.IsEmpty;
 

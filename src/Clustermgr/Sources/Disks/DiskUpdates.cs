@@ -15,6 +15,16 @@ public static class DiskUpdates
             DisksAttempted = true,
         };
 
+    public static ClusterSnapshot Apply(this ClusterSnapshot before, HostChunks hosts) =>
+        (
+            before with
+            {
+                At = hosts.At,
+                HostChunks = hosts,
+                Disks = before.Disks.WithReplaced(hosts),
+            }
+        ).WithCompleteDisks();
+
     public static ClusterSnapshot ApplyUnits(this ClusterSnapshot before, DiskRecord disk, int units, DateTimeOffset at)
     {
         var known = before.Disks.Progress.GetValueOrDefault(disk.Disk.Id);
@@ -31,17 +41,4 @@ public static class DiskUpdates
         {
             Disks = before.Disks with { Progress = before.Disks.Progress.SetItem(progress.Disk, progress) },
         };
-
-    internal static ClusterSnapshot WithoutStaleDisks(this ClusterSnapshot snapshot)
-    {
-        var from = snapshot.At - (snapshot.Settings.StaleAfter * snapshot.Settings.DiskInterval);
-        var lists = snapshot.Disks.Lists;
-        var old = lists.Where(list => list.Value.ReadAt < from).Select(list => list.Key).ToList();
-        return old.Count == 0
-            ? snapshot
-            : snapshot with
-            {
-                Disks = snapshot.Disks.WithLists(lists.RemoveRange(old), snapshot.At),
-            };
-    }
 }

@@ -45,12 +45,4 @@ public static class SchedulerUpdates
                 Scheduler = before.Scheduler.WithFailure(outcome, detail, at, leaderAnswers),
             }
         ).DropStale();
-
-    internal static ClusterSnapshot WithoutStaleTasks(this ClusterSnapshot snapshot) =>
-        snapshot.Scheduler.ReadAt < snapshot.At - (snapshot.Settings.StaleAfter * snapshot.Settings.SchedulerInterval)
-            ? snapshot with
-            {
-                Scheduler = snapshot.Scheduler with { Reading = null, ReadAt = null },
-            }
-            : snapshot;
 }

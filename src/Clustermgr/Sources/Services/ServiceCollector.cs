@@ -12,6 +12,15 @@ public sealed class ServiceCollector(ClusterCollector cluster)
         return all;
     }
 
+    /// <summary>Returns the URLs of the registered blobnodes, by IDC; null when they cannot be read.</summary>
+    public async Task<ILookup<string, string>?> ListBlobnodesAsync(CancellationToken ct)
+    {
+        var listed = await cluster.AskAsync(Endpoint.Services, new ReadRound(), client => client.ListServicesAsync(ct));
+        return listed
+            ?.Value?.Instances.Where(instance => instance.Name.Equals("BLOBNODE", StringComparison.OrdinalIgnoreCase))
+            .ToLookup(instance => instance.Idc, instance => instance.Host, StringComparer.Ordinal);
+    }
+
     private async Task<bool> CollectAllAsync(CancellationToken ct)
     {
         var round = new ReadRound();
@@ -32,21 +41,21 @@ public sealed class ServiceCollector(ClusterCollector cluster)
                 );
             }
         );
-        if (registered?.Value is not { } page)
+        if (registered?.Value is not { } batch)
         {
             return false;
         }
         // One read per service: an unbounded number of registered names must not cause an unbounded number of reads.
-        var services = page.Instances.GroupBy(instance => instance.Name, StringComparer.Ordinal);
+        var services = batch.Instances.GroupBy(instance => instance.Name, StringComparer.Ordinal);
         foreach (var service in services.Take(Thresholds.MaxServices))
         {
             var live = await cluster.AskAsync(
                 Endpoint.Services,
                 round,
                 client => client.GetServiceAsync(service.Key, ct),
-                (before, page, at) =>
+                (before, batch, at) =>
                 {
-                    var record = ServiceRecord.Create(ServiceRecord.ToLabel(service.Key), service, page, at);
+                    var record = ServiceRecord.Create(ServiceRecord.ToLabel(service.Key), service, batch, at);
                     return before.Apply(record.Service, record);
                 }
             );

@@ -83,7 +83,7 @@ public sealed record ServiceRecord(
     /// <summary>Number of IDCs, hosts and texts left out or shortened because they exceed a limit.</summary>
     public int Cuts { get; init; }
 
-    /// <summary>Converts a service name such as SCHEDULER to the lower case of metrics and pages.</summary>
+    /// <summary>Converts a service name such as SCHEDULER to the lower case of metrics and batches.</summary>
     public static string ToLabel(string name) => name.ToLowerInvariant();
 
     /// <summary>An instance that is registered and not among the live ones is offline. Hosts are compared, since one
@@ -91,7 +91,7 @@ public sealed record ServiceRecord(
     public static ServiceRecord Create(
         string service,
         IEnumerable<ServiceInstance> registered,
-        ServicePage live,
+        ServiceList live,
         DateTimeOffset at
     )
     {
@@ -158,7 +158,7 @@ public sealed record ServiceInstance(string Name, string Host, string Idc)
 }
 
 /// <summary>All rows of /service/list (registered, dead ones included) or /service/get (the live ones).</summary>
-public sealed record ServicePage(ImmutableArray<ServiceInstance> Instances)
+public sealed record ServiceList(ImmutableArray<ServiceInstance> Instances)
 {
     /// <summary>Number of texts shortened because they exceed a limit.</summary>
     public int Cuts { get; init; }

@@ -72,16 +72,7 @@ public static class ServiceUpdates
             Canaries = [.. before.Canaries.Select(canary => canary.Without(policies))],
         };
 
-    internal static ClusterSnapshot WithoutStaleServices(this ClusterSnapshot snapshot)
-    {
-        var from = snapshot.At - (snapshot.Settings.StaleAfter * snapshot.Settings.ServiceInterval);
-        var services = snapshot.Services.Services;
-        return snapshot.WithServices(
-            services.RemoveRange(services.Where(service => service.Value.ReadAt < from).Select(service => service.Key))
-        );
-    }
-
-    private static ClusterSnapshot WithServices(
+    internal static ClusterSnapshot WithServices(
         this ClusterSnapshot snapshot,
         ImmutableSortedDictionary<string, ServiceRecord> services
     ) => snapshot with { Services = snapshot.Services with { Services = services } };

@@ -78,18 +78,4 @@ public static class SwitchUpdates
             ],
         };
     }
-
-    internal static ClusterSnapshot WithoutStaleSwitches(this ClusterSnapshot snapshot)
-    {
-        var from = snapshot.At - (snapshot.Settings.StaleAfter * snapshot.Settings.TaskInterval);
-        return snapshot with
-        {
-            Switches =
-            [
-                .. snapshot.Switches.Select(entry =>
-                    entry.ReadAt < from ? entry with { Reading = null, ReadAt = null } : entry
-                ),
-            ],
-        };
-    }
 }

@@ -21,21 +21,21 @@ public readonly record struct VolumeRow(ulong Id, int CodeMode, int Missing)
 /// <param name="Host">URL of the blobnode.</param>
 public readonly record struct VolumeUnit(ulong DiskId, string Host);
 
-/// <summary>One page of volumes. An empty one is the last.</summary>
-/// <param name="Marker">Where the next page starts.</param>
+/// <summary>One batch of volumes. An empty one is the last.</summary>
+/// <param name="Marker">Where the next batch starts.</param>
 /// <param name="Bytes">Size of the answer.</param>
-public sealed record VolumePage(ImmutableArray<VolumeRow> Volumes, ulong Marker, int Bytes) : IListPage
+public sealed record VolumeBatch(ImmutableArray<VolumeRow> Volumes, ulong Marker, int Bytes) : IListBatch
 {
     public bool IsEmpty => Volumes.IsEmpty;
 
-    public static readonly VolumePage Empty = new([], 0, 0);
+    public static readonly VolumeBatch Empty = new([], 0, 0);
 
     /// <summary>Counts the units on silent hosts and on disks that are not normal, where clustermgr counts fewer: it
     /// takes every disk for live after it started, and leaves its health scores as they are when more than 2,000 fall
     /// silent at once.</summary>
     /// <param name="silent">URLs of blobnodes.</param>
     /// <param name="notNormal">Ids of disks.</param>
-    public VolumePage CountMissing(IReadOnlySet<string> silent, IReadOnlySet<ulong> notNormal) =>
+    public VolumeBatch CountMissing(IReadOnlySet<string> silent, IReadOnlySet<ulong> notNormal) =>
         this with
         {
             Volumes =
@@ -54,16 +54,16 @@ public sealed record VolumePage(ImmutableArray<VolumeRow> Volumes, ulong Marker,
 }
 
 /// <summary>The result of a complete volume scan.</summary>
-/// <param name="BeganAt">When its first page was requested.</param>
-/// <param name="At">When its last page arrived.</param>
-public sealed record VolumeScan(DateTimeOffset BeganAt, DateTimeOffset At) : IListScan<VolumePage, VolumeScan>
+/// <param name="BeganAt">When its first batch was requested.</param>
+/// <param name="At">When its last batch arrived.</param>
+public sealed record VolumeScan(DateTimeOffset BeganAt, DateTimeOffset At) : IListScan<VolumeBatch, VolumeScan>
 {
     private const int MaxWorst = 20;
 
     /// <summary>Maximum number of combinations of code mode and missing units; a cluster has a few dozen.</summary>
     private const int MaxCounts = 1024;
 
-    public int Pages { get; init; }
+    public int Batches { get; init; }
 
     public long Bytes { get; init; }
 
@@ -92,22 +92,22 @@ public sealed record VolumeScan(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
     public VolumeScan Complete(DateTimeOffset at) => this with { At = at };
 
     public bool IsComplete(ClusterAnalysis analysis) =>
-        Volumes >= (analysis.Leader?.Reading?.Volumes?.Total ?? 0) * IListScan<VolumePage, VolumeScan>.MinShareOfTotal;
+        Volumes >= (analysis.Leader?.Reading?.Volumes?.Total ?? 0) * IListScan<VolumeBatch, VolumeScan>.MinShareOfTotal;
 
-    public VolumeScan Add(VolumePage page, DateTimeOffset at)
+    public VolumeScan Add(VolumeBatch batch, DateTimeOffset at)
     {
         var counts = Counts.ToBuilder();
-        foreach (var volume in page.Volumes)
+        foreach (var volume in batch.Volumes)
         {
             var key = (volume.CodeMode, volume.Missing);
             counts[key] = counts.GetValueOrDefault(key) + 1;
         }
-        var degraded = page.Volumes.Where(volume => volume.Missing > 0).Select(volume => volume with { Units = [] });
+        var degraded = batch.Volumes.Where(volume => volume.Missing > 0).Select(volume => volume with { Units = [] });
         return this with
         {
             At = at,
-            Pages = Pages + 1,
-            Bytes = Bytes + page.Bytes,
+            Batches = Batches + 1,
+            Bytes = Bytes + batch.Bytes,
             Counts = counts.ToImmutable(),
             Worst =
             [

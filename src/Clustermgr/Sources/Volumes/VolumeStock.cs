@@ -36,7 +36,7 @@ public sealed record VolumeStock(
 
     public static bool IsNoneLeft(StatReading? figures) => figures?.Volumes is { Allocatable: 0, Total: > 0 };
 
-    public VolumeStock Add(VolumePage page, DateTimeOffset at)
+    public VolumeStock Add(VolumeBatch batch, DateTimeOffset at)
     {
         return this with
         {
@@ -53,7 +53,7 @@ public sealed record VolumeStock(
         };
 
         IEnumerable<int> FindModes(Func<VolumeRow, bool> holds) =>
-            page.Volumes.Where(holds).Select(volume => volume.CodeMode);
+            batch.Volumes.Where(holds).Select(volume => volume.CodeMode);
     }
 
     /// <summary>The enabled code modes to which clients cannot write for lack of a volume. Of one that nobody has used

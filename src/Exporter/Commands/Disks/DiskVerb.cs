@@ -98,7 +98,7 @@ internal static class DiskVerb
     private static async Task<DiskInventory?> ReadAsync(AdminSession session, ClusterView view, CancellationToken ct)
     {
         var said = 0;
-        var inventory = await view.Collector.Volumes.ListDisksAsync(
+        var inventory = await view.Collector.NormalDisks.ListDisksAsync(
             listed =>
             {
                 if (listed / DisksPerLine > said)

@@ -59,8 +59,10 @@ internal sealed class StatusPoll(
 
     private async Task<StatusReport> PollAsync(ClusterConfig cluster, CancellationToken ct)
     {
-        var connections = transport(cluster);
-        using var view = new ClusterView(cluster, config, connections, _collectors, time, _ => { }) { FindsAll = true };
+        using var view = new ClusterView(cluster, config, transport(cluster), _collectors, time, _ => { })
+        {
+            FindsAll = true,
+        };
         // Enough for /stat of all members in parallel, then in the worst case for one read at each member in turn, and
         // one to spare.
         using var deadline = new CancellationTokenSource(
@@ -71,23 +73,19 @@ internal sealed class StatusPoll(
         // One member in a file is a cluster of one.
         await RunGuardedAsync(cluster.Sidecar ? view.RefreshAsync : view.LookAsync, deadline.Token, ct);
         var collector = view.Collector;
+        // A rate needs several polls, so earlier progress is kept.
+        var progress = _progress.GetValueOrDefault(cluster.Name, ImmutableDictionary<ulong, DiskProgress>.Empty);
+        collector.State.Apply(before => before with { Disks = before.Disks with { Progress = progress } });
         // The leader is known now, if at all, and these reads go to it first.
-        await Task.WhenAll(
-            RunGuardedAsync(collector.Switches.CollectAsync, deadline.Token, ct),
-            RunGuardedAsync(ReadDisksAsync, deadline.Token, ct),
-            RunGuardedAsync(collector.Services.CollectAsync, deadline.Token, ct)
-        );
-        if (config.SchedulerInterval > TimeSpan.Zero)
+        foreach (var sources in AllSources.All.GroupBy(source => source.NeedsServices).OrderBy(sources => sources.Key))
         {
-            var schedulers = _collectors.CreateSchedulerCollector(view.Cluster, config, connections, collector.State);
-            var proxies = _collectors.CreateProxyCollector(view.Cluster, config, connections, collector.State);
             await Task.WhenAll(
-                RunGuardedAsync(schedulers.CollectAsync, deadline.Token, ct),
-                RunGuardedAsync(proxies.CollectAsync, deadline.Token, ct)
+                sources.Select(source =>
+                    RunGuardedAsync(stop => source.ReadOnceAsync(collector, stop), deadline.Token, ct)
+                )
             );
         }
-        // What it lists depends on the code modes, which were read with the services.
-        await RunGuardedAsync(collector.Volumes.CollectStockAsync, deadline.Token, ct);
+        _progress[cluster.Name] = collector.State.Snapshot.Disks.Progress;
         for (
             var look = 1;
             look < MaxLooks
@@ -129,22 +127,6 @@ internal sealed class StatusPoll(
         {
             await Task.Delay(SecondLookAfter, time, stop);
             return await view.LookAsync(stop);
-        }
-
-        async Task<bool> ReadDisksAsync(CancellationToken stop)
-        {
-            // A rate needs several polls, so earlier progress is kept.
-            var known = _progress.GetValueOrDefault(cluster.Name, ImmutableDictionary<ulong, DiskProgress>.Empty);
-            collector.State.Apply(before => before with { Disks = before.Disks with { Progress = known } });
-            await collector.Disks.CollectAsync(stop);
-            _progress[cluster.Name] = collector.State.Snapshot.Disks.Progress;
-            var isListed = await collector.Volumes.CollectHostsAsync(isUrgent: true, stop);
-            if (isListed && collector.State.Snapshot.Disks.Truncated)
-            {
-                // Now it is known which disks were replaced, and need no room.
-                await collector.Disks.CollectAsync(stop);
-            }
-            return isListed;
         }
     }
 

@@ -4,12 +4,9 @@ namespace ClustermgrExporter.Commands;
 /// <param name="progress">Receives a line now and then; null for none.</param>
 internal sealed class StatusScan(ClusterCollector collector, Removal removal, Action<string>? progress)
 {
-    /// <summary>Share of one member's time; high, since a user waits.</summary>
-    private const double Share = 0.2;
+    private const int BatchesPerLine = 50;
 
-    private const int PagesPerLine = 50;
-
-    private static readonly TimeSpan PageTimeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan BatchTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>Hosts without their scheme, and disks as "disk 7".</summary>
     private readonly HashSet<string> _registered = new(StringComparer.OrdinalIgnoreCase);
@@ -78,7 +75,7 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
     private async Task<RemovalImpact> CreateImpactAsync(CancellationToken ct)
     {
         IReadOnlyList<string> hosts = [];
-        var blobnodes = removal.IsEmpty ? null : await collector.Volumes.ListBlobnodesAsync(ct);
+        var blobnodes = removal.IsEmpty ? null : await collector.Services.ListBlobnodesAsync(ct);
         var snapshot = collector.State.Snapshot;
         _registered.UnionWith(blobnodes?.SelectMany(idc => idc).Select(RemovalImpact.NormalizeHost) ?? []);
         _registered.UnionWith(
@@ -102,7 +99,7 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
             [
                 .. snapshot.Disks.Disks.Select(disk => disk.Disk.Id),
                 // Disks are often read-only before maintenance; their units cannot be written already.
-                .. await collector.Volumes.ListReadonlyDisksAsync(gone, ct),
+                .. await collector.NormalDisks.ListReadonlyDisksAsync(gone, ct),
             ],
             snapshot.Services.SilentBlobnodes
         );
@@ -118,17 +115,17 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
     private async Task<bool> ScanVolumesAsync(RemovalImpact impact, CancellationToken ct)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        timeout.CancelAfter(PageTimeout);
+        timeout.CancelAfter(BatchTimeout);
         try
         {
             Scan = await collector
-                .Volumes.CreateScanner(units: !removal.IsEmpty, Share)
+                .Volumes.CreateScanner(units: !removal.IsEmpty, ScanShare.Patient)
                 .ScanAsync(
-                    (page, sofar) =>
+                    (batch, sofar) =>
                     {
-                        timeout.CancelAfter(PageTimeout);
-                        impact.Add(page);
-                        ReportProgress(page, sofar);
+                        timeout.CancelAfter(BatchTimeout);
+                        impact.Add(batch);
+                        ReportProgress(batch, sofar);
                     },
                     timeout.Token
                 );
@@ -139,15 +136,17 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
         }
         catch (OperationCanceledException) when (!ct.IsCancellationRequested)
         {
-            Notes.Add($"the volumes are not known: no page within {PageTimeout.TotalSeconds} s, after {_seen} volumes");
+            Notes.Add(
+                $"the volumes are not known: no answer within {BatchTimeout.TotalSeconds} s, after {_seen} volumes"
+            );
         }
         return Scan is not null;
     }
 
-    private void ReportProgress(VolumePage page, VolumeScan scan)
+    private void ReportProgress(VolumeBatch batch, VolumeScan scan)
     {
-        _seen += page.Volumes.Length;
-        if (scan.Pages % PagesPerLine != 0)
+        _seen += batch.Volumes.Length;
+        if (scan.Batches % BatchesPerLine != 0)
         {
             return;
         }

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Tests.Exposition;
 
-public sealed class ExporterPageTests
+public sealed class ExporterMetricsTests
 {
     private readonly FakeTimeProvider _clock = new();
     private int _reads;
@@ -146,7 +146,7 @@ public sealed class ExporterPageTests
     public void ThisProcessIsMeasured()
     {
         var page = Parse(
-            new ExporterPage(
+            new ExporterMetrics(
                 new ExporterTelemetry(() => new ConfigState(true, Samples.Now, 1), () => ProcessReading.Read()),
                 _clock
             ).GetCurrent()
@@ -209,7 +209,7 @@ public sealed class ExporterPageTests
     public void TheVersionIsSplitFromItsRevision(string informational, string version, string revision) =>
         Assert.Equal((version, revision), BuildVersion.Parse(informational));
 
-    private ExporterPage Page() =>
+    private ExporterMetrics Page() =>
         new(
             new ExporterTelemetry(
                 () =>
@@ -223,13 +223,13 @@ public sealed class ExporterPageTests
         );
 
     private static ScrapedPage Parse(ExporterLines own, MetricsFormat format = MetricsFormat.Text004) =>
-        ExpositionParser.Parse(Samples.Bytes(new MetricsPage([], own), format), format);
+        ExpositionParser.Parse(Samples.Bytes(new MetricsBody([], own), format), format);
 
     [Fact]
     public void WhoScrapesSomeClustersHasNotScrapedAll()
     {
         var clock = new Microsoft.Extensions.Time.Testing.FakeTimeProvider();
-        var page = new ExporterPage(Samples.Telemetry(), clock);
+        var page = new ExporterMetrics(Samples.Telemetry(), clock);
         clock.Advance(TimeSpan.FromMinutes(5));
         page.RecordScrape(whole: false);
         Assert.Equal(TimeSpan.FromMinutes(5), page.TimeSinceScrape);

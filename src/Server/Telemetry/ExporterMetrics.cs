@@ -5,7 +5,7 @@ namespace ClustermgrExporter.Telemetry;
 /// not be repeated for every scrape.
 /// </summary>
 /// <param name="clock">Measures the age of the collected lines.</param>
-internal sealed class ExporterPage(ExporterTelemetry telemetry, TimeProvider clock)
+internal sealed class ExporterMetrics(ExporterTelemetry telemetry, TimeProvider clock)
 {
     private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(1);
 

@@ -1,13 +1,13 @@
 namespace Clustermgr.Parsing;
 
 /// <summary>{nodes:[…]} of /service/list and /service/get.</summary>
-internal static class ServicePageParser
+internal static class ServiceListParser
 {
-    public static ServicePage? Parse(ReadOnlyMemory<byte> utf8, out string reason) =>
+    public static ServiceList? Parse(ReadOnlyMemory<byte> utf8, out string reason) =>
         JsonBody.Parse(
             utf8,
             new SchemaLog(strict: true),
-            page => new ServicePage(page.Rows("nodes"u8, int.MaxValue, ReadInstance)) { Cuts = page.Log.Cuts },
+            batch => new ServiceList(batch.Rows("nodes"u8, int.MaxValue, ReadInstance)) { Cuts = batch.Log.Cuts },
             out reason
         );
 

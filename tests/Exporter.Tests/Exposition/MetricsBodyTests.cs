@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Tests.Exposition;
 
-public sealed class MetricsPageTests
+public sealed class MetricsBodyTests
 {
     [Fact]
     public void TheLinesOfAllClustersStandUnderOneHeaderInTheOrderGiven()

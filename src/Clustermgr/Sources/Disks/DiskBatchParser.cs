@@ -1,19 +1,19 @@
 namespace Clustermgr.Parsing;
 
 /// <summary>{disks:[…], marker} of /disk/list and /disk/droppinglist.</summary>
-internal static class DiskPageParser
+internal static class DiskBatchParser
 {
-    /// <summary>A page has at most 200 rows, but the dropping list is a single page: further rows are left out and
+    /// <summary>A batch has at most 200 rows, but the dropping list is a single batch: further rows are left out and
     /// counted.</summary>
     private const int MaxRows = 2 * Thresholds.MaxDiskRows;
 
     /// <summary>Without the chunks, which change all the time: two answers are equal while no disk changes its
     /// state.</summary>
-    public static DiskPage? Parse(ReadOnlyMemory<byte> utf8, out string reason) => Parse(utf8, ReadDisk, out reason);
+    public static DiskBatch? Parse(ReadOnlyMemory<byte> utf8, out string reason) => Parse(utf8, ReadDisk, out reason);
 
     /// <summary>A disk without a count of chunks makes the list invalid; one whose count cannot be right has
     /// none.</summary>
-    public static DiskPage? ParseWithChunks(ReadOnlyMemory<byte> utf8, out string reason) =>
+    public static DiskBatch? ParseWithChunks(ReadOnlyMemory<byte> utf8, out string reason) =>
         Parse(
             utf8,
             disk =>
@@ -28,7 +28,7 @@ internal static class DiskPageParser
             out reason
         );
 
-    private static DiskPage? Parse(
+    private static DiskBatch? Parse(
         ReadOnlyMemory<byte> utf8,
         Func<JsonFields, DiskReading?> readDisk,
         out string reason
@@ -36,12 +36,12 @@ internal static class DiskPageParser
         JsonBody.Parse(
             utf8,
             new SchemaLog(strict: true),
-            page => new DiskPage(
-                page.Rows("disks"u8, MaxRows, readDisk, cut: true),
-                page.Unsigned("marker"u8, absent: Absent.WhenZero) ?? 0
+            batch => new DiskBatch(
+                batch.Rows("disks"u8, MaxRows, readDisk, cut: true),
+                batch.Unsigned("marker"u8, absent: Absent.WhenZero) ?? 0
             )
             {
-                Cuts = page.Log.Cuts,
+                Cuts = batch.Log.Cuts,
             },
             out reason
         );

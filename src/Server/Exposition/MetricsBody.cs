@@ -5,7 +5,7 @@ namespace ClustermgrExporter.Exposition;
 /// </summary>
 /// <param name="clusters">In output order.</param>
 /// <param name="exporterLines">The exporter's own series, which end the page.</param>
-internal sealed class MetricsPage(ImmutableArray<ClusterPage> clusters, ExporterLines exporterLines)
+internal sealed class MetricsBody(ImmutableArray<ClusterPage> clusters, ExporterLines exporterLines)
 {
     /// <summary>Writes the whole exposition in many small pieces.</summary>
     public void WriteTo(Stream target, MetricsFormat format)

@@ -1,27 +1,27 @@
 namespace Clustermgr.Parsing;
 
 /// <summary>{volumes:[…], marker} of /volume/list: the health of each volume, and where its units are.</summary>
-internal static class VolumePageParser
+internal static class VolumeBatchParser
 {
-    /// <summary>A page has at most 2,000 volumes.</summary>
+    /// <summary>A batch has at most 2,000 volumes.</summary>
     private const int MaxRows = 4096;
 
     /// <summary>The widest code has 38 units.</summary>
     private const int MaxUnits = 256;
 
     /// <summary>Without the units.</summary>
-    public static VolumePage? Parse(ReadOnlyMemory<byte> utf8, out string reason) => Parse(utf8, false, out reason);
+    public static VolumeBatch? Parse(ReadOnlyMemory<byte> utf8, out string reason) => Parse(utf8, false, out reason);
 
-    public static VolumePage? ParseWithUnits(ReadOnlyMemory<byte> utf8, out string reason) =>
+    public static VolumeBatch? ParseWithUnits(ReadOnlyMemory<byte> utf8, out string reason) =>
         Parse(utf8, true, out reason);
 
-    private static VolumePage? Parse(ReadOnlyMemory<byte> utf8, bool units, out string reason) =>
+    private static VolumeBatch? Parse(ReadOnlyMemory<byte> utf8, bool units, out string reason) =>
         JsonBody.Parse(
             utf8,
             new SchemaLog(strict: true),
-            page => new VolumePage(
-                page.Rows("volumes"u8, MaxRows, volume => ReadVolume(volume, units)),
-                page.Unsigned("marker"u8, absent: Absent.WhenZero) ?? 0,
+            batch => new VolumeBatch(
+                batch.Rows("volumes"u8, MaxRows, volume => ReadVolume(volume, units)),
+                batch.Unsigned("marker"u8, absent: Absent.WhenZero) ?? 0,
                 utf8.Length
             ),
             out reason

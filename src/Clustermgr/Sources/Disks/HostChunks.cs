@@ -28,9 +28,9 @@ public sealed record IdcReserve(string Idc, int Hosts, long Usable, long? Larges
 public sealed record IdcBalance(string Idc, double Smallest, double Median, double Largest);
 
 /// <summary>Free and used chunks by host, from one listing of all normal disks.</summary>
-/// <param name="BeganAt">When the first page was requested.</param>
-/// <param name="At">When the last page arrived.</param>
-public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : IListScan<DiskPage, HostChunks>
+/// <param name="BeganAt">When the first batch was requested.</param>
+/// <param name="At">When the last batch arrived.</param>
+public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : IListScan<DiskBatch, HostChunks>
 {
     /// <summary>Time from one listing to the next.</summary>
     public static readonly TimeSpan ScanInterval = TimeSpan.FromMinutes(5);
@@ -60,10 +60,10 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
     /// <summary>Hosts with less than a tenth of the median, the fullest first.</summary>
     public ImmutableArray<HostSpace> Sparse { get; private init; } = [];
 
-    public HostChunks Add(DiskPage page, DateTimeOffset at)
+    public HostChunks Add(DiskBatch batch, DateTimeOffset at)
     {
         var hosts = Hosts.ToBuilder();
-        foreach (var disk in page.Disks)
+        foreach (var disk in batch.Disks)
         {
             var host = hosts.GetValueOrDefault(disk.Host) ?? new HostSpace(disk.Host, disk.Idc, 0, 0, 0);
             hosts[disk.Host] = host with
@@ -80,11 +80,11 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
                 Listed = host.Listed.Add(new(disk.Id, disk.Path, disk.UsedChunks ?? 0, disk.FreeChunks ?? 0)),
             };
         }
-        var unknown = page.Disks.Where(disk => disk.UsedChunks is null || disk.FreeChunks is null);
+        var unknown = batch.Disks.Where(disk => disk.UsedChunks is null || disk.FreeChunks is null);
         return this with
         {
             At = at,
-            Disks = Disks + page.Disks.Length,
+            Disks = Disks + batch.Disks.Length,
             Hosts = hosts.ToImmutable(),
             Unknown = Unknown.SetItems(unknown.Select(disk => KeyValuePair.Create(disk.Host, disk.Idc))),
         };
@@ -161,7 +161,7 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
                 ? (double)total - (idc.Broken ?? 0) - (idc.Repairing ?? 0) - (idc.Repaired ?? 0) - (idc.Dropped ?? 0)
                 : 0;
         var normal = analysis.Leader?.Reading?.Blobnodes?.Idcs.Sum(Normal) ?? 0;
-        return Disks >= normal * IListScan<DiskPage, HostChunks>.MinShareOfTotal;
+        return Disks >= normal * IListScan<DiskBatch, HostChunks>.MinShareOfTotal;
     }
 
     private static IdcBalance GetBalance(IGrouping<string, double> idc)

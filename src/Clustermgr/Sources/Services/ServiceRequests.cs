@@ -1,0 +1,38 @@
+using Refit;
+
+namespace Clustermgr.Client;
+
+public static class ServiceRequests
+{
+    private static readonly ResponseFormat<ServiceList> Services = new(ServiceListParser.Parse);
+    private static readonly ResponseFormat<CodeModePolicies> CodeModes = new(
+        CodeModeParser.Parse,
+        static (status, error) => SwitchRequests.IsUnset(status, error) ? CodeModePolicies.None : null
+    );
+
+    /// <summary>Every registered instance of every service, dead ones included.</summary>
+    public static Task<Answer<ServiceList>> ListServicesAsync(this ClustermgrClient client, CancellationToken ct) =>
+        client.AskAsync(Services, client.Get<IServiceReads>().ListAsync, ct);
+
+    /// <summary>The live instances of one service.</summary>
+    /// <param name="name">Upper case, as the server has it: BLOBNODE, PROXY, SCHEDULER, WORKER, SHARDNODE.</param>
+    public static Task<Answer<ServiceList>> GetServiceAsync(
+        this ClustermgrClient client,
+        string name,
+        CancellationToken ct
+    ) => client.AskAsync(Services, stop => client.Get<IServiceReads>().GetAsync(name, stop), ct);
+
+    public static Task<Answer<CodeModePolicies>> GetCodeModesAsync(
+        this ClustermgrClient client,
+        CancellationToken ct
+    ) => client.AskAsync(CodeModes, stop => client.Get<IConfigReads>().GetAsync(CodeModeParser.Key, stop), ct);
+}
+
+public interface IServiceReads
+{
+    [Get("/service/list")]
+    Task<HttpResponseMessage> ListAsync(CancellationToken ct);
+
+    [Get("/service/get")]
+    Task<HttpResponseMessage> GetAsync(string name, CancellationToken ct);
+}

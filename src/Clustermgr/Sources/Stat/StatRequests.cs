@@ -1,0 +1,43 @@
+using Refit;
+
+namespace Clustermgr.Client;
+
+public static class StatRequests
+{
+    private static readonly ResponseFormat<StatReading> Stat = new(StatParser.Parse, IsUniversal: true);
+
+    /// <summary>The member's own view. It is served locally, quorum or not.</summary>
+    public static async Task<Answer<StatReading>> GetStatAsync(this ClustermgrClient client, CancellationToken ct)
+    {
+        DateTimeOffset? expiry = null;
+        bool? isAccepted = null;
+        var answer = await client.AskAsync(
+            Stat,
+            async stop =>
+            {
+                var response = await client.Get<IStatReads>().GetStatAsync(accepted => isAccepted = accepted, stop);
+                expiry = CertificateExpiry.Get(response);
+                return response;
+            },
+            ct
+        );
+        return answer with
+        {
+            Value = answer.Value is { } stat ? stat with { CertificateExpiresAt = expiry } : null,
+            Silence =
+                answer.Outcome != Outcome.Timeout || isAccepted is null ? answer.Silence
+                : isAccepted.Value ? Silence.Hangs
+                : Silence.Vanished,
+        };
+    }
+}
+
+public interface IStatReads
+{
+    /// <param name="onConnecting">See <see cref="ClustermgrTransport.OnConnecting"/>.</param>
+    [Get("/stat")]
+    Task<HttpResponseMessage> GetStatAsync(
+        [Property(ClustermgrTransport.OnConnecting)] Action<bool> onConnecting,
+        CancellationToken ct
+    );
+}

@@ -1,0 +1,28 @@
+using Refit;
+
+namespace Clustermgr.Client;
+
+public static class SwitchRequests
+{
+    private static readonly ResponseFormat<SwitchReading> Switch = new(
+        SwitchParser.Parse,
+        static (status, error) => IsUnset(status, error) ? new SwitchReading(null) : null
+    );
+
+    /// <summary>A linearizable read: it costs the cluster a round of the quorum, and hangs without one.</summary>
+    public static Task<Answer<SwitchReading>> GetSwitchAsync(
+        this ClustermgrClient client,
+        string key,
+        CancellationToken ct
+    ) => client.AskAsync(Switch, stop => client.Get<IConfigReads>().GetAsync(key, stop), ct);
+
+    /// <summary>Only clustermgr's own 404 means that the key is unset; the 404 of an unknown path, or of a proxy, does
+    /// not.</summary>
+    internal static bool IsUnset(int status, string error) => status == 404 && error == "Not Found";
+}
+
+public interface IConfigReads
+{
+    [Get("/config/get")]
+    Task<HttpResponseMessage> GetAsync(string key, CancellationToken ct);
+}
