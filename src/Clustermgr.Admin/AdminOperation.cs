@@ -77,7 +77,7 @@ public sealed class AdminOperation(
         {
             Show(plan.Subject, WriteLine, nameof(plan.Subject));
         }
-        if (plan.NoOpReason is { } already && !options.Force)
+        if (plan.NoOpReason is { } already && (!options.Force || plan.Writes.IsEmpty))
         {
             WasNoOp = true;
             WriteLine($"nothing to send: {already}");
@@ -92,9 +92,12 @@ public sealed class AdminOperation(
             return AdminResult.Refused;
         }
         Show($"addresses from {origin}", WriteLine);
-        Show("to be sent, once:", WriteLine);
-        Show($"  POST {target.At(plan.Write.Path)}", WriteLine);
-        Show($"  {plan.Write.Body}", WriteLine);
+        Show(plan.Writes.Length == 1 ? "to be sent, once:" : "to be sent, each once:", WriteLine);
+        foreach (var write in plan.Writes)
+        {
+            Show($"  POST {target.At(write.Path)}", WriteLine);
+            Show($"  {write.Body}", WriteLine);
+        }
         if (options.DryRun)
         {
             WriteLine("not sent: --dry-run");
@@ -185,25 +188,35 @@ public sealed class AdminOperation(
 
     private async Task<int> SendAsync(ClusterView view, Plan plan, ClientOptions target, CancellationToken ct)
     {
-        WriteReply answer;
-        using (var transport = session.CreateWriteTransport(view.Cluster))
+        var accepted = true;
+        foreach (var (done, write) in plan.Writes.Index())
         {
+            using var transport = session.CreateWriteTransport(view.Cluster);
             _sent = true;
-            answer = await new ClustermgrAdmin(transport, target, session.Time).SendAsync(plan.Write, ct);
-        }
-        if (answer.Outcome is WriteOutcome.Refused or WriteOutcome.NotSent)
-        {
-            var what = answer.Outcome == WriteOutcome.Refused ? "the server refused it" : "not sent";
-            return Refuse($"{what}, and nothing has changed: {answer.Sentence}");
-        }
-        var accepted = answer.Outcome == WriteOutcome.Accepted;
-        if (accepted)
-        {
-            WriteLine("sent: 200");
-        }
-        else
-        {
-            session.WriteError($"unknown whether it took effect: {answer.Sentence}");
+            var answer = await new ClustermgrAdmin(transport, target, session.Time).SendAsync(write, ct);
+            var which = plan.Writes.Length == 1 ? "" : $" {write.Body}";
+            if (answer.Outcome == WriteOutcome.Accepted)
+            {
+                WriteLine($"sent{which}: 200");
+                continue;
+            }
+            var what = answer.Outcome switch
+            {
+                WriteOutcome.Refused => "the server refused it",
+                WriteOutcome.NotSent => "not sent",
+                _ => "unknown whether it took effect",
+            };
+            if (done == 0 && answer.Outcome != WriteOutcome.Unknown)
+            {
+                return Refuse($"{what}, and nothing has changed: {answer.Sentence}");
+            }
+            session.WriteError($"{what}{(which.Length > 0 ? $":{which}" : "")}: {answer.Sentence}");
+            if (plan.Writes.Length - done - 1 is > 0 and var left)
+            {
+                session.WriteError($"not sent: the other {Pluralizer.Count(left, "request")}");
+            }
+            accepted = false;
+            break;
         }
         var observed = await ChangeWatcher.WaitForChangeAsync(
             stop => plan.Verify(view, stop),

@@ -17,6 +17,9 @@ public sealed record AdminSession(
 {
     public TimeProvider Time { get; init; } = TimeProvider.System;
 
+    /// <summary>Whether a line on <see cref="Error"/> can be written over.</summary>
+    public bool IsTerminal { get; init; }
+
     public string MachineName { get; init; } = "";
 
     public required Func<ClusterConfig, HttpMessageHandler> CreateReadTransport { get; init; }

@@ -21,7 +21,7 @@ public sealed record GuardResult(ImmutableArray<Objection> Objections, Immutable
     public static GuardResult Refused(string text, bool forcible = false) => new([new Objection(text, forcible)], []);
 }
 
-/// <summary>A write to send, and how to verify its effect.</summary>
+/// <summary>What to send, and how to verify its effect.</summary>
 public sealed record Plan
 {
     /// <summary>The current state of the cluster, one line each.</summary>
@@ -31,7 +31,8 @@ public sealed record Plan
     /// more.</summary>
     public string Subject { get; init; } = "";
 
-    public required WriteRequest Write { get; init; }
+    /// <summary>Sent one after the other; empty if there is nothing to send.</summary>
+    public required ImmutableArray<WriteRequest> Writes { get; init; }
 
     public required GuardResult Guards { get; init; }
 

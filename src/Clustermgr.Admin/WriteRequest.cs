@@ -27,6 +27,15 @@ public sealed record WriteRequest(string Path, string Body)
     public static WriteRequest LeadershipTransfer(ulong target) =>
         new("/leadership/transfer", $$"""{"peer_id":{{target}}}""");
 
+    /// <summary>Status 2 is broken. Blobnodes and shardnodes number their disks separately.</summary>
+    public static WriteRequest DiskBroken(ulong disk, bool isOfShardnode) =>
+        new(isOfShardnode ? "/shardnode/disk/set" : "/disk/set", $$"""{"disk_id":{{disk}},"status":2}""");
+
+    public static WriteRequest DiskAccess(ulong disk, bool isReadonly) =>
+        new("/disk/access", $$"""{"disk_id":{{disk}},"readonly":{{(isReadonly ? "true" : "false")}}}""");
+
+    public static WriteRequest DiskDrop(ulong disk) => new("/disk/drop", $$"""{"disk_id":{{disk}}}""");
+
     /// <summary>The body is shown to the user before it is sent, so only what JSON requires is escaped.</summary>
     private static string Quote(string text) =>
         $"\"{JsonEncodedText.Encode(text, JavaScriptEncoder.UnsafeRelaxedJsonEscaping)}\"";

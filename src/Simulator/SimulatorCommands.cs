@@ -45,7 +45,11 @@ public static class SimulatorCommands
             (c, _) => $"done: member {c.AddLearner()}"
         ),
         ("clock", "clock MEMBER SECONDS          set its clock ahead, or behind", Clock),
-        ("disk", "disk ID STATUS                normal, broken, repairing, repaired, dropping or dropped", Disk),
+        (
+            "disk",
+            "disk ID STATUS                normal, readonly, broken, repairing, repaired, dropping or dropped",
+            Disk
+        ),
         ("volume", "volume UNITS STATUS           the same for disks with units of one volume", ChangeVolume),
         ("host", "host N|IDC on|off             the Nth blobnode, or all of an IDC", Host),
         ("repair", "repair normal|stalled|failing how the schedulers work", Repair),
@@ -239,6 +243,7 @@ public static class SimulatorCommands
         }
         var done =
             args[1] == "dropping" ? cluster.DropDisk(disk)
+            : args[1] == "readonly" ? cluster.SetDiskReadonly(disk, value: true)
             : Enum.TryParse<SimulatedDiskStatus>(args[1], ignoreCase: true, out var status) && Enum.IsDefined(status)
                 ? cluster.SetDisk(disk, status)
             : throw new FormatException();

@@ -38,6 +38,7 @@ public sealed partial class RunbookStepsTests
                 FirstLeader = 1,
                 SchedulersRun = true,
                 ShardnodesPerIdc = 1,
+                BlobnodesPerIdc = 5,
             }
         );
         using var folder = new TempFolder();
@@ -46,7 +47,7 @@ public sealed partial class RunbookStepsTests
             $"clusters: [{{ name: prod, members: [{string.Join(", ", cluster.Flags.Select(flag => flag.Split('=')[1]))}] }}]"
         );
         // What comes before it in the same list.
-        if (command.Contains("/disk/drop", StringComparison.Ordinal))
+        if (command.Contains("drop ", StringComparison.Ordinal) || command.Contains(" off ", StringComparison.Ordinal))
         {
             cluster.Simulated.SetDiskReadonly(1, value: true);
         }
@@ -60,9 +61,10 @@ public sealed partial class RunbookStepsTests
         }
         string[] more = line.Contains("--clustermgr.url", StringComparison.Ordinal) ? [] : [$"--config.file={config}"];
         string[] sure =
-            line.Split(' ')[1] is "task" or "member" or "leader" && !line.Contains(" list", StringComparison.Ordinal)
-                ? ["--yes"]
-                : [];
+            line.Split(' ') is [_, "status", ..] or [_, _, "list" or "show", ..] ? []
+            // A host that was lost a moment ago is still listed as live.
+            : command.Contains("--host=BLOBNODE", StringComparison.Ordinal) ? ["--yes", "--force"]
+            : ["--yes"];
 
         var (exit, output, error) = await ExporterProcess.RunAsync([.. line.Split(' ')[1..], .. more, .. sure], Ct);
 
@@ -82,7 +84,7 @@ public sealed partial class RunbookStepsTests
             "ACCESS" => cluster.Simulated.GetAccessServices()[0].Authority,
             "HOST" when command.Contains("--without-host", StringComparison.Ordinal) => cluster.Simulated.Blobnodes[0],
             "HOST" => $"http://{services[1].Authority}",
-            "BLOBNODE_URL" => cluster.Simulated.Blobnodes[0],
+            "BLOBNODE" or "BLOBNODE_URL" => cluster.Simulated.Blobnodes[0],
             "SHARDNODE_URL" => "http://10.5.0.1:9100",
             "IDC" => "z1",
             "KEY" => "balance",

@@ -1,8 +1,8 @@
 namespace Clustermgr.Collection;
 
 /// <summary>
-/// Reads a whole list batch by batch with low impact: one batch in flight, a pause after each that bounds the share of a
-/// member's time, followers before the leader. A batch that fails is read again, but none before it.
+/// Reads a whole list batch by batch with low impact: one batch in flight, a pause after each that bounds the share of
+/// a member's time, followers before the leader. A batch that fails is read again, but none before it.
 /// </summary>
 /// <param name="readBatch">Reads one batch from a member and counts the request.</param>
 /// <param name="createScan">Creates an empty result with its start time.</param>

@@ -7,6 +7,8 @@ internal static class ProgramConsole
 
     public static TextWriter Error => Console.Error;
 
+    public static bool IsErrorOnTerminal => !Console.IsErrorRedirected;
+
     /// <summary>Prints a text, or logs why stdout does not take it; the program goes on.</summary>
     public static void Write(string text, ILogger log)
     {

@@ -83,24 +83,25 @@ internal sealed class ClusterRuleEvaluator
         // Beside one member the first look would be told without its reason.
         if (!analysis.Snapshot.Settings.Sidecar)
         {
-            Evaluate(0);
+            evaluator.Look(analysis, times.Add(0, rules.MaxLookbackSeconds), wall.AddSeconds(-OneLookSeconds));
         }
-        var at = Evaluate(OneLookSeconds);
-        evaluator._began = at.SteadySeconds;
-        foreach (var alert in evaluator.Active)
+        var alerts = evaluator.Look(analysis, times.Add(OneLookSeconds, rules.MaxLookbackSeconds), wall);
+        // For how long a rule has held is unknown: only one that must hold for long is said to fire later.
+        return alerts with
         {
-            alert.ActiveAt = at.SteadySeconds;
-        }
-        return evaluator.GetResult(evaluator.Active, at, wall) with { IsOneLook = true };
-
-        Instant Evaluate(double second)
-        {
-            var sample = times.Add(second, rules.MaxLookbackSeconds);
-            evaluator.AddSamples(analysis, sample);
-            var at = evaluator.CreateInstant(sample, wall.AddSeconds(second - OneLookSeconds));
-            evaluator.Evaluate(at, isComplete: true);
-            return at;
-        }
+            IsOneLook = true,
+            Alerts =
+            [
+                .. alerts.Alerts.Select(alert =>
+                    alert with
+                    {
+                        Since = wall,
+                        MayBeOlder = true,
+                        FiresAt = alert.FiresAt - alert.Since is { } wait && wait > Alert.Outlook ? wall + wait : null,
+                    }
+                ),
+            ],
+        };
     }
 
     public Instant CreateInstant(int sample, DateTimeOffset wall) =>

@@ -25,10 +25,38 @@ internal static partial class CommandText
             snapshot.Settings.CommandFlags.Length > 0
                 ? snapshot.Settings.CommandFlags
                 : $"--cluster={ShellText.Quote(snapshot.Cluster)}";
-        return advice.Deed == Deed.EnableSwitch
-            ? AddCall($"{Program} task enable {string.Join(' ', advice.Targets)} {cluster}")
-            : "";
+        return GetVerb(advice, snapshot) is { } verb ? AddCall($"{Program} {verb} {cluster}") : "";
     }
+
+    /// <summary>The same without the program and the cluster; null if there is none. What cannot be undone is a dry
+    /// run.</summary>
+    /// <param name="idc">Where its target should be; "" for anywhere.</param>
+    public static string? GetVerb(Advice advice, ClusterSnapshot snapshot, string idc = "")
+    {
+        return advice.Deed switch
+        {
+            Deed.EnableSwitch => $"task enable {advice.Targets[0]}",
+            Deed.OpenDisks => $"disk readonly off {advice.Targets[0]}",
+            Deed.FollowRepair => $"disk show {advice.Targets[0]} --watch",
+            Deed.GiveUpHost =>
+                $"disk broken --host={ShellText.Quote(advice.Targets.FirstOrDefault(IsThere, advice.Targets[0]))} "
+                    + "--dry-run",
+            _ => null,
+        };
+
+        bool IsThere(string host) =>
+            snapshot
+                .Services.Services.GetValueOrDefault(ServiceRecord.Blobnode)
+                ?.Offline.Any(one => one.Idc == idc && RemovalImpact.IsHost(one.Host, host))
+                is true;
+    }
+
+    /// <summary>Whether an alert's command is worth a line: it mends something, and no advice has it.</summary>
+    public static bool HasOwnFix(Alert alert, ClusterPage page) =>
+        alert.HasFix
+        && !page
+            .Incidents.SelectMany(incident => incident.Advice)
+            .Any(advice => GetCommand(advice, page.Snapshot) == GetNextStep(alert, page.Snapshot));
 
     /// <summary>Calls the program as it is reached from outside, at the start of each line.</summary>
     public static string AddCall(string commands) => ProgramAtStart().Replace(commands, _ => Call);

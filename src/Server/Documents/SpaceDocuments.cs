@@ -31,6 +31,7 @@ internal sealed class IdcDocument(IdcReading idc)
     public long? Dropped => idc.Dropped;
     public long? Chunks => idc.Chunks;
     public long? ChunksFree => idc.ChunksFree;
+    public long? ChunksUsable => idc.Reserve?.Usable;
 }
 
 /// <summary>The disks that are not normal.</summary>

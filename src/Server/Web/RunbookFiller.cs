@@ -21,6 +21,10 @@ internal sealed partial class RunbookFiller(ClusterAnalysis analysis, ClusterCon
         ["DISK"] = GetOnly(
             analysis.Snapshot.Disks.Disks.Where(disk => disk.IsUnderWay).Select(disk => $"{disk.Disk.Id}")
         ),
+        ["BLOBNODE"] = GetOnly(analysis.Snapshot.Services.SilentBlobnodes.Select(RemovalImpact.NormalizeHost))
+            is { } silent
+            ? FindAddress(silent, [])
+            : null,
         ["KEY"] = GetOnly(
             TaskSwitches
                 .GetPresent(analysis.Snapshot)
@@ -77,7 +81,9 @@ internal sealed partial class RunbookFiller(ClusterAnalysis analysis, ClusterCon
     [GeneratedRegex(@"^[A-Za-z0-9][A-Za-z0-9.-]*:[0-9]{1,5}\z")]
     private static partial Regex HostAndPort();
 
-    /// <summary>What a request writes stays for the reader to choose.</summary>
-    [GeneratedRegex("""\b(?:NAME|MEMBER|LEADER|SCHEDULER|(?<!":"?)(?:DISK|KEY))\b""")]
+    /// <summary>What a request writes, and which disk a verb changes, stays for the reader to choose.</summary>
+    [GeneratedRegex(
+        """\b(?:NAME|MEMBER|LEADER|SCHEDULER|(?<=--host=)BLOBNODE|(?<!":"?|broken |drop |on |off )(?:DISK|KEY))\b"""
+    )]
     private static partial Regex Placeholder();
 }

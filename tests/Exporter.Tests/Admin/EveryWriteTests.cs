@@ -23,6 +23,7 @@ public sealed class EveryWriteTests : IDisposable
                 "the leader does not list node 4",
                 "member list"
             },
+            { "disk readonly on 5", "disk 5 is not readonly", "disk list --host=10.1.0.2:8889" },
             { "member remove --peer=3", "the leader still lists node 3 (10.0.0.3:9998)", "member list" },
             {
                 "leader transfer --peer=2",

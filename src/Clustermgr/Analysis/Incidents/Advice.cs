@@ -38,6 +38,13 @@ public enum Deed
 
     /// <summary>It mends itself.</summary>
     Wait,
+
+    /// <summary>Read-only disks could take units.</summary>
+    OpenDisks,
+    FollowRepair,
+
+    /// <summary>Set the disks of a host broken.</summary>
+    GiveUpHost,
 }
 
 /// <summary>One step, as a value: a machine can follow it.</summary>
@@ -58,7 +65,12 @@ public sealed record Advice(Deed Deed, params ImmutableArray<string> Targets)
                 or Deed.GiveSecret
                 or Deed.AddDisks
                 or Deed.AddHost
-                or Deed.FreeSpace;
+                or Deed.FreeSpace
+                or Deed.GiveUpHost;
+
+    /// <summary>Whether it is for later, or only if the steps before it fail: the first words of an alert leave it
+    /// out.</summary>
+    public bool CanWait => Deed is Deed.FollowRepair or Deed.GiveUpHost;
 
     private string Names =>
         string.Join(", ", Targets.Take(MaxNames))
@@ -93,6 +105,9 @@ public sealed record Advice(Deed Deed, params ImmutableArray<string> Targets)
             Deed.FreeSpace => "Add disks, or delete data.",
             Deed.RestartAccess => $"Restart the access service {Names}.",
             Deed.Wait => $"Wait: {Names}.",
+            Deed.OpenDisks => $"Make read-only disks writable again, if they are healthy and shall stay: {Names}.",
+            Deed.FollowRepair => $"Follow the repair of disk {Targets[0]}, and replace it when it may be pulled.",
+            Deed.GiveUpHost => "Only if a host is lost for good: set its disks broken, so that they are repaired.",
             _ => throw new ArgumentOutOfRangeException(nameof(Deed), Deed, null),
         };
 }

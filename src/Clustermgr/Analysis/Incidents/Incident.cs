@@ -55,7 +55,7 @@ public sealed record Incident(
     public string InSentence => char.IsUpper(Title[1]) ? Title : char.ToLowerInvariant(Title[0]) + Title[1..];
 
     /// <summary>Title and advice: the first words of every alert about it.</summary>
-    public string Lead => $"{Title}. {string.Join(' ', Advice)}".TrimEnd();
+    public string Lead => $"{Title}. {string.Join(' ', Advice.Where(step => !step.CanWait))}".TrimEnd();
 
     /// <summary>A sentence of an alert without the words that all of them begin with.</summary>
     public string Shorten(string sentence) =>

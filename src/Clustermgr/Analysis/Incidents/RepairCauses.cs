@@ -14,11 +14,20 @@ internal static class RepairCauses
     public static IEnumerable<Fault> FindWithoutTarget(ClusterAnalysis analysis) =>
         analysis
             .FindHolding("repair_has_no_target")
-            .Select(found => Of(found.Idc, "no free chunk for the units of broken disks", Deed.AddDisks))
+            .Select(found =>
+                Of(analysis.Snapshot, found.Idc, "no free chunk for the units of broken disks", Deed.AddDisks)
+            )
             .Concat(
                 analysis
                     .FindHolding("repair_lacks_host")
-                    .Select(found => Of(found.Idc, "no host that can take the units of broken disks", Deed.AddHost))
+                    .Select(found =>
+                        Of(
+                            analysis.Snapshot,
+                            found.Idc,
+                            "no host that can take the units of broken disks",
+                            Deed.AddHost
+                        )
+                    )
             )
             .DistinctBy(fault => fault.Idcs[0]);
 
@@ -60,7 +69,7 @@ internal static class RepairCauses
                 broken.Count == 1 ? $"disk {broken[0].Disk.Id} of {broken[0].Disk.Host.Split("://")[^1]} is broken"
                     : broken.Count == 0 ? "disks are broken"
                     : $"{broken.Count} disks are broken",
-                new Advice(Deed.Wait, "the scheduler repairs one disk at a time")
+                [new(Deed.Wait, "the scheduler repairs one disk at a time"), .. Follow(broken)]
             ),
         ];
     }
@@ -71,6 +80,35 @@ internal static class RepairCauses
             ?.Offline.Select(instance => instance.Host.Split("://")[^1])
         ?? [];
 
-    private static Fault Of(string idc, string what, Deed deed) =>
-        new($"{idc} has {what}", new Advice(deed, idc)) { Idcs = [idc] };
+    private static Fault Of(ClusterSnapshot snapshot, string idc, string what, Deed deed)
+    {
+        // Disks that are being dropped count as read-only too.
+        ImmutableArray<string> closed =
+        [
+            .. (snapshot.HostChunks?.Hosts.Values ?? [])
+                .Where(host => host.Idc == idc && !snapshot.Services.SilentBlobnodes.Contains(host.Host))
+                .SelectMany(host => host.Listed)
+                .Where(disk =>
+                    disk is { IsReadonly: true, Free: > 0 } && !snapshot.Disks.Disks.Any(one => one.Disk.Id == disk.Id)
+                )
+                .OrderBy(disk => disk.Id)
+                .Select(disk => $"{disk.Id}"),
+        ];
+        return new(
+            $"{idc} has {what}",
+            [
+                .. closed.IsEmpty ? [] : (Advice[])[new(Deed.OpenDisks, closed)],
+                new(deed, idc),
+                .. Follow(
+                    snapshot.Disks.Disks.Where(disk => disk.State is "broken" or "repairing" && disk.Disk.Idc == idc)
+                ),
+            ]
+        )
+        {
+            Idcs = [idc],
+        };
+    }
+
+    private static IEnumerable<Advice> Follow(IEnumerable<DiskRecord> disks) =>
+        disks.Take(1).Select(disk => new Advice(Deed.FollowRepair, $"{disk.Disk.Id}"));
 }

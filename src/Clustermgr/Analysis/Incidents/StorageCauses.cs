@@ -103,7 +103,8 @@ internal static class StorageCauses
                     silent.Count == 1
                         ? $"blobnode {GetName(silent[0].Host)} is silent"
                         : $"{silent.Count} blobnodes are silent",
-                    new Advice(Deed.StartBlobnodes, [.. silent.Select(host => GetName(host.Host))])
+                    new Advice(Deed.StartBlobnodes, [.. silent.Select(host => GetName(host.Host))]),
+                    new Advice(Deed.GiveUpHost, [.. silent.Select(host => GetName(host.Host))])
                 )
                 {
                     Idcs = [.. silent.Select(host => host.Idc).Distinct(StringComparer.Ordinal)],

@@ -16,7 +16,11 @@ public sealed class DiskCollector(ClusterCollector cluster)
         var kinds = Enum.GetValues<DiskListKind>();
         foreach (var kind in kinds)
         {
-            var (outcome, list) = await ReadDiskListAsync(kind, round, ct);
+            var (outcome, list) = await ReadDiskListAsync(
+                kind,
+                round,
+                (client, from) => client.ListDisksAsync(kind, from, ct)
+            );
             if (list is not null)
             {
                 lists.Add(kind, list);
@@ -87,7 +91,7 @@ public sealed class DiskCollector(ClusterCollector cluster)
             await cluster.AskAsync(
                 Endpoint.Disks,
                 round,
-                client => client.ListBrokenShardnodeDisksAsync(ct),
+                client => client.ListShardnodeDisksAsync(DiskListKind.Broken, 0, ct),
                 (before, batch, _) => before with { BrokenShardnodeDisks = batch.Disks }
             );
         }
@@ -148,6 +152,58 @@ public sealed class DiskCollector(ClusterCollector cluster)
         await CollectStuckJobsAsync(round, ct);
     }
 
+    /// <summary>The disks of shardnodes that are in use or wait for their repair; null if they cannot be
+    /// listed.</summary>
+    public async Task<ImmutableArray<ListedDisk>?> ListOfShardnodesAsync(CancellationToken ct)
+    {
+        var disks = new List<ListedDisk>();
+        var round = new ReadRound();
+        foreach (
+            var kind in (DiskListKind?[])[null, DiskListKind.Broken, DiskListKind.Repairing, DiskListKind.Repaired]
+        )
+        {
+            var (_, list) = await ReadDiskListAsync(
+                kind,
+                round,
+                (client, from) => client.ListShardnodeDisksAsync(kind, from, ct)
+            );
+            if (list is not { Truncated: false })
+            {
+                return null;
+            }
+            var state = kind is { } known ? LabelNames.ToLabel(known) : "normal";
+            disks.AddRange(list.Rows.Select(disk => new ListedDisk(disk, state, IsSilent: false)));
+        }
+        return [.. disks];
+    }
+
+    /// <summary>The disks of one blobnode that are normal, read-only or being dropped; null if nobody tells.</summary>
+    /// <param name="host">Its URL.</param>
+    public async Task<ImmutableArray<ListedDisk>?> ListInUseAsync(string host, CancellationToken ct)
+    {
+        var round = new ReadRound();
+        var dropping = await cluster.AskAsync(
+            Endpoint.Disks,
+            round,
+            client => client.ListDisksAsync(DiskListKind.Dropping, 0, ct)
+        );
+        var normal = await cluster.AskAsync(Endpoint.Disks, round, client => client.ListNormalDisksAsync(host, ct));
+        if (dropping?.Value is not { } dropped || normal?.Value is not { } all)
+        {
+            return null;
+        }
+        return
+        [
+            .. all.Disks.Select(disk => new ListedDisk(
+                disk,
+                dropped.Disks.Any(one => one.Id == disk.Id) ? "dropping"
+                    : disk.Readonly ? "readonly"
+                    : "normal",
+                IsSilent: false
+            )),
+        ];
+    }
+
     /// <summary>How many units of volumes are on a disk; null if nobody tells.</summary>
     public async Task<int?> CountUnitsAsync(ulong disk, CancellationToken ct) =>
         (await cluster.AskAsync(Endpoint.Disks, new ReadRound(), client => client.CountUnitsAsync(disk, ct)))
@@ -174,9 +230,9 @@ public sealed class DiskCollector(ClusterCollector cluster)
     }
 
     private async Task<(Outcome?, DiskList?)> ReadDiskListAsync(
-        DiskListKind kind,
+        DiskListKind? kind,
         ReadRound round,
-        CancellationToken ct
+        Func<ClustermgrClient, ulong, Task<Answer<DiskBatch>>> readBatch
     )
     {
         var rows = ImmutableArray.CreateBuilder<DiskReading>();
@@ -186,7 +242,7 @@ public sealed class DiskCollector(ClusterCollector cluster)
         while (true)
         {
             var from = marker;
-            var answer = await cluster.AskAsync(Endpoint.Disks, round, client => client.ListDisksAsync(kind, from, ct));
+            var answer = await cluster.AskAsync(Endpoint.Disks, round, client => readBatch(client, from));
             if (answer is not { Value: { } batch, At: var at })
             {
                 return (answer?.Outcome, null);
@@ -196,7 +252,7 @@ public sealed class DiskCollector(ClusterCollector cluster)
             // The last batch still has a marker: only an empty batch ends the list. A marker that comes again would
             // return the same batches forever, and the rest of the list cannot be read.
             var ended = kind == DiskListKind.Dropping || batch.Disks.IsEmpty;
-            var limit = kind >= DiskListKind.Repaired ? MaxRowsOfOldDisks : Thresholds.MaxDiskRows;
+            var limit = kind is null or >= DiskListKind.Repaired ? MaxRowsOfOldDisks : Thresholds.MaxDiskRows;
             if (ended || rows.Count > limit || !markers.Add(batch.Marker))
             {
                 return (Outcome.Ok, new DiskList(at, rows.DrainToImmutable(), !ended) { Cuts = cuts });

@@ -14,6 +14,7 @@ public static class DiskFigures
         var isLacking = reading.Dialect == Dialect.CamelCase && blobnodes.Readonly is not null;
         var offline = known.Services.SilentBlobnodes;
         var returned = known.Services.GetReturnedBlobnodes(known.At);
+        var reserves = known.HostChunks?.GetReserves(offline).ToList();
         return reading with
         {
             Blobnodes = blobnodes with
@@ -25,6 +26,9 @@ public static class DiskFigures
                         {
                             Offline = CountAvailable(idc, offline),
                             Returned = CountAvailable(idc, returned),
+                            Reserve = known.HostChunks?.Knows(idc.Idc) is true
+                                ? reserves!.Find(one => one.Idc == idc.Idc) ?? new(idc.Idc, 0, 0, null)
+                                : null,
                         }
                     ),
                 ],

@@ -3,7 +3,14 @@ namespace Clustermgr.Analysis;
 /// <summary>One registered disk of a blobnode.</summary>
 /// <param name="State">normal, readonly, or that of <see cref="DiskRecord"/>.</param>
 /// <param name="IsSilent">Its host is registered and not live.</param>
-public sealed record ListedDisk(DiskReading Disk, string State, bool IsSilent);
+public sealed record ListedDisk(DiskReading Disk, string State, bool IsSilent)
+{
+    /// <summary>Whether it holds units that nobody moves.</summary>
+    public bool IsInUse => State is "normal" or "readonly";
+
+    /// <summary>Free chunks that a repair can use; null if it does not tell.</summary>
+    public long? UsableChunks => State == "normal" && !IsSilent ? Disk.UsableChunks : 0;
+}
 
 /// <summary>All disks of a cluster.</summary>
 /// <param name="Hosts">Of the normal disks.</param>
@@ -39,6 +46,9 @@ public sealed record DiskInventory(ImmutableArray<ListedDisk> Disks, HostChunks 
 /// read-only nobody knows: they count as disks alone.</summary>
 public readonly record struct DiskUse(int Disks, double? Size, double? Used, double? UsedChunks, double? FreeChunks)
 {
+    /// <inheritdoc cref="ListedDisk.UsableChunks"/>
+    public double? UsableChunks { get; init; } = 0;
+
     /// <summary>From 0 to 1; null where no size is known.</summary>
     public double? Share => Size > 0 ? Used / Size : null;
 
@@ -57,8 +67,10 @@ public readonly record struct DiskUse(int Disks, double? Size, double? Used, dou
                     sum.UsedChunks + Get(one, one.Disk.UsedChunks),
                     sum.FreeChunks + Get(one, one.Disk.FreeChunks)
                 )
+                {
+                    UsableChunks = sum.UsableChunks + one.UsableChunks,
+                }
         );
 
-    private static double? Get(ListedDisk disk, long? figure) =>
-        figure ?? (disk.State is "normal" or "readonly" ? null : 0);
+    private static double? Get(ListedDisk disk, long? figure) => figure ?? (disk.IsInUse ? null : 0);
 }

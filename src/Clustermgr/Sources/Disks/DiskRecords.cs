@@ -230,6 +230,12 @@ public sealed record DiskReading(ulong Id, string Host, string Path, string Idc,
     /// <summary>With chunk_oversold_ratio, of master only.</summary>
     public long? OversoldFreeChunks { get; init; }
 
+    /// <summary>Those that can take a unit: clustermgr places units by the larger count.</summary>
+    public long? UsableChunks =>
+        Readonly ? 0
+        : OversoldFreeChunks > FreeChunks ? OversoldFreeChunks
+        : FreeChunks;
+
     public long? UsedChunks { get; init; }
 
     /// <summary>In bytes, like the next.</summary>

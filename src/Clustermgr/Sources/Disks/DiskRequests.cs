@@ -4,19 +4,15 @@ namespace Clustermgr.Client;
 
 public static class DiskRequests
 {
-    private const int Normal = 1,
-        Broken = 2,
-        Repairing = 3,
-        Repaired = 4,
-        Dropped = 5;
+    private const int Normal = 1;
 
     private static readonly ResponseFormat<DiskBatch> Disks = new(DiskBatchParser.Parse);
     private static readonly ResponseFormat<DiskBatch> DisksWithChunks = new(DiskBatchParser.ParseWithChunks);
     private static readonly ResponseFormat<DiskJobs> Jobs = new(DiskJobsParser.Parse);
     private static readonly ResponseFormat<RowCount> Units = new(RowCount.Of("volume_unit_infos"));
 
-    /// <summary>One batch of a list of disks. Dropping is a flag beside the status of a disk, and has a list of a single
-    /// batch.</summary>
+    /// <summary>One batch of a list of disks. Dropping is a flag beside the status of a disk, and has a list of a
+    /// single batch.</summary>
     /// <param name="marker">The marker of the previous batch; 0 for the first.</param>
     public static Task<Answer<DiskBatch>> ListDisksAsync(
         this ClustermgrClient client,
@@ -24,14 +20,9 @@ public static class DiskRequests
         ulong marker,
         CancellationToken ct
     ) =>
-        kind switch
-        {
-            DiskListKind.Broken => client.ListAsync(Disks, Broken, marker, null, ct),
-            DiskListKind.Repairing => client.ListAsync(Disks, Repairing, marker, null, ct),
-            DiskListKind.Repaired => client.ListAsync(Disks, Repaired, marker, null, ct),
-            DiskListKind.Dropped => client.ListAsync(Disks, Dropped, marker, null, ct),
-            _ => client.AskAsync(Disks, client.Get<IDiskReads>().ListDroppingAsync, ct),
-        };
+        kind == DiskListKind.Dropping
+            ? client.AskAsync(Disks, client.Get<IDiskReads>().ListDroppingAsync, ct)
+            : client.ListAsync(Disks, GetStatus(kind), marker, null, ct);
 
     /// <summary>The normal disks of one blobnode, which fit in one batch.</summary>
     public static Task<Answer<DiskBatch>> ListNormalDisksAsync(
@@ -55,14 +46,25 @@ public static class DiskRequests
         CancellationToken ct
     ) => client.ListAsync(Disks, null, known, null, ct);
 
-    /// <summary>The broken disks of shardnodes: the first batch.</summary>
-    public static Task<Answer<DiskBatch>> ListBrokenShardnodeDisksAsync(
+    /// <summary>One batch of the disks of shardnodes; an empty one is the last.</summary>
+    /// <param name="kind">Null for the normal ones.</param>
+    public static Task<Answer<DiskBatch>> ListShardnodeDisksAsync(
         this ClustermgrClient client,
+        DiskListKind? kind,
+        ulong marker,
         CancellationToken ct
     ) =>
         client.AskAsync(
             Disks,
-            stop => client.Get<IDiskReads>().ListOfShardnodesAsync(Broken, ClustermgrClient.BatchSize, stop),
+            stop =>
+                client
+                    .Get<IDiskReads>()
+                    .ListOfShardnodesAsync(
+                        GetStatus(kind),
+                        ClustermgrClient.BatchSize,
+                        ClustermgrClient.GetMarker(marker),
+                        stop
+                    ),
             ct
         );
 
@@ -85,6 +87,16 @@ public static class DiskRequests
             stop => client.Get<IDiskReads>().ListValuesAsync($"{task}-{disk}-", Thresholds.MaxJobsOfDisk, stop),
             ct
         );
+
+    private static int GetStatus(DiskListKind? kind) =>
+        kind switch
+        {
+            DiskListKind.Broken => 2,
+            DiskListKind.Repairing => 3,
+            DiskListKind.Repaired => 4,
+            DiskListKind.Dropped => 5,
+            _ => Normal,
+        };
 
     private static Task<Answer<DiskBatch>> ListAsync(
         this ClustermgrClient client,
@@ -112,7 +124,7 @@ public interface IDiskReads
 
     /// <summary>Disks of shardnodes, which are numbered separately; master only.</summary>
     [Get("/shardnode/disk/list")]
-    Task<HttpResponseMessage> ListOfShardnodesAsync(int status, int count, CancellationToken ct);
+    Task<HttpResponseMessage> ListOfShardnodesAsync(int status, int count, ulong? marker, CancellationToken ct);
 
     [Get("/disk/droppinglist")]
     Task<HttpResponseMessage> ListDroppingAsync(CancellationToken ct);

@@ -13,6 +13,8 @@ public sealed record HostSpace(string Host, string Idc, int Disks, long Free, lo
 /// <summary>A normal disk, and its chunks.</summary>
 public readonly record struct DiskChunks(ulong Id, string Path, long Used, long Free)
 {
+    public bool IsReadonly { get; init; }
+
     /// <summary>From 0 to 1, in thousandths; null without chunks.</summary>
     public double? UsedShare => Used + (double)Free is > 0 and var all ? Math.Round(1000.0 * Used / all) / 1000 : null;
 }
@@ -22,7 +24,11 @@ public readonly record struct DiskChunks(ulong Id, string Path, long Used, long 
 /// <param name="Hosts">Number of live hosts with writable disks.</param>
 /// <param name="LargestHost">Used and usable chunks of the host that has the most: if it failed, the others would need
 /// as many as are usable in all. Null in an IDC of one host.</param>
-public sealed record IdcReserve(string Idc, int Hosts, long Usable, long? LargestHost);
+public sealed record IdcReserve(string Idc, int Hosts, long Usable, long? LargestHost)
+{
+    /// <summary>Used chunks on the normal disks of hosts that are live.</summary>
+    public long Used { get; init; }
+}
 
 /// <summary>Shares of used chunks, from 0 to 1, over the normal disks of an IDC.</summary>
 public sealed record IdcBalance(string Idc, double Smallest, double Median, double Largest);
@@ -69,15 +75,11 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
             hosts[disk.Host] = host with
             {
                 Disks = host.Disks + (disk.Readonly ? 0 : 1),
-                Free = AddSaturating(
-                    host.Free,
-                    // clustermgr places units by the larger one.
-                    disk.Readonly
-                        ? 0
-                        : Math.Max(disk.FreeChunks ?? 0, disk.OversoldFreeChunks ?? 0)
-                ),
+                Free = AddSaturating(host.Free, disk.UsableChunks ?? 0),
                 Used = AddSaturating(host.Used, disk.UsedChunks ?? 0),
-                Listed = host.Listed.Add(new(disk.Id, disk.Path, disk.UsedChunks ?? 0, disk.FreeChunks ?? 0)),
+                Listed = host.Listed.Add(
+                    new(disk.Id, disk.Path, disk.UsedChunks ?? 0, disk.FreeChunks ?? 0) { IsReadonly = disk.Readonly }
+                ),
             };
         }
         var unknown = batch.Disks.Where(disk => disk.UsedChunks is null || disk.FreeChunks is null);
@@ -150,7 +152,10 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
                 idc.Count(host => host.Disks > 0),
                 idc.Aggregate(0L, (sum, host) => AddSaturating(sum, host.Free)),
                 idc.Skip(1).Any() ? idc.Max(host => AddSaturating(host.Free, host.Used)) : null
-            ));
+            )
+            {
+                Used = idc.Aggregate(0L, (sum, host) => AddSaturating(sum, host.Used)),
+            });
 
     /// <summary>Normal disks are those in no other state, whether or not they send heartbeats. An unknown count of
     /// another state counts as 0: the listing must then have all the more disks.</summary>

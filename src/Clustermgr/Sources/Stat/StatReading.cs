@@ -161,8 +161,13 @@ public sealed record IdcReading
     /// <summary>Blobnode rows only.</summary>
     public long? Chunks { get; init; }
 
-    /// <summary>Blobnode rows only.</summary>
+    /// <summary>Blobnode rows only. With those of disks that are read-only, silent, broken, repaired or
+    /// dropped.</summary>
     public long? ChunksFree { get; init; }
+
+    /// <summary>The chunks that a repair can use, and those in use beside them; null while the disks were not
+    /// listed.</summary>
+    public IdcReserve? Reserve { get; init; }
 
     /// <summary>Blobnode rows of master only.</summary>
     public long? ChunksOversoldFree { get; init; }

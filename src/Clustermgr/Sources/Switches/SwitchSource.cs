@@ -1,7 +1,7 @@
 namespace Clustermgr.Collection;
 
-/// <summary>The switches of the background tasks. Their reads are the probe of the quorum: while it is in doubt they run
-/// at every tick.</summary>
+/// <summary>The switches of the background tasks. Their reads are the probe of the quorum: while it is in doubt they
+/// run at every tick.</summary>
 internal sealed class SwitchSource : Source
 {
     public override IEnumerable<RepeatedRead> GetReads(ClusterCollector cluster, ExporterConfig config) =>

@@ -62,7 +62,11 @@ public sealed class VolumeCollector(ClusterCollector cluster)
 
     /// <param name="units">True to read the units as well.</param>
     /// <param name="share">Share of a member's time that the scan may use, from 0 to 1.</param>
-    public ListScanner<VolumeBatch, VolumeScan> CreateScanner(bool units, double share) =>
+    public ListScanner<VolumeBatch, VolumeScan> CreateScanner(
+        bool units,
+        double share,
+        int maxFailures = int.MaxValue
+    ) =>
         new(
             async (member, marker, ct) =>
             {
@@ -89,5 +93,8 @@ public sealed class VolumeCollector(ClusterCollector cluster)
             cluster.State,
             cluster.Clock,
             share
-        );
+        )
+        {
+            MaxFailures = maxFailures,
+        };
 }

@@ -57,12 +57,13 @@ internal static class AdminCommand
     }
 
     /// <param name="verbFlags">Its own argument and flags.</param>
-    /// <param name="read">Reads the requested change from these, and adds an error for each invalid value.</param>
+    /// <param name="read">Reads the requested change from these, and adds an error for each invalid value. It is given
+    /// where to tell the progress of long work.</param>
     public static Command CreateWrite(
         string name,
         string description,
         ImmutableArray<Symbol> verbFlags,
-        Func<FlagValues, RequestedChange> read
+        Func<FlagValues, Action<string>, RequestedChange> read
     )
     {
         var flags = new WriteFlags();
@@ -74,7 +75,7 @@ internal static class AdminCommand
             {
                 values.RefuseContradictions();
                 values.RefuseVariables(verbFlags.OfType<Option>());
-                var change = read(values);
+                var change = read(values, session.WriteError);
                 var options = flags.Read(values);
                 var isJson = flags.Json(values);
                 var loaded = flags.Clusters.LoadOne(values);
@@ -195,6 +196,7 @@ internal static class ConsoleSession
         var names = new NameResolver();
         return new AdminSession(ProgramConsole.Out, ProgramConsole.Error, ProgramConsole.Ask, ProcessEnvironment.Read())
         {
+            IsTerminal = ProgramConsole.IsErrorOnTerminal,
             MachineName = Environment.MachineName,
             CreateReadTransport = cluster => CollectorFactory.CreateTransport(cluster, names),
             CreateWriteTransport = cluster =>

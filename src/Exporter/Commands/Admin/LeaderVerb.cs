@@ -41,7 +41,7 @@ internal static class LeaderVerb
             Example: clustermgr-exporter leader transfer --peer=2 --config.file=exporter.yaml --cluster=prod-z0
             """,
             [peer],
-            values =>
+            (values, _) =>
             {
                 var id = MemberArguments.ReadId(values, peer);
                 return new RequestedChange(
@@ -57,7 +57,7 @@ internal static class LeaderVerb
         new()
         {
             Facts = [$"{analysis.Snapshot.Cluster}: {PeerLookup.Summarize(analysis)}"],
-            Write = WriteRequest.LeadershipTransfer(id),
+            Writes = [WriteRequest.LeadershipTransfer(id)],
             Guards = LeaderGuards.Transfer(analysis, id),
             Verify = async (view, ct) => Leads(await view.RefreshAsync(ct), id),
             FollowUpVerb = "leader show",

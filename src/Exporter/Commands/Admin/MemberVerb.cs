@@ -53,7 +53,7 @@ internal static class MemberVerb
             Example: clustermgr-exporter member add --peer=4 --host=10.0.0.4:10110 --node-host=10.0.0.4:9998 --config.file=exporter.yaml
             """,
             [peer, host, node, learner],
-            values =>
+            (values, _) =>
             {
                 var id = MemberArguments.ReadId(values, peer);
                 var raft = MemberArguments.ReadAddress(values, host, "10.0.0.4:10110");
@@ -82,7 +82,7 @@ internal static class MemberVerb
             Example: clustermgr-exporter member remove --peer=3 --config.file=exporter.yaml --cluster=prod-z0
             """,
             [peer],
-            values =>
+            (values, _) =>
             {
                 var id = MemberArguments.ReadId(values, peer);
                 return new RequestedChange(
@@ -105,7 +105,7 @@ internal static class MemberVerb
         return new Plan
         {
             Facts = [$"{analysis.Snapshot.Cluster}: {PeerLookup.Summarize(analysis)}"],
-            Write = WriteRequest.MemberAdd(member),
+            Writes = [WriteRequest.MemberAdd(member)],
             Guards = MemberGuards.Add(analysis, member, raftHostStatus: statuses[0], nodeHostStatus: statuses[1]),
             Verify = async (view, ct) =>
                 await view.RefreshAsync(ct) is var now && IsListed(now, member)
@@ -147,7 +147,7 @@ internal static class MemberVerb
                     : (string[])[],
             ],
             Subject = $"to remove: {name}, {DescribeHealth(analysis, id)}",
-            Write = WriteRequest.MemberRemove(id),
+            Writes = [WriteRequest.MemberRemove(id)],
             Guards = judgement,
             Verify = async (view, ct) =>
                 await view.RefreshAsync(ct) is var now && IsListKnown(now) && PeerLookup.Find(now, id) is null

@@ -47,7 +47,7 @@ internal static class TaskVerb
             Example: clustermgr-exporter task {verb} disk_repair --config.file=exporter.yaml --cluster=prod-z0
             """,
             [key],
-            values =>
+            (values, _) =>
             {
                 var name = values.Parse.GetValue(key) ?? "";
                 return new RequestedChange(
@@ -70,7 +70,7 @@ internal static class TaskVerb
                 $"{analysis.Snapshot.Cluster}: {PeerLookup.Summarize(analysis)}",
                 $"{key} is {TaskListing.Describe(key, had)}",
             ],
-            Write = WriteRequest.ConfigSet(key, wanted),
+            Writes = [WriteRequest.ConfigSet(key, wanted)],
             Guards = TaskGuards
                 .Set(key, enable)
                 .WithWarning(enable ? "" : TaskGuards.DescribeWaitingDisks(key, analysis))

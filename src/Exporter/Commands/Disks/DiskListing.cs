@@ -89,7 +89,7 @@ internal sealed class DiskListing(string cluster, DiskInventory inventory, DiskL
             use.Share is { } share ? Percent(share) : ReportCell.Unknown,
             Points(use.Share - average?.Share),
             use.ChunkShare is null ? ReportCell.Unknown : Number(use.UsedChunks!.Value),
-            use.ChunkShare is null ? ReportCell.Unknown : Number(use.FreeChunks!.Value),
+            use.ChunkShare is null ? ReportCell.Unknown : Number(use.UsableChunks!.Value),
             Points(use.ChunkShare - average?.ChunkShare),
         ];
 
@@ -161,4 +161,5 @@ internal sealed class ListedDiskDocument(ListedDisk listed)
 
     public long? ChunksUsed => Disk.UsedChunks;
     public long? ChunksFree => Disk.FreeChunks;
+    public long? ChunksUsable => listed.UsableChunks;
 }

@@ -47,7 +47,11 @@ internal sealed record DiskReport(
             ("dropped", 0) => (true, $"no unit of any volume is on it, and none will be; {beforeStart}"),
             ("repaired" or "dropped", _) => (false, "volumes still have units on it, and nobody moves them"),
             ("normal", 0) => (false, "no unit of any volume is on it, and new ones may be placed there: drop it first"),
-            (_, 0) => (true, "no unit of any volume is on it"),
+            ("broken" or "repairing", 0) => (
+                true,
+                $"no unit of any volume is on it; {beforeStart}, or put a new disk there once it is repaired"
+            ),
+            (_, 0) => (true, $"no unit of any volume is on it; {beforeStart}"),
             ("broken" or "repairing", _) => (false, "its repair has not ended"),
             ("dropping", _) => (false, "its units are still being moved"),
             _ => await JudgeRemovalAsync(),

@@ -6,7 +6,24 @@ internal static class DiskVerb
     private const int DisksPerLine = 2000;
 
     public static Command Create() =>
-        new Command("disk", "Show where the disks of a cluster are, and how full.") { List(), Show() };
+        new Command("disk", "Show the disks of a cluster, and take them out of use.")
+        {
+            List(),
+            Show(),
+            DiskWriteVerbs.Broken(),
+            DiskWriteVerbs.Readonly(),
+            DiskWriteVerbs.Drop(),
+        };
+
+    /// <summary>Adds an error if the text is no id.</summary>
+    public static ulong ReadId(FlagValues values, string text)
+    {
+        if (!ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var disk))
+        {
+            values.Errors.Add($"{Quoted.From(text)} is no disk; write its id, such as 5");
+        }
+        return disk;
+    }
 
     private static Command List()
     {
@@ -44,6 +61,7 @@ internal static class DiskVerb
     private static Command Show()
     {
         var id = new Argument<string>("ID") { Description = "Id of the disk, as disk list shows it. Example: 5" };
+        var watch = Flag.Switch("--watch", "Follow its repair or drop until it is empty, or until Ctrl-C");
         return AdminCommand.CreateRead(
             "show",
             $"""
@@ -54,16 +72,17 @@ internal static class DiskVerb
 
             Example: clustermgr-exporter disk show 5 --config.file=exporter.yaml --cluster=prod-z0
             """,
-            [id],
+            [id, watch],
             values =>
             {
-                var text = values.Parse.GetValue(id) ?? "";
-                if (!ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var disk))
-                {
-                    values.Errors.Add($"{Quoted.From(text)} is no disk; write its id, such as 5");
-                }
+                var disk = ReadId(values, values.Parse.GetValue(id) ?? "");
+                var watches = values.IsGiven(watch) && values.IsSet(watch);
                 return async (session, view, json, ct) =>
                 {
+                    if (watches && !await new DiskWatch(session, view, disk).WaitAsync(ct))
+                    {
+                        return ExitCodes.Findings;
+                    }
                     if (await ReadAsync(session, view, ct) is not { } inventory)
                     {
                         return ExitCodes.CannotTell;
@@ -120,93 +139,5 @@ internal static class DiskVerb
             session.WriteError($"{view.Cluster.Name}: not all broken, repaired or dropped disks could be listed");
         }
         return inventory;
-    }
-}
-
-/// <summary>Which disks are listed, and in which order.</summary>
-/// <param name="Order">A value of --sort; null for by name.</param>
-internal sealed record DiskListOptions(
-    ImmutableArray<string> Idcs,
-    ImmutableArray<string> Hosts,
-    ImmutableArray<string> States,
-    string? Order,
-    bool ShowsDisks
-)
-{
-    public bool HasFilter => !Idcs.IsEmpty || !Hosts.IsEmpty || !States.IsEmpty;
-
-    public ImmutableArray<ListedDisk> Select(DiskInventory inventory) =>
-        [
-            .. inventory.Disks.Where(one =>
-                (Idcs.IsEmpty || Idcs.Contains(one.Disk.Idc))
-                && (Hosts.IsEmpty || Hosts.Any(host => RemovalImpact.IsHost(one.Disk.Host, host)))
-                && (
-                    States.IsEmpty || States.Contains(one.IsSilent ? "silent" : one.State) || States.Contains(one.State)
-                )
-            ),
-        ];
-}
-
-internal sealed class DiskListFlags
-{
-    /// <summary>With more, the list ends at the hosts.</summary>
-    public const int MaxDisks = 200;
-
-    private static readonly string[] States =
-    [
-        "normal",
-        "readonly",
-        "broken",
-        "repairing",
-        "repaired",
-        "dropping",
-        "dropped",
-        "silent",
-    ];
-
-    private readonly Option<string[]> _idc = Flag.Texts(
-        "--idc=IDC",
-        "Only this IDC; may be repeated. Example: --idc=z0"
-    );
-
-    private readonly Option<string[]> _host = Flag.Texts(
-        "--host=HOST",
-        "Only this blobnode; may be repeated. Example: --host=10.1.0.1:8889"
-    );
-
-    private readonly Option<string[]> _state = Flag.Texts(
-        "--state=STATE",
-        $"Only disks in this state: {string.Join(", ", States[..^1])} or {States[^1]}; may be repeated. Example: "
-            + "--state=broken"
-    );
-
-    private readonly WordOption _sort = Flag.Word(
-        "--sort=ORDER",
-        "name; used: the fullest first; or chunks: those with the largest share of chunks in use first (default: name). "
-            + "Example: --sort=used",
-        ["name", "used", "chunks"]
-    );
-
-    private readonly Option<bool> _disks = Flag.Switch("--disks", "Show each disk, however many there are");
-
-    public ImmutableArray<Symbol> All => [_idc, _host, _state, _sort, _disks];
-
-    public DiskListOptions Read(FlagValues values)
-    {
-        var states = values.Texts(_state);
-        values.Errors.AddRange(
-            states
-                .Where(state => !States.Contains(state.Text))
-                .Select(state =>
-                    $"{state.Origin} is {Quoted.From(state.Text)}{WordSuggestion.Hint(state.Text, States)}"
-                )
-        );
-        return new(
-            [.. values.Texts(_idc).Select(given => given.Text)],
-            [.. values.Texts(_host).Select(given => given.Text)],
-            [.. states.Select(state => state.Text)],
-            values.Word(_sort),
-            values.IsSet(_disks)
-        );
     }
 }

@@ -24,8 +24,8 @@ internal static class HelpText
     private static readonly (string Title, string[] Verbs)[] VerbGroups =
     [
         ("Run", ["serve", "healthcheck", "alerting"]),
-        ("Inspect", ["demo", "simulate", "status", "disk", "runbook", "rehearse"]),
-        ("Change a cluster", ["task", "member", "leader"]),
+        ("Inspect", ["demo", "simulate", "status", "runbook", "rehearse"]),
+        ("Show and change a cluster", ["disk", "task", "member", "leader"]),
         ("Set up", ["rules", "dashboards", "completion", "man", "version"]),
     ];
 

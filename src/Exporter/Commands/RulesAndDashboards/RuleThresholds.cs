@@ -55,7 +55,7 @@ internal static class RuleThresholds
         new("DropStalled", "seconds", ") > ", "\n", 60, 604_800, "seconds without a unit moved"),
         new("WritableSpaceRunway", "days", "< ", " * 86400", 1, 365, "days until it is full"),
         new("WritableSpaceRunway", "share", "writable:ratio < ", "\n", 0.01, 1, "share of the space"),
-        new("IdcBottleneck", "share", "chunks_free:ratio < ", "\n", 0.001, 0.5, "share of the chunks"),
+        new("IdcBottleneck", "share", "chunks_usable:ratio < ", "\n", 0.001, 0.5, "share of the chunks"),
         new("PeerLagging", "entries", "[1m])) > ", "\n", 1, 1e9, "entries of the log", Whole: true),
         new("LearnerStuck", "entries", "[1m])) > ", "\n", 1, 1e9, "entries of the log", Whole: true),
         new("TermChurn", "elections", "[15m]) >= ", "\n", 2, 1000, "elections in 15 minutes", Whole: true),

@@ -111,16 +111,6 @@ internal sealed class StatusPoll(
             report = await ScanAsync(collector, report, ct);
         }
         var alerts = ClusterRuleEvaluator.EvaluateOnce(_rules, report.Analysis);
-        // How long a rule has held already is unknown: only one that must hold for long is said to fire later.
-        alerts = alerts with
-        {
-            Alerts =
-            [
-                .. alerts.Alerts.Select(alert =>
-                    alert.FiresAt - alert.Since > Alert.Outlook ? alert : alert with { FiresAt = null }
-                ),
-            ],
-        };
         return report with { Page = report.Page with { Evaluated = alerts } };
 
         async Task<ClusterAnalysis> LookAgainAsync(CancellationToken stop)

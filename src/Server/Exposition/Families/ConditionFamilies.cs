@@ -58,6 +58,30 @@ internal static class ConditionFamilies
                 }
             }
         ),
+        new(
+            new Family(
+                "clustermgr_condition_command_info",
+                "cluster condition idc command",
+                "The command of this program that is the next step about a condition, without the cluster.",
+                "Absent where there is none.",
+                MetricType.Gauge
+            ),
+            (lines, seen) =>
+            {
+                var analysis = seen.Whole ?? seen;
+                var holding = analysis.Conditions.Where(one => one.State == ConditionState.Yes);
+                foreach (var one in holding.DistinctBy(one => (one.Name, one.Idc)))
+                {
+                    var verbs = analysis
+                        .FindIncident(one)
+                        ?.Advice.Select(step => CommandText.GetVerb(step, analysis.Snapshot, one.Idc));
+                    if (verbs?.OfType<string>().FirstOrDefault() is { } verb)
+                    {
+                        lines.Add(true, one.Name, one.Idc, verb);
+                    }
+                }
+            }
+        ),
         Each(
             "clustermgr_incident",
             "cause harm title",

@@ -76,7 +76,8 @@ internal static class SpaceFamilies
         Idc(
             "clustermgr_chunks_free",
             "Free chunks.",
-            $"disk_stat_infos[].total_free_chunk. {AbsentBlobnode}",
+            "disk_stat_infos[].total_free_chunk: also of disks that are out of use; see "
+                + $"clustermgr_chunks_usable. {AbsentBlobnode}",
             idc => idc.ChunksFree
         ),
         Idc(

@@ -106,6 +106,14 @@ internal static class VolumeScanFamilies
             (lines, reserve) => lines.Add(reserve.Usable, reserve.Idc)
         ),
         Each(
+            "clustermgr_chunks_used",
+            "idc",
+            "Used chunks on normal disks of live hosts.",
+            $"{DiskSource} With clustermgr_chunks_usable, all chunks that count.",
+            GetReserves,
+            (lines, reserve) => lines.Add(reserve.Used, reserve.Idc)
+        ),
+        Each(
             "clustermgr_hosts_spare",
             "idc",
             "Live blobnodes with writable disks, minus the units that a stripe has in the IDC.",

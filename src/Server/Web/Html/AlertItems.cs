@@ -29,7 +29,7 @@ internal static class AlertItems
                 {(alert.FiresAt is { } at ? RenderPending(alert, at, page.Snapshot.WallClockAt) : null)}
                 <a class="runbook" href="{Runbook(page.Snapshot, alert)}">runbook<span
                 class="spoken"> of {alert.Name}</span></a>{(
-                    alert.HasFix ? RenderNextStep(alert, page.Snapshot) : null
+                    CommandText.HasOwnFix(alert, page) ? RenderNextStep(alert, page.Snapshot) : null
                 )}
                 </li>
 

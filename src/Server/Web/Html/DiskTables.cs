@@ -145,8 +145,9 @@ internal static class DiskTables
                 parts.Add(Markup.From($"{Key(className)}{HtmlText.Count(count(idc))} {state}"));
             }
         }
-        if (idc is { ChunksFree: { } free, Chunks: { } chunks })
+        if (idc.Reserve is { Usable: var free, Used: var used })
         {
+            var chunks = long.CreateSaturating((Int128)free + used);
             parts.Add(Markup.From($"{HtmlText.Count(free)} of {HtmlText.Count(chunks)} chunks free"));
         }
         return Markup.Join(

@@ -36,7 +36,7 @@ internal static class StatusDocument
             snapshot.WallClockAt,
             verdict,
             [
-                Now(analysis.Incidents),
+                Now(analysis.Incidents, page.Snapshot),
                 Findings(page, showsSince),
                 AlertGrid.Create(alerts, snapshot.Cluster),
                 StorageGrids.CreateImpactGrid(impact),
@@ -82,7 +82,7 @@ internal static class StatusDocument
         new(fact.Word == Note ? fact.Text : fact.Word, [fact.Word, fact.Text]);
 
     /// <summary>What to do about the worst, and what else is broken.</summary>
-    private static ReportTable Now(ImmutableArray<Incident> incidents)
+    private static ReportTable Now(ImmutableArray<Incident> incidents, ClusterSnapshot snapshot)
     {
         var rows = new List<(string Word, string Text)>();
         foreach (var (i, incident) in incidents.Index())
@@ -91,7 +91,14 @@ internal static class StatusDocument
             {
                 rows.Add(("also", $"{incident.Title}."));
             }
-            rows.AddRange(incident.Advice.Select((step, index) => (index == 0 ? "do now" : "then", step.ToString())));
+            foreach (var (index, step) in incident.Advice.Index())
+            {
+                rows.Add((index == 0 ? "do now" : "then", step.ToString()));
+                if (CommandText.GetCommand(step, snapshot) is { Length: > 0 } command)
+                {
+                    rows.Add(("", command));
+                }
+            }
             if (i == 0 && incident.Never.Length > 0)
             {
                 rows.Add(("never", incident.Never));
@@ -137,7 +144,7 @@ internal static class StatusDocument
                     : detail,
             ]
         );
-        if (alert.HasFix)
+        if (CommandText.HasOwnFix(alert, page))
         {
             yield return new($"{key} next", ["", "", CommandText.GetNextStep(alert, page.Snapshot)]);
         }

@@ -9,7 +9,7 @@ internal static class StorageGrids
             .Where(node => !node.Space.Idcs.IsEmpty)
             .Select(node =>
                 node.Type == "blobnode"
-                    ? Disks("blobnodes", "DISKS BY IDC", "CHUNKS FREE", idc => idc.ChunksFree, node.Space)
+                    ? Disks("blobnodes", "DISKS BY IDC", "CHUNKS FREE", idc => idc.Reserve?.Usable, node.Space)
                     : Disks("shardnodes", "SHARD DISKS BY IDC", "SHARDS FREE", idc => idc.ShardsFree, node.Space)
             );
 

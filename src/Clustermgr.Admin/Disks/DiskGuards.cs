@@ -1,0 +1,232 @@
+namespace Clustermgr.Admin;
+
+/// <summary>Checks whether disks may be taken out of use. clustermgr itself sets a healthy disk broken, and does not
+/// ask whether its units fit elsewhere.</summary>
+/// <param name="call">Returns a command line of this program for the same cluster, given a verb.</param>
+public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
+{
+    private const int MaxNames = 20;
+
+    private readonly DiskOrder _order = survey.Order;
+    private readonly ImmutableArray<ListedDisk> _targets = survey.Targets;
+
+    private DiskReading First => _targets[0].Disk;
+
+    private string Subject => _order.Disk is { } disk ? $"{disk}" : $"--host={ShellText.Quote(_order.Host)}";
+
+    /// <summary>Why it is not clear which disks are meant, or why none of them can be changed; null if all is
+    /// clear.</summary>
+    public string? FindMistake()
+    {
+        var (kind, other) = _order.IsOfShardnode is true ? ("shardnode", "blobnode") : ("blobnode", "shardnode");
+        var what = _order.Disk is { } id ? $"disk {id}" : $"the address {_order.Host}";
+        var named = survey.Named;
+        if (named.IsEmpty)
+        {
+            return survey.Namesake is not { } found ? $"no {kind} has {what}; see {call("disk list")}"
+                : _order.Change != DiskChange.Broken
+                    ? $"{found.Disk.Host} is a shardnode, whose disks can only be set broken"
+                : $"this fits {other} {found.Disk.Host} and no {kind}; say --node-type={other}";
+        }
+        if (_order is { Change: DiskChange.Broken, IsOfShardnode: null } && survey.Namesake is { } namesake)
+        {
+            return "blobnodes and shardnodes number their disks separately: this fits blobnode "
+                + $"{named[0].Disk.Host} and shardnode "
+                + $"{namesake.Disk.Host}; say --node-type=blobnode or --node-type=shardnode";
+        }
+        if (named.Select(one => one.Disk.Host).Distinct().ToList() is { Count: > 1 } hosts)
+        {
+            return $"{_order.Host} has several {kind}s; name one: {string.Join(", ", hosts)}";
+        }
+        return _targets.IsEmpty && !named.Any(one => _order.IsDone(one.State))
+            ? string.Join("; ", DescribeUnchangeable())
+            : null;
+    }
+
+    /// <param name="task">The switch of <see cref="DiskOrder.Task"/>.</param>
+    /// <param name="units">Null if the volumes could not be scanned, or need not be.</param>
+    public GuardResult Check(SwitchReading task, UnitOutlook? units)
+    {
+        string?[] forcible =
+        [
+            _order.Change == DiskChange.Broken ? FindSignOfLife() : null,
+            _order.Change == DiskChange.Drop && _targets[0].IsSilent
+                ? $"{First.Host} is silent: start it, or set its disks broken if it is lost for good"
+                : null,
+            FindStoppedWrites(),
+            _order.MovesUnits ? FindSwitchOff(task) : null,
+            _order.MovesUnits ? FindBrokenElsewhere() : null,
+        ];
+        return new(
+            [
+                .. FindWritableToDrop(),
+                .. forcible.OfType<string>().Select(text => new Objection(text, Forcible: true)),
+                .. _order is { MovesUnits: true, IsOfShardnode: not true } ? CheckUnits(units) : [],
+            ],
+            [.. DescribeUnchangeable().Select(text => $"left out: {text}"), .. DescribeConsequences()]
+        );
+    }
+
+    private IEnumerable<string> DescribeUnchangeable() =>
+        survey
+            .Named.Where(one => !one.IsInUse && !_order.IsDone(one.State))
+            // Repaired and dropped disks stay registered with their host for ever.
+            .Where(one => _targets.IsEmpty || one.State is not ("repaired" or "dropped"))
+            .GroupBy(one => one.State, StringComparer.Ordinal)
+            .Select(same => $"{DiskSurvey.NameWithVerb([.. same])} {same.Key}, and that cannot be taken back");
+
+    private IEnumerable<string> DescribeConsequences()
+    {
+        if (_order.Change == DiskChange.Broken)
+        {
+            yield return "this cannot be undone, and clients do not read a broken disk any more";
+        }
+        if (_order.Change == DiskChange.Drop)
+        {
+            yield return "this cannot be undone, and no new disk can take the path of a dropped one";
+        }
+        if (_order.IsOfShardnode is true)
+        {
+            yield return "clustermgr does not tell which shardnode is silent, nor whether its shards have other copies";
+        }
+        else if (_order.Change != DiskChange.Broken && survey.Namesake is { } namesake)
+        {
+            yield return $"this is about blobnode {First.Host}, not about shardnode {namesake.Disk.Host}";
+        }
+    }
+
+    private IEnumerable<Objection> FindWritableToDrop()
+    {
+        if (
+            _order.Change == DiskChange.Drop
+            && _targets.RemoveAll(one => one.State != "normal") is { IsEmpty: false } writable
+        )
+        {
+            yield return new(
+                $"{DiskSurvey.NameWithVerb(writable)} not read-only, as clustermgr requires; first run "
+                    + $"{call($"disk readonly on {Subject}")}"
+            );
+        }
+    }
+
+    private string? FindSignOfLife()
+    {
+        var snapshot = survey.Analysis.Snapshot;
+        if (_order.IsOfShardnode is true)
+        {
+            var silent = survey
+                .Analysis.Leader?.Reading?.Shardnodes?.Idcs.FirstOrDefault(idc => idc.Idc == First.Idc)
+                ?.Expired;
+            return silent >= _targets.Length
+                ? null
+                : $"shardnode {First.Host} may answer: clustermgr counts {silent ?? 0} silent disks of shardnodes "
+                    + $"in {First.Idc}, every five minutes";
+        }
+        if (!_targets[0].IsSilent)
+        {
+            return $"{First.Host} answers: only a disk that is silent or fails is set broken, and a healthy one "
+                + "is dropped";
+        }
+        var deaf = snapshot.Members.Where(
+            (member, index) =>
+                survey.Analysis.Silences[index] is not null
+                || Leadership.IsCutOff(snapshot, member)
+                || ClusterFacts.IsRemoved(survey.Analysis.Leader, member)
+        );
+        return deaf.FirstOrDefault() is { } cause
+            ? $"{First.Host} may only seem silent: {cause.Name} hangs, has vanished or is cut off, and keeps "
+                + "heartbeats of live hosts; mend that first"
+            : null;
+    }
+
+    /// <summary>Each IDC takes its share of a stripe: on as many hosts with host_aware, else on as many
+    /// disks.</summary>
+    private string? FindStoppedWrites()
+    {
+        if (
+            _order.Change == DiskChange.Writable
+            || _order.IsOfShardnode is true
+            || survey.Analysis.Snapshot.WidestCodeMode is not { } mode
+        )
+        {
+            return null;
+        }
+        var before = survey
+            .All.Where(one => one is { State: "normal", IsSilent: false } && one.Disk.Idc == First.Idc)
+            .ToList();
+        var after = before.Except(_targets).ToList();
+        var (what, had, left) = ClusterFacts.GetSpareHosts(survey.Analysis).Any()
+            ? ("host", before.DistinctBy(one => one.Disk.Host).Count(), after.DistinctBy(one => one.Disk.Host).Count())
+            : ("disk", before.Count, after.Count);
+        return had >= mode.HostsPerIdc && left < mode.HostsPerIdc
+            ? $"{First.Idc} would keep {Pluralizer.Count(left, $"writable {what}")}, and {mode.Name} needs "
+                + $"{mode.HostsPerIdc}: all writes would stop; add a {what} first"
+            : null;
+    }
+
+    private string? FindSwitchOff(SwitchReading task) =>
+        TaskSwitches.GetState(_order.Task, task) is not SwitchState.Enabled and var state
+            ? $"{_order.Task} is {LabelNames.ToLabel(state)}, so nothing would be moved; find out why, then run "
+                + $"{call($"task enable {_order.Task}")}"
+            : null;
+
+    private string? FindBrokenElsewhere() =>
+        survey
+            .All.Where(one => one.State is "broken" or "repairing" && one.Disk.Idc != First.Idc)
+            .Select(one => one.Disk.Idc)
+            .Distinct()
+            .Order()
+            .ToList()
+            is { Count: > 0 } idcs
+            ? $"disks are broken in {string.Join(" and ", idcs)} too: wait until they are repaired"
+            : null;
+
+    private IEnumerable<Objection> CheckUnits(UnitOutlook? units)
+    {
+        if (units is null)
+        {
+            yield return new("the volumes cannot be listed, so it is not known what they would lose; try again");
+            yield break;
+        }
+        // A disk that is dropped is read until it is empty.
+        if (
+            _order.Change == DiskChange.Broken
+            && units.Unreadable.Except(_order.LostVolumes).ToList() is { Count: > 0 } lost
+        )
+        {
+            yield return new(
+                $"too few units would be left to read {Pluralizer.Count(lost.Count, "volume")}: their data would "
+                    + "be lost for good. Start silent hosts "
+                    + $"first; to give up the data, add --lose-volumes={string.Join(',', units.Unreadable.Intersect(_order.LostVolumes).Concat(lost.Take(MaxNames)))}"
+                    + (lost.Count > MaxNames ? ", and the next ones will be named" : "")
+            );
+        }
+        else if (_order.Change == DiskChange.Broken && units.Unreadable.Count > 0)
+        {
+            yield return new($"the data of {Name(units.Unreadable)} would be lost for good", Forcible: true);
+        }
+        if (_order.Change == DiskChange.Broken && units.OfUnknownCodeMode.Count > 0)
+        {
+            yield return new(
+                $"the code mode of {Name(units.OfUnknownCodeMode)} is unknown: too few units may be left",
+                Forcible: true
+            );
+        }
+        // Its figures change while clients write.
+        if (units.WithoutTarget.Count > 0 || units.CountUsableChunks(First.Idc) < units.Units)
+        {
+            var why =
+                units.WithoutTarget.Count > 0
+                    ? $"no free chunk for {Name(units.WithoutTarget)} on a host that the volume does not use yet; "
+                        + "add a blobnode or disks there first"
+                    : $"{units.CountUsableChunks(First.Idc)} free chunks for {units.Units} units; add disks there "
+                        + "first";
+            yield return new($"{First.Idc} has {why}", Forcible: true) { Key = "no target" };
+        }
+    }
+
+    private static string Name(SortedSet<ulong> volumes) =>
+        volumes.Count == 1
+            ? $"volume {volumes.Min}"
+            : $"{volumes.Count} volumes ({string.Join(", ", volumes.Take(3))}{(volumes.Count > 3 ? ", …" : "")})";
+}

@@ -1,0 +1,98 @@
+namespace Clustermgr.Admin;
+
+/// <summary>Plans an order: one request for each disk.</summary>
+/// <param name="call">Returns a command line of this program for the same cluster, given a verb.</param>
+/// <param name="say">Receives a line now and then while the volumes are scanned.</param>
+public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Action<string> say)
+{
+    /// <param name="task">The switch of <see cref="DiskOrder.Task"/>.</param>
+    public async Task<Plan> PlanAsync(ClusterView view, SwitchReading task, CancellationToken ct)
+    {
+        var plan = new Plan
+        {
+            Facts = [$"{view.Cluster.Name}: {PeerLookup.Summarize(view.Analysis)}"],
+            Writes = [],
+            Guards = GuardResult.Allowed,
+            Verify = (_, _) => Task.FromResult(new Observation(false, "nothing was sent")),
+            FollowUpVerb = "disk list",
+        };
+        if (await DiskSurvey.ReadAsync(order, view, ct) is not { } survey)
+        {
+            return plan with { Guards = GuardResult.Refused("the disks and their hosts cannot be listed; try again") };
+        }
+        var guards = new DiskGuards(survey, call);
+        if (guards.FindMistake() is { } mistake)
+        {
+            return plan with { Guards = GuardResult.Refused(mistake) };
+        }
+        var targets = survey.Targets;
+        if (targets.IsEmpty)
+        {
+            var done = survey
+                .Named.Where(one => order.IsDone(one.State))
+                .GroupBy(one => one.State, StringComparer.Ordinal);
+            return plan with
+            {
+                NoOpReason = string.Join(
+                    "; ",
+                    done.Select(same => $"{DiskSurvey.NameWithVerb([.. same])} {same.Key} already")
+                ),
+            };
+        }
+        var units = order is { MovesUnits: true, IsOfShardnode: not true }
+            ? await UnitOutlook.ScanAsync(survey, view.Collector, say, ct)
+            : null;
+        var host = RemovalImpact.NormalizeHost(targets[0].Disk.Host);
+        return plan with
+        {
+            Facts = [.. plan.Facts, .. targets.Select(Describe)],
+            Subject = units is null
+                ? ""
+                : $"{Pluralizer.Count(units.Units, "unit")} of volumes will be moved within {targets[0].Disk.Idc}",
+            Writes = [.. targets.Select(order.CreateRequest)],
+            Guards = guards.Check(task, units),
+            Verify = (now, stop) => ObserveAsync(now, targets, stop),
+            NextStep = DescribeNextStep(targets),
+            FollowUpVerb = order.IsOfShardnode is true ? "status" : $"disk list --host={ShellText.Quote(host)}",
+        };
+    }
+
+    private string Describe(ListedDisk one) =>
+        $"disk {one.Disk.Id}: {one.Disk.Path} on {(order.IsOfShardnode is true ? "shardnode" : "blobnode")} "
+        + $"{one.Disk.Host} in {one.Disk.Idc}, "
+        + $"{one.State}{(one.IsSilent ? ", silent" : "")}";
+
+    private string DescribeNextStep(ImmutableArray<ListedDisk> targets) =>
+        order switch
+        {
+            { MovesUnits: false } => "",
+            { IsOfShardnode: true } => $"next: follow the repair: {call("status")}",
+            _ => $"next: pull no disk before it is empty{(targets.Length > 1 ? "; one is emptied at a time" : "")}: "
+                + call($"disk show {targets[0].Disk.Id} --watch"),
+        };
+
+    private async Task<Observation> ObserveAsync(
+        ClusterView view,
+        ImmutableArray<ListedDisk> targets,
+        CancellationToken ct
+    )
+    {
+        await view.RefreshAsync(ct);
+        var listed = order.IsOfShardnode is true
+            ? await view.Collector.Disks.ListOfShardnodesAsync(ct)
+            : await view.Collector.Disks.ListInUseAsync(targets[0].Disk.Host, ct);
+        if (listed is not { } disks)
+        {
+            return new(false, "the disks cannot be listed");
+        }
+        // A disk that is not listed any more has left the state normal.
+        var left = targets.RemoveAll(target =>
+            disks.FirstOrDefault(one => one.Disk.Id == target.Disk.Id) is { } now
+                ? order.IsDone(now.State)
+                : order.MovesUnits
+        );
+        return left.IsEmpty
+            ? new(true, $"{DiskSurvey.NameWithVerb(targets)} {order.Goal}")
+            : new(false, $"{DiskSurvey.NameWithVerb(left)} not {order.Goal}");
+    }
+}

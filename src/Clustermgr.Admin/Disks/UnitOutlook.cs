@@ -1,0 +1,100 @@
+using Clustermgr.Collection;
+
+namespace Clustermgr.Admin;
+
+/// <summary>What becomes of the units of volumes that are on disks which go out of use.</summary>
+public sealed class UnitOutlook
+{
+    private const int MaxFailures = 3;
+
+    private const int BatchesPerLine = 50;
+
+    private readonly Dictionary<ulong, ListedDisk> _disks;
+    private readonly HashSet<ulong> _leaving;
+
+    /// <summary>Disks that can take a unit, by IDC.</summary>
+    private readonly ILookup<string, ListedDisk> _open;
+
+    private UnitOutlook(DiskSurvey survey)
+    {
+        _disks = survey.OfBlobnodes.ToDictionary(one => one.Disk.Id);
+        _leaving = [.. survey.Targets.Select(one => one.Disk.Id)];
+        _open = survey
+            .OfBlobnodes.Where(one => one.UsableChunks > 0 && !_leaving.Contains(one.Disk.Id))
+            .ToLookup(one => one.Disk.Idc, StringComparer.Ordinal);
+    }
+
+    public long Units { get; private set; }
+
+    /// <summary>Volumes of which too few units are left without these disks to read them.</summary>
+    public SortedSet<ulong> Unreadable { get; } = [];
+
+    /// <summary>Volumes whose unit fits nowhere.</summary>
+    public SortedSet<ulong> WithoutTarget { get; } = [];
+
+    /// <summary>Volumes of which it is not known how many units they need.</summary>
+    public SortedSet<ulong> OfUnknownCodeMode { get; } = [];
+
+    public double CountUsableChunks(string idc) => _open[idc].Sum(one => (double)one.UsableChunks!.Value);
+
+    /// <summary>Scans all volumes.</summary>
+    /// <param name="say">Receives a line now and then.</param>
+    /// <returns>Null if the list did not end.</returns>
+    public static async Task<UnitOutlook?> ScanAsync(
+        DiskSurvey survey,
+        ClusterCollector collector,
+        Action<string> say,
+        CancellationToken ct
+    )
+    {
+        var outlook = new UnitOutlook(survey);
+        var scanner = collector.Volumes.CreateScanner(units: true, ScanShare.Patient, MaxFailures);
+        return await scanner.ScanAsync(Add, ct) is null ? null : outlook;
+
+        void Add(VolumeBatch batch, VolumeScan scan)
+        {
+            foreach (var volume in batch.Volumes)
+            {
+                outlook.Add(volume);
+            }
+            if (scan.Batches % BatchesPerLine == 0)
+            {
+                say($"{survey.Analysis.Snapshot.Cluster}: {scan.Volumes} volumes scanned");
+            }
+        }
+    }
+
+    private void Add(VolumeRow volume)
+    {
+        var leaving = volume.Units.Where(unit => _leaving.Contains(unit.DiskId)).ToList();
+        if (leaving.Count == 0)
+        {
+            return;
+        }
+        Units += leaving.Count;
+        if (CodeMode.Find(volume.CodeMode) is not { } mode)
+        {
+            OfUnknownCodeMode.Add(volume.Id);
+        }
+        // Local parity, which comes last, helps within its AZ alone. Read-only disks can be read.
+        else if (volume.Units.Take(mode.Data + mode.Parity).Count(IsLost) > mode.SurvivesLosses)
+        {
+            Unreadable.Add(volume.Id);
+        }
+        // clustermgr does not tell whether host_aware is on; two units on one host show that it is not.
+        var isHostAware = volume.Units.DistinctBy(unit => unit.Host).Count() == volume.Units.Length;
+        var places = _open[_disks[leaving[0].DiskId].Disk.Idc]
+            .Where(one =>
+                !volume.Units.Any(unit => isHostAware ? unit.Host == one.Disk.Host : unit.DiskId == one.Disk.Id)
+            );
+        if (!places.Skip(leaving.Count - 1).Any())
+        {
+            WithoutTarget.Add(volume.Id);
+        }
+    }
+
+    private bool IsLost(VolumeUnit unit) =>
+        _leaving.Contains(unit.DiskId)
+        || _disks.GetValueOrDefault(unit.DiskId)
+            is not { IsSilent: false, State: "normal" or "readonly" or "dropping" };
+}

@@ -1,0 +1,90 @@
+namespace ClustermgrExporter.Commands;
+
+/// <summary>Which disks are listed, and in which order.</summary>
+/// <param name="Order">A value of --sort; null for by name.</param>
+internal sealed record DiskListOptions(
+    ImmutableArray<string> Idcs,
+    ImmutableArray<string> Hosts,
+    ImmutableArray<string> States,
+    string? Order,
+    bool ShowsDisks
+)
+{
+    public bool HasFilter => !Idcs.IsEmpty || !Hosts.IsEmpty || !States.IsEmpty;
+
+    public ImmutableArray<ListedDisk> Select(DiskInventory inventory) =>
+        [
+            .. inventory.Disks.Where(one =>
+                (Idcs.IsEmpty || Idcs.Contains(one.Disk.Idc))
+                && (Hosts.IsEmpty || Hosts.Any(host => RemovalImpact.IsHost(one.Disk.Host, host)))
+                && (
+                    States.IsEmpty || States.Contains(one.IsSilent ? "silent" : one.State) || States.Contains(one.State)
+                )
+            ),
+        ];
+}
+
+internal sealed class DiskListFlags
+{
+    /// <summary>With more, the list ends at the hosts.</summary>
+    public const int MaxDisks = 200;
+
+    private static readonly string[] States =
+    [
+        "normal",
+        "readonly",
+        "broken",
+        "repairing",
+        "repaired",
+        "dropping",
+        "dropped",
+        "silent",
+    ];
+
+    private readonly Option<string[]> _idc = Flag.Texts(
+        "--idc=IDC",
+        "Only this IDC; may be repeated. Example: --idc=z0"
+    );
+
+    private readonly Option<string[]> _host = Flag.Texts(
+        "--host=HOST",
+        "Only this blobnode; may be repeated. Example: --host=10.1.0.1:8889"
+    );
+
+    private readonly Option<string[]> _state = Flag.Texts(
+        "--state=STATE",
+        $"Only disks in this state: {string.Join(", ", States[..^1])} or {States[^1]}; may be repeated. Example: "
+            + "--state=broken"
+    );
+
+    private readonly WordOption _sort = Flag.Word(
+        "--sort=ORDER",
+        "name; used: the fullest first; or chunks: those with the largest share of chunks in use first (default: "
+            + "name). "
+            + "Example: --sort=used",
+        ["name", "used", "chunks"]
+    );
+
+    private readonly Option<bool> _disks = Flag.Switch("--disks", "Show each disk, however many there are");
+
+    public ImmutableArray<Symbol> All => [_idc, _host, _state, _sort, _disks];
+
+    public DiskListOptions Read(FlagValues values)
+    {
+        var states = values.Texts(_state);
+        values.Errors.AddRange(
+            states
+                .Where(state => !States.Contains(state.Text))
+                .Select(state =>
+                    $"{state.Origin} is {Quoted.From(state.Text)}{WordSuggestion.Hint(state.Text, States)}"
+                )
+        );
+        return new(
+            [.. values.Texts(_idc).Select(given => given.Text)],
+            [.. values.Texts(_host).Select(given => given.Text)],
+            [.. states.Select(state => state.Text)],
+            values.Word(_sort),
+            values.IsSet(_disks)
+        );
+    }
+}

@@ -1,0 +1,94 @@
+namespace ClustermgrExporter.Commands;
+
+/// <summary>Shows the progress of a repair or drop on stderr: on a terminal in one line, else in a line for each
+/// change.</summary>
+internal sealed class DiskWatch(AdminSession session, ClusterView view, ulong disk)
+{
+    private const int BarWidth = 20;
+
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
+
+    private string _shown = "";
+
+    /// <summary>Returns when the disk is empty, or nothing moves its units.</summary>
+    /// <returns>False if it was stopped before.</returns>
+    public async Task<bool> WaitAsync(CancellationToken ct)
+    {
+        try
+        {
+            while (await LookAsync(ct) is { } line)
+            {
+                Show(line);
+                await Task.Delay(Interval, session.Time, ct);
+            }
+            return true;
+        }
+        catch (OperationCanceledException) when (ct.IsCancellationRequested)
+        {
+            return false;
+        }
+        finally
+        {
+            if (session.IsTerminal && _shown.Length > 0)
+            {
+                session.Error.WriteLine();
+            }
+        }
+    }
+
+    /// <returns>Null when there is nothing more to wait for.</returns>
+    private async Task<string?> LookAsync(CancellationToken ct)
+    {
+        // After an election the view may begin anew, and a rate needs what was seen before.
+        var earlier = view.Analysis.Snapshot.Disks.Progress;
+        await view.RefreshAsync(ct);
+        view.Collector.State.Apply(before => before with { Disks = before.Disks with { Progress = earlier } });
+        if (!await view.Collector.Disks.CollectAsync(ct))
+        {
+            return $"disk {disk}: no quorum answers; trying again";
+        }
+        await view.Collector.Switches.CollectAsync(ct);
+        var analysis = view.Analysis;
+        var record = analysis.Snapshot.Disks.Disks.FirstOrDefault(one => one.Disk.Id == disk);
+        var progress = analysis.Snapshot.Disks.Progress.GetValueOrDefault(disk);
+        if (record is not { IsUnderWay: true } || progress is { IsDone: true })
+        {
+            if (_shown.Length > 0 && progress is { IsDone: true, Total: > 0 })
+            {
+                Show(Describe(progress));
+            }
+            return null;
+        }
+        if (progress is null)
+        {
+            return $"disk {disk}: {record.State}; its units are not counted yet";
+        }
+        var end = ProgressFacts.EstimateRemaining(analysis, progress) is { TotalDays: < 1 } left
+            ? string.Create(CultureInfo.InvariantCulture, $", done at {analysis.Snapshot.WallClockAt + left:HH:mm} UTC")
+            : "";
+        return $"{Describe(progress)}; {ProgressFacts.DescribeOutlook(analysis, progress)}{end}";
+    }
+
+    private static string Describe(DiskProgress progress)
+    {
+        var bar = new string('#', (int)(BarWidth * progress.Done / progress.Total)).PadRight(BarWidth, '.');
+        return $"[{bar}] {progress.Done} moved, {Pluralizer.Count(progress.Left, "unit")} left";
+    }
+
+    private void Show(string line)
+    {
+        if (line == _shown)
+        {
+            return;
+        }
+        if (session.IsTerminal)
+        {
+            session.Error.Write($"\r{Printable.From(line).PadRight(_shown.Length)}");
+        }
+        else
+        {
+            session.WriteError(line);
+        }
+        _shown = line;
+    }
+}

@@ -1,0 +1,121 @@
+namespace ClustermgrExporter.Commands;
+
+/// <summary>The verbs that take disks out of use.</summary>
+internal static class DiskWriteVerbs
+{
+    private const string Source = "--config.file=exporter.yaml --cluster=prod-z0";
+
+    public static Command Broken() =>
+        Create(
+            "broken",
+            DiskChange.Broken,
+            $"""
+            Set a disk broken that is silent or fails, or all disks of a host that is lost for good. This cannot be undone.
+            Their units are rebuilt from the others. All volumes are scanned first: enough units must be left, and a place
+            for the new ones.
+
+            {ExitCodes.ChangeHelp}
+
+            Example: clustermgr-exporter disk broken --host=10.1.0.1:8889 {Source}
+            """
+        );
+
+    public static Command Readonly() =>
+        new("readonly", "Stop or allow new data on disks.")
+        {
+            Create(
+                "on",
+                DiskChange.Readonly,
+                $"""
+                Let nothing new be written to a disk, or to all of a host. Clients go on reading it.
+
+                {ExitCodes.ChangeHelp}
+
+                Example: clustermgr-exporter disk readonly on 5 {Source}
+                """
+            ),
+            Create(
+                "off",
+                DiskChange.Writable,
+                $"""
+                Make a disk writable again, or all of a host.
+
+                {ExitCodes.ChangeHelp}
+
+                Example: clustermgr-exporter disk readonly off 5 {Source}
+                """
+            ),
+        };
+
+    public static Command Drop() =>
+        Create(
+            "drop",
+            DiskChange.Drop,
+            $"""
+            Empty a healthy, read-only disk, or all of a host, so that it can be pulled. This cannot be undone.
+            All volumes are scanned first: each unit needs a place.
+
+            {ExitCodes.ChangeHelp}
+
+            Example: clustermgr-exporter disk drop 5 {Source}
+            """
+        );
+
+    private static Command Create(string name, DiskChange change, string description)
+    {
+        var disk = new Argument<string>("DISK")
+        {
+            Arity = ArgumentArity.ZeroOrOne,
+            Description = "Id of the disk, as disk list shows it. Example: 5",
+        };
+        var host = Flag.Text("--host=HOST", "All disks of this host, in place of DISK. Example: --host=10.1.0.1:8889");
+        var nodeType = Flag.Word(
+            "--node-type=TYPE",
+            "blobnode or shardnode, which number their disks separately; required where both fit. Example: "
+                + "--node-type=shardnode",
+            ["blobnode", "shardnode"]
+        );
+        var lost = Flag.Text(
+            "--lose-volumes=IDS",
+            "With --force: volumes whose data may be lost for good. Example: --lose-volumes=7,9"
+        );
+        var isBroken = change == DiskChange.Broken;
+        return AdminCommand.CreateWrite(
+            name,
+            description,
+            isBroken ? [disk, host, nodeType, lost] : [disk, host],
+            (values, say) =>
+            {
+                var (id, address) = (values.Parse.GetValue(disk), values.Text(host)?.Text ?? "");
+                if (id is null == (address.Length == 0))
+                {
+                    values.Errors.Add("name either one disk, such as 5, or a host, such as --host=10.1.0.1:8889");
+                }
+                var order = new DiskOrder(change, id is null ? null : DiskVerb.ReadId(values, id), address)
+                {
+                    IsOfShardnode = isBroken && values.Word(nodeType) is { } type ? type == "shardnode" : null,
+                    LostVolumes = isBroken ? ReadVolumes(values, lost) : [],
+                };
+                var planner = new DiskPlanner(order, verb => AdminCommand.Call(values.Parse, verb), say);
+                return new RequestedChange(order.Task, NeedsList: false, planner.PlanAsync);
+            }
+        );
+    }
+
+    private static ImmutableHashSet<ulong> ReadVolumes(FlagValues values, Option<string> flag)
+    {
+        var volumes = ImmutableHashSet.CreateBuilder<ulong>();
+        foreach (var text in values.Text(flag)?.Text.Split(',') ?? [])
+        {
+            if (ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var volume))
+            {
+                volumes.Add(volume);
+            }
+            else
+            {
+                values.Errors.Add($"{flag.Name}: {Quoted.From(text)} is no volume; write ids, such as 7,9");
+            }
+        }
+        return volumes.ToImmutable();
+    }
+}
