@@ -46,6 +46,9 @@ max_body_bytes: 8MiB
 #cluster_files:
 #- clusters.d/*.yaml
 
+# Clusters that were taken out on purpose: no alert says that nobody watches them.
+#retired_clusters: [test-z0]
+
 # Alerts without Prometheus: those of alerts/clustermgr.rules.yaml, sent to Alertmanager by the exporter itself.
 #alerting:
 #  # Each receives every alert.
@@ -53,8 +56,10 @@ max_body_bytes: 8MiB
 #  - url: http://alertmanager-1:9093
 #  - url: https://alertmanager-2:9093
 #    basic_auth: { username: exporter, password_file: secrets/alertmanager }    # or authorization: { credentials_file: … }
+#    http_headers: { X-Scope-OrgID: { values: [storage] } }                     # or files: […], which hold secrets
 #    tls: { ca_file: tls/ca.pem }
 #    proxy_url: http://proxy:3128
+#    proxy_auth: { username: exporter, password_file: secrets/proxy }
 #    timeout: 10s
 #  # unscraped: send only while there was no scrape for unscraped_after. Or always.
 #  when: unscraped
@@ -65,6 +70,7 @@ max_body_bytes: 8MiB
 #  # Called every minute, for an external service that raises an alarm when the calls stop.
 #  heartbeat_url: https://deadmans.example.com/abc
 #  heartbeat_proxy_url: http://proxy:3128
+#  heartbeat_proxy_auth: { username: exporter, password_file: secrets/proxy }
 #  # As in Prometheus; copy yours.
 #  alert_relabel_configs: [{ regex: replica, action: labeldrop }]
 
@@ -98,9 +104,12 @@ clusters:
     region: eu
   # A proxy for requests to this cluster; proxies from the environment are not used.
 #  proxy_url: http://proxy.example.com:3128
+#  proxy_auth: { username: exporter, password_file: secrets/proxy }
   # Schedulers to ask for the progress of repairs, if the registered addresses cannot be reached from here.
 #  schedulers:
 #  - http://scheduler-1.example.com:9800
+  # If the schedulers run with auth.enable_auth: their secret.
+#  scheduler_auth: { secret_file: secrets/scheduler }
   # Writes a small blob every 30 s through the access services, and reads it back: the surest sign that clients can.
 #  canary:
 #    access: [http://access.example.com:9500]    # the name that clients use; one for each IDC

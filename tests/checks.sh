@@ -67,6 +67,7 @@ check() {
 start() {
   local name=$1
   shift
+  rm -f "$logs/$name.ended"
   set -m
   (
     ended=0
@@ -156,7 +157,7 @@ count_tests() {
 }
 
 slowest_tests() {
-  echo "the twenty slowest, in seconds:"
-  grep -oh '<test [^>]*' "$logs"/*.xml | sed -nE 's/.* name="([^"]*)".* time="([0-9.]+)".*/\2 \1/p' | sort -rn | head -20 \
+  echo "the ten slowest, in seconds:"
+  grep -oh '<test [^>]*' "$logs"/*.xml | sed -nE 's/.* name="([^"]*)".* time="([0-9.]+)".*/\2 \1/p' | sort -rn | head -10 \
     | sed 's/&quot;/"/g; s/&amp;/\&/g; s/^/  /' | cut -c1-150
 }

@@ -37,6 +37,19 @@ internal sealed class AccessClient(
     /// <returns>The place for a blob; <see cref="StoredBlob.None"/> if the access service cannot allocate, and
     /// <see cref="StoredBlob.Refused"/> if that is not allowed.</returns>
     public Task<Answer<StoredBlob>> AllocateAsync(byte[] data, ulong cluster, int mode, CancellationToken ct) =>
+        AllocateAsync(data, data.Length, cluster, mode, ct);
+
+    /// <summary>The code mode that a client gets for a size; null if it gets none. Nothing is written.</summary>
+    public async Task<CodeMode?> AskCodeModeAsync(long size, CancellationToken ct) =>
+        (await AllocateAsync([], size, 0, 0, ct)).Value is { } place ? CodeMode.Find(place.CodeMode) : null;
+
+    private Task<Answer<StoredBlob>> AllocateAsync(
+        byte[] data,
+        long size,
+        ulong cluster,
+        int mode,
+        CancellationToken ct
+    ) =>
         _caller.AskAsync(
             CreateFormat(data) with
             {
@@ -46,7 +59,9 @@ internal sealed class AccessClient(
             Send(
                 () =>
                     CreateJson(
-                        $$"""{"size":{{data.Length}},"blob_size":4194304,"assign_cluster_id":{{cluster}},"code_mode":{{mode}}}"""
+                        $$"""
+                        {"size":{{size}},"blob_size":4194304,"assign_cluster_id":{{cluster}},"code_mode":{{mode}}}
+                        """
                     ),
                 _api.AllocateAsync
             ),

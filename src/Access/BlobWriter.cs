@@ -26,6 +26,9 @@ internal sealed class BlobWriter(AccessClient client, int size, LeftBlobs left, 
     /// <summary>Whether it ever wrote to the cluster.</summary>
     private bool _hasWritten;
 
+    /// <summary>That of the last write that worked: a failure does not tell where the blob would have gone.</summary>
+    private string _flaw = "";
+
     /// <summary>Whether a blob gets the code mode that it is written with; false where the access service chooses one
     /// by its size.</summary>
     public bool CanChooseMode { get; private set; } = true;
@@ -33,6 +36,13 @@ internal sealed class BlobWriter(AccessClient client, int size, LeftBlobs left, 
     /// <param name="cluster">0 while it is not known.</param>
     /// <param name="mode">Null for the one that the access service chooses.</param>
     public async Task<BlobWrite> WriteAsync(ulong cluster, CodeMode? mode, CancellationToken ct)
+    {
+        var write = await TryAsync(cluster, mode, ct);
+        _flaw = write is { Answer.Value: null, Flaw: "" } ? _flaw : write.Flaw;
+        return write with { Flaw = _flaw };
+    }
+
+    private async Task<BlobWrite> TryAsync(ulong cluster, CodeMode? mode, CancellationToken ct)
     {
         var data = RandomNumberGenerator.GetBytes(Math.Max(size, (mode?.Data ?? 0) * MinUnitSize));
         var place = await client.AllocateAsync(data, 0, mode?.Number ?? 0, ct);
@@ -89,16 +99,22 @@ internal sealed class BlobWriter(AccessClient client, int size, LeftBlobs left, 
     private async Task<BlobWrite> WriteAtOnceAsync(ulong cluster, string refusedPath, CancellationToken ct)
     {
         var answer = await client.PutAsync(RandomNumberGenerator.GetBytes(size), ct);
-        if (answer.Value is not { } blob)
+        if (answer.Value is { } blob)
         {
-            return new(answer, ExplainAsync(answer, cluster, ct)) { RefusedPath = refusedPath };
+            left.Add(blob);
         }
-        left.Add(blob);
-        var isShared = (await client.GetStatusAsync(ct)).Value is { Clusters.Length: > 1 };
+        var status = (await client.GetStatusAsync(ct)).Value;
+        var clusters = status?.Clusters.Select(one => one.Id) ?? [];
+        var isElsewhere =
+            clusters.Count() > 1
+            || (
+                cluster != 0
+                && (answer.Value is { } written ? written.ClusterId != cluster : clusters.Any(id => id != cluster))
+            );
         return new(
             answer,
-            Nothing,
-            isShared || (cluster != 0 && blob.ClusterId != cluster)
+            answer.Value is null ? Task.FromResult(Explain(answer, status, cluster)) : Nothing,
+            isElsewhere
                 ? "it serves several clusters, and "
                     + (refusedPath.Length > 0 ? $"refuses {refusedPath}" : "is too old to be told which")
                 : ""
@@ -121,8 +137,10 @@ internal sealed class BlobWriter(AccessClient client, int size, LeftBlobs left, 
     /// <summary>"Unexpected Error" is all that clients are told where the access service offers them no cluster.
     /// </summary>
     private async Task<string> ExplainAsync(Answer<StoredBlob> failed, ulong cluster, CancellationToken ct) =>
-        (await client.GetStatusAsync(ct)).Value?.Explain(cluster) is { Length: > 0 } why
-        && !failed.Detail.Contains(why, StringComparison.Ordinal)
+        Explain(failed, (await client.GetStatusAsync(ct)).Value, cluster);
+
+    private static string Explain(Answer<StoredBlob> failed, AccessStatus? status, ulong cluster) =>
+        status?.Explain(cluster) is { Length: > 0 } why && !failed.Detail.Contains(why, StringComparison.Ordinal)
             ? $"{failed.Detail}: {why}"
             : "";
 }

@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+
 namespace ClustermgrExporter.Access;
 
 /// <summary>
@@ -22,6 +24,7 @@ public sealed class Canary(
 
     private readonly AccessClient _client = new(transport, access.Url, config.Secret?.Reveal(), config.Size, time);
     private readonly LeftBlobs _left = new(time);
+    private readonly ConcurrentDictionary<CodeMode, bool> _worked = [];
     private int _turn;
 
     private BlobWriter Writer => field ??= new(_client, config.Size, _left, time);
@@ -62,7 +65,7 @@ public sealed class Canary(
 
     private async Task TryAsync(CodeMode? mode, CancellationToken ct)
     {
-        var write = await Writer.WriteAsync(state.Snapshot.ClusterId ?? 0, mode, ct);
+        var write = await WriteAsync(mode, ct);
         state.Apply(before =>
             before.ApplyCanaryService(access.Name, write.Flaw, write.RefusedPath, _client.CertificateExpiresAt)
         );
@@ -80,6 +83,34 @@ public sealed class Canary(
         {
             state.Apply(before => before.ApplyCanaryReason(access.Name, mode, reason));
         }
+    }
+
+    /// <summary>Proxies and access services know only the code modes that were enabled when they started. If one has
+    /// never worked, the one counts that clients get for its sizes.</summary>
+    private async Task<BlobWrite> WriteAsync(CodeMode? mode, CancellationToken ct)
+    {
+        var cluster = state.Snapshot.ClusterId ?? 0;
+        var write = await Writer.WriteAsync(cluster, mode, ct);
+        if (mode is null || _worked.ContainsKey(mode) || !Writer.CanChooseMode)
+        {
+            return write;
+        }
+        if (write.Answer.Value is not null)
+        {
+            _worked[mode] = true;
+            state.Apply(before => before.ApplyCanarySubstitute(access.Name, mode, null));
+        }
+        else if (
+            write.Answer.Outcome == Outcome.HttpError
+            && state.Snapshot.CodeModes.Enabled.FirstOrDefault(policy => policy.Mode == mode) is { } policy
+            && await _client.AskCodeModeAsync(Math.Max(1, policy.MinSize), ct) is { } chosen
+            && chosen != mode
+        )
+        {
+            state.Apply(before => before.ApplyCanarySubstitute(access.Name, mode, chosen));
+            return await Writer.WriteAsync(cluster, chosen, ct);
+        }
+        return write;
     }
 
     private async Task<List<StoredBlob>?> DeleteAsync(IReadOnlyCollection<StoredBlob> blobs, CancellationToken ct)

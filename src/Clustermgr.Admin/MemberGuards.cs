@@ -31,12 +31,44 @@ public static class MemberGuards
             FindWrongAddress(analysis, member, raftHostStatus, nodeHostStatus),
             member.Learner ? null : FindLostMajority(analysis),
         ];
-        return new GuardResult(
-            [.. objections.OfType<string>().Select(text => new Objection(text, Forcible: true))],
-            !member.Learner && voters % 2 == 0
-                ? [$"{voters} voters tolerate as many failures as {voters - 1}: an odd number is better"]
-                : []
-        );
+        return new GuardResult([.. objections.OfType<string>().Select(text => new Objection(text, Forcible: true))], [])
+            .WithWarning(
+                !member.Learner && voters % 2 == 0
+                    ? $"{voters} voters tolerate as many failures as {voters - 1}: an odd number is better"
+                    : ""
+            )
+            .WithWarning(DescribeUsedId(analysis, member.Id))
+            .WithWarning(objections.Any(text => text is not null) ? "" : DescribeSwappedPorts(analysis, member));
+    }
+
+    /// <summary>clustermgr forgets the id of a member that was removed. Ids are usually counted up, and after a removal
+    /// a voter is missing.</summary>
+    private static string DescribeUsedId(ClusterAnalysis analysis, ulong id)
+    {
+        var highest = analysis.Peers.Max(peer => peer.Row.Id);
+        return id < highest || (id == highest + 1 && PeerLookup.GetVoters(analysis).Count % 2 == 0)
+            ? $"a member that was removed may have had the id {id}, and an id is never used again: if so, take "
+                + $"{highest + (id < highest ? 1UL : 2UL)} or a higher one"
+            : "";
+    }
+
+    /// <summary>Where members share a machine, each has ports of its own, next to those of the others.</summary>
+    private static string DescribeSwappedPorts(ClusterAnalysis analysis, NewMember member)
+    {
+        var rafts = analysis.Peers.Select(peer => peer.Row.Host).ToList();
+        var https = analysis.Snapshot.Members.Select(other => other.Address).ToList();
+        return
+            Distance(member.RaftHost, https) < Distance(member.RaftHost, rafts)
+            && Distance(member.NodeHost, rafts) < Distance(member.NodeHost, https)
+            ? $"the ports look swapped: --host is the raft address, like {rafts[0]}, and --node-host the HTTP "
+                + $"address, like {https[0]}"
+            : "";
+
+        static int Distance(string address, List<string> others) =>
+            others.Min(other => Math.Abs(ParsePort(other) - ParsePort(address)));
+
+        static int ParsePort(string address) =>
+            int.TryParse(GetPort(address), CultureInfo.InvariantCulture, out var port) ? port : 0;
     }
 
     public static GuardResult Remove(ClusterAnalysis analysis, ulong id)

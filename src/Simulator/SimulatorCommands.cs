@@ -57,7 +57,8 @@ public static class SimulatorCommands
         ("service", "service NAME on|off [IDC]     SCHEDULER, PROXY, ACCESS, WORKER, BLOBNODE or SHARDNODE", Service),
         (
             "access",
-            "access TRAIT on|off           shared (with another cluster), old (cannot allocate), nokafka or gated",
+            "access TRAIT on|off           shared (with another cluster), old (cannot allocate), nokafka, gated "
+                + "or stale",
             Access
         ),
         (

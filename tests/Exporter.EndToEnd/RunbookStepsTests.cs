@@ -78,7 +78,7 @@ public sealed partial class RunbookStepsTests
         return name switch
         {
             "NAME" => "prod",
-            "MEMBER" or "127.0.0.1:9998" => cluster.Members[1],
+            "MEMBER" or "SILENT" => cluster.Members[1],
             "LEADER" => cluster.Members[0],
             "SCHEDULER" => services[0].Authority,
             "ACCESS" => cluster.Simulated.GetAccessServices()[0].Authority,
@@ -99,6 +99,6 @@ public sealed partial class RunbookStepsTests
     )]
     private static partial Regex Command();
 
-    [GeneratedRegex(@"127\.0\.0\.1:9998|\b[A-Z][A-Z_]+\b")]
+    [GeneratedRegex(@"\b[A-Z][A-Z_]+\b")]
     private static partial Regex Name();
 }

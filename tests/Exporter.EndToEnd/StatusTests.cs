@@ -89,6 +89,27 @@ public sealed class StatusTests
         Assert.Equal(("", "stopped before every member had answered\n"), (status.Output, status.Error));
     }
 
+    /// <summary>A check of Nagios has ten seconds, which two time-outs in a row exceed.</summary>
+    [Fact]
+    public async Task TheMembersAreAskedWhileTheExporterHangs()
+    {
+        using var exporter = new TcpListener(IPAddress.Loopback, 0);
+        using var member = new TcpListener(IPAddress.Loopback, 0);
+        exporter.Start();
+        member.Start();
+        await using var status = ProgramUnderTest.Start([
+            "status",
+            $"--clustermgr.url=http://{member.LocalEndpoint}",
+            $"--exporter=http://{exporter.LocalEndpoint}",
+        ]);
+        using var waiting = await exporter.AcceptSocketAsync(Ct).AsTask().WaitAsync(ExporterProcess.Patience, Ct);
+        Assert.True(await waiting.ReceiveAsync(new byte[1 << 16], Ct) > 0);
+
+        using var asked = await member.AcceptSocketAsync(Ct).AsTask().WaitAsync(ExporterProcess.Patience, Ct);
+
+        Assert.False(waiting.Poll(0, SelectMode.SelectRead), "it had given up on the exporter");
+    }
+
     private static Task SaysAsync(ChildProcess child, string text) =>
         Eventually.HoldsAsync(
             ExporterProcess.Patience,

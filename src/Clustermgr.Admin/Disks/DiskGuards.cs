@@ -194,10 +194,11 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
             && units.Unreadable.Except(_order.LostVolumes).ToList() is { Count: > 0 } lost
         )
         {
+            var named = units.Unreadable.Intersect(_order.LostVolumes).Concat(lost.Take(MaxNames));
             yield return new(
                 $"too few units would be left to read {Pluralizer.Count(lost.Count, "volume")}: their data would "
                     + "be lost for good. Start silent hosts "
-                    + $"first; to give up the data, add --lose-volumes={string.Join(',', units.Unreadable.Intersect(_order.LostVolumes).Concat(lost.Take(MaxNames)))}"
+                    + $"first; to give up the data, add --lose-volumes={string.Join(',', named)}"
                     + (lost.Count > MaxNames ? ", and the next ones will be named" : "")
             );
         }

@@ -77,6 +77,31 @@ public static class ClusterFacts
         return types.Count > 0 && sum >= long.MinValue && sum <= long.MaxValue ? (long?)sum : null;
     }
 
+    /// <summary>Broken disks by node type and IDC. The list of disks knows them at once, the leader's figures within
+    /// five minutes.</summary>
+    public static IEnumerable<(string Type, string Idc, long Disks)> GetBroken(ClusterSnapshot snapshot) =>
+        Idcs(snapshot.GetLeaderFigures())
+            .Select(row =>
+                (
+                    row.Type,
+                    row.Idc.Idc,
+                    Disks: Math.Max(
+                        row.Idc.Broken ?? 0,
+                        row.Type == "blobnode" ? CountListedBroken(snapshot, row.Idc.Idc) : 0
+                    )
+                )
+            )
+            .Where(row => row.Disks > 0);
+
+    /// <summary>The same of the whole cluster; null without a leader's figures.</summary>
+    public static long? CountBroken(ClusterAnalysis analysis) =>
+        Disks(analysis, idc => idc.Broken) is { } counted
+            ? Math.Max(counted, CountListedBroken(analysis.Snapshot, null))
+            : null;
+
+    private static int CountListedBroken(ClusterSnapshot snapshot, string? idc) =>
+        snapshot.Disks.Disks.Count(disk => disk.State == "broken" && (idc is null || disk.Disk.Idc == idc));
+
     /// <summary>User data that the blobnodes' disks can hold; null without a leader, and while the code modes are not
     /// known.</summary>
     public static long? GetCapacity(ClusterAnalysis analysis) =>
@@ -104,19 +129,25 @@ public static class ClusterFacts
             : [];
     }
 
-    /// <summary>By disk that awaits its repair or is in it, the hosts that can take any of its units: live, in its IDC,
+    /// <summary>By disk whose units are to move, the hosts that can take any of its units: live, in its IDC,
     /// with a free chunk, and beyond those that its volumes use already. Empty where that is unknown.</summary>
-    public static IEnumerable<(DiskReading Disk, int Hosts)> GetRepairTargets(ClusterAnalysis analysis)
+    public static IEnumerable<(DiskReading Disk, int Hosts)> GetRepairTargets(
+        ClusterAnalysis analysis,
+        string task = TaskReading.DiskRepair
+    )
     {
         var snapshot = analysis.Snapshot;
-        if (snapshot is not { HostChunks: { } chunks, WidestCodeMode: { } mode } || !GetSpareHosts(analysis).Any())
+        if (
+            snapshot is not { Disks.Disks.IsEmpty: false, HostChunks: { } chunks, WidestCodeMode: { } mode }
+            || !GetSpareHosts(analysis).Any()
+        )
         {
             return [];
         }
         var silent = snapshot.Services.SilentBlobnodes;
         var open = chunks.Hosts.Values.Where(host => host.Free > 0 && !silent.Contains(host.Host)).ToList();
         return snapshot
-            .Disks.Disks.Where(disk => disk.State is "broken" or "repairing")
+            .Disks.Disks.Where(disk => disk.IsUnderWay && disk.Task == task)
             .Select(disk =>
                 (
                     disk.Disk,

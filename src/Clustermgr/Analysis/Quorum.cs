@@ -67,9 +67,9 @@ public static class Quorum
     }
 
     /// <summary>
-    /// Whether a majority of healthy voters remains without this member, and one of them may lead. False while no
-    /// leader answers, since the health of the others is unknown then. Null when only a leader that is not polled here
-    /// would know, and while a member that never answered may be a voter that is needed.
+    /// Whether a majority of healthy voters remains without this member, and whichever of them is elected may lead.
+    /// False while no leader answers, since the health of the others is unknown then. Null when only a leader that is
+    /// not polled here would know, and while a member that never answered may be a voter that is needed.
     /// </summary>
     public static bool? IsSafeToRestart(
         ClusterSnapshot snapshot,
@@ -101,7 +101,10 @@ public static class Quorum
         }
         if (
             member.Name == leader.Name
-            && !peers.Any(peer => peer is { IsLeader: false, IsVoter: true, IsHealthy: not false, Handicap: null })
+            && (
+                !peers.Any(peer => peer is { IsLeader: false, IsVoter: true, IsHealthy: not false })
+                || peers.Any(peer => peer is { IsLeader: false, IsVoter: true, Handicap: not null })
+            )
         )
         {
             return false;

@@ -7,8 +7,8 @@ namespace Clustermgr.Client;
 /// <param name="MaxBodyBytes">Maximum size of a response body.</param>
 public sealed record ClientOptions(Uri BaseUrl, string? Secret, TimeSpan Timeout, int MaxBodyBytes)
 {
-    /// <summary>True when the server never requires a token.</summary>
-    public bool Tokenless { get; init; }
+    /// <summary>True for a scheduler, which has a secret of its own.</summary>
+    public bool IsScheduler { get; init; }
 
     /// <summary>Returns the URL of an endpoint.</summary>
     /// <param name="path">Starts with a slash.</param>

@@ -23,15 +23,15 @@ public static class ClustermgrTransport
     /// <param name="names">Shared by all transports of the process.</param>
     /// <param name="proxy">Proxy for requests to members; null for direct connections, regardless of the
     /// environment.</param>
-    public static SocketsHttpHandler Create(TlsOptions? tls, NameResolver names, Uri? proxy = null)
+    public static SocketsHttpHandler Create(TlsOptions? tls, NameResolver names, HttpProxy? proxy = null)
     {
         var race = new HappyEyeballsConnector();
-        var handler = new SocketsHttpHandler
+        return new SocketsHttpHandler
         {
             // A redirect, or a proxy of the environment, would let another server answer in the member's name.
             AllowAutoRedirect = false,
             UseProxy = proxy is not null,
-            Proxy = proxy is null ? null : new WebProxy(proxy),
+            Proxy = proxy?.ToWebProxy(),
             UseCookies = false,
             // Compression is never requested, and a small body must not decompress to gigabytes.
             AutomaticDecompression = DecompressionMethods.None,
@@ -46,12 +46,8 @@ public static class ClustermgrTransport
             // The rest of an oversized body is not drained only to keep its connection.
             MaxResponseDrainSize = 0,
             ConnectCallback = (context, ct) => ConnectAsync(context, names, race, tls, proxy is null, ct),
+            SslOptions = SslOptions(tls),
         };
-        if (tls is not null)
-        {
-            handler.SslOptions = SslOptions(tls);
-        }
-        return handler;
     }
 
     /// <summary>Whether a new connection was opened for this request; it may still have been sent on an idle
@@ -60,18 +56,25 @@ public static class ClustermgrTransport
         request.Options.TryGetValue(ConnectedKey, out var made) && made;
 
     [SuppressMessage("Security", "CA5359", Justification = "insecure_skip_verify: the operator asked for it by name.")]
-    private static SslClientAuthenticationOptions SslOptions(TlsOptions tls)
+    private static SslClientAuthenticationOptions SslOptions(TlsOptions? tls)
     {
-        var options = new SslClientAuthenticationOptions();
+        var options = new SslClientAuthenticationOptions
+        {
+            // A certificate must not make the exporter fetch URLs: a firewall may drop that, and the handshake would
+            // wait.
+            CertificateChainPolicy = new()
+            {
+                RevocationMode = X509RevocationMode.NoCheck,
+                DisableCertificateDownloads = true,
+            },
+        };
+        if (tls is null)
+        {
+            return options;
+        }
         if (tls.Roots is { } roots)
         {
-            options.CertificateChainPolicy = new X509ChainPolicy
-            {
-                TrustMode = X509ChainTrustMode.CustomRootTrust,
-                RevocationMode = X509RevocationMode.NoCheck,
-                // A certificate must not make the exporter fetch URLs.
-                DisableCertificateDownloads = true,
-            };
+            options.CertificateChainPolicy.TrustMode = X509ChainTrustMode.CustomRootTrust;
             options.CertificateChainPolicy.CustomTrustStore.AddRange(roots);
             options.RemoteCertificateValidationCallback = (_, _, chain, errors) =>
                 errors switch
@@ -130,7 +133,7 @@ public static class ClustermgrTransport
             }
             var secured = new SslStream(stream);
             stream = secured;
-            var options = tls is null ? new SslClientAuthenticationOptions() : SslOptions(tls);
+            var options = SslOptions(tls);
             options.TargetHost = name;
             await secured.AuthenticateAsClientAsync(options, ct);
             return secured;

@@ -64,7 +64,9 @@ public static class ErrorResponse
 
     /// <summary>403, which comes with an empty body.</summary>
     public static string DescribeTokenRefusal(ClientOptions options) =>
-        options.Tokenless ? "HTTP 403: refused, although schedulers require no token; check what answers there"
+        options.IsScheduler
+            ? $"HTTP 403: the scheduler {(options.Secret is null ? "asks for a" : "refuses the")} token; check "
+                + "scheduler_auth"
         : options.Secret is null ? "HTTP 403: the member asks for a token; configure the secret of its auth section"
         : "HTTP 403: the member refuses the token; the secret of its auth section is a different one";
 

@@ -21,6 +21,9 @@ public sealed class LoginHandler(Login? login, HttpMessageHandler connections) :
 {
     private const int MaxRedirects = 5;
 
+    /// <summary>Further headers, which go where the login may go.</summary>
+    public ImmutableArray<(string Name, Secret Value)> Headers { get; init; } = [];
+
     protected override async Task<HttpResponseMessage> SendAsync(
         HttpRequestMessage request,
         CancellationToken cancellationToken
@@ -29,7 +32,16 @@ public sealed class LoginHandler(Login? login, HttpMessageHandler connections) :
         var first = request.RequestUri!;
         for (var followed = 0; ; followed++)
         {
-            request.Headers.Authorization = MayKnowLogin(first, request.RequestUri!) ? login?.CreateHeader() : null;
+            var mayKnow = MayKnowLogin(first, request.RequestUri!);
+            request.Headers.Authorization = mayKnow ? login?.CreateHeader() : null;
+            foreach (var header in Headers.GroupBy(header => header.Name, header => header.Value.Reveal()))
+            {
+                request.Headers.Remove(header.Key);
+                if (mayKnow)
+                {
+                    request.Headers.TryAddWithoutValidation(header.Key, header);
+                }
+            }
             var response = await base.SendAsync(request, cancellationToken);
             if (followed == MaxRedirects || FindNext(request, response) is not { } next)
             {

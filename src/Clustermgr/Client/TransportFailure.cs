@@ -16,6 +16,11 @@ public static class TransportFailure
         (exception as HttpRequestException)?.HttpRequestError switch
         {
             HttpRequestError.NameResolutionError => (Outcome.Dns, Unresolved),
+            HttpRequestError.ProxyTunnelError
+                when exception is HttpRequestException { StatusCode: HttpStatusCode.ProxyAuthenticationRequired } => (
+                Outcome.HttpError,
+                "HTTP 407: the proxy asks for a login, or refuses it; check proxy_auth"
+            ),
             HttpRequestError.SecureConnectionError => FromTlsFailure(exception),
             HttpRequestError.InvalidResponse => (
                 Outcome.Invalid,

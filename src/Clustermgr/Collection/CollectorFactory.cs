@@ -70,7 +70,8 @@ public sealed class CollectorFactory(TimeProvider time, RequestObserver? request
             Proxies = asksServices ? new(cluster, new(transport, config.Timeout, time), state, Clock) : null,
         };
 
-        SchedulerClient Connect(Uri host) => new(transport, host, config.Timeout, config.MaxBodyBytes, time);
+        SchedulerClient Connect(Uri host) =>
+            new(transport, new(host, cluster.SchedulerSecret?.Reveal(), config.Timeout, config.MaxBodyBytes), time);
     }
 
     /// <summary>Creates the client of a member, or of a leader that a member names, with the secret and the
@@ -94,16 +95,16 @@ public sealed class CollectorFactory(TimeProvider time, RequestObserver? request
         ClusterConfig cluster,
         NameResolver names,
         TimeSpan? idle = null
-    ) => MemberTransport.Create(CreateTlsOptions(cluster.Tls), names, cluster.ProxyUrl, idle);
+    ) => MemberTransport.Create(CreateTlsOptions(cluster.Tls), names, cluster.Proxy, idle);
 
     /// <summary>Creates the connections to the access services of a canary.</summary>
     /// <inheritdoc cref="CreateTransport"/>
     public static HttpMessageHandler CreateCanaryTransport(CanaryConfig canary, NameResolver names)
     {
-        var connections = ClustermgrTransport.Create(CreateTlsOptions(canary.Tls), names, canary.ProxyUrl);
+        var connections = ClustermgrTransport.Create(CreateTlsOptions(canary.Tls), names, canary.Proxy);
         // Each try connects anew, as a new client does.
         connections.PooledConnectionIdleTimeout = MemberTransport.ShortIdleTimeout;
-        return new CertificateExpiry(connections);
+        return HttpProxy.AddLogin(canary.Proxy, new CertificateExpiry(connections));
     }
 
     /// <summary>Null for the system's own trust and no client certificate.</summary>

@@ -32,7 +32,7 @@ public sealed class SharedTransports(NameResolver names, TimeSpan? shortIdle = n
         var idle = GetIdleTimeout(cluster, config);
         lock (_gate)
         {
-            var kind = new PoolKey(cluster.Tls, cluster.ProxyUrl, idle);
+            var kind = new PoolKey(cluster.Tls, cluster.Proxy, idle);
             if (!_shared.TryGetValue(kind, out var shared))
             {
                 _shared.Add(kind, shared = new SharedPool(CollectorFactory.CreateTransport(cluster, names, idle)));
@@ -65,7 +65,7 @@ public sealed class SharedTransports(NameResolver names, TimeSpan? shortIdle = n
         shared.Connections.Dispose();
     }
 
-    private sealed record PoolKey(TlsConfig? Tls, Uri? ProxyUrl, TimeSpan? Idle);
+    private sealed record PoolKey(TlsConfig? Tls, HttpProxy? Proxy, TimeSpan? Idle);
 
     private sealed class SharedPool(HttpMessageHandler connections)
     {

@@ -17,14 +17,14 @@ public sealed record CanaryConfig
     public TlsConfig? Tls { get; init; }
 
     /// <summary>Null for direct connections.</summary>
-    public Uri? ProxyUrl { get; init; }
+    public HttpProxy? Proxy { get; init; }
 
     /// <summary>Equal in every setting, secrets by their contents.</summary>
     public bool Matches(CanaryConfig? other) =>
         other is not null
         && Access.SequenceEqual(other.Access)
         && Secret?.Reveal() == other.Secret?.Reveal()
-        && (Interval, Size, Tls, ProxyUrl) == (other.Interval, other.Size, other.Tls, other.ProxyUrl);
+        && (Interval, Size, Tls, Proxy) == (other.Interval, other.Size, other.Tls, other.Proxy);
 }
 
 /// <param name="Url">The name that clients use, not one instance that may be restarted.</param>

@@ -46,6 +46,9 @@ public sealed record ExporterConfig : PollSettings
     /// <summary>Absolute paths and path patterns of further files with clusters.</summary>
     public ImmutableArray<string> ClusterFiles { get; init; } = [];
 
+    /// <summary>Names of clusters that were taken out on purpose.</summary>
+    public ImmutableArray<string> RetiredClusters { get; init; } = [];
+
     /// <summary>Null when all clusters are polled here.</summary>
     public ClusterShare? Share { get; init; }
 
@@ -61,9 +64,23 @@ public sealed record ExporterConfig : PollSettings
     public IEnumerable<string> SecretFiles() =>
         Clusters
             .SelectMany(cluster =>
-                new[] { (cluster.Secret, cluster.Tls), (cluster.Canary?.Secret, cluster.Canary?.Tls) }
+                new (Secret? Secret, TlsConfig? Tls, HttpProxy? Proxy)[]
+                {
+                    (cluster.Secret, cluster.Tls, cluster.Proxy),
+                    (cluster.Canary?.Secret, cluster.Canary?.Tls, cluster.Canary?.Proxy),
+                    (cluster.SchedulerSecret, null, null),
+                }
             )
-            .SelectMany(used => new[] { used.Secret?.File, used.Tls?.CaFile, used.Tls?.CertFile, used.Tls?.KeyFile })
+            .SelectMany(used =>
+                new[]
+                {
+                    used.Secret?.File,
+                    used.Tls?.CaFile,
+                    used.Tls?.CertFile,
+                    used.Tls?.KeyFile,
+                    used.Proxy?.Login?.Secret.File,
+                }
+            )
             .OfType<string>()
             .Distinct(StringComparer.Ordinal);
 }
@@ -108,10 +125,13 @@ public sealed record ClusterConfig
     public TlsConfig? Tls { get; init; }
 
     /// <summary>Proxy for requests to members; null for direct connections.</summary>
-    public Uri? ProxyUrl { get; init; }
+    public HttpProxy? Proxy { get; init; }
 
     /// <summary>Schedulers to ask instead of the registered ones; empty to ask the registered ones.</summary>
     public ImmutableArray<Uri> Schedulers { get; init; } = [];
+
+    /// <summary>Null when the schedulers require no token.</summary>
+    public Secret? SchedulerSecret { get; init; }
 
     /// <summary>Null for none.</summary>
     public CanaryConfig? Canary { get; init; }
@@ -145,10 +165,11 @@ public sealed record ClusterConfig
         Name == other.Name
         && Members.SequenceEqual(other.Members)
         && Secret?.Reveal() == other.Secret?.Reveal()
+        && SchedulerSecret?.Reveal() == other.SchedulerSecret?.Reveal()
         && Tls == other.Tls
         && Tasks.SequenceEqual(other.Tasks)
         && Labels.SequenceEqual(other.Labels)
-        && ProxyUrl == other.ProxyUrl
+        && Proxy == other.Proxy
         && (Canary?.Matches(other.Canary) ?? other.Canary is null)
         && Schedulers.SequenceEqual(other.Schedulers)
         && Sources.SequenceEqual(other.Sources)

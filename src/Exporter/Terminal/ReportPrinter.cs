@@ -39,7 +39,9 @@ internal sealed class ReportPrinter(TerminalFormat format)
         }
         if (leftOut.Count > 0)
         {
-            var sentence = $"left out, as {format.Columns} columns are not enough: {string.Join("; ", leftOut)}";
+            var sentence =
+                $"left out, as {format.Columns} columns are not enough (--wide shows all): "
+                + $"{string.Join("; ", leftOut)}";
             text.Append('\n').Append(Gap).AppendJoin($"\n{Gap}", Wrap(sentence, Gap.Length)).Append('\n');
         }
         return text.ToString();
@@ -97,7 +99,8 @@ internal sealed class ReportPrinter(TerminalFormat format)
         int[] widths = [.. columns.Select(column => lines.Max(line => GetWidth(line.Cells[column])))];
         var spared = new List<int>();
         while (
-            columns.Sum(column => Gap.Length + widths[column]) > format.Columns
+            !format.KeepsColumns
+            && columns.Sum(column => Gap.Length + widths[column]) > format.Columns
             && columns.Any(column => grid.Columns[column].DropOrder > 0)
         )
         {

@@ -7,6 +7,9 @@ internal sealed record TerminalFormat(int Columns, bool Colour, bool Wraps)
 {
     public const int MaxColumns = 200;
 
+    /// <summary>Whether a table keeps all its columns, however wide it is.</summary>
+    public bool KeepsColumns { get; init; }
+
     /// <summary>Of the times: people read their own, programs UTC.</summary>
     public TimeZoneInfo Zone { get; init; } = TimeZoneInfo.Utc;
 

@@ -25,14 +25,23 @@ internal sealed record AlertingConfig
     public Uri? HeartbeatUrl { get; init; }
 
     /// <summary>Null for a direct connection.</summary>
-    public Uri? HeartbeatProxyUrl { get; init; }
+    public HttpProxy? HeartbeatProxy { get; init; }
 
     /// <summary>Files of passwords, tokens and certificates.</summary>
     public IEnumerable<string> Files() =>
         Alertmanagers
             .SelectMany(one =>
-                (string?[])[one.Login?.Secret.File, one.Tls?.CaFile, one.Tls?.CertFile, one.Tls?.KeyFile]
+                (string?[])
+                    [
+                        one.Login?.Secret.File,
+                        one.Proxy?.Login?.Secret.File,
+                        one.Tls?.CaFile,
+                        one.Tls?.CertFile,
+                        one.Tls?.KeyFile,
+                        .. one.Headers.Select(header => header.Value.File),
+                    ]
             )
+            .Append(HeartbeatProxy?.Login?.Secret.File)
             .OfType<string>();
 }
 
@@ -45,10 +54,13 @@ internal sealed record AlertmanagerConfig(Uri Url)
     /// <summary>basic_auth or authorization; null for none.</summary>
     public Login? Login { get; init; }
 
+    /// <summary>http_headers; a name may have several values.</summary>
+    public ImmutableArray<(string Name, Secret Value)> Headers { get; init; } = [];
+
     public TlsConfig? Tls { get; init; }
 
     /// <summary>Null for a direct connection.</summary>
-    public Uri? ProxyUrl { get; init; }
+    public HttpProxy? Proxy { get; init; }
 
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(10);
 
@@ -56,7 +68,10 @@ internal sealed record AlertmanagerConfig(Uri Url)
     public bool Matches(AlertmanagerConfig other) =>
         Url == other.Url
         && (Login?.Matches(other.Login) ?? other.Login is null)
+        && Headers.Select(Reveal).SequenceEqual(other.Headers.Select(Reveal))
         && Tls == other.Tls
-        && ProxyUrl == other.ProxyUrl
+        && Proxy == other.Proxy
         && Timeout == other.Timeout;
+
+    private static (string, string) Reveal((string Name, Secret Value) header) => (header.Name, header.Value.Reveal());
 }

@@ -6,13 +6,6 @@ internal sealed partial class AlertingReader(ConfigContext place)
 
     private static readonly Uri Unread = new("https://unread");
 
-    private static readonly Dictionary<string, string> RefusedKeys = new()
-    {
-        ["password"] = "is refused: a password does not belong in this file; name one that holds it by password_file",
-        ["credentials"] =
-            "is refused: a token does not belong in this file; name one that holds it by credentials_file",
-    };
-
     /// <summary>Returns null if there is no such section, or after an error.</summary>
     public AlertingConfig? Read(ConfigSection top)
     {
@@ -28,7 +21,7 @@ internal sealed partial class AlertingReader(ConfigContext place)
             UnscrapedAfter = section.DurationOrOff("unscraped_after") ?? defaults.UnscrapedAfter,
             ExternalLabels = ReadExternalLabels(section),
             Relabelings = RelabelReader.Read(section),
-            HeartbeatProxyUrl = ClusterReader.ReadProxy(section, null, "heartbeat_proxy_url"),
+            HeartbeatProxy = LoginReader.ReadProxy(section, place, null, "heartbeat_"),
             HeartbeatUrl = ReadUrl(section, "heartbeat_url", "https://deadmans.example.com/abc", secret: true),
         };
     }
@@ -113,42 +106,16 @@ internal sealed partial class AlertingReader(ConfigContext place)
         config = config with
         {
             Tls = tls,
-            ProxyUrl = ClusterReader.ReadProxy(one, tls),
+            Proxy = LoginReader.ReadProxy(one, place, tls),
             Timeout = one.Duration("timeout") ?? config.Timeout,
-            Login = ReadLogin(one),
+            Login = LoginReader.ReadLogin(one, place),
+            Headers = LoginReader.ReadHeaders(one, place),
         };
         if (config.Tls is not null && url.Scheme == Uri.UriSchemeHttp)
         {
             one.Warning("tls", $"has no effect: {url} does not begin with https://");
         }
         return config;
-    }
-
-    private Login? ReadLogin(ConfigSection one)
-    {
-        var authorization = one.Section("authorization", RefusedKeys, secretive: true);
-        var token = ReadSecret(authorization, "credentials_file", "token");
-        if (!one.Has("basic_auth"))
-        {
-            return token is null ? null : new(null, token);
-        }
-        if (one.Has("authorization"))
-        {
-            place.Problems.Error(
-                one.GetLine("authorization"),
-                $"{one.GetPath("basic_auth")} and authorization are both given; keep one"
-            );
-        }
-        var basic = one.Section("basic_auth", RefusedKeys, secretive: true);
-        basic?.Require("username", "add it");
-        var password = ReadSecret(basic, "password_file", "password");
-        return basic?.Text("username") is { } user && password is not null ? new(user, password) : null;
-    }
-
-    private Secret? ReadSecret(ConfigSection? login, string key, string what)
-    {
-        login?.Require(key, "name the file that holds the secret");
-        return login is null ? null : AuthReader.ReadFile(login, key, place.Folder, what);
     }
 
     private static Uri? ReadUrl(ConfigSection section, string key, string example, bool secret = false)

@@ -15,9 +15,9 @@ internal static class AuthReader
         ["password"] = NotHere,
     };
 
-    public static Secret? Read(ConfigSection cluster, ConfigContext place)
+    public static Secret? Read(ConfigSection cluster, ConfigContext place, string key = "auth")
     {
-        if (cluster.Section("auth", Refused, secretive: true) is not { } auth)
+        if (cluster.Section(key, Refused, secretive: true) is not { } auth)
         {
             return null;
         }

@@ -42,7 +42,7 @@ internal static class CanaryReader
             Size = section.Parse<int?>("size", ParseSize) ?? defaults.Size,
             Secret = AuthReader.Read(section, place),
             Tls = tls,
-            ProxyUrl = ClusterReader.ReadProxy(section, tls),
+            Proxy = LoginReader.ReadProxy(section, place, tls),
         };
     }
 

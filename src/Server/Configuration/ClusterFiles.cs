@@ -86,7 +86,11 @@ internal static class ClusterFiles
                 .FirstOrDefault(file => name[0] != '.' && file is ['.', not ('_' or '#' or '.'), ..]);
             if (hidden is null)
             {
-                return ("", Expand(pattern).Any() ? "" : "matches no file yet");
+                // An empty folder is no mistake; one with files of the other ending may be.
+                var other = Expand(pattern).Any()
+                    ? null
+                    : Expand(Path.Combine(Path.GetDirectoryName(pattern)!, "*.y*ml")).FirstOrDefault();
+                return ("", other is null ? "" : $"matches no file, and not {Quoted.From(Path.GetFileName(other))}");
             }
             const string Advice = "which begins with a dot; rename it if its clusters are to be polled";
             return ("", $"does not match {Quoted.From(hidden)}, {Advice}");

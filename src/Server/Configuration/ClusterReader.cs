@@ -25,8 +25,9 @@ internal sealed class ClusterReader(ConfigContext place, NameRegistry taken)
             Tls = tls,
             Labels = labels,
             Tasks = TasksReader.Read(section),
-            ProxyUrl = ReadProxy(section, tls),
+            Proxy = LoginReader.ReadProxy(section, place, tls),
             Schedulers = section.ParseEach("schedulers", ParseScheduler),
+            SchedulerSecret = AuthReader.Read(section, place, "scheduler_auth"),
             Canary = CanaryReader.Read(section, place),
         };
         var schemes = members.Select(member => member.Url.Scheme).Concat(sources.Select(source => source.Scheme));
@@ -67,24 +68,6 @@ internal sealed class ClusterReader(ConfigContext place, NameRegistry taken)
             .Replace("clustermgr listens on 9998", "schedulers listen on 9800", StringComparison.Ordinal)
             .Replace(":9998", ":9800", StringComparison.Ordinal);
         return address?.Url;
-    }
-
-    /// <param name="tls">Settings for what is asked through it; null for none.</param>
-    public static Uri? ReadProxy(ConfigSection section, TlsConfig? tls, string key = "proxy_url")
-    {
-        if (section.Parse(key, MemberUrl.ParseAddress) is not { } proxy)
-        {
-            return null;
-        }
-        if (proxy.Url.Scheme != Uri.UriSchemeHttp)
-        {
-            section.Error(key, $"{Quoted.From(section.Text(key)!)} uses https; a proxy must use http");
-        }
-        if (tls?.ServerName is not null)
-        {
-            section.Error(key, "does not go with tls.server_name: through a proxy the certificate is that of the URL");
-        }
-        return proxy.Url;
     }
 
     private string? ReadName(ConfigSection section)

@@ -54,7 +54,15 @@ internal static class RootReader
         {
             ClusterFiles = patterns,
             Clusters = [.. own, .. ClusterFiles.Read(patterns, place, taken)],
+            RetiredClusters = [.. top.Texts("retired_clusters").Distinct(StringComparer.Ordinal)],
         };
+        foreach (var name in config.RetiredClusters.Intersect(config.Clusters.Select(cluster => cluster.Name)))
+        {
+            top.Error(
+                "retired_clusters",
+                $"names {Quoted.From(name)}, which is still configured; remove it from one of the two"
+            );
+        }
         if (config.Clusters.Length > MaxClusters)
         {
             place.Problems.Error(0, DescribeTooMany(config.Clusters.Length));

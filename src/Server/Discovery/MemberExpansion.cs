@@ -134,7 +134,7 @@ internal static class MemberExpansion
     /// <summary>Members found by address present the certificate of the DNS name.</summary>
     private static TlsConfig? Tls(ClusterConfig cluster)
     {
-        var whole = cluster is { Members.IsEmpty: true, Sources: [{ Port: not null } only], ProxyUrl: null };
+        var whole = cluster is { Members.IsEmpty: true, Sources: [{ Port: not null } only], Proxy: null };
         if (!whole || cluster.Sources[0].Scheme != Uri.UriSchemeHttps || cluster.Tls is { ServerName: not null })
         {
             return cluster.Tls;

@@ -36,6 +36,7 @@ internal static partial class CommandText
         return advice.Deed switch
         {
             Deed.EnableSwitch => $"task enable {advice.Targets[0]}",
+            Deed.DisableSwitch => $"task disable {advice.Targets[0]}",
             Deed.OpenDisks => $"disk readonly off {advice.Targets[0]}",
             Deed.FollowRepair => $"disk show {advice.Targets[0]} --watch",
             Deed.GiveUpHost =>

@@ -9,7 +9,7 @@ internal sealed class SwitchDocument(ClusterSnapshot snapshot, SwitchRecord entr
     public string? Raw => entry.Reading?.Raw;
 
     public bool? Expected => entry.Expected;
-    public string? ReadAt => JsonText.FormatTime(snapshot.ToWallClock(entry.ReadAt));
+    public string? ReadAt => JsonText.FormatTime(snapshot.ToWallClock(entry.KnownAt));
 }
 
 internal sealed class ServiceDocument(ClusterSnapshot snapshot, ServiceCount count)

@@ -76,7 +76,11 @@ internal sealed class ActiveConfig : IAsyncDisposable
             time,
             log
         );
-        _state = new ConfigState(true, time.GetUtcNow(), config.Clusters.Length) { Share = config.Share };
+        _state = new ConfigState(true, time.GetUtcNow(), config.Clusters.Length)
+        {
+            Share = config.Share,
+            Retired = config.RetiredClusters,
+        };
     }
 
     public PeerDiscovery Peers { get; }
@@ -256,7 +260,7 @@ internal sealed class ActiveConfig : IAsyncDisposable
         _files.IsValid = true;
         _reload = isWhole ? result.Reload : _reload;
         var state = new ConfigState(true, _time.GetUtcNow(), config.Clusters.Length) { Share = config.Share };
-        _state = state.WithRemoved(_state, change.Unwatched, config.Clusters.Select(cluster => cluster.Name));
+        _state = state.WithRemoved(_state, change.Unwatched, config);
         // A reload changes the set of watched files, which triggers a renewal that may change nothing.
         var more =
             (config.Rules == rules ? "" : "; other rules apply")

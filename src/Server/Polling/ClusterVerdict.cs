@@ -42,22 +42,30 @@ internal sealed record ClusterVerdict(VerdictKind Kind, string Text)
         {
             return new(VerdictKind.Findings, worst.InSentence);
         }
-        var firing = alerts.Where(alert => alert.FiresAt is null).ToList();
+        var firing = rules.Alerts.RemoveAll(alert => alert.FiresAt is not null);
         var pages = firing.Count(alert => alert.Severity == Severity.Page);
-        var later = alerts.Length - firing.Count;
-        string[] counts = [FormatCount(pages, "page"), FormatCount(firing.Count - pages, "ticket")];
-        var now = string.Join(" and ", counts.Where(count => count.Length > 0));
+        var now = Join(" and ", FormatCount(pages, "page"), FormatCount(firing.Length - pages, "ticket"));
         if (page.IsOver)
         {
             return new(VerdictKind.Findings, $"over, {now} still firing");
         }
+        // "May follow" is said only of what takes more than an hour, by one look and by an exporter.
+        var later = rules.Alerts.Count(alert => alert.IsDistant(analysis.Snapshot.WallClockAt));
+        var soon = rules.Alerts.Length - firing.Length - later;
         return new(
             VerdictKind.Findings,
-            later == 0 ? $"not healthy, {now}"
-                : now.Length == 0 ? $"not healthy, {Pluralizer.Count(later, "alert")} may follow"
-                : $"not healthy, {now}, {later} may follow"
+            Join(
+                ", ",
+                "not healthy",
+                now,
+                soon == 0 ? "" : $"{Pluralizer.Count(soon, "alert")} pending",
+                later == 0 ? "" : $"{Pluralizer.Count(later, "alert")} may follow"
+            )
         );
     }
+
+    private static string Join(string between, params IEnumerable<string> parts) =>
+        string.Join(between, parts.Where(part => part.Length > 0));
 
     /// <summary>Why the cluster cannot be judged; null if it can.</summary>
     private static string? FindDoubt(ClusterPage page, bool sidecar, bool isNothingFound) =>

@@ -93,6 +93,19 @@ internal static class ExporterSeries
             reading => SampleValue.Time(reading.CertificateExpiresAt)
         ),
         Many(
+            "clustermgr_exporter_cluster_retired",
+            "cluster",
+            "1 for a cluster that was taken out of the configuration on purpose.",
+            "One for each name in retired_clusters: no alert says that nobody watches it.",
+            (lines, reading) =>
+            {
+                foreach (var cluster in reading.Config.Retired)
+                {
+                    lines.Add(true, cluster);
+                }
+            }
+        ),
+        Many(
             "clustermgr_exporter_cluster_unwatched_timestamp_seconds",
             "cluster",
             "Unix time at which a reload removed a cluster that had alerts.",

@@ -17,16 +17,19 @@ internal sealed record ConfigState(bool LastReloadSuccessful, DateTimeOffset Las
     public ImmutableSortedDictionary<string, DateTimeOffset> Unwatched { get; init; } =
         ImmutableSortedDictionary.Create<string, DateTimeOffset>(StringComparer.Ordinal);
 
+    /// <inheritdoc cref="ExporterConfig.RetiredClusters"/>
+    public ImmutableArray<string> Retired { get; init; } = [];
+
     /// <summary>The state after a successful load.</summary>
     /// <param name="before">The previous state.</param>
     /// <param name="unwatched">Removed clusters that had alerts.</param>
-    /// <param name="names">Clusters that are watched now.</param>
-    public ConfigState WithRemoved(ConfigState before, IEnumerable<string> unwatched, IEnumerable<string> names) =>
+    public ConfigState WithRemoved(ConfigState before, IEnumerable<string> unwatched, ExporterConfig config) =>
         this with
         {
+            Retired = config.RetiredClusters,
             Unwatched = before
                 .Unwatched.SetItems(unwatched.Select(name => KeyValuePair.Create(name, LastReloadSuccess)))
-                .RemoveRange(names),
+                .RemoveRange(config.Clusters.Select(cluster => cluster.Name).Concat(config.RetiredClusters)),
         };
 
     /// <summary>This exporter's share of all clusters; null if it polls all of them.</summary>

@@ -23,23 +23,10 @@ internal sealed partial class MarkdownPage(string file, string telemetryPath, Cl
     public Task ServeAsync(HttpContext context)
     {
         var query = context.Request.Query;
-        var isChinese =
-            file == PagePaths.RunbooksFile
-            && (query["lang"].ToString() is { Length: > 0 } asked ? asked == Chinese : PrefersChinese(context.Request));
-        context.Response.Headers.Vary = "Accept-Language";
+        var isChinese = ChineseText.IsWanted(context) && file == PagePaths.RunbooksFile;
         var wanted = query["cluster"].ToString();
         return Page(isChinese, wanted, query["member"].ToString()).WriteAsync(context);
     }
-
-    private const string Chinese = "zh";
-
-    /// <summary>Whether Chinese is the first language of a browser that this program knows.</summary>
-    private static bool PrefersChinese(HttpRequest request) =>
-        request
-            .GetTypedHeaders()
-            .AcceptLanguage.OrderByDescending(language => language.Quality ?? 1)
-            .Select(language => $"{language.Value}".Split('-')[0].ToLowerInvariant())
-            .FirstOrDefault(language => language is Chinese or "en") == Chinese;
 
     private HtmlPage Page(bool isChinese, string wanted, string member)
     {
@@ -57,7 +44,7 @@ internal sealed partial class MarkdownPage(string file, string telemetryPath, Cl
                 "alerting.md" => "Alerting",
                 _ => "Metrics reference",
             },
-            Language = isChinese ? Chinese : "en",
+            Language = isChinese ? ChineseText.Language : "en",
             Main = Markup.From($"{Links(isChinese, wanted, member)}{note}{Markup.FromHtml(html)}"),
             Class = file == PagePaths.RunbooksFile ? "runbooks entries" : "runbooks",
             Script = "runbooks.js",
@@ -76,7 +63,9 @@ internal sealed partial class MarkdownPage(string file, string telemetryPath, Cl
         {
             return back is null ? null : Markup.From($"""<p class="up">{back}</p>""");
         }
-        var (language, name, whole) = isChinese ? ("en", "English", "全部条目") : (Chinese, "中文", "All entries");
+        var (language, name, whole) = isChinese
+            ? ("en", "English", "全部条目")
+            : (ChineseText.Language, "中文", "All entries");
         var other = $"runbooks.md?lang={language}&{query}&member={Uri.EscapeDataString(member)}";
         return Markup.From(
             $"""

@@ -15,6 +15,9 @@ internal sealed partial class RunbookFiller(ClusterAnalysis analysis, ClusterCon
             FindAddress(member, cluster.Members)
             ?? FindAddress(analysis.Snapshot.Members.FirstOrDefault(one => one.Up)?.Name, cluster.Members)
             ?? FindAddress(cluster.Members[0].Name, cluster.Members),
+        ["SILENT"] =
+            FindAddress(member, cluster.Members)
+            ?? FindAddress(analysis.Snapshot.Members.FirstOrDefault(one => !one.Up)?.Name, cluster.Members),
         ["LEADER"] = FindAddress(ClusterFacts.Leader(analysis)?.Member, cluster.Members),
         ["SCHEDULER"] = FindAddress(analysis.Snapshot.Scheduler.Host.Split("//")[^1], []),
         // Only if there is no other that could be meant.
@@ -83,7 +86,8 @@ internal sealed partial class RunbookFiller(ClusterAnalysis analysis, ClusterCon
 
     /// <summary>What a request writes, and which disk a verb changes, stays for the reader to choose.</summary>
     [GeneratedRegex(
-        """\b(?:NAME|MEMBER|LEADER|SCHEDULER|(?<=--host=)BLOBNODE|(?<!":"?|broken |drop |on |off )(?:DISK|KEY))\b"""
+        """\b(?:NAME|MEMBER|SILENT|LEADER|SCHEDULER|(?<=--host=)BLOBNODE"""
+            + """|(?<!":"?|broken |drop |on |off )(?:DISK|KEY))\b"""
     )]
     private static partial Regex Placeholder();
 }

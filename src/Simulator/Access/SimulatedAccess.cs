@@ -19,6 +19,9 @@ public enum AccessTraits
 
     /// <summary>What stands before them lets only the paths through that write, read and delete a blob.</summary>
     Gated = 8,
+
+    /// <summary>They and the proxies started before the code mode for large blobs was enabled.</summary>
+    Stale = 16,
 }
 
 /// <summary>
@@ -96,6 +99,11 @@ internal sealed class SimulatedAccess(SimulationState state)
     )
     {
         var id = ++_lastBlob;
+        if (mode == 0)
+        {
+            var knowsLarge = state.LargeMode != LargeMode.Off && !Traits.HasFlag(AccessTraits.Stale);
+            mode = knowsLarge && size > VolumeSet.MaxSmallBlob ? VolumeSet.LargeCodeMode : VolumeSet.CodeMode;
+        }
         var isElsewhere =
             cluster == OtherCluster || (cluster == 0 && Traits.HasFlag(AccessTraits.Shared) && id % 2 == 0);
         if (!isElsewhere)
@@ -114,7 +122,9 @@ internal sealed class SimulatedAccess(SimulationState state)
                     )
                 );
             }
-            var isExhausted = mode == VolumeSet.LargeCodeMode && state.LargeMode != LargeMode.On;
+            var isExhausted =
+                mode == VolumeSet.LargeCodeMode
+                && (state.LargeMode != LargeMode.On || Traits.HasFlag(AccessTraits.Stale));
             if (isExhausted || (state.Raft.ServingLeader is { } leader && state.CountAllocatable(leader) == 0))
             {
                 return (null, CreateServerError("this codemode has no avaliable volume"));
@@ -130,10 +140,7 @@ internal sealed class SimulatedAccess(SimulationState state)
         var location = new JsonObject
         {
             ["cluster_id"] = isElsewhere ? OtherCluster : state.Options.ClusterId,
-            ["code_mode"] =
-                mode > 0 ? mode
-                : state.LargeMode != LargeMode.Off && size > VolumeSet.MaxSmallBlob ? VolumeSet.LargeCodeMode
-                : VolumeSet.CodeMode,
+            ["code_mode"] = mode,
             ["size"] = size,
             ["blob_size"] = 4 << 20,
             ["crc"] = 2_530_000_000 + id,

@@ -56,7 +56,7 @@ internal static class SchedulerAnswers
                 }
                 : null,
             ["shard_repair"] = CreateMessageTask(scheduler.IsEnabled("shard_repair"), (long)scheduler.Errors),
-            ["blob_delete"] = CreateMessageTask(scheduler.IsEnabled("blob_delete"), 0),
+            ["blob_delete"] = CreateMessageTask(scheduler.IsEnabled("blob_delete"), scheduler.DeletionErrors),
         };
         return SimulatedAnswer.Json(
             new JsonObject

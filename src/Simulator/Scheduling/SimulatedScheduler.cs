@@ -47,6 +47,9 @@ internal sealed class SimulatedScheduler(SimulationState state)
 
     public double Errors { get; private set; }
 
+    /// <summary>Each deletion on a volume with a broken disk fails until the repair ends.</summary>
+    public long DeletionErrors { get; private set; }
+
     /// <summary>Whether the switch of a task enables it, as the scheduler reads it.</summary>
     public bool IsEnabled(string task) => state.Switches.GetValueOrDefault(task) == "true";
 
@@ -64,6 +67,7 @@ internal sealed class SimulatedScheduler(SimulationState state)
             return; // no other takes over
         }
         Errors += ErrorsPerSecond * TickInterval.TotalSeconds;
+        DeletionErrors += Jobs.Exists(jobs => jobs.Task == Repair) ? 1 : 0;
         TakeUp();
         Jobs.RemoveAll(jobs => GetTask(jobs.Disk) != jobs.Task);
         foreach (var disk in state.Inventory.Disks)

@@ -15,6 +15,36 @@ public sealed class HandicapTests
         Assert.Null(Find(snapshot, stuck with { NotAppliedSince = snapshot.At }));
     }
 
+    /// <summary>The election may choose it.</summary>
+    [Fact]
+    public void BesideSuchAFollowerTheLeaderIsNotSafeToRestart()
+    {
+        var snapshot = Healthy();
+        var stuck = snapshot.Members[1] with { NotAppliedSince = snapshot.At - Thresholds.AppliesWithin };
+
+        Assert.True(ClusterAnalysis.FromSnapshot(snapshot).SafeToRestart[0]);
+        Assert.False(
+            ClusterAnalysis.FromSnapshot(snapshot with { Members = snapshot.Members.SetItem(1, stuck) }).SafeToRestart[
+                0
+            ]
+        );
+    }
+
+    [Fact]
+    public void ANewMemberThatRunsWithAnotherIdIsNamed()
+    {
+        var probed = Peer(4) with { Host = "d:10110", State = PeerState.Probe };
+        var snapshot = Of("a:9998", "b:9998", "d:9998")
+            .Says(0, Leader(1, 5, [Peer(1), Peer(2), probed]))
+            .Says(1, Follower(2, 5, 1))
+            .Says(2, Follower(3, 5, 1));
+
+        Assert.Equal(
+            "Node 4 (d:10110): node 3 answers at d:9998, the address of node 4. Correct nodeId in its file.",
+            ClusterAnalysis.FromSnapshot(snapshot).Conditions.Single(one => one.Name == "peer_not_replicating").Text
+        );
+    }
+
     [Theory]
     [InlineData(9, 0, "has other metadata than the leader")]
     [InlineData(10, 0, null)]

@@ -36,7 +36,7 @@ public sealed class MemberTransportTests : AskingTests
                 await connection.SendAsync(head.Contains("/stat", StringComparison.Ordinal) ? Stat : Enabled);
             }
         });
-        using var http = MemberTransport.Create(null, new NameResolver(), byProxyUrl ? proxy.Url : null);
+        using var http = MemberTransport.Create(null, new NameResolver(), byProxyUrl ? new(proxy.Url) : null);
         var clients = Enumerable
             .Range(1, 2)
             .Select(node =>

@@ -112,10 +112,40 @@ public sealed class NetworkTests : AskingTests
             asked = await connection.RequestAsync() ?? "";
             await connection.SendAsync(RawServer.Response(200, SmallStat));
         });
-        using var http = MemberTransport.Create(null, new NameResolver(), proxy.Url);
+        using var http = MemberTransport.Create(null, new NameResolver(), new(proxy.Url));
         var client = Client(new Uri("http://member.example:9998"), http: http);
         Assert.Equal(Outcome.Ok, (await Bounded(client.GetStatAsync(Ct))).Outcome);
         Assert.StartsWith("GET http://member.example:9998/stat HTTP/1.1\r\n", asked, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("http", "right", "")]
+    [InlineData("http", "wrong", "HTTP 407: the proxy asks for a login, or refuses it; check proxy_auth")]
+    [InlineData("http", null, "HTTP 407: the proxy asks for a login, or refuses it; check proxy_auth")]
+    [InlineData("https", "wrong", "HTTP 407: the proxy asks for a login, or refuses it; check proxy_auth")]
+    public async Task AProxyGetsItsLoginAndARefusalIsCalledItsOwn(string scheme, string? password, string detail)
+    {
+        var right = $"Proxy-Authorization: Basic {Convert.ToBase64String("me:right"u8)}\r\n";
+        await using var proxy = new RawServer(async connection =>
+        {
+            while (await connection.RequestAsync() is { } asked)
+            {
+                await connection.SendAsync(
+                    asked.Contains(right, StringComparison.Ordinal)
+                        ? RawServer.Response(200, SmallStat)
+                        : RawServer.Response(407, "<html>", "Proxy-Authenticate: Basic realm=\"x\"\r\n")
+                );
+            }
+        });
+        using var http = MemberTransport.Create(
+            null,
+            new NameResolver(),
+            new(proxy.Url, password is null ? null : new("me", new(password)))
+        );
+
+        var answer = await Bounded(Client(new Uri($"{scheme}://member.example:9998"), http: http).GetStatAsync(Ct));
+
+        Assert.Equal(detail, answer.Detail);
     }
 
     [Fact]

@@ -35,7 +35,7 @@ public sealed class SharedTransportsTests : AskingTests
         Assert.Equal(3, _all.Count);
 
         leases.Add(
-            _all.Acquire(Cluster("http://10.0.5.1:9998") with { ProxyUrl = new Uri("http://proxy:80") }, Every(5))
+            _all.Acquire(Cluster("http://10.0.5.1:9998") with { Proxy = new(new Uri("http://proxy:80")) }, Every(5))
         );
         Assert.Equal(4, _all.Count);
 

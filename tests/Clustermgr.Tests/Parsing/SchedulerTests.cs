@@ -107,5 +107,5 @@ public sealed class SchedulerTests : AskingTests
         return await Bounded(ask(Scheduler(server.Url)));
     }
 
-    private SchedulerClient Scheduler(Uri url) => new(Http, url, TimeSpan.FromSeconds(3), 8 << 20, Clock);
+    private SchedulerClient Scheduler(Uri url) => new(Http, new(url, null, TimeSpan.FromSeconds(3), 8 << 20), Clock);
 }

@@ -13,7 +13,12 @@ public sealed class AlertmanagerClientTests
     [InlineData(413, "", "HTTP 413", false)]
     [InlineData(429, "slower", "HTTP 429: slower", true)]
     [InlineData(500, "on fire", "HTTP 500: on fire", true)]
-    [InlineData(401, "pass:word", "HTTP 401: it refuses the login; check basic_auth or authorization", true)]
+    [InlineData(
+        401,
+        "pass:word",
+        "HTTP 401: it refuses the login; check basic_auth, authorization or http_headers",
+        true
+    )]
     public async Task ARefusalIsToldInItsWordsWithoutTheLogin(int status, string body, string detail, bool retriable)
     {
         await using var server = RawServer.Always(RawServer.Response(status, body));

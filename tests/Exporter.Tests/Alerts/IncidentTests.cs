@@ -20,6 +20,8 @@ public sealed class IncidentTests
             { "proxies_down", "a-client-has-no-proxy" },
             { "kafka_away", "the-proxies-cannot-store-deletions" },
             { "hosts_down", "scenario-host-lost" },
+            { "too_few_disks", "one-of-too-few-disks-breaks" },
+            { "drop_without_target", "a-drop-lacks-a-host" },
             { "disks_full", "disks-are-full-soon-after-a-lost-quorum-here-and-not-elsewhere" },
             { "access_fails", "the-access-service-is-dead" },
             { "repair_off", "a-disk-breaks-and-repair-is-off" },
@@ -46,6 +48,10 @@ public sealed class IncidentTests
                     analysis.Incidents,
                     incident => Assert.InRange(incident.Title.Length, 10, Incident.MaxTitle)
                 );
+                Assert.All(
+                    analysis.Incidents.Where(incident => incident.What.Length > 0).SelectMany(ListWords),
+                    AssertTranslated
+                );
                 var now = string.Concat(analysis.Incidents.Select(incident => Describe(incident, analysis)));
                 if (now != before)
                 {
@@ -61,6 +67,22 @@ public sealed class IncidentTests
         Assert.Contains(cause, found);
         GoldenFile.AssertMatches($"tests/Exporter.Tests/Golden/incidents/{cause}.txt", story.ToString());
     }
+
+    /// <summary>A title that was shortened is translated up to its colon.</summary>
+    private static IEnumerable<string> ListWords(Incident incident) =>
+        [
+            incident.Title.Split(": ")[0],
+            incident.What,
+            incident.Never,
+            incident.FixedWhen,
+            .. incident.Advice.Select(step => $"{step}"),
+        ];
+
+    private static void AssertTranslated(string words) =>
+        Assert.True(
+            words.Length == 0 || !Ascii.IsValid(ClustermgrExporter.Web.Html.ChineseText.Translate($"<p>{words}</p>")),
+            $"zh.txt lacks: {words}"
+        );
 
     private static string Describe(Incident incident, ClusterAnalysis analysis)
     {

@@ -41,6 +41,19 @@ internal static class Incidents
             : throw new InvalidOperationException($"no incident matches INCIDENT={asked}");
     }
 
+    /// <summary>For tests that play incidents once more: of each alert the one that is played fastest. With INCIDENT=,
+    /// as in tests/release.sh, all that match.</summary>
+    public static TheoryData<string> SelectSample(Func<AlertIncident, bool> isMeant) =>
+        SelectNames(incident =>
+            isMeant(incident)
+            && (
+                Environment.GetEnvironmentVariable("INCIDENT") is not null
+                || incident.Raises.Any(alert =>
+                    FindShortest(other => isMeant(other) && other.Raises.Contains(alert))!.Name == incident.Name
+                )
+            )
+        );
+
     /// <summary>Two clusters with the same names of members and peers, but different faults: a rule that omits the
     /// cluster label confuses them.</summary>
     private static AlertIncident Namesakes =>

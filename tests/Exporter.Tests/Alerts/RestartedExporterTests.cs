@@ -5,7 +5,7 @@ namespace ClustermgrExporter.Tests.Alerts;
 public sealed class RestartedExporterTests
 {
     public static TheoryData<string> Watched =>
-        Incidents.SelectNames(incident =>
+        Incidents.SelectSample(incident =>
             incident is { Watching: ExporterPlacement.Central, Also: null, Raises.Length: > 0 }
         );
 

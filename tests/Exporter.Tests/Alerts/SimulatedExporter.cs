@@ -89,6 +89,16 @@ internal sealed class SimulatedExporter
     /// <summary>Reloads: from now on it watches nothing (false), or its original configuration (true).</summary>
     public void Reload(bool watches) => Reload(watches ? _original : _original with { Clusters = [] });
 
+    /// <summary>Reloads: its clusters were taken out on purpose.</summary>
+    public void Retire() =>
+        Reload(
+            _original with
+            {
+                Clusters = [],
+                RetiredClusters = [.. _original.Clusters.Select(cluster => cluster.Name)],
+            }
+        );
+
     private void Reload(ExporterConfig next)
     {
         _running.Registry.Evaluate(); // findings of a cluster that goes are reported
@@ -97,7 +107,7 @@ internal sealed class SimulatedExporter
         _state = new ConfigState(true, _clock.GetUtcNow(), next.Clusters.Length).WithRemoved(
             _state,
             change.Unwatched,
-            next.Clusters.Select(cluster => cluster.Name)
+            next
         );
     }
 

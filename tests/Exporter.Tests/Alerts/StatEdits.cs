@@ -26,6 +26,7 @@ internal static class StatEdits
         var space = stat["space_stat"]!;
         var total = (long)space["total_space"]!;
         space["free_space"] = (long)(total * share);
+        space["used_space"] = (long)(total * (1 - share));
         space["writable_space"] = (long)(total / 2 * share);
     }
 

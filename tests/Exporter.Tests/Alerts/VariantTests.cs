@@ -6,7 +6,7 @@ public sealed class VariantTests
     /// <summary>Incidents that raise something or must raise nothing at all, in steps of 15 s. Incidents just below a
     /// limit are played with one arrangement of exporters only.</summary>
     public static TheoryData<string> Fine =>
-        Incidents.SelectNames(incident =>
+        Incidents.SelectSample(incident =>
             incident is { StepSeconds: 15, JustBelow: null, Watching: ExporterPlacement.Central, Also: null }
         );
 

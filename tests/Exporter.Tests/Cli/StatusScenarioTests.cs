@@ -322,7 +322,7 @@ public sealed class StatusScenarioTests
 
         var report = Assert.Single(told.Reports).Value;
         var exit = new ExitRule(Severity.Ticket);
-        Assert.Equal(ExitCodes.Done, exit.GetCode(report));
+        Assert.Equal(ExitCodes.Findings, exit.GetCode(report));
         var text = StatusText.Format([report], TerminalFormat.Pipe);
         Assert.StartsWith(
             "prod-z0: not healthy, 1 alert may follow\n  later  DiskNotReplaced  ",

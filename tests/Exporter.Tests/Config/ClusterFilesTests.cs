@@ -68,12 +68,12 @@ public sealed class ClusterFilesTests : IDisposable
 
     /// <summary>The first file may be added later.</summary>
     [Fact]
-    public void APatternThatMatchesNothingYetIsAWarning()
+    public void APatternThatMatchesNothingYetIsNoWarning()
     {
         var read = Load("cluster_files: [clusters.d/*.yaml]");
         Assert.Empty(read.Errors);
         Assert.Empty(read.Config!.Clusters);
-        Assert.Contains("matches no file yet", Assert.Single(read.Warnings), StringComparison.Ordinal);
+        Assert.Empty(read.Warnings);
     }
 
     [Fact]

@@ -44,6 +44,8 @@ public sealed class ExampleFileTests(ConfigFolder folder) : IClassFixture<Config
         folder.Write("secrets/clustermgr", "s");
         folder.Write("secrets/alertmanager", "s");
         folder.Write("secrets/access", "s");
+        folder.Write("secrets/proxy", "s");
+        folder.Write("secrets/scheduler", "s");
         folder.Write("tls/ca.pem", File.ReadAllText(folder.PathOf("client.pem")));
         folder.Write("tls/client.pem", File.ReadAllText(folder.PathOf("client.pem")));
         folder.Write("tls/client.key", File.ReadAllText(folder.PathOf("client.key")));

@@ -104,16 +104,23 @@ public sealed class ExporterMetricsTests
         var telemetry = new ExporterTelemetry(() => state.WithoutExpired(at), () => null);
         Assert.Empty(Parse(telemetry.Collect()).All(metric));
 
-        state = new ConfigState(true, at, 1).WithRemoved(state, ["a\"b\n", "gone"], ["kept"]);
+        state = new ConfigState(true, at, 1).WithRemoved(state, ["a\"b\n", "gone"], With("kept"));
         Assert.Equal("1795340010.785", Parse(telemetry.Collect()).One(metric, "cluster=gone").Text);
         Assert.Equal(2, Parse(telemetry.Collect()).All(metric).Count());
 
         at += TimeSpan.FromHours(23);
-        state = new ConfigState(true, at, 2).WithRemoved(state, [], ["kept", "gone"]);
+        state = new ConfigState(true, at, 2).WithRemoved(state, [], With("kept", "gone"));
         Assert.Single(Parse(telemetry.Collect()).All(metric));
 
         at += TimeSpan.FromHours(2);
         Assert.Empty(Parse(telemetry.Collect()).All(metric));
+
+        state = state.WithRemoved(state, ["old"], new() { Clusters = [], RetiredClusters = ["old"] });
+        Assert.Empty(Parse(telemetry.Collect()).All(metric));
+        Assert.Equal("1", Parse(telemetry.Collect()).One("clustermgr_exporter_cluster_retired", "cluster=old").Text);
+
+        static ExporterConfig With(params string[] names) =>
+            new() { Clusters = [.. names.Select(name => Polling.PollingFixture.Cluster(name, "abc"))] };
     }
 
     [Fact]

@@ -122,6 +122,18 @@ public sealed class AccessTests : IDisposable
     }
 
     [Fact]
+    public async Task APageMayBeFramedByItsOwnOriginIfTheHeaderSaysSo()
+    {
+        await using var site = await SiteAsync("http_server_config: { headers: { X-Frame-Options: sameorigin } }");
+        using var answer = await site.GetAsync("/");
+        Assert.Contains(
+            "frame-ancestors 'self'",
+            answer.Headers.GetValues("Content-Security-Policy").Single(),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
     public async Task BeyondTheRateThereIs429WithTheTimeToComeAgain()
     {
         await using var site = await SiteAsync("rate_limit: { interval: 1h, burst: 3 }");

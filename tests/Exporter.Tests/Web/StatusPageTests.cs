@@ -29,6 +29,42 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
+    public async Task AChineseBrowserGetsTheWordsInChineseAndTheNamesAsTheyAre()
+    {
+        await using var site = await StatusSite.StartAsync("Disks", "test");
+
+        using var answer = await site.GetAsync("/?cluster=Disks", ("Accept-Language", "zh-CN,en;q=0.8"));
+
+        var page = await answer.Content.ReadAsStringAsync(Ct);
+        Assert.Contains("<html lang=\"zh\">", page, StringComparison.Ordinal);
+        Assert.Contains("<h1 tabindex=\"-1\">Disks</h1>", page, StringComparison.Ordinal);
+        Assert.Contains("<span>冗余降低：proxy p2 宕机</span>", page, StringComparison.Ordinal);
+        Assert.Contains("<h3>立即处理</h3>", page, StringComparison.Ordinal);
+        Assert.Contains(
+            "<a href=\"?cluster=Disks\">Disks</a>",
+            await site.TextAsync("/?lang=zh"),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public async Task LabelsOfAClusterAreShownAndFound()
+    {
+        var labelled = PollingFixture.Cluster("prod", "abc") with
+        {
+            Labels = ImmutableSortedDictionary<string, string>.Empty.Add("region", "frankfurt"),
+        };
+        await using var site = await StatusSite.StartAsync(
+            new PollingFixture { Config = new() { Clusters = [labelled, PollingFixture.Cluster("test", "def")] } }
+        );
+
+        Assert.Contains(">region: frankfurt<", await site.TextAsync("/?cluster=prod"), StringComparison.Ordinal);
+        var found = await site.TextAsync("/?q=frankfurt");
+        Assert.Contains(">region: frankfurt<", found, StringComparison.Ordinal);
+        Assert.Contains(">1 of 2 clusters<", found, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task ItSaysWhoTellsOfAlerts()
     {
         await using var none = await StatusSite.StartAsync("prod", "test");

@@ -31,6 +31,11 @@ public sealed class TimeLeftTests
         Assert.Null(KeyFigures.GetTimeLeft(Cluster, []));
     }
 
+    /// <summary>Disks that fall out take free and used space with them.</summary>
+    [Fact]
+    public void ItIsNotKnownWhileUsedSpaceShrinks() =>
+        Assert.Null(KeyFigures.GetTimeLeft(Cluster, [Before(TimeSpan.FromHours(1), -1_000_000)]));
+
     private static Sample Before(TimeSpan ago, long filledSince) =>
-        new(Cluster.Snapshot.WallClockAt - ago, null, null, null, null, Space.Free + filledSince);
+        new(Cluster.Snapshot.WallClockAt - ago, null, null, null, null, Space.Used - filledSince);
 }

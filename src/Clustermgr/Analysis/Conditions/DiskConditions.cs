@@ -14,6 +14,7 @@ internal static class DiskConditions
             .. FindDisksNotReplaced(analysis.Snapshot),
             .. FindUnitsLeftBehind(analysis.Snapshot.Disks),
             .. FindReservesLow(analysis.Snapshot),
+            .. FindIdcsWithoutSpareDisk(analysis, figures),
         ];
     }
 
@@ -22,7 +23,7 @@ internal static class DiskConditions
     private static Condition FindDiskBroken(ClusterAnalysis analysis, StatReading? figures)
     {
         var snapshot = analysis.Snapshot;
-        var broken = ClusterFacts.Idcs(figures).Where(row => row.Idc.Broken > 0).ToList();
+        var broken = ClusterFacts.GetBroken(snapshot).ToList();
         var repairing = snapshot.Disks.Disks.Where(disk => disk.State == "repairing").ToList();
         var waits = repairing.Exists(disk =>
             snapshot.Disks.Progress.GetValueOrDefault(disk.Disk.Id) is { Left: > 0, Done: 0 }
@@ -35,9 +36,7 @@ internal static class DiskConditions
             () =>
                 "Broken disks: "
                 + string.Concat(
-                    broken.Select(row =>
-                        $"{Pluralizer.Count(row.Idc.Broken!.Value, $"{row.Type} disk")} in {row.Idc.Idc}. "
-                    )
+                    broken.Select(row => $"{Pluralizer.Count(row.Disks, $"{row.Type} disk")} in {row.Idc}. ")
                 )
                 + (
                     FindRepairSwitch(snapshot) is { } state and not SwitchState.Enabled
@@ -65,7 +64,7 @@ internal static class DiskConditions
 
     /// <summary>Null while it was not read, and without blobnodes.</summary>
     private static SwitchState? FindRepairSwitch(ClusterSnapshot snapshot) =>
-        snapshot.GetLeaderFigures()?.Blobnodes?.Idcs.Any(idc => idc.Broken > 0) is true
+        ClusterFacts.GetBroken(snapshot).Any(row => row.Type == "blobnode")
         && snapshot.Switches.FirstOrDefault(entry => entry.Key == TaskReading.DiskRepair) is { Reading: { } reading }
             ? TaskSwitches.GetState(TaskReading.DiskRepair, reading)
             : null;
@@ -197,6 +196,30 @@ internal static class DiskConditions
                     Disk = $"{one.Disk.Id}",
                 })
         );
+
+    /// <summary>Without host_aware a stripe needs as many disks as it has units; with it, NoSpareHost says
+    /// more.</summary>
+    private static IEnumerable<Condition> FindIdcsWithoutSpareDisk(ClusterAnalysis analysis, StatReading? figures)
+    {
+        var mode = analysis.Snapshot.WidestCodeMode;
+        var isKnown = figures is not null && mode is not null && analysis.Snapshot.HostChunks is not null;
+        var idcs = figures?.Blobnodes?.Idcs ?? [];
+        var scarce =
+            isKnown && idcs.Length == mode!.Azs
+                ? idcs.RemoveAll(idc => !(idc.Available > 0 && idc.Available <= mode.HostsPerIdc))
+                : [];
+        return Condition.CreateEach(
+            "no_spare_disk",
+            isKnown,
+            (scarce.IsEmpty || ClusterFacts.GetSpareHosts(analysis).Any() ? [] : scarce).Select(idc => new Condition(
+                $"{idc.Idc} has no disk to spare: {Pluralizer.Count(idc.Available!.Value, "disk", "is")} "
+                    + $"writable, and {mode!.Name} needs {mode.HostsPerIdc}."
+            )
+            {
+                Idc = idc.Idc,
+            })
+        );
+    }
 
     /// <summary>RepairHasNoTarget pages once a disk is broken.</summary>
     private static IEnumerable<Condition> FindReservesLow(ClusterSnapshot snapshot) =>

@@ -77,7 +77,9 @@ internal static class MemberConditions
                 analysis,
                 "peer_not_replicating",
                 peer => peer.IsVoter && (peer.Active is false || peer.Row.State == PeerState.Probe),
-                peer => peer.Active is false ? "the leader does not hear it" : "the leader only probes it"
+                peer =>
+                    DescribeWrongId(analysis, peer)
+                    ?? (peer.Active is false ? "the leader does not hear it" : "the leader only probes it")
             ),
             .. FindPeers(
                 analysis,
@@ -90,7 +92,9 @@ internal static class MemberConditions
                 analysis,
                 "learner_stuck",
                 peer => peer.Row is { Learner: true, State: PeerState.Probe or PeerState.Unknown },
-                _ => "this learner does not catch up. Its process may never have been started"
+                peer =>
+                    DescribeWrongId(analysis, peer)
+                    ?? "this learner does not catch up. Its process may never have been started"
             ),
             .. FindAway(analysis),
         ];
@@ -123,6 +127,34 @@ internal static class MemberConditions
         {
             Member = member.Name,
         };
+
+    /// <summary>Null unless a member on the machine of a peer answers with an id that does not belong there.</summary>
+    private static string? DescribeWrongId(ClusterAnalysis analysis, PeerView peer)
+    {
+        var members = analysis.Snapshot.Members;
+        var wrong = members.LastOrDefault(member =>
+            GetMachine(member.Address) == GetMachine(peer.Row.Host)
+            && GetId(member) is { } id
+            && (
+                !analysis.Peers.Any(other =>
+                    other.Row.Id == id && GetMachine(other.Row.Host) == GetMachine(member.Address)
+                ) || (member.Up && members.Count(other => other.Up && GetId(other) == id) > 1)
+            )
+        );
+        return peer.Member is null && wrong is not null
+            ? $"node {GetId(wrong)} answers at {wrong.Address}, the address of node {peer.Row.Id}. Correct nodeId "
+                + "in its file"
+            : null;
+
+        // A member that is being fed answers with the leader's id.
+        ulong? GetId(MemberRecord member) =>
+            (member.Up ? member.Reading : member.Forwarded)?.Raft is { } raft
+            && (member.Up || raft.State != RaftState.Leader)
+                ? raft.NodeId
+                : null;
+
+        static string GetMachine(string address) => address[..Math.Max(0, address.LastIndexOf(':'))];
+    }
 
     private static IEnumerable<Condition> FindHanging(ClusterAnalysis analysis)
     {

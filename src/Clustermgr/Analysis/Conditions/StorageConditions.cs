@@ -12,6 +12,7 @@ internal static class StorageConditions
             FindFailing(analysis, "clients_cannot_read", canary => canary.Get, analysis.Reads, "Reads"),
             FindMisledCanaries(analysis.Snapshot),
             FindRefusedPaths(analysis.Snapshot),
+            FindModesNotLoaded(analysis.Snapshot),
             FindFailedDeletions(analysis.Snapshot),
             .. FindProxiesDown(analysis.Snapshot),
             .. FindServicesOffline(analysis.Snapshot),
@@ -132,6 +133,21 @@ internal static class StorageConditions
                             + "and /delete"
                     )
                     .TrimEnd()
+        );
+    }
+
+    private static Condition FindModesNotLoaded(ClusterSnapshot snapshot)
+    {
+        var old = snapshot.CanaryTries.Where(tries => tries.Substitute is not null).ToList();
+        return Condition.Create(
+            "code_mode_not_loaded",
+            old.Count > 0,
+            () =>
+                string.Concat(
+                    old.Select(tries =>
+                        $"{tries.Access} writes with {tries.Substitute!.Name} in place of {tries.CodeMode!.Name}. "
+                    )
+                ) + "Restart proxies and access services: they read the code modes when they start."
         );
     }
 

@@ -15,15 +15,22 @@ internal static class TaskConditions
         return
         [
             FindSchedulerDown(snapshot),
+            Condition.Create(
+                "scheduler_auth_refused",
+                snapshot.Scheduler.Outcome == Outcome.Auth,
+                () =>
+                    "The schedulers answer 403: the exporter lacks their secret. It cannot tell whether their "
+                    + "tasks work."
+            ),
             FindStalled(analysis, "repair_stalled", TaskReading.DiskRepair),
             FindStalled(analysis, "drop_stalled", TaskReading.DiskDrop),
             .. FindSwitches(
                 snapshot,
                 "repair_off_with_broken_disks",
+                (entry, state) => state is not SwitchState.Enabled && GetUnrepaired(snapshot, entry.Key).Any(),
                 (entry, state) =>
-                    state is not SwitchState.Enabled && CountUnrepaired(snapshot.GetLeaderFigures(), entry.Key) > 0,
-                (entry, state) =>
-                    DescribeUnrepaired(snapshot.GetLeaderFigures(), entry.Key)
+                    "Disks wait for repair: "
+                    + string.Concat(GetUnrepaired(snapshot, entry.Key).Select(disks => $"{disks}. "))
                     + $"{entry.Key} is {state}, so they are not repaired."
             ),
             .. FindSwitches(
@@ -149,27 +156,23 @@ internal static class TaskConditions
     private static bool IsUnreadByScheduler(ClusterSnapshot snapshot, SwitchRecord entry, SwitchState state) =>
         state == SwitchState.Enabled && snapshot.Scheduler.Reading?.Task(entry.Key) is { Enabled: false };
 
-    /// <summary>Disks that the task repairs, by IDC.</summary>
-    private static ImmutableArray<IdcReading> GetRepaired(StatReading? figures, string task) =>
-        task switch
+    /// <summary>Disks that the task repairs: "1 broken in z0".</summary>
+    private static IEnumerable<string> GetUnrepaired(ClusterSnapshot snapshot, string task)
+    {
+        var type = task switch
         {
-            TaskReading.DiskRepair => figures?.Blobnodes?.Idcs ?? [],
-            TaskReading.ShardDiskRepair => figures?.Shardnodes?.Idcs ?? [],
-            _ => [],
+            TaskReading.DiskRepair => "blobnode",
+            TaskReading.ShardDiskRepair => "shardnode",
+            _ => null,
         };
-
-    private static double CountUnrepaired(StatReading? figures, string task) =>
-        GetRepaired(figures, task).Sum(idc => (double)(idc.Broken ?? 0) + (idc.Repairing ?? 0));
-
-    private static string DescribeUnrepaired(StatReading? figures, string task) =>
-        "Disks wait for repair: "
-        + string.Concat(
-            GetRepaired(figures, task)
-                .SelectMany(
-                    idc => ((string, long?)[])[("broken", idc.Broken), ("repairing", idc.Repairing)],
-                    (idc, disks) => (idc.Idc, State: disks.Item1, Count: disks.Item2)
-                )
-                .Where(disks => disks.Count > 0)
-                .Select(disks => $"{disks.Count} {disks.State} in {disks.Idc}. ")
-        );
+        var broken = ClusterFacts.GetBroken(snapshot).Select(row => (row.Type, row.Idc, State: "broken", row.Disks));
+        var repairing = ClusterFacts
+            .Idcs(snapshot.GetLeaderFigures())
+            .Select(row => (row.Type, row.Idc.Idc, State: "repairing", Disks: row.Idc.Repairing ?? 0));
+        return broken
+            .Concat(repairing)
+            .Where(row => row.Type == type && row.Disks > 0)
+            .OrderBy(row => row.Idc, StringComparer.Ordinal)
+            .Select(row => $"{row.Disks} {row.State} in {row.Idc}");
+    }
 }

@@ -154,6 +154,19 @@ internal static class Causes
             FixedWhen = "they send heartbeats; clients write within 6 minutes",
         },
         new(
+            "too_few_disks",
+            RepairCauses.FindTooFewDisks,
+            "no_spare_disk no_allocatable_volumes repair_stalled repair_reserve_low",
+            OfClients,
+            OfRepair
+        )
+        {
+            Harm = Harm.ClientsSoon,
+            Obstacles = [WriteObstacle.Hosts, WriteObstacle.Volumes, WriteObstacle.CodeModes, WriteObstacle.Canary],
+            Never = "pull a disk that is broken or repairing",
+            FixedWhen = "clients write again",
+        },
+        new(
             "disks_full",
             StorageCauses.FindFullDisks,
             "no_allocatable_volumes writable_space_critical writable_space_runway host_short_of_chunks idc_bottleneck "
@@ -209,6 +222,12 @@ internal static class Causes
         {
             Harm = Harm.LessRedundancy,
             FixedWhen = "the scheduler answers",
+        },
+        new("drop_without_target", RepairCauses.FindDropsWithoutTarget, "drop_stalled")
+        {
+            Harm = Harm.ClientsSoon,
+            Whom = "Volumes may get locked",
+            FixedWhen = "disk_drop is enabled again, and units leave the disk",
         },
         new("repair_stalled", RepairCauses.FindStalled, "repair_stalled drop_stalled", OfRepair)
         {

@@ -26,6 +26,9 @@ internal static partial class IncidentFinder
         "learner_stuck",
         "member_auth_refused",
         "member_forwarding",
+        "scheduler_auth_refused",
+        "code_mode_not_loaded",
+        "no_spare_disk",
     ];
 
     /// <summary>What no cause explains may pass by itself.</summary>

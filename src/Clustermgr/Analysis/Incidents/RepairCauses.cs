@@ -31,6 +31,58 @@ internal static class RepairCauses
             )
             .DistinctBy(fault => fault.Idcs[0]);
 
+    /// <summary>The disks that are missing are named, if they are known.</summary>
+    public static IEnumerable<Fault> FindTooFewDisks(ClusterAnalysis analysis)
+    {
+        var snapshot = analysis.Snapshot;
+        var mode = snapshot.WidestCodeMode;
+        return (snapshot.GetLeaderFigures()?.Blobnodes?.Idcs ?? [])
+            .Where(idc => idc.Available < mode?.HostsPerIdc && analysis.Holds("no_spare_disk", idc: idc.Idc))
+            .Select(idc =>
+                Of(
+                    snapshot,
+                    idc.Idc,
+                    $"{idc.Available} of the {mode!.HostsPerIdc} disks that {mode.Name} needs",
+                    Deed.AddDisks
+                )
+                    is var fault
+                && snapshot.Disks.Disks.FirstOrDefault(disk => disk.IsUnderWay && disk.Disk.Idc == idc.Idc) is { } lost
+                    ? fault with
+                    {
+                        What = $"without disk {lost.Disk.Id}, {fault.What}",
+                    }
+                    : fault
+            );
+    }
+
+    /// <summary>Up to v3.5.0 such a drop locks one volume after the other.</summary>
+    public static IEnumerable<Fault> FindDropsWithoutTarget(ClusterAnalysis analysis)
+    {
+        var snapshot = analysis.Snapshot;
+        var full = (snapshot.GetLeaderFigures()?.Blobnodes?.Idcs ?? [])
+            .Where(idc => idc.Reserve?.Usable == 0)
+            .Select(idc => idc.Idc);
+        var crowded = ClusterFacts
+            .GetRepairTargets(analysis, TaskReading.DiskDrop)
+            .Where(target => target.Hosts == 0)
+            .Select(target => target.Disk.Idc);
+        var isOn = snapshot.Switches.Any(entry =>
+            entry.Key == TaskReading.DiskDrop && TaskSwitches.GetState(entry.Key, entry.Reading) == SwitchState.Enabled
+        );
+        return full.Union(crowded)
+            .Where(idc =>
+                analysis.Holds("drop_stalled")
+                && snapshot.Disks.Disks.Any(disk => disk.IsDropping && disk.Disk.Idc == idc)
+            )
+            .Select(idc => new Fault(
+                $"{idc} has no room for the units of a disk that is dropped",
+                [
+                    .. isOn ? (Advice[])[new(Deed.DisableSwitch, TaskReading.DiskDrop)] : [],
+                    new(full.Contains(idc) ? Deed.AddDisks : Deed.AddHost, idc),
+                ]
+            ));
+    }
+
     public static IEnumerable<Fault> FindDeadScheduler(ClusterAnalysis analysis) =>
         analysis.Holds("scheduler_leader_down")
             ?

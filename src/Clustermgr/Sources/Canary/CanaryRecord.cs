@@ -101,6 +101,9 @@ public sealed record CanaryTries(string Access, CodeMode? CodeMode)
 
     public CanaryHistory Get { get; init; } = new();
 
+    /// <summary>The code mode that clients get in its place; null if they get this one.</summary>
+    public CodeMode? Substitute { get; init; }
+
     /// <summary>As people read it: "access.example.com:9500 with EC6P6".</summary>
     public string Name => CodeMode is null ? Access : $"{Access} with {CodeMode.Name}";
 }
@@ -187,6 +190,14 @@ public static class CanaryUpdates
         CodeMode? mode,
         string error
     ) => before.Update(access, canary => canary.With(mode, tries => tries with { Put = tries.Put.WithReason(error) }));
+
+    /// <inheritdoc cref="CanaryTries.Substitute"/>
+    public static ClusterSnapshot ApplyCanarySubstitute(
+        this ClusterSnapshot before,
+        string access,
+        CodeMode mode,
+        CodeMode? substitute
+    ) => before.Update(access, canary => canary.With(mode, tries => tries with { Substitute = substitute }));
 
     /// <param name="flaw">Why the canary proves nothing; "" if it does.</param>
     public static ClusterSnapshot ApplyCanaryService(

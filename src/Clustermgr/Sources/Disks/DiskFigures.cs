@@ -14,7 +14,7 @@ public static class DiskFigures
         var isLacking = reading.Dialect == Dialect.CamelCase && blobnodes.Readonly is not null;
         var offline = known.Services.SilentBlobnodes;
         var returned = known.Services.GetReturnedBlobnodes(known.At);
-        var reserves = known.HostChunks?.GetReserves(offline).ToList();
+        var reserves = known.HostChunks?.GetReserves(offline) ?? [];
         return reading with
         {
             Blobnodes = blobnodes with
@@ -27,7 +27,7 @@ public static class DiskFigures
                             Offline = CountAvailable(idc, offline),
                             Returned = CountAvailable(idc, returned),
                             Reserve = known.HostChunks?.Knows(idc.Idc) is true
-                                ? reserves!.Find(one => one.Idc == idc.Idc) ?? new(idc.Idc, 0, 0, null)
+                                ? reserves.FirstOrDefault(one => one.Idc == idc.Idc) ?? new(idc.Idc, 0, 0, null)
                                 : null,
                         }
                     ),
@@ -36,13 +36,15 @@ public static class DiskFigures
         };
 
         long CountAvailable(IdcReading idc, IReadOnlyCollection<string> hosts) =>
-            Math.Min(
-                idc.Available ?? 0,
-                known
-                    .HostChunks?.Hosts.Values.Where(host => host.Idc == idc.Idc && hosts.Contains(host.Host))
-                    .Sum(host => host.Disks)
-                    ?? 0
-            );
+            hosts.Count == 0
+                ? 0
+                : Math.Min(
+                    idc.Available ?? 0,
+                    known
+                        .HostChunks?.Hosts.Values.Where(host => host.Idc == idc.Idc && hosts.Contains(host.Host))
+                        .Sum(host => host.Disks)
+                        ?? 0
+                );
     }
 
     private static IdcReading AddOmitted(IdcReading idc, DiskRecords disks)

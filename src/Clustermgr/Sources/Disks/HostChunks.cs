@@ -44,6 +44,9 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
     /// <summary>With a smaller median, a tenth of it would be less than one chunk.</summary>
     private const int MinMedian = 10;
 
+    /// <summary>While no host is silent: every answer of a member asks for them.</summary>
+    private ImmutableArray<IdcReserve> _reserves;
+
     /// <summary>Number of disks listed.</summary>
     public long Disks { get; init; }
 
@@ -94,6 +97,13 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
 
     public HostChunks Complete(DateTimeOffset at)
     {
+        var whole = Summarize(at);
+        whole._reserves = [.. whole.FindReserves([])];
+        return whole;
+    }
+
+    private HostChunks Summarize(DateTimeOffset at)
+    {
         var known = Hosts.RemoveRange(Unknown.Keys);
         var writable = known.Values.Where(host => host.Disks > 0).ToList();
         if (writable.Count == 0)
@@ -142,7 +152,10 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
 
     /// <summary>By IDC, without those of which not all is known.</summary>
     /// <param name="offline">URLs of the hosts that are silent.</param>
-    public IEnumerable<IdcReserve> GetReserves(IReadOnlyCollection<string> offline) =>
+    public ImmutableArray<IdcReserve> GetReserves(IReadOnlyCollection<string> offline) =>
+        offline.Count == 0 && !_reserves.IsDefault ? _reserves : [.. FindReserves(offline)];
+
+    private IEnumerable<IdcReserve> FindReserves(IReadOnlyCollection<string> offline) =>
         Hosts
             .Values.Where(host => !offline.Contains(host.Host) && Knows(host.Idc))
             .GroupBy(host => host.Idc, StringComparer.Ordinal)

@@ -5,20 +5,15 @@ namespace Clustermgr.Client;
 /// <summary>The client of one scheduler, which never sends clustermgr's token. Every failure is returned as an answer
 /// with an outcome and a sentence; only cancellation by the caller throws.</summary>
 /// <param name="transport">The caller disposes it.</param>
-public sealed class SchedulerClient(
-    HttpMessageHandler transport,
-    Uri url,
-    TimeSpan timeout,
-    int maxBodyBytes,
-    TimeProvider time
-)
+/// <param name="options">With the secret of the schedulers.</param>
+public sealed class SchedulerClient(HttpMessageHandler transport, ClientOptions options, TimeProvider time)
 {
     private static readonly ResponseFormat<SchedulerReading> Stats = new(SchedulerParser.ParseStats);
 
-    private readonly ISchedulerReads _api = HttpApi.Create<ISchedulerReads>(transport, url);
-    private readonly ApiCaller _caller = new(new(url, null, timeout, maxBodyBytes) { Tokenless = true }, time);
+    private readonly ISchedulerReads _api = HttpApi.Create<ISchedulerReads>(transport, options, time);
+    private readonly ApiCaller _caller = new(options with { IsScheduler = true }, time);
 
-    public Uri Url => url;
+    public Uri Url => options.BaseUrl;
 
     /// <summary>The tasks that this scheduler runs itself.</summary>
     public Task<Answer<SchedulerReading>> GetStatsAsync(CancellationToken ct) =>
@@ -37,7 +32,7 @@ public sealed class SchedulerClient(
     }
 }
 
-/// <summary>The read endpoints of a cluster's scheduler, which requires no token.</summary>
+/// <summary>The read endpoints of a cluster's scheduler.</summary>
 public interface ISchedulerReads
 {
     [Get("/stats")]

@@ -98,7 +98,8 @@ public sealed class SchedulerCollector(
             }
             if (answer.Value is null)
             {
-                failure = answer;
+                // A refused token says more than another host that is down.
+                failure = failure?.Outcome == Outcome.Auth ? failure : answer;
             }
             else
             {

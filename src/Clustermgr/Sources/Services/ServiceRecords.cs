@@ -8,6 +8,12 @@ public sealed record ServiceRecords
     public ImmutableSortedDictionary<string, ServiceRecord> Services { get; init; } =
         ImmutableSortedDictionary.Create<string, ServiceRecord>(StringComparer.Ordinal);
 
+    /// <summary>When the registered ones were last listed, however long ago; null before the first time.</summary>
+    public DateTimeOffset? ListedAt { get; init; }
+
+    /// <summary>Whether that list had none.</summary>
+    public bool IsNoneRegistered { get; init; }
+
     /// <summary>Number of rows left out and texts shortened in the list of registered instances.</summary>
     public int ListCuts { get; init; }
 

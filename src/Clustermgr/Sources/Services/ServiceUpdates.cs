@@ -16,7 +16,12 @@ public static class ServiceUpdates
     {
         before = before with
         {
-            Services = before.Services with { ListCuts = cuts },
+            Services = before.Services with
+            {
+                ListCuts = cuts,
+                ListedAt = before.At,
+                IsNoneRegistered = registered.IsEmpty,
+            },
             ClusterId = clusterId ?? before.ClusterId,
         };
         var gone = before.Services.Services.Keys.Where(service => !registered.Contains(service));

@@ -9,6 +9,9 @@ public sealed record SwitchRecord(string Key, SwitchReading? Reading, DateTimeOf
     /// <summary>When the switch itself was last read; null before the first time under this configuration.</summary>
     public DateTimeOffset? AnsweredAt { get; init; }
 
+    /// <summary>What people are told: a key that is not set counts as unchanged for an hour, and is not read.</summary>
+    public DateTimeOffset? KnownAt => Reading is { Raw: null } ? AnsweredAt : ReadAt;
+
     /// <summary>The newest answer, however old; changes are reported relative to it.</summary>
     public SwitchReading? LastKnown { get; init; }
 

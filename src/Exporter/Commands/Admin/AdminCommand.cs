@@ -200,10 +200,9 @@ internal static class ConsoleSession
             MachineName = Environment.MachineName,
             CreateReadTransport = cluster => CollectorFactory.CreateTransport(cluster, names),
             CreateWriteTransport = cluster =>
-                ClustermgrTransport.Create(
-                    CollectorFactory.CreateTlsOptions(cluster.Tls),
-                    names,
-                    proxy: cluster.ProxyUrl
+                HttpProxy.AddLogin(
+                    cluster.Proxy,
+                    ClustermgrTransport.Create(CollectorFactory.CreateTlsOptions(cluster.Tls), names, cluster.Proxy)
                 ),
         };
     }

@@ -10,9 +10,9 @@ internal static class DiskWriteVerbs
             "broken",
             DiskChange.Broken,
             $"""
-            Set a disk broken that is silent or fails, or all disks of a host that is lost for good. This cannot be undone.
-            Their units are rebuilt from the others. All volumes are scanned first: enough units must be left, and a place
-            for the new ones.
+            Set a disk broken that is silent or fails, or all disks of a host that is lost for good.
+            This cannot be undone. Their units are rebuilt from the others. All volumes are scanned first: enough
+            units must be left, and a place for the new ones.
 
             {ExitCodes.ChangeHelp}
 

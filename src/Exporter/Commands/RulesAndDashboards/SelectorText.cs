@@ -6,26 +6,30 @@ internal sealed partial class SelectorText(string plain)
 {
     public IEnumerable<string> Labels => Label().Matches(plain).Select(label => label.Value).Distinct();
 
-    /// <param name="text">Matchers as in PromQL, with or without braces: job="cm",datacenter=~"eu.*".</param>
+    /// <param name="texts">Matchers as in PromQL, with or without braces: job="cm",datacenter=~"eu.*". A later text
+    /// replaces what earlier ones say of its labels.</param>
     /// <param name="error">The error, which continues the flag's name.</param>
-    public static SelectorText? Parse(string text, out string error)
+    public static SelectorText? Parse(IEnumerable<string> texts, out string error)
     {
         error = "";
-        var inner = text.Trim();
-        if (inner is ['{', .., '}'])
+        var all = new List<string>();
+        foreach (var text in texts)
         {
-            inner = inner[1..^1];
+            var inner = text.Trim() is ['{', .. var within, '}'] ? within : text.Trim();
+            // Each match begins where the one before ends.
+            var matchers = Matcher().Matches(inner).Select(matcher => matcher.Value).ToList();
+            if (matchers.Count == 0 || matchers.Sum(one => one.Length) != inner.Length)
+            {
+                error =
+                    $" is {Quoted.From(text)}; write matchers as in PromQL, their values without quotes, backslashes, "
+                    + "braces, %, colons and number signs: --selector='job=\"clustermgr\"'";
+                return null;
+            }
+            matchers = matchers.ConvertAll(one => one.Trim(' ', ','));
+            all.RemoveAll(old => matchers.Exists(one => Label().Match(one).Value == Label().Match(old).Value));
+            all.AddRange(matchers);
         }
-        // Each match begins where the one before ends.
-        var matchers = Matcher().Matches(inner).Select(matcher => matcher.Value).ToList();
-        if (matchers.Count == 0 || matchers.Sum(one => one.Length) != inner.Length)
-        {
-            error =
-                $" is {Quoted.From(text)}; write matchers as in PromQL, their values without quotes, backslashes, braces, "
-                + "%, colons and number signs: --selector='job=\"clustermgr\"'";
-            return null;
-        }
-        return new SelectorText(string.Join(',', matchers.Select(one => one.Trim(' ', ','))));
+        return new SelectorText(string.Join(',', all));
     }
 
     /// <summary>Adds the matchers to each of the exporter's series in an expression. Series that rules record have a

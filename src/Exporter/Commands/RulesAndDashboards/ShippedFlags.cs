@@ -42,7 +42,7 @@ internal sealed partial class ShippedFlags(string[] formats, string formatHelp)
         SelectorText? selector = null;
         if (parse.GetValue(_selector) is { Length: > 0 } matchers)
         {
-            selector = SelectorText.Parse(string.Join(',', matchers), out var error);
+            selector = SelectorText.Parse(matchers, out var error);
             if (selector is null)
             {
                 errors.Add($"--selector{error}");
@@ -84,9 +84,9 @@ internal sealed partial class ShippedFlags(string[] formats, string formatHelp)
                         + $"rules{WordSuggestion.Hint(old, KnownSeverities)}"
                 );
             }
-            else if (!severities.TryAdd(old, @new))
+            else
             {
-                errors.Add($"--severity names {old} twice");
+                severities[old] = @new;
             }
         }
         return severities.ToImmutable();

@@ -41,13 +41,11 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
     /// <summary>Values of the label severity that wake somebody.</summary>
     public ImmutableArray<string> PageSeverities { get; init; } = [];
 
-    /// <summary>Severities of the alerts of a cluster that fire now, or within <see cref="Alert.Outlook"/>. A ticket
+    /// <summary>Severities of the alerts of a cluster that fire now, or later. A ticket
     /// about the exporter itself says nothing about the cluster.</summary>
     public IEnumerable<Severity?> GetSeverities(string cluster, bool onlyNow) =>
         List.Of(cluster)
-            .Where(alert =>
-                alert.FiresAt is not { } fires || (!onlyNow && Parse(fires) - Parse(List.At!) <= Alert.Outlook)
-            )
+            .Where(alert => alert.FiresAt is null || !onlyNow)
             .Select(alert =>
                 IsPage(alert) ? Severity.Page
                 : alert.Labels.Any(label => label.Name == "cluster" && label.Value == cluster) ? Severity.Ticket
@@ -162,6 +160,4 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
                 "the exporter has just started, or is older than this program",
                 "the exporter has not evaluated its alerts"
             );
-
-    private static DateTimeOffset Parse(string time) => DateTimeOffset.Parse(time, CultureInfo.InvariantCulture);
 }

@@ -69,7 +69,7 @@ internal sealed class StatusFlags
 
     private readonly Option<bool> _wide = Flag.Switch(
         "--wide",
-        "Show all details of each cluster, even if there are several"
+        "Show all columns, and all details of each cluster even if there are several"
     );
 
     private readonly Option<bool> _volumes = Flag.Switch(

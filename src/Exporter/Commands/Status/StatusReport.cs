@@ -9,8 +9,7 @@ internal interface IClusterReport
 
     VerdictKind Kind { get; }
 
-    /// <summary>The worst severity of what fires now, or within <see cref="Alert.Outlook"/>; null for
-    /// nothing.</summary>
+    /// <summary>The worst severity of what fires now, or later; null for nothing.</summary>
     Severity? GetWorst(bool onlyNow);
 
     /// <summary>Whether a page fires, by an exporter; null if none has said it.</summary>

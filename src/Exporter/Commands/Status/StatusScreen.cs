@@ -25,7 +25,10 @@ internal sealed class StatusScreen(
         {
             return StatusJson.Format(reports, view.Exit, indented: view.Watch is null);
         }
-        var format = TerminalFormat.FromEnvironment(size?.Columns, view.Colour, environment);
+        var format = TerminalFormat.FromEnvironment(size?.Columns, view.Colour, environment) with
+        {
+            KeepsColumns = view.Wide,
+        };
         var text = StatusText.Format(
             reports,
             format,

@@ -18,6 +18,8 @@ internal static class StatusVerb
         Example: clustermgr-exporter status --config.file=exporter.yaml --cluster=prod-z0
         """;
 
+    private static readonly TimeSpan ExporterAnswersWithin = TimeSpan.FromSeconds(1);
+
     public static Command Create()
     {
         var clusters = new ClusterFlags(takesSeveral: true);
@@ -82,22 +84,7 @@ internal static class StatusVerb
         {
             while (true)
             {
-                var told = view.Exporter is { } exporter
-                    ? await ExporterAlerts.FetchAsync(
-                        exporter,
-                        config.PageSeverities,
-                        view.Scans ? [] : config.Clusters.Select(cluster => cluster.Name),
-                        ct
-                    )
-                    : null;
-                var asked = config.Clusters.RemoveAll(cluster => told?.Reports.ContainsKey(cluster.Name) is true);
-                var members = Pluralizer.Count(asked.Sum(cluster => cluster.Members.Length), "member");
-                var looks = await SlowWork.TellAsync(
-                    poll.PollAsync(asked.Contains, ct),
-                    $"asking {members} …",
-                    last is null && ProgramConsole.Size() is not null ? ProgramConsole.Error.WriteLine : _ => { },
-                    TimeProvider.System
-                );
+                var (told, looks) = await AskAsync(config, view, PollAsync, ct);
                 IClusterReport[] reports =
                 [
                     .. config.Clusters.Select(cluster =>
@@ -119,6 +106,49 @@ internal static class StatusVerb
         {
             return last.Value;
         }
+
+        Task<IReadOnlyDictionary<string, StatusReport>> PollAsync(
+            ImmutableArray<ClusterConfig> asked,
+            CancellationToken stop
+        ) =>
+            SlowWork.TellAsync(
+                poll.PollAsync(asked.Contains, stop),
+                $"asking {Pluralizer.Count(asked.Sum(cluster => cluster.Members.Length), "member")} …",
+                last is null && ProgramConsole.Size() is not null ? ProgramConsole.Error.WriteLine : _ => { },
+                TimeProvider.System
+            );
+    }
+
+    /// <summary>Asks the exporter, and the members of the clusters that it does not show. If it is slow, the members
+    /// are asked meanwhile: a check of Nagios has ten seconds.</summary>
+    private static async Task<(ExporterAlerts? Told, IReadOnlyDictionary<string, StatusReport> Looks)> AskAsync(
+        ExporterConfig config,
+        StatusOptions view,
+        Func<ImmutableArray<ClusterConfig>, CancellationToken, Task<IReadOnlyDictionary<string, StatusReport>>> poll,
+        CancellationToken ct
+    )
+    {
+        if (view.Exporter is not { } exporter)
+        {
+            return (null, await poll(config.Clusters, ct));
+        }
+        var asking = ExporterAlerts.FetchAsync(
+            exporter,
+            config.PageSeverities,
+            view.Scans ? [] : config.Clusters.Select(cluster => cluster.Name),
+            ct
+        );
+        using var needless = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        var isQuick = await Task.WhenAny(asking, Task.Delay(ExporterAnswersWithin, ct)) == asking;
+        var meanwhile = isQuick ? null : poll(config.Clusters, needless.Token);
+        var told = await asking;
+        if (meanwhile is not null && told.Reports.Count == 0)
+        {
+            return (told, await meanwhile);
+        }
+        await needless.CancelAsync();
+        await (meanwhile ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return (told, await poll(config.Clusters.RemoveAll(cluster => told.Reports.ContainsKey(cluster.Name)), ct));
     }
 
     private static StatusReport AddAlerts(StatusReport report, ExporterAlerts? alerts) =>

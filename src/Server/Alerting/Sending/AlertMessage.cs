@@ -31,6 +31,8 @@ internal sealed record AlertMessage(
     /// <summary>Its labels as one string; equal for all messages about the same alert.</summary>
     public string Key { get; } = string.Join('\u001f', Labels.Select(label => $"{label.Key}={label.Value}"));
 
+    public string Cluster => Labels.FirstOrDefault(label => label.Key == "cluster").Value ?? "";
+
     public string Summary => Annotations.FirstOrDefault(text => text.Key == "summary").Value ?? "";
 
     public Sending Sending { get; init; }

@@ -46,7 +46,7 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
         var gone = _senders.Except(senders).ToList();
         _senders = senders;
         Config = config;
-        _heartbeat.Use(config?.HeartbeatUrl, config?.HeartbeatProxyUrl);
+        _heartbeat.Use(config?.HeartbeatUrl, config?.HeartbeatProxy);
         foreach (var sender in gone)
         {
             if (senders.FirstOrDefault(other => other.Name == sender.Name) is { } next)

@@ -56,8 +56,12 @@ internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageH
         TimeProvider time
     )
     {
-        var connections = ClustermgrTransport.Create(tls, names, config.ProxyUrl);
-        return new(config, new LoginHandler(config.Login, connections), time);
+        var connections = ClustermgrTransport.Create(tls, names, config.Proxy);
+        return new(
+            config,
+            new LoginHandler(config.Login, HttpProxy.AddLogin(config.Proxy, connections)) { Headers = config.Headers },
+            time
+        );
     }
 
     /// <summary>A failure is a value.</summary>
@@ -170,7 +174,7 @@ internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageH
     private static AlertDelivery CreateRefusal(int status, string error)
     {
         var isLogin = status is 401 or 403;
-        var reason = isLogin ? "it refuses the login; check basic_auth or authorization" : error;
+        var reason = isLogin ? "it refuses the login; check basic_auth, authorization or http_headers" : error;
         return new(
             isLogin ? Outcome.Auth : Outcome.HttpError,
             $"HTTP {status}{(reason.Length > 0 ? ": " : "")}{reason}",
@@ -180,7 +184,16 @@ internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageH
 
     private string Clean(string text) =>
         TextSanitizer.Clean(
-            TextSanitizer.Redact(text, config.Login?.CreateHeader().Parameter, config.Login?.Secret.Reveal())
+            TextSanitizer.Redact(
+                text,
+                [
+                    config.Login?.CreateHeader().Parameter,
+                    config.Login?.Secret.Reveal(),
+                    .. config
+                        .Headers.Where(header => header.Value.File is not null)
+                        .Select(header => header.Value.Reveal()),
+                ]
+            )
         );
 
     /// <summary>The begin of a body; "" when it cannot be read: the status says enough.</summary>

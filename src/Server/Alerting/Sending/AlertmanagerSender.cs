@@ -141,7 +141,7 @@ internal sealed class AlertmanagerSender(
         TimeProvider time
     )
     {
-        var names = config.ProxyUrl is null
+        var names = config.Proxy is null
             ? new NameResolver(host =>
                 host == config.Url.DnsSafeHost
                     ? Task.FromResult<IPAddress[]>([address])
@@ -158,7 +158,7 @@ internal sealed class AlertmanagerSender(
         CancellationToken ct
     )
     {
-        if (config.ProxyUrl is not null)
+        if (config.Proxy is not null)
         {
             return ([IPAddress.None], null); // the proxy resolves the name
         }

@@ -14,11 +14,11 @@ internal sealed class Heartbeat(NameResolver names, TimeProvider time, ILogger l
     private string _lastLogged = "";
 
     private Uri? _url;
-    private Uri? _proxy;
+    private HttpProxy? _proxy;
 
     /// <param name="url">Null for none.</param>
     /// <param name="proxy">Null for a direct connection.</param>
-    public void Use(Uri? url, Uri? proxy) => (_url, _proxy) = (url, proxy);
+    public void Use(Uri? url, HttpProxy? proxy) => (_url, _proxy) = (url, proxy);
 
     /// <summary>Sends a heartbeat if one is due, and does not wait for the answer.</summary>
     /// <param name="now">Steady seconds.</param>
@@ -42,7 +42,7 @@ internal sealed class Heartbeat(NameResolver names, TimeProvider time, ILogger l
     private async Task<int> GetStatusAsync(Uri url, CancellationToken ct)
     {
         using var http = new HttpMessageInvoker(
-            new LoginHandler(null, ClustermgrTransport.Create(null, names, _proxy))
+            new LoginHandler(null, HttpProxy.AddLogin(_proxy, ClustermgrTransport.Create(null, names, _proxy)))
         );
         using var request = new HttpRequestMessage(HttpMethod.Get, url);
         request.Headers.Add("User-Agent", BuildVersion.UserAgent);

@@ -12,7 +12,8 @@ internal sealed class ToldAlerts
     /// <summary>Seconds after which an alert is sent again.</summary>
     public const double ResendSeconds = 60;
 
-    /// <summary>Seconds for which an end is repeated, at least: several Alertmanagers may share the address.</summary>
+    /// <summary>Seconds for which an end is repeated, as by Prometheus: several Alertmanagers may share the
+    /// address.</summary>
     private const double EndedSeconds = 15 * 60;
 
     private readonly Dictionary<string, Told> _told = new(StringComparer.Ordinal);
@@ -46,12 +47,17 @@ internal sealed class ToldAlerts
                 !fires ? told.EndedAt ?? (firing.Now, firing.Wall)
                 : told.Message.Resolved ? told.EndedAt
                 : null;
-            var hasHeardTheEnd =
-                told.EndedAt is { } ended && firing.Now > ended.Now + EndedSeconds && firing.Now > told.Until;
-            if (alert?.Sending == Sending.Never || hasHeardTheEnd)
+            var knowsTheEnd = told.Message.Resolved || firing.Now > told.Until;
+            if (alert?.Sending == Sending.Never || (knowsTheEnd && firing.Now > told.EndedAt?.Now + EndedSeconds))
             {
                 _told.Remove(key);
             }
+        }
+        // Alertmanager notifies again for an end that its last notification lacked: those of a cluster go together.
+        var due = GetDue().Select(alert => alert.Cluster).ToHashSet(StringComparer.Ordinal);
+        foreach (var told in _told.Values.Where(told => due.Contains(told.Message.Cluster) && told.At < firing.Now))
+        {
+            told.GoesAlong = true;
         }
     }
 
@@ -62,9 +68,10 @@ internal sealed class ToldAlerts
             .Concat(
                 _told
                     .Values.Where(told => told.EndedAt is not null && !_firing.Alerts.ContainsKey(told.Message.Key))
-                    .Where(told => !told.Message.Resolved || _firing.Now - told.At >= ResendSeconds)
+                    .Where(told => !told.Message.Resolved || IsRepeated(told))
                     .Select(told => told.Message.End(told.EndedAt!.Value.Wall))
-            );
+            )
+            .OrderBy(alert => alert.Cluster, StringComparer.Ordinal);
 
     /// <param name="isAccepted">False if it is not known: it is sent again.</param>
     public void Add(IEnumerable<AlertMessage> alerts, double now, bool isAccepted)
@@ -93,14 +100,19 @@ internal sealed class ToldAlerts
 
     private bool IsDue(AlertMessage alert) =>
         _told.TryGetValue(alert.Key, out var told) && !told.Message.Resolved
-            ? alert.Sending != Sending.Never && _firing.Now - told.At >= ResendSeconds
+            ? alert.Sending != Sending.Never && IsRepeated(told)
             : alert.Sending == Sending.Always;
+
+    private bool IsRepeated(Told told) => told.GoesAlong || _firing.Now - told.At >= ResendSeconds;
 
     /// <param name="At">When it was last told, in steady seconds.</param>
     private sealed record Told(AlertMessage Message, double At)
     {
         /// <summary>Since when it does not fire any more.</summary>
         public (double Now, DateTimeOffset Wall)? EndedAt { get; set; }
+
+        /// <summary>Whether it is repeated early, since another alert of its cluster is sent.</summary>
+        public bool GoesAlong { get; set; }
 
         /// <summary>When Alertmanager resolves it by itself, in steady seconds.</summary>
         public double Until { get; init; }

@@ -13,7 +13,7 @@ internal readonly record struct Sample(
     ulong? LagEntries,
     long? TotalBytes,
     long? WritableBytes,
-    long? FreeBytes,
+    long? UsedBytes,
     ClientCan? Writes = null,
     ClientCan? Reads = null
 )
@@ -28,7 +28,7 @@ internal readonly record struct Sample(
             lag,
             space?.Total,
             space?.Writable,
-            space?.Free
+            space?.Used
         );
     }
 }

@@ -81,6 +81,20 @@ internal sealed class AccessGate
                 static state =>
                 {
                     var (response, headers) = ((HttpResponse, WebConfig))state;
+                    // Browsers ignore this header where the policy names the frames.
+                    if (
+                        headers.Headers.Any(header =>
+                            header.Key == "X-Frame-Options"
+                            && header.Value.Equals("sameorigin", StringComparison.OrdinalIgnoreCase)
+                        ) && response.Headers.ContentSecurityPolicy is [{ } policy]
+                    )
+                    {
+                        response.Headers.ContentSecurityPolicy = policy.Replace(
+                            "frame-ancestors 'none'",
+                            "frame-ancestors 'self'",
+                            StringComparison.Ordinal
+                        );
+                    }
                     foreach (var (name, value) in headers.Headers)
                     {
                         response.Headers[name] = value;

@@ -15,7 +15,7 @@ internal static class DetailView
             $"""
             <div class="detail" data-key="{name}" data-verdict="{GetVerdict(page)}">
             {(alone ? null : Markup.From($"""<p class="up"><a href="./">All clusters</a></p>"""))}
-            <h1 tabindex="-1">{name}</h1>
+            <h1 tabindex="-1">{name}</h1>{ListRow.RenderLabels(analysis.Snapshot)}
             {Tools}
             {RenderAge(analysis.Snapshot)}
             {IncidentView.Render(page, history.Incidents.Get(analysis.Snapshot))}

@@ -38,7 +38,10 @@ internal sealed class HtmlPage(string telemetryPath)
     {
         context.Response.Headers.ContentSecurityPolicy = Policy;
         context.Response.Headers["Referrer-Policy"] = "no-referrer";
-        return new StaticResponse("text/html; charset=utf-8", Encoding.UTF8.GetBytes($"{Html}"))
+        // A document keeps its own language.
+        var isChinese = ChineseText.IsWanted(context) && (Refresh is not null || Language == ChineseText.Language);
+        var html = isChinese ? ChineseText.Translate($"{Render(ChineseText.Language)}") : $"{Render(Language)}";
+        return new StaticResponse("text/html; charset=utf-8", Encoding.UTF8.GetBytes(html))
         {
             Status = Status,
         }.WriteAsync(context);
@@ -46,11 +49,11 @@ internal sealed class HtmlPage(string telemetryPath)
 
     private string Icon => Level is { } level ? $"icon-{VerdictText.GetCssClass(level)}.svg" : "icon.svg";
 
-    private Markup Html =>
+    private Markup Render(string language) =>
         Markup.From(
             $"""
             <!doctype html>
-            <html lang="{Language}">
+            <html lang="{language}">
             <head>
             <meta charset="utf-8">
             <meta name="viewport" content="width=device-width, initial-scale=1">

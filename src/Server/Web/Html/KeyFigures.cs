@@ -13,7 +13,7 @@ internal static class KeyFigures
     public static Markup Render(ClusterAnalysis analysis, ImmutableArray<Sample> samples)
     {
         var (up, members) = ClusterFacts.CountMembers(analysis);
-        var broken = ClusterFacts.Disks(analysis, idc => idc.Broken);
+        var broken = ClusterFacts.CountBroken(analysis);
         var silent = ClusterFacts.Disks(analysis, idc => idc.Silent);
         var reads = analysis.Snapshot.LinearizableReadUp;
         return Markup.From(
@@ -134,17 +134,17 @@ internal static class KeyFigures
         var from = analysis.Snapshot.WallClockAt - RateWindow;
         var before = samples.LastOrDefault(sample => sample.At <= from);
         if (
-            before.FreeBytes is not { } was
+            before.UsedBytes is not { } was
             || analysis.Leader?.Reading?.Blobnodes
-                is not { Free: { } free, Writable: { } writable, Total: { } total and > 0 }
+                is not { Used: { } used, Writable: { } writable, Total: { } total and > 0 }
             || ClusterFacts.GetCapacity(analysis) is not { } capacity
-            || was <= free
+            || used <= was
         )
         {
             return null;
         }
         var perSecond =
-            ((double)was - free) / (analysis.Snapshot.WallClockAt - before.At).TotalSeconds * capacity / total;
+            ((double)used - was) / (analysis.Snapshot.WallClockAt - before.At).TotalSeconds * capacity / total;
         return TimeSpan.FromSeconds(Math.Min(writable / perSecond, MaxTimeLeft.TotalSeconds));
     }
 

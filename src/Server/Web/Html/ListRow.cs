@@ -59,7 +59,7 @@ internal static class ListRow
             "broken",
             new("Broken disks", IsNumeric: true),
             Descending: true,
-            page => SortValue.From(CountBroken(page.Analysis))
+            page => SortValue.From(ClusterFacts.CountBroken(page.Analysis))
         ),
         new("space", new("Writable space"), Descending: false, page => SortValue.From(WritableShare(page.Analysis))),
     ];
@@ -70,6 +70,7 @@ internal static class ListRow
     public static IEnumerable<string> GetVisibleText(ClusterPage page) =>
         [
             page.Snapshot.Cluster,
+            .. GetLabels(page.Snapshot),
             page.VerdictText,
             GetLeaderName(ClusterFacts.Leader(page.Analysis)) ?? "",
             .. GetFurther(page).Select(incident => incident.Title),
@@ -116,7 +117,7 @@ internal static class ListRow
                 );
         return
         [
-            Markup.From($"""<a href="?cluster={Uri.EscapeDataString(name)}">{name}</a>"""),
+            Markup.From($"""<a href="?cluster={Uri.EscapeDataString(name)}">{name}</a>{RenderLabels(page.Snapshot)}"""),
             Markup.From(
                 $"""{VerdictText.Render(page)}{further}<small class="match">{DescribeMatch(page, words)}</small>"""
             ),
@@ -128,12 +129,21 @@ internal static class ListRow
                 margin => HtmlText.Highlight(KeyFigures.IsMarginLow(margin, members), HtmlText.Count((int?)margin))
             ),
             HtmlText.OrUnknown(
-                CountBroken(analysis),
+                ClusterFacts.CountBroken(analysis),
                 disks => HtmlText.Highlight(disks > 0, HtmlText.Count((long?)disks))
             ),
             Space(WritableShare(analysis)),
         ];
     }
+
+    /// <summary>Null for a cluster without labels.</summary>
+    public static Markup? RenderLabels(ClusterSnapshot snapshot) =>
+        snapshot.Settings.Labels.IsEmpty
+            ? null
+            : Markup.From($""" <small class="labels">{string.Join(", ", GetLabels(snapshot))}</small>""");
+
+    private static IEnumerable<string> GetLabels(ClusterSnapshot snapshot) =>
+        snapshot.Settings.Labels.Select(label => $"{label.Key}: {label.Value}");
 
     /// <summary>Explains why a row is found that does not show the searched words.</summary>
     private static string DescribeMatch(ClusterPage page, ImmutableArray<string> words)
@@ -150,8 +160,6 @@ internal static class ListRow
 
     private static IEnumerable<string> Texts(IEnumerable<Alert> alerts) =>
         alerts.SelectMany(alert => (string[])[alert.Name, alert.Subject]).Distinct();
-
-    private static long? CountBroken(ClusterAnalysis analysis) => ClusterFacts.Disks(analysis, idc => idc.Broken);
 
     private static double? WritableShare(ClusterAnalysis analysis) =>
         ClusterFacts.GetCapacity(analysis) is { } capacity and > 0

@@ -37,9 +37,7 @@ internal static class TaskTables
     {
         var services = TaskReports.Services(snapshot);
         return services.Rows.IsEmpty
-            ? Markup.From(
-                $"""<p class="none" data-key="services">No service is registered, or the services were not read yet.</p>"""
-            )
+            ? Markup.From($"""<p class="none" data-key="services">{DescribeMissingServices(snapshot)}</p>""")
             : Markup.From(
                 $"""
                 {Table.Render(
@@ -49,6 +47,12 @@ internal static class TaskTables
                 """
             );
     }
+
+    private static Markup DescribeMissingServices(ClusterSnapshot snapshot) =>
+        snapshot.ToWallClock(snapshot.Services.ListedAt) is not { } read
+            ? Markup.FromText("The services were not read yet.")
+        : snapshot.Services.IsNoneRegistered ? Markup.From($"No service was registered {TimeText.Ago(read)}.")
+        : Markup.From($"The services are not known: they were last read {TimeText.Ago(read)}.");
 
     private static Markup? Scheduler(ClusterSnapshot snapshot) =>
         snapshot.Settings.SchedulerInterval == TimeSpan.Zero

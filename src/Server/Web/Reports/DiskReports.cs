@@ -13,8 +13,8 @@ internal static class DiskReports
                 new("Since", IsForPageOnly: true),
                 new("Host"),
                 new("Path"),
-                new("IDC"),
-                new("Rack"),
+                new("IDC", DropOrder: 1),
+                new("Rack", DropOrder: 2),
             ],
             [
                 .. snapshot.Disks.Disks.Select(record =>

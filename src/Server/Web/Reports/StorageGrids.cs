@@ -22,7 +22,11 @@ internal static class StorageGrids
             .Select(node => (Name: $"{node.Type}s", node.Space));
         return new ReportTable(
             "space",
-            ReportTable.CreateColumns("SPACE", "TOTAL", "USED", "FREE", "WRITABLE", "READONLY", "RESERVED"),
+            [
+                .. ReportTable.CreateColumns("SPACE", "TOTAL", "USED", "FREE", "WRITABLE"),
+                new("READONLY", DropOrder: 1),
+                new("RESERVED", DropOrder: 2),
+            ],
             [
                 .. types.Select(type => new ReportRow(
                     type.Name,
@@ -116,15 +120,15 @@ internal static class StorageGrids
     {
         (string Title, int DropOrder, Func<IdcReading, long?> Count)[] columns =
         [
-            ("TOTAL", 0, idc => idc.Total),
+            ("TOTAL", 2, idc => idc.Total),
             ("USABLE", 0, ClusterFacts.Usable),
             ("EXPIRED", 0, idc => idc.Expired),
             ("BROKEN", 0, idc => idc.Broken),
             ("REPAIRING", 0, idc => idc.Repairing),
-            ("DROPPING", 0, idc => idc.Dropping),
+            ("DROPPING", 3, idc => idc.Dropping),
             (freeTitle, 1, free),
-            ("REPAIRED", 2, idc => idc.Repaired),
-            ("DROPPED", 3, idc => idc.Dropped),
+            ("REPAIRED", 5, idc => idc.Repaired),
+            ("DROPPED", 6, idc => idc.Dropped),
             ("READONLY", 4, idc => idc.Readonly),
         ];
         return new(

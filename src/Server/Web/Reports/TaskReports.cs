@@ -57,7 +57,7 @@ internal static class TaskReports
                     {
                         Html = HtmlText.Quiet(entry.Key == TaskSwitches.Misspelled ? "nothing reads it" : "any"),
                     },
-                ReportCell.Ago(snapshot.ToWallClock(entry.ReadAt)),
+                ReportCell.Ago(snapshot.ToWallClock(entry.KnownAt)),
             ]
         )
         {

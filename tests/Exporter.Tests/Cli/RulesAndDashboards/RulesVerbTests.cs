@@ -49,6 +49,20 @@ public sealed class RulesVerbTests
         Assert.DoesNotContain("severity: page", text, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("--severity=page=a", "--severity=page=b")]
+    [InlineData("--selector=site=\"a\"", "--selector=site=\"b\"")]
+    public void OfTwoValuesForOneNameTheLastCounts(string first, string last) =>
+        Assert.Equal(Print(last), Print(first, last));
+
+    /// <summary>Mimir refuses a group with more rules than its limit.</summary>
+    [Fact]
+    public void NoGroupHasMoreThanFiftyRules() =>
+        Assert.All(
+            Regex.Split(Print(), "^ *- name: ", RegexOptions.Multiline)[1..],
+            group => Assert.InRange(Regex.Count(group, "^ *- (alert|record): ", RegexOptions.Multiline), 1, 50)
+        );
+
     [Fact]
     public void AFileIsReplacedAsAWholeOrNotAtAll()
     {
@@ -309,7 +323,6 @@ public sealed class RulesVerbTests
     [InlineData("--severity=page", "--severity \"page\" is not an OLD=NEW; write page=critical")]
     [InlineData("--severity=page=null", "--severity \"page=null\" is not an OLD=NEW; write page=critical")]
     [InlineData("--severity=page=1", "--severity \"page=1\" is not an OLD=NEW; write page=critical")]
-    [InlineData("--severity=page=a,page=b", "--severity names page twice")]
     [InlineData("--format=yaml", "--format is \"yaml\"; known: prometheus, operator")]
     [InlineData("--namespace=x", "--namespace and --label are of objects of Kubernetes; give --format=operator too")]
     [InlineData(

@@ -1,0 +1,122 @@
+namespace ClustermgrExporter.Configuration;
+
+/// <summary>Reads what lets a request in, at a server or at a proxy, with the keys of Prometheus. Secrets are named by
+/// their files.</summary>
+internal static partial class LoginReader
+{
+    private static readonly Dictionary<string, string> RefusedKeys = new()
+    {
+        ["password"] = "is refused: a password does not belong in this file; name one that holds it by password_file",
+        ["credentials"] =
+            "is refused: a token does not belong in this file; name one that holds it by credentials_file",
+        ["secrets"] = "is refused: a secret does not belong in this file; name one that holds it by files",
+    };
+
+    /// <summary>basic_auth or authorization; null for none.</summary>
+    public static Login? ReadLogin(ConfigSection server, ConfigContext place)
+    {
+        var authorization = server.Section("authorization", RefusedKeys, secretive: true);
+        var token = ReadSecret(authorization, place, "credentials_file", "token");
+        if (!server.Has("basic_auth"))
+        {
+            return token is null ? null : new(null, token);
+        }
+        if (server.Has("authorization"))
+        {
+            place.Problems.Error(
+                server.GetLine("authorization"),
+                $"{server.GetPath("basic_auth")} and authorization are both given; keep one"
+            );
+        }
+        return ReadBasic(server, place, "basic_auth");
+    }
+
+    /// <param name="tls">Settings for what is asked through it; null for none.</param>
+    /// <param name="prefix">Of the keys proxy_url and proxy_auth.</param>
+    public static HttpProxy? ReadProxy(ConfigSection section, ConfigContext place, TlsConfig? tls, string prefix = "")
+    {
+        var (key, loginKey) = ($"{prefix}proxy_url", $"{prefix}proxy_auth");
+        var proxy = section.Parse(key, Parse);
+        var login = ReadBasic(section, place, loginKey);
+        if (login is not null && !section.Has(key))
+        {
+            section.Error(loginKey, $"has no effect without {key}; add that, or remove it");
+        }
+        if (proxy is null)
+        {
+            return null;
+        }
+        if (proxy.Url.Scheme != Uri.UriSchemeHttp)
+        {
+            section.Error(key, $"{Quoted.From(section.Text(key)!)} uses https; a proxy must use http");
+        }
+        if (tls?.ServerName is not null)
+        {
+            section.Error(key, "does not go with tls.server_name: through a proxy the certificate is that of the URL");
+        }
+        return new(proxy.Url, login);
+
+        MemberUrl? Parse(string text, out string error)
+        {
+            error = $"holds a login (an @); give it by {loginKey}: {{ username: NAME, password_file: FILE }}";
+            return text.Contains('@', StringComparison.Ordinal) ? null : MemberUrl.ParseAddress(text, out error);
+        }
+    }
+
+    public static ImmutableArray<(string Name, Secret Value)> ReadHeaders(ConfigSection server, ConfigContext place)
+    {
+        var headers = ImmutableArray.CreateBuilder<(string, Secret)>();
+        var all = server.Section("http_headers");
+        foreach (var name in all?.TakeKeys() ?? [])
+        {
+            if (all!.Section(name, RefusedKeys, secretive: true) is not { } header)
+            {
+                continue;
+            }
+            Secret[] values =
+            [
+                .. header.Texts("values").Select(text => new Secret(text)),
+                .. header.ParseEach("files", ReadFile),
+            ];
+            var error =
+                !HeaderName().IsMatch(name) ? "is no name of a header; write one such as X-Scope-OrgID"
+                : OwnHeader().IsMatch(name) ? "is set by the exporter; for a login, use basic_auth or authorization"
+                : header.IsEmpty ? "has no value; write values: [TEXT], or files: [FILE] for a secret"
+                : values.Any(value => value.Reveal().Any(letter => letter is < ' ' or > '~'))
+                    ? "has a character that a header cannot have"
+                : "";
+            if (error.Length > 0)
+            {
+                all.Error(name, error);
+            }
+            headers.AddRange(values.Select(value => (name, value)));
+        }
+        return headers.ToImmutable();
+
+        Secret? ReadFile(string path, out string error) => SecretSource.FromFile(path, place.Folder, out error, out _);
+    }
+
+    private static Login? ReadBasic(ConfigSection section, ConfigContext place, string key)
+    {
+        var basic = section.Section(key, RefusedKeys, secretive: true);
+        basic?.Require("username", "add it");
+        var password = ReadSecret(basic, place, "password_file", "password");
+        return basic?.Text("username") is { } user && password is not null ? new(user, password) : null;
+    }
+
+    private static Secret? ReadSecret(ConfigSection? login, ConfigContext place, string key, string what)
+    {
+        login?.Require(key, "name the file that holds the secret");
+        return login is null ? null : AuthReader.ReadFile(login, key, place.Folder, what);
+    }
+
+    [GeneratedRegex(@"^[A-Za-z0-9_.-]+\z")]
+    private static partial Regex HeaderName();
+
+    [GeneratedRegex(
+        @"^((Proxy-)?Authorization|Host|Connection|Keep-Alive|User-Agent|Accept-Encoding"
+            + @"|Transfer-Encoding|Content-.*|Allow|Expires|Last-Modified)\z",
+        RegexOptions.IgnoreCase
+    )]
+    private static partial Regex OwnHeader();
+}

@@ -1,0 +1,50 @@
+namespace ClustermgrExporter.Tests.Alerting;
+
+/// <summary>Alertmanager notifies again for every end that its last notification lacked.</summary>
+public sealed class RepeatedEndsTests
+{
+    private readonly ReceivedAlerts _told = new();
+
+    [Fact]
+    public void AnEndIsRepeatedForAQuarterOfAnHourHoweverLongTheAlertWasValid()
+    {
+        Play(second => second < 100 ? [Create("A", second)] : []);
+
+        var ends = _told.All.Where(sent => sent.Message.Resolved).Select(sent => sent.At).ToList();
+        Assert.InRange(ends[^1] - ends[0], TimeSpan.FromMinutes(14), TimeSpan.FromMinutes(15));
+    }
+
+    [Fact]
+    public void TheEndsOfAClusterGoWithWhatFiresThere()
+    {
+        Play(second =>
+            [
+                .. new[] { ("A", 0, 130), ("B", 20, 170), ("C", 40, 9999) }
+                    .Where(one => second >= one.Item2 && second < one.Item3)
+                    .Select(one => Create(one.Item1, second)),
+            ]
+        );
+
+        var batches = _told
+            .All.Where(sent => (sent.At - AlertHarness.Start).TotalSeconds is >= 170 and < 1000)
+            .CountBy(sent => sent.At);
+        Assert.Equal([3], batches.Select(batch => batch.Value).Distinct());
+    }
+
+    private static AlertMessage Create(string name, int second) =>
+        new(
+            [new("alertname", name), new("cluster", "prod")],
+            [],
+            AlertHarness.Start,
+            AlertHarness.Start.AddSeconds(second + 3600),
+            Resolved: false
+        );
+
+    private void Play(Func<int, AlertMessage[]> firing)
+    {
+        for (var second = 0; second < 4000; second += 10)
+        {
+            _told.Receive(firing(second), second, AlertHarness.Start.AddSeconds(second));
+        }
+    }
+}

@@ -1,0 +1,91 @@
+using ClustermgrExporter.Documents;
+using ClustermgrExporter.Terminal;
+using ClustermgrExporter.Web;
+using ClustermgrExporter.Web.Html;
+
+namespace ClustermgrExporter.Tests.Cli;
+
+/// <summary>What is said of a cluster must be so at that moment.</summary>
+public sealed class OneLookTests
+{
+    private readonly StatusCliFixture _asked = new();
+
+    /// <summary>clustermgr counts it up to five minutes later.</summary>
+    [Fact]
+    public void ADiskThatBrokeAMomentAgoIsFound()
+    {
+        using var cluster = new SimulatedCluster(new SimulatorOptions { FirstLeader = 1 }, _asked.Clock);
+        SimulatorCommands.Execute(cluster, "disk 5 broken");
+
+        var (output, exit) = _asked.Status(cluster);
+
+        Assert.Equal(ExitCodes.Findings, exit);
+        Assert.StartsWith(
+            "prod-z0: less redundancy: disk 5 of 10.1.0.2:8889 is broken\n",
+            output,
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "clustermgr-exporter disk show 5 --watch --cluster=prod-z0\n",
+            output,
+            StringComparison.Ordinal
+        );
+    }
+
+    [Theory]
+    [InlineData(false, "MEMBER +ROLE +LAG +LAST POLL +SAFE TO RESTART")]
+    [InlineData(true, "MEMBER +ROLE +NODE +FOLLOWS +TERM +COMMIT +APPLIED +LAG +LAST POLL +SAFE TO RESTART")]
+    public void ANarrowWindowKeepsWhatPeopleDecideBy(bool isWide, string columns)
+    {
+        using var cluster = _asked.Simulated();
+        var reports = _asked.Judge(
+            _ => new SimulatorHandler([cluster], _asked.Clock),
+            StatusCliFixture.Config(cluster)
+        );
+
+        Assert.Matches(
+            columns,
+            StatusText.Format(reports, new TerminalFormat(62, false, true) { KeepsColumns = isWide })
+        );
+    }
+
+    [Fact]
+    public void WhatWasNotReadForLongSaysWhenItWas()
+    {
+        using var cluster = _asked.Simulated();
+        var config = StatusCliFixture.Config(cluster);
+        var exporter = new SimulatedExporter(
+            "e:19998",
+            new() { Clusters = [config] },
+            () => new SimulatorHandler([cluster], _asked.Clock),
+            _asked.Clock
+        );
+        _asked.Clock.Advance(TimeSpan.FromMinutes(10));
+        var snapshot = exporter.Analysis!.Snapshot;
+        var unset = new SwitchDocument(
+            snapshot,
+            snapshot.Switches.Single(entry => entry.Key == TaskSwitches.Misspelled)
+        );
+        Assert.InRange(
+            snapshot.WallClockAt - DateTimeOffset.Parse(unset.ReadAt!, CultureInfo.InvariantCulture),
+            TimeSpan.FromMinutes(9),
+            TimeSpan.FromMinutes(10)
+        );
+
+        cluster.Kill(2);
+        _asked.Clock.Advance(TimeSpan.FromSeconds(10));
+        Assert.Equal(
+            "curl http://10.0.0.2:9998/stat",
+            new RunbookFiller(exporter.Analysis!, config, "").Fill("curl http://SILENT/stat")
+        );
+
+        SimulatorCommands.Execute(cluster, "kill all");
+        _asked.Clock.Advance(TimeSpan.FromMinutes(10));
+        Assert.Contains(
+            "they were last read <time",
+            $"{TaskTables.Services(exporter.Analysis!.Snapshot)}",
+            StringComparison.Ordinal
+        );
+        exporter.Stop();
+    }
+}

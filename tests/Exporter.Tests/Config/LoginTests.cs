@@ -1,0 +1,76 @@
+namespace ClustermgrExporter.Tests.Config;
+
+/// <summary>Secrets of the configuration reach the servers that they are for.</summary>
+public sealed class LoginTests(ConfigFolder folder) : IClassFixture<ConfigFolder>
+{
+    private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task AnAlertmanagerGetsItsHeadersThroughAProxyWithALogin()
+    {
+        var asked = "";
+        await using var proxy = new RawServer(async connection =>
+        {
+            asked = await connection.RequestAsync() ?? "";
+            await connection.BodyAsync(asked);
+            await connection.SendAsync(RawServer.Response(400, $"bad key {ConfigFolder.SecretText}"));
+        });
+        var config = folder.Parse(
+            $$"""
+            clusters: [{ name: a, members: [http://10.0.0.1:9998] }]
+            alerting:
+              alertmanagers:
+              - url: http://am.example:9093
+                proxy_url: {{proxy.Url}}
+                proxy_auth: { username: me, password_file: secret }
+                http_headers: { X-Scope-OrgID: { values: [storage] }, X-Key: { files: [secret] } }
+            """
+        );
+        using var client = AlertmanagerClient.Create(
+            config.Alerting!.Alertmanagers[0],
+            null,
+            new(),
+            TimeProvider.System
+        );
+
+        var delivery = await client.SendAsync([], Ct);
+
+        Assert.Contains("X-Scope-OrgID: storage\r\n", asked, StringComparison.Ordinal);
+        Assert.Contains($"X-Key: {ConfigFolder.SecretText}\r\n", asked, StringComparison.Ordinal);
+        Assert.Contains("Proxy-Authorization: Basic ", asked, StringComparison.Ordinal);
+        Assert.Equal("HTTP 400: bad key (secret)", delivery.Detail);
+    }
+
+    [Theory]
+    [InlineData("auth", false)]
+    [InlineData("scheduler_auth", true)]
+    public async Task ASchedulerGetsATokenOfItsOwnSecretOnly(string key, bool getsToken)
+    {
+        var asked = "";
+        await using var scheduler = new RawServer(async connection =>
+        {
+            asked = await connection.RequestAsync() ?? "";
+            await connection.SendAsync(RawServer.Response(403, ""));
+        });
+        var config = folder
+            .Parse(
+                $"clusters: [{{ name: a, members: [http://127.0.0.1:1], schedulers: [\"{scheduler.Url}\"], {key}: {{ secret_file: secret }} }}]"
+            )
+            .Config!;
+        using var transport = ClustermgrTransport.Create(null, new());
+        var collector = new Clustermgr.Collection.CollectorFactory(new FakeTimeProvider()).CreateCollector(
+            config.Clusters[0],
+            config,
+            transport
+        );
+
+        await collector.Schedulers!.CollectAsync(Ct);
+
+        Assert.Equal(getsToken, asked.Contains("BLOB-STORE-AUTH-TOKEN", StringComparison.Ordinal));
+        Assert.EndsWith(
+            "token; check scheduler_auth",
+            collector.State.Snapshot.Scheduler.Detail,
+            StringComparison.Ordinal
+        );
+    }
+}
