@@ -77,30 +77,24 @@ public static class ClusterFacts
         return types.Count > 0 && sum >= long.MinValue && sum <= long.MaxValue ? (long?)sum : null;
     }
 
-    /// <summary>Broken disks by node type and IDC. The list of disks knows them at once, the leader's figures within
-    /// five minutes.</summary>
+    /// <summary>Broken disks by node type and IDC.</summary>
     public static IEnumerable<(string Type, string Idc, long Disks)> GetBroken(ClusterSnapshot snapshot) =>
         Idcs(snapshot.GetLeaderFigures())
-            .Select(row =>
-                (
-                    row.Type,
-                    row.Idc.Idc,
-                    Disks: Math.Max(
-                        row.Idc.Broken ?? 0,
-                        row.Type == "blobnode" ? CountListedBroken(snapshot, row.Idc.Idc) : 0
-                    )
-                )
-            )
+            .Select(row => (row.Type, row.Idc.Idc, Disks: CountBroken(snapshot, row.Type, row.Idc) ?? 0))
             .Where(row => row.Disks > 0);
 
     /// <summary>The same of the whole cluster; null without a leader's figures.</summary>
     public static long? CountBroken(ClusterAnalysis analysis) =>
-        Disks(analysis, idc => idc.Broken) is { } counted
-            ? Math.Max(counted, CountListedBroken(analysis.Snapshot, null))
-            : null;
+        Disks(analysis, idc => idc.Broken) is null ? null : GetBroken(analysis.Snapshot).Sum(row => row.Disks);
 
-    private static int CountListedBroken(ClusterSnapshot snapshot, string? idc) =>
-        snapshot.Disks.Disks.Count(disk => disk.State == "broken" && (idc is null || disk.Disk.Idc == idc));
+    /// <summary>The list of disks knows at once that one broke, or that its repair began; the leader's figures follow
+    /// within five minutes.</summary>
+    private static long? CountBroken(ClusterSnapshot snapshot, string type, IdcReading idc)
+    {
+        var listed = snapshot.Disks.Disks.Where(disk => disk.Disk.Idc == idc.Idc).ToList();
+        var isListed = snapshot.Disks is { ReadAt: not null, FirstCut: not DiskListKind.Broken } && listed.Count > 0;
+        return type == "blobnode" && isListed ? listed.Count(disk => disk.State == "broken") : idc.Broken;
+    }
 
     /// <summary>User data that the blobnodes' disks can hold; null without a leader, and while the code modes are not
     /// known.</summary>

@@ -54,7 +54,7 @@ internal static class RootReader
         {
             ClusterFiles = patterns,
             Clusters = [.. own, .. ClusterFiles.Read(patterns, place, taken)],
-            RetiredClusters = [.. top.Texts("retired_clusters").Distinct(StringComparer.Ordinal)],
+            RetiredClusters = top.Texts("retired_clusters").Distinct(StringComparer.Ordinal).ToImmutableArray(),
         };
         foreach (var name in config.RetiredClusters.Intersect(config.Clusters.Select(cluster => cluster.Name)))
         {

@@ -206,8 +206,8 @@ public sealed class SendingTests : IDisposable
         Assert.True(_told.All[^1].Message.Resolved);
     }
 
-    /// <summary>Nobody has looked meanwhile, so it must not end by itself; and its end must arrive however often a
-    /// message is lost.</summary>
+    /// <summary>Nobody has looked meanwhile, so it must not end by itself; and its end is repeated for 15
+    /// minutes.</summary>
     [Fact]
     public void WhatFiresGoesOnOverAnHourWithoutTheExporter()
     {
@@ -221,11 +221,10 @@ public sealed class SendingTests : IDisposable
         desk = new AlertHarness(_told, last.At.AddMinutes(50), _folder.Path);
         desk.Tick(up: null);
         Assert.Equal(last.Message.StartsAt, Assert.Single(_told.All).Message.StartsAt);
-        var until = _told.All[0].Message.EndsAt;
         _told.All.Clear();
         desk.Ticks(400, up: true);
         Assert.All(_told.All, one => Assert.True(one.Message.Resolved));
-        Assert.InRange(_told.All[^1].At, until.AddMinutes(-1), until);
+        Assert.InRange((_told.All[^1].At - _told.All[0].At).TotalMinutes, 14, 15);
     }
 
     [Fact]

@@ -12,6 +12,7 @@ internal static class Matrix
     private static readonly ConcurrentDictionary<(string, double, double, string), Lazy<InputSeries>> HealthyInputs =
         new();
     private static readonly ConcurrentDictionary<string, Lazy<AlertTimeline>> Timelines = new();
+    private static readonly ConcurrentDictionary<string, Web.ApiAnswers> Answers = new();
 
     /// <summary>For the program's own evaluator, which PromtoolTests compares with Prometheus.</summary>
     public static AlertRules Rules { get; } =
@@ -31,13 +32,24 @@ internal static class Matrix
                 _ =>
                     new(() =>
                     {
-                        var one = IncidentRun.Play(incident, incident.Watching);
+                        var one = IncidentRun.Play(
+                            incident,
+                            incident.Watching,
+                            whenWorse: registry => Answers[incident.Name] = Web.ApiAnswers.Take(registry)
+                        );
                         return incident.Also is { } also
                             ? one.Beside(IncidentRun.Play(also, also.Watching, "second"))
                             : one;
                     })
             )
             .Value;
+
+    /// <summary>What the API answered when most was wrong.</summary>
+    public static Web.ApiAnswers Api(AlertIncident incident)
+    {
+        Alone(incident);
+        return Answers[incident.Name];
+    }
 
     /// <summary>Which alerts fire when.</summary>
     public static AlertTimeline Timeline(AlertIncident incident) =>

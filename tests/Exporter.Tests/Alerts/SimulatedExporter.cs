@@ -32,6 +32,8 @@ internal sealed class SimulatedExporter
     /// <summary>The analysis on its page; null if the current configuration has no cluster.</summary>
     public ClusterAnalysis? Analysis => _running.Registry.Clusters.SingleOrDefault()?.Publication.Analysis;
 
+    public ClusterRegistry Registry => _running.Registry;
+
     public bool IsBesideMember => _original.Clusters.Any(cluster => cluster.Sidecar);
 
     /// <summary>Whether its last attempt to load a configuration succeeded.</summary>

@@ -110,11 +110,11 @@ public sealed class StatusScenarioTests
         Assert.Equal(expected, string.Join(' ', report.Page.Evaluated!.Alerts.Select(finding => finding.Name)));
     }
 
-    /// <summary>What the exporter lists counts too, unless it fires in more than an hour.</summary>
+    /// <summary>What the exporter lists counts too, however late it fires.</summary>
     [Theory]
     [InlineData("critical", null, ExitCodes.Findings)]
     [InlineData("critical", "2026-01-01T01:00:00Z", ExitCodes.Findings)]
-    [InlineData("critical", "2026-01-01T01:00:01Z", ExitCodes.Done)]
+    [InlineData("critical", "2026-01-04T00:00:00Z", ExitCodes.Findings)]
     [InlineData("warning", null, ExitCodes.Done)]
     public void AnAlertOfTheExporterCounts(string severity, string? firesAt, int code) =>
         Assert.Equal(

@@ -21,12 +21,12 @@ public sealed class CatalogueTests
             }
         );
 
-    /// <summary>Except the one about clusters that are no longer on a page.</summary>
+    /// <summary>Except those about clusters that are no longer on a page.</summary>
     [Fact]
     public void NoFamilyOfTheExporterItselfNamesACluster() =>
         Assert.All(
             ExporterSeries.All.Where(series =>
-                !series.Name.StartsWith("clustermgr_exporter_cluster_unwatched", StringComparison.Ordinal)
+                !series.Name.StartsWith("clustermgr_exporter_cluster_", StringComparison.Ordinal)
             ),
             series => Assert.DoesNotContain("cluster", series.Labels)
         );
@@ -47,6 +47,7 @@ public sealed class CatalogueTests
                         or "clustermgr_named_leader_info"
                         or "clustermgr_condition"
                         or "clustermgr_condition_info"
+                        or "clustermgr_condition_command_info"
                         or "clustermgr_incident"
                     )
             )
@@ -101,7 +102,7 @@ public sealed class CatalogueTests
     public void EveryFieldOfStatIsNamedByTheFamilyThatExposesIt(params string[] fields)
     {
         var named = All.SelectMany(series =>
-                $"{series.Help} {series.Notes}".Split(' ', '.', ',', '(', ')', ';', '[', ']')
+                $"{series.Help} {series.Notes}".Split(' ', '.', ',', '(', ')', ';', ':', '[', ']')
             )
             .ToHashSet();
 

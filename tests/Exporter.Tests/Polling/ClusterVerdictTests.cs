@@ -20,10 +20,10 @@ public sealed class ClusterVerdictTests
         );
         var soon = Page with { FiresAt = Start };
         Assert.Equal(
-            (VerdictKind.Findings, "not healthy, 1 ticket, 2 may follow"),
+            (VerdictKind.Findings, "not healthy, 1 ticket, 2 alerts pending"),
             Verdict(Judged(Ticket, soon, soon))
         );
-        Assert.Equal((VerdictKind.Findings, "not healthy, 1 alert may follow"), Verdict(Judged(soon)));
+        Assert.Equal((VerdictKind.Findings, "not healthy, 1 alert pending"), Verdict(Judged(soon)));
         var distant = Ticket with { FiresAt = Start.AddHours(72) };
         Assert.Equal((VerdictKind.Healthy, "nothing wrong now, 1 alert may follow"), Verdict(Judged(distant)));
         // As after a restart of the exporter.

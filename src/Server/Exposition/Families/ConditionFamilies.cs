@@ -61,7 +61,7 @@ internal static class ConditionFamilies
         new(
             new Family(
                 "clustermgr_condition_command_info",
-                "cluster condition idc command",
+                "cluster condition idc text",
                 "The command of this program that is the next step about a condition, without the cluster.",
                 "Absent where there is none.",
                 MetricType.Gauge

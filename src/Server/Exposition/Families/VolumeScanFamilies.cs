@@ -109,8 +109,9 @@ internal static class VolumeScanFamilies
             "clustermgr_chunks_used",
             "idc",
             "Used chunks on normal disks of live hosts.",
-            $"{DiskSource} With clustermgr_chunks_usable, all chunks that count.",
-            GetReserves,
+            "/disk/list of normal disks, every five minutes. Absent while all disks are normal: then it is "
+                + "clustermgr_chunks minus clustermgr_chunks_free.",
+            analysis => analysis.Snapshot.Disks.Disks.IsEmpty ? [] : GetReserves(analysis),
             (lines, reserve) => lines.Add(reserve.Used, reserve.Idc)
         ),
         Each(

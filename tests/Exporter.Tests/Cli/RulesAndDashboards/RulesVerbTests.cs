@@ -394,7 +394,7 @@ public sealed class RulesVerbTests
         Assert.Equal(0, exit);
         error = Regex.Replace(error, "(?m)^warning: .*\n", ""); // of short times, and of the watchdog
         // Another name for pages needs another route.
-        var pages = flags.FirstOrDefault(flag => flag.StartsWith("--severity=page=", StringComparison.Ordinal));
+        var pages = flags.LastOrDefault(flag => flag.StartsWith("--severity=page=", StringComparison.Ordinal));
         Assert.StartsWith(
             pages is null
                 ? ""

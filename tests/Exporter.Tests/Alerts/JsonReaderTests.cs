@@ -1,0 +1,105 @@
+using System.Diagnostics;
+using ClustermgrExporter.Terminal;
+using ClustermgrExporter.Tests.Web;
+using ClustermgrExporter.Web.Api;
+using WireMock.RequestBuilders;
+using WireMock.ResponseBuilders;
+using WireMock.Server;
+
+namespace ClustermgrExporter.Tests.Alerts;
+
+/// <summary>The JSON of every incident at its worst can be read. That of a healthy cluster has empty lists, which
+/// hide what a reader cannot take.</summary>
+public sealed class JsonReaderTests(JsonReaderTests.Exporters exporters) : IClassFixture<JsonReaderTests.Exporters>
+{
+    private static readonly OpenApi Document = new();
+    private static readonly ExitRule Exit = new(Severity.Ticket);
+
+    private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    public static TheoryData<string> Names => Incidents.Names;
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public async Task TheApiIsAsDocumentedAndStatusReadsIt(string name)
+    {
+        var answers = Matrix.Api(Incidents.Named(name));
+        Assert.Empty(
+            answers.Bodies.SelectMany(body =>
+                Document.Judge(body.Key, 200, JsonSerializer.Deserialize<JsonElement>(body.Value))
+            )
+        );
+
+        var told = await ExporterAlerts.FetchAsync(
+            ExporterAddress.Parse(exporters.Serve(answers), out _)!,
+            ["page"],
+            ["prod"],
+            Ct
+        );
+
+        Assert.Null(told.Note);
+        Assert.Equal(answers.Page.Alerts.Length, told.List.Of("prod").Count());
+        var listed = JsonNode.Parse(answers.Bodies[ApiEndpoints.Clusters])!["clusters"]![0]!;
+        Assert.Equal((bool)listed["sidecar"]! ? 0 : 1, told.Reports.Count);
+        foreach (var report in told.Reports.Values)
+        {
+            Assert.StartsWith("prod: ", StatusText.Format([report], TerminalFormat.Pipe), StringComparison.Ordinal);
+            var json = JsonNode.Parse(StatusJson.Format([report], Exit, indented: false))!["clusters"]![0]!;
+            Assert.Equal(answers.Page.Alerts.Length, json["alerts"]!.AsArray().Count);
+        }
+    }
+
+    /// <summary>Whoever upgrades the exporter first goes on with the older status.</summary>
+    [Fact]
+    [Trait("Run", "release")]
+    public async Task ReleasedProgramsReadItToo()
+    {
+        var programs = Environment.GetEnvironmentVariable("RELEASED")?.Split(':') ?? [];
+        Assert.SkipWhen(programs.Length == 0, "RELEASED=PROGRAM:PROGRAM names none of an older version");
+        using var folder = new TempFolder();
+        var file = folder.Write("exporter.yaml", "clusters: [{ name: prod, members: ['http://127.0.0.1:1'] }]");
+        var distinct = Incidents
+            .All.Where(incident => Names.Any(row => row.Data == incident.Name))
+            .Select(Matrix.Api)
+            .DistinctBy(answers => string.Join(' ', answers.Page.Alerts.Select(alert => alert.Name).Distinct()));
+        foreach (var answers in distinct)
+        {
+            foreach (var program in programs)
+            {
+                using var status = Process.Start(
+                    new ProcessStartInfo(
+                        program,
+                        ["status", $"--config.file={file}", $"--exporter={exporters.Serve(answers)}", "--output=json"]
+                    )
+                    {
+                        RedirectStandardOutput = true,
+                    }
+                )!;
+                var output = await status.StandardOutput.ReadToEndAsync(Ct);
+                Assert.True(
+                    JsonNode.Parse(output)!["clusters"]![0]!["alerts"]?.AsArray().Count == answers.Page.Alerts.Length,
+                    $"{program}: {output}"
+                );
+            }
+        }
+    }
+
+    /// <summary>Answers as one exporter after the other.</summary>
+    public sealed class Exporters : IDisposable
+    {
+        private readonly WireMockServer _server = WireMockServer.Start("http://127.0.0.1:0");
+
+        public void Dispose() => _server.Dispose();
+
+        /// <returns>Its URL.</returns>
+        internal string Serve(ApiAnswers answers)
+        {
+            _server.Reset();
+            foreach (var (path, body) in answers.Bodies)
+            {
+                _server.Given(Request.Create().WithPath(path)).RespondWith(Response.Create().WithBody(body));
+            }
+            return _server.Url!;
+        }
+    }
+}

@@ -1,0 +1,37 @@
+using ClustermgrExporter.Web.Api;
+using Microsoft.AspNetCore.Http;
+
+namespace ClustermgrExporter.Tests.Web;
+
+/// <summary>What the API answers at one moment.</summary>
+/// <param name="Bodies">By path, with reports.</param>
+internal sealed record ApiAnswers(ClusterPage Page, ImmutableDictionary<string, string> Bodies)
+{
+    /// <param name="registry">With one cluster.</param>
+    public static ApiAnswers Take(ClusterRegistry registry)
+    {
+        registry.Evaluate();
+        var page = registry.Pages.Single();
+        var api = new ApiEndpoints(
+            registry,
+            "/metrics",
+            new() { Current = new(false, page.Snapshot.WallClockAt, page.Alerts) }
+        );
+        return new(
+            page,
+            ImmutableDictionary<string, string>
+                .Empty.Add(ApiEndpoints.Alerts, Ask(api.AlertsAsync))
+                .Add(ApiEndpoints.Clusters, Ask(api.ListAsync))
+                .Add(ApiEndpoints.Events, Ask(api.EventsAsync, ""))
+        );
+    }
+
+    private static string Ask(RequestDelegate endpoint, string query = $"?{ApiEndpoints.Report}")
+    {
+        using var body = new MemoryStream();
+        endpoint(new DefaultHttpContext { Request = { QueryString = new(query) }, Response = { Body = body } })
+            .GetAwaiter()
+            .GetResult();
+        return Encoding.UTF8.GetString(body.ToArray());
+    }
+}
