@@ -54,7 +54,9 @@ internal static class RootReader
         {
             ClusterFiles = patterns,
             Clusters = [.. own, .. ClusterFiles.Read(patterns, place, taken)],
-            RetiredClusters = top.Texts("retired_clusters").Distinct(StringComparer.Ordinal).ToImmutableArray(),
+            RetiredClusters = top.Has("retired_clusters")
+                ? [.. top.Texts("retired_clusters").Distinct(StringComparer.Ordinal)]
+                : config.RetiredClusters,
         };
         foreach (var name in config.RetiredClusters.Intersect(config.Clusters.Select(cluster => cluster.Name)))
         {

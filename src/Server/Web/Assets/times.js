@@ -6,8 +6,8 @@ export function tellTimes(root, now) {
   for (const time of root.querySelectorAll('time[data-told]')) {
     const at = Date.parse(time.dateTime);
     const [age, exact] = [span(now - at), clock(at, now)];
-    const [text, title] = time.dataset.told === 'at' ? [exact, `${age} ago`]
-      : [time.dataset.told === 'for' ? `for ${age}` : `${age} ago`, `${exact} UTC`];
+    const [ago, lasting] = document.documentElement.lang === 'zh' ? [`${age} 前`, `已持续 ${age}`] : [`${age} ago`, `for ${age}`];
+    const [text, title] = time.dataset.told === 'at' ? [exact, ago] : [time.dataset.told === 'for' ? lasting : ago, `${exact} UTC`];
     if (time.textContent !== text) time.textContent = text;
     if (time.title !== title) time.title = title;
   }

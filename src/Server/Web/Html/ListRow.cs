@@ -138,12 +138,12 @@ internal static class ListRow
 
     /// <summary>Null for a cluster without labels.</summary>
     public static Markup? RenderLabels(ClusterSnapshot snapshot) =>
-        snapshot.Settings.Labels.IsEmpty
+        !GetLabels(snapshot).Any()
             ? null
             : Markup.From($""" <small class="labels">{string.Join(", ", GetLabels(snapshot))}</small>""");
 
     private static IEnumerable<string> GetLabels(ClusterSnapshot snapshot) =>
-        snapshot.Settings.Labels.Select(label => $"{label.Key}: {label.Value}");
+        snapshot.Settings.Labels.Remove("simulated").Select(label => $"{label.Key}: {label.Value}");
 
     /// <summary>Explains why a row is found that does not show the searched words.</summary>
     private static string DescribeMatch(ClusterPage page, ImmutableArray<string> words)
