@@ -67,7 +67,11 @@ internal sealed class SimulatedScheduler(SimulationState state)
             return; // no other takes over
         }
         Errors += ErrorsPerSecond * TickInterval.TotalSeconds;
-        DeletionErrors += Jobs.Exists(jobs => jobs.Task == Repair) ? 1 : 0;
+        DeletionErrors += state.Inventory.Disks.Any(disk =>
+            disk.Status is SimulatedDiskStatus.Broken or SimulatedDiskStatus.Repairing
+        )
+            ? 1
+            : 0;
         TakeUp();
         Jobs.RemoveAll(jobs => GetTask(jobs.Disk) != jobs.Task);
         foreach (var disk in state.Inventory.Disks)

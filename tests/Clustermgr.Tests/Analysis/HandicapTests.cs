@@ -34,7 +34,7 @@ public sealed class HandicapTests
     public void ANewMemberThatRunsWithAnotherIdIsNamed()
     {
         var probed = Peer(4) with { Host = "d:10110", State = PeerState.Probe };
-        var snapshot = Of("a:9998", "b:9998", "d:9998")
+        var snapshot = Of("a", "b", "d")
             .Says(0, Leader(1, 5, [Peer(1), Peer(2), probed]))
             .Says(1, Follower(2, 5, 1))
             .Says(2, Follower(3, 5, 1));
