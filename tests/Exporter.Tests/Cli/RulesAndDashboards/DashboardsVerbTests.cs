@@ -1,6 +1,6 @@
 using ClustermgrExporter.Tests.Dashboards;
 
-namespace ClustermgrExporter.Tests.Cli.Shipped;
+namespace ClustermgrExporter.Tests.Cli.RulesAndDashboards;
 
 /// <summary>The dashboards, adapted to a site.</summary>
 public sealed partial class DashboardsVerbTests

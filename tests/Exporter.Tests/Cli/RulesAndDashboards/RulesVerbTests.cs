@@ -1,6 +1,6 @@
 using YamlNode = YamlDotNet.RepresentationModel.YamlNode;
 
-namespace ClustermgrExporter.Tests.Cli.Shipped;
+namespace ClustermgrExporter.Tests.Cli.RulesAndDashboards;
 
 /// <summary>The rules, adapted to a site.</summary>
 public sealed class RulesVerbTests

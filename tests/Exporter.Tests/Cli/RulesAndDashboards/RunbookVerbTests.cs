@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Tests.Cli.Shipped;
+namespace ClustermgrExporter.Tests.Cli.RulesAndDashboards;
 
 public sealed class RunbookVerbTests
 {

@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Tests.Cli.Shipped;
+namespace ClustermgrExporter.Tests.Cli.RulesAndDashboards;
 
 /// <summary>Runs verbs that ask no cluster.</summary>
 internal static class ShippedVerbOutput
