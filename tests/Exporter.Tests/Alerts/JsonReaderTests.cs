@@ -97,7 +97,9 @@ public sealed class JsonReaderTests(JsonReaderTests.Exporters exporters) : IClas
             _server.Reset();
             foreach (var (path, body) in answers.Bodies)
             {
-                _server.Given(Request.Create().WithPath(path)).RespondWith(Response.Create().WithBody(body));
+                _server
+                    .Given(Request.Create().WithPath(path.Replace("{name}", "prod", StringComparison.Ordinal)))
+                    .RespondWith(Response.Create().WithBody(body));
             }
             return _server.Url!;
         }

@@ -1,5 +1,6 @@
 using ClustermgrExporter.Web.Api;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
 
 namespace ClustermgrExporter.Tests.Web;
 
@@ -7,7 +8,9 @@ namespace ClustermgrExporter.Tests.Web;
 /// <param name="Bodies">By path, with reports.</param>
 internal sealed record ApiAnswers(ClusterPage Page, ImmutableDictionary<string, string> Bodies)
 {
-    /// <param name="registry">With one cluster.</param>
+    private const string Cluster = ApiEndpoints.Clusters + "/{name}";
+
+    /// <param name="registry">With one cluster, prod.</param>
     public static ApiAnswers Take(ClusterRegistry registry)
     {
         registry.Evaluate();
@@ -22,6 +25,7 @@ internal sealed record ApiAnswers(ClusterPage Page, ImmutableDictionary<string, 
             ImmutableDictionary<string, string>
                 .Empty.Add(ApiEndpoints.Alerts, Ask(api.AlertsAsync))
                 .Add(ApiEndpoints.Clusters, Ask(api.ListAsync))
+                .Add(Cluster, Ask(api.ClusterAsync))
                 .Add(ApiEndpoints.Events, Ask(api.EventsAsync, ""))
         );
     }
@@ -29,9 +33,9 @@ internal sealed record ApiAnswers(ClusterPage Page, ImmutableDictionary<string, 
     private static string Ask(RequestDelegate endpoint, string query = $"?{ApiEndpoints.Report}")
     {
         using var body = new MemoryStream();
-        endpoint(new DefaultHttpContext { Request = { QueryString = new(query) }, Response = { Body = body } })
-            .GetAwaiter()
-            .GetResult();
+        var context = new DefaultHttpContext { Request = { QueryString = new(query) }, Response = { Body = body } };
+        context.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget = $"{ApiEndpoints.Clusters}/prod";
+        endpoint(context).GetAwaiter().GetResult();
         return Encoding.UTF8.GetString(body.ToArray());
     }
 }
