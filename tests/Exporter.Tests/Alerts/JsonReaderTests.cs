@@ -17,7 +17,8 @@ public sealed class JsonReaderTests(JsonReaderTests.Exporters exporters) : IClas
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    public static TheoryData<string> Names => Incidents.Names;
+    /// <summary>From the end: MatrixTests plays them from the start, and neither waits for the other.</summary>
+    public static TheoryData<string> Names => [.. Incidents.Names.Select(row => row.Data).Reverse()];
 
     [Theory]
     [MemberData(nameof(Names))]
