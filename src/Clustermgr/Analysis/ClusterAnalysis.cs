@@ -50,8 +50,12 @@ public sealed record ClusterAnalysis
     /// <summary>Whether they can write, whatever canaries have tried.</summary>
     public ClientAnswer? ConcludedWrites { get; init; }
 
+    private ImmutableArray<Condition> _conditions;
+    private bool _wasContinued;
+
     /// <summary>What may be wrong, each decided here and nowhere else.</summary>
-    public ImmutableArray<Condition> Conditions { get; private set; } = [];
+    public ImmutableArray<Condition> Conditions =>
+        _conditions.IsDefault ? _conditions = Analysis.Conditions.Find(this) : _conditions;
 
     /// <summary>What was wrong in earlier analyses.</summary>
     public ImmutableArray<PastCondition> Earlier { get; private init; } = [];
@@ -68,10 +72,16 @@ public sealed record ClusterAnalysis
         )?.State;
 
     /// <summary>Analyses the next snapshot. It remembers what was wrong, and since when.</summary>
-    public ClusterAnalysis Continue(ClusterSnapshot next) =>
-        Create(
+    /// <remarks>The answers of a poll come together, and deciding costs more than all else that an answer does: of the
+    /// analyses of one second the last is remembered, and any at which somebody has looked.</remarks>
+    public ClusterAnalysis Continue(ClusterSnapshot next)
+    {
+        // Only once, so that a bug which throws for this snapshot does not keep all later ones out.
+        var isLast = !_wasContinued && next.At.ToUnixTimeSeconds() != Snapshot.At.ToUnixTimeSeconds();
+        _wasContinued = true;
+        return Create(
             next,
-            Conditions.IsEmpty
+            (_conditions.IsDefault && !isLast) || Conditions.IsEmpty
                 ? Earlier
                 :
                 [
@@ -81,6 +91,7 @@ public sealed record ClusterAnalysis
                         .Select(one => new PastCondition(one, GetBegin(one), Snapshot.At)),
                 ]
         );
+    }
 
     /// <summary>Since when a condition holds, as far as this program has seen.</summary>
     public DateTimeOffset GetBegin(Condition condition) =>
@@ -188,7 +199,7 @@ public sealed record ClusterAnalysis
                 && snapshot.Services.GetReturnedBlobnodes(snapshot.At).Count > 0
             );
         var concluded = ClientAnswers.FromMembers(snapshot, writes)?.BecauseOf(deaf, areHostsBack);
-        var analysis = new ClusterAnalysis
+        return new ClusterAnalysis
         {
             Snapshot = snapshot,
             Earlier = earlier,
@@ -212,8 +223,6 @@ public sealed record ClusterAnalysis
             Writes = ClientAnswers.Write(snapshot, concluded)?.BecauseOf(deaf, areHostsBack),
             Reads = ClientAnswers.Read(snapshot),
         };
-        analysis.Conditions = Analysis.Conditions.Find(analysis);
-        return analysis;
     }
 }
 

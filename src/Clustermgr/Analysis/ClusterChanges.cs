@@ -37,7 +37,7 @@ public static class ClusterChanges
                 ),
             LeaderChange(old, now),
             QuorumChange(old.LinearizableReadUp, now.LinearizableReadUp),
-            .. DiskChanges(old.Disks, now.Disks),
+            .. old.Disks.Disks == now.Disks.Disks ? [] : DiskChanges(old.Disks, now.Disks),
             .. old.Switches.Zip(now.Switches, SwitchChange),
         ];
         return changes.OfType<ClusterChange>();

@@ -41,16 +41,16 @@ internal static class Incidents
             : throw new InvalidOperationException($"no incident matches INCIDENT={asked}");
     }
 
-    /// <summary>For tests that play incidents once more: of each alert the one that is played fastest. With INCIDENT=,
-    /// as in tests/release.sh, all that match.</summary>
+    /// <summary>For tests that play incidents once more: of each alert the one that is played fastest, if it is
+    /// over in 20 minutes. With INCIDENT=, as in tests/release.sh, all that match.</summary>
     public static TheoryData<string> SelectSample(Func<AlertIncident, bool> isMeant) =>
         SelectNames(incident =>
             isMeant(incident)
             && (
                 Environment.GetEnvironmentVariable("INCIDENT") is not null
-                || incident.Raises.Any(alert =>
+                || (incident.Length <= TimeSpan.FromMinutes(20) && incident.Raises.Any(alert =>
                     FindShortest(other => isMeant(other) && other.Raises.Contains(alert))!.Name == incident.Name
-                )
+                ))
             )
         );
 

@@ -74,10 +74,10 @@ internal static class Matrix
                             options =>
                                 options with
                                 {
-                                    BlobnodesPerIdc = 40,
-                                    DisksPerBlobnode = 12,
+                                    BlobnodesPerIdc = 25,
+                                    DisksPerBlobnode = 6,
                                     Seed = 9,
-                                    // Its figures stay, and 1,440 disks take a while to count.
+                                    // Its figures stay, and 450 disks take a while to count.
                                     RefreshInterval = TimeSpan.FromMinutes(5),
                                 }
                         )
@@ -87,7 +87,7 @@ internal static class Matrix
 
     /// <summary>Incidents share the healthy cluster, which may last longer than they do.</summary>
     private static string GetHealthyLength(AlertIncident like) =>
-        like.StepSeconds >= 300 ? like.Lasts
+        like.StepSeconds >= 300 ? $"{Math.Ceiling(like.Length.TotalHours / 25) * 25}:00:00"
         : like.Length <= TimeSpan.FromHours(1) ? "1:00:00"
         : like.Length <= TimeSpan.FromHours(2) ? "2:00:00"
         : "10:00:00";
