@@ -122,7 +122,8 @@ run_tests() {
   local project=$1
   shift
   # Incidents are played in memory: with a small youngest generation an eighth of the time goes into collections.
-  DOTNET_GCgen0size=0x4000000 \
+  # Code is compiled faster into memory that is both writable and executable.
+  DOTNET_GCgen0size=0x4000000 DOTNET_EnableWriteXorExecute=0 \
     "${as_in_a_terminal[@]}" dotnet "tests/$project/bin/Release/net10.0/$project.dll" -noColor -result-xml "$logs/$project.xml" "$@"
 }
 

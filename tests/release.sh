@@ -92,7 +92,8 @@ CLUSTERMGR_TEST_SHIPPED=1 start Exporter.EndToEnd run_tests Exporter.EndToEnd -t
 start dashboards node tests/dashboards-drawn/draw.mjs
 CLUSTERMGR_TEST_PAGES=$pages start Exporter.Tests calculate run_tests Exporter.Tests -trait Run=release
 count_tests Exporter.Tests
-INCIDENT=. start Exporter.Tests calculate run_tests Exporter.Tests -class '*.VariantTests' -class '*.RestartedExporterTests'
+INCIDENT=. EXPLORE=0-19 start Exporter.Tests calculate run_tests Exporter.Tests \
+  -class '*.VariantTests' -class '*.RestartedExporterTests' -class '*.ExploredTests'
 count_tests Exporter.Tests
 check "dashboards, drawn by Grafana's components" await dashboards
 check "mutation of who leads, who votes and who can write, with Stryker" calculate mutation_tests

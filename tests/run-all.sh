@@ -17,19 +17,21 @@ case $kind in
 esac
 . tests/checks.sh
 
+# One project is built after the other, which leaves a processor free.
+start formatting check_format
 if [ "$kind" = quick ]; then
   check "build, with warnings as errors" "${short_lived[@]}" dotnet build tests/Exporter.Tests -c Release -v minimal || finish
   check "build of the library's tests" "${short_lived[@]}" dotnet build tests/Clustermgr.Tests -c Release -v minimal || finish
-  start Clustermgr.Tests run_tests Clustermgr.Tests
+  DOTNET_TieredPGO=0 start Clustermgr.Tests run_tests Clustermgr.Tests
   start Exporter.Tests run_tests Exporter.Tests -trait- Run=release -namespace- ClustermgrExporter.Tests.Alerts
 else
   check "programs that the tests use" install_programs promtool=prometheus amtool=prometheus-alertmanager chromium=chromium || finish
   check "build, with warnings as errors" "${short_lived[@]}" dotnet build Exporter.sln -c Release -v minimal || finish
-  start Clustermgr.Tests run_tests Clustermgr.Tests
+  DOTNET_TieredPGO=0 start Clustermgr.Tests run_tests Clustermgr.Tests
   start Exporter.Tests run_tests Exporter.Tests -trait- Run=release
-  start Exporter.EndToEnd run_tests Exporter.EndToEnd -trait Run=always
+  DOTNET_TieredPGO=0 start Exporter.EndToEnd run_tests Exporter.EndToEnd -trait Run=always
 fi
-check "formatting" check_format
+check "formatting" await formatting
 count_tests Clustermgr.Tests
 count_tests Exporter.Tests
 [ "$kind" = quick ] || count_tests Exporter.EndToEnd
