@@ -93,7 +93,7 @@ start dashboards node tests/dashboards-drawn/draw.mjs
 CLUSTERMGR_TEST_PAGES=$pages start Exporter.Tests calculate run_tests Exporter.Tests -trait Run=release
 count_tests Exporter.Tests
 INCIDENT=. EXPLORE=0-19 start Exporter.Tests calculate run_tests Exporter.Tests \
-  -class '*.VariantTests' -class '*.RestartedExporterTests' -class '*.ExploredTests'
+  -class '*.VariantTests' -class '*.RestartedExporterTests' -class '*.ForecastTests' -class '*.ExploredTests'
 count_tests Exporter.Tests
 check "dashboards, drawn by Grafana's components" await dashboards
 check "mutation of who leads, who votes and who can write, with Stryker" calculate mutation_tests

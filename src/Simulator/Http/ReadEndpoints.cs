@@ -82,10 +82,11 @@ internal sealed class ReadEndpoints(SimulationState state)
     /// <summary>The units that are on a disk.</summary>
     public SimulatedAnswer UnitList(Member member, SimulatedRequest request)
     {
+        var disk = request.Number("disk_id");
         var units =
             from volume in state.Volumes.All
             from unit in volume.Units.Index()
-            where unit.Item.Id == request.Number("disk_id")
+            where unit.Item.Id == disk
             select new JsonObject
             {
                 ["vuid"] = GetUnitId(volume, unit.Index),
@@ -103,7 +104,8 @@ internal sealed class ReadEndpoints(SimulationState state)
     {
         var most = state.Options.Version == ServerVersion.V32 ? 500 : 2000;
         var count = (int)Math.Min(request.Number("count")!.Value, most);
-        var page = state.Volumes.All.Where(v => v.Id > request.Number("marker")).Take(count).ToList();
+        var marker = request.Number("marker");
+        var page = state.Volumes.All.Where(v => v.Id > marker).Take(count).ToList();
         return CreateVolumeBatch(member, page, page.LastOrDefault()?.Id ?? 0);
     }
 

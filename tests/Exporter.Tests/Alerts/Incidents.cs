@@ -48,9 +48,12 @@ internal static class Incidents
             isMeant(incident)
             && (
                 Environment.GetEnvironmentVariable("INCIDENT") is not null
-                || (incident.Length <= TimeSpan.FromMinutes(20) && incident.Raises.Any(alert =>
-                    FindShortest(other => isMeant(other) && other.Raises.Contains(alert))!.Name == incident.Name
-                ))
+                || (
+                    incident.Length <= TimeSpan.FromMinutes(20)
+                    && incident.Raises.Any(alert =>
+                        FindShortest(other => isMeant(other) && other.Raises.Contains(alert))!.Name == incident.Name
+                    )
+                )
             )
         );
 

@@ -10,6 +10,7 @@ internal sealed class SimulatedExporter
     private readonly Func<HttpMessageHandler> _members;
     private readonly TimeProvider _clock;
     private readonly ExporterConfig _original;
+    private readonly Dictionary<string, string?> _series = new(StringComparer.Ordinal);
     private ExporterConfig _current;
     private (ClusterRegistry Registry, PeerDiscovery Peers) _running;
     private Dictionary<string, string>? _frozen;
@@ -129,22 +130,31 @@ internal sealed class SimulatedExporter
         var own = _telemetry.Collect();
         var bytes = Samples.Bytes(new MetricsBody(_running.Registry.Pages, own));
         var samples = new Dictionary<string, string>(StringComparer.Ordinal);
-        foreach (var line in Encoding.UTF8.GetString(bytes).Split('\n'))
+        var known = _series.GetAlternateLookup<ReadOnlySpan<char>>();
+        foreach (var line in Encoding.UTF8.GetString(bytes).AsSpan().EnumerateLines())
         {
-            var name = line.AsSpan(0, Math.Max(0, line.AsSpan().IndexOfAny('{', ' ')));
-            if (name.IsEmpty || name[0] == '#' || !Rules.Shipped.Metrics.Contains(name.ToString()))
+            if (line is [] or ['#', ..])
             {
                 continue;
             }
             var value = line.LastIndexOf(' ');
-            var series =
-                line[value - 1] == '}'
-                    ? $"{line[..(value - 1)]},instance=\"{_instance}\"}}"
-                    : $"{line[..value]}{{instance=\"{_instance}\"}}";
-            samples.Add(series, line[(value + 1)..]);
+            if (!known.TryGetValue(line[..value], out var series))
+            {
+                known[line[..value]] = series = NameSeries(line[..value].ToString());
+            }
+            if (series is not null)
+            {
+                samples.Add(series, line[(value + 1)..].ToString());
+            }
         }
         return samples;
     }
+
+    /// <returns>Null if no rule reads it.</returns>
+    private string? NameSeries(string series) =>
+        !Rules.Shipped.Metrics.Contains(series.Split('{')[0]) ? null
+        : series[^1] == '}' ? $"{series[..^1]},instance=\"{_instance}\"}}"
+        : $"{series}{{instance=\"{_instance}\"}}";
 
     private (ClusterRegistry, PeerDiscovery) Start()
     {

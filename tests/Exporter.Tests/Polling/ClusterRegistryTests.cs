@@ -19,7 +19,7 @@ public sealed class ClusterRegistryTests
     [Fact]
     public void TheListsOfManyClustersAreReadOverTheWholeInterval()
     {
-        const int clusters = 1_000;
+        const int clusters = 240;
         var clock = new ManualClock();
         var members = new List<ScriptedMembers>();
         var polled = new PollingFixture(

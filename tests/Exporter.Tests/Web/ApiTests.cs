@@ -316,6 +316,7 @@ public sealed class ApiTests
     }
 
     [Fact]
+    [Trait("Run", "release")]
     public async Task AThousandClustersAreOneAnswerOfBoundedSize()
     {
         await using var site = await StatusSite.StartAsync([

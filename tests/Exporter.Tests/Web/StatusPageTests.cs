@@ -304,6 +304,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
+    [Trait("Run", "release")]
     public async Task AThousandClustersAreTenPagesAndASearchFindsAmongAll()
     {
         var names = Enumerable.Range(0, 1000).Select(i => $"cluster-{i:0000}").ToArray();
