@@ -28,7 +28,7 @@ else
   check "programs that the tests use" install_programs promtool=prometheus amtool=prometheus-alertmanager chromium=chromium || finish
   check "build, with warnings as errors" "${short_lived[@]}" dotnet build Exporter.sln -c Release -v minimal || finish
   DOTNET_TieredPGO=0 start Clustermgr.Tests run_tests Clustermgr.Tests
-  start Exporter.Tests run_tests Exporter.Tests -trait- Run=release
+  start Exporter.Tests run_tests Exporter.Tests -trait- Run=release -maxThreads 1.5x # some of them wait
   DOTNET_TieredPGO=0 start Exporter.EndToEnd run_tests Exporter.EndToEnd -trait Run=always
 fi
 check "formatting" await formatting

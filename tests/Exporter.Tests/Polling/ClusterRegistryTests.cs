@@ -17,9 +17,10 @@ public sealed class ClusterRegistryTests
     }
 
     [Fact]
+    [Trait("Run", "release")]
     public void TheListsOfManyClustersAreReadOverTheWholeInterval()
     {
-        const int clusters = 240;
+        const int clusters = 1_000;
         var clock = new ManualClock();
         var members = new List<ScriptedMembers>();
         var polled = new PollingFixture(

@@ -12,7 +12,7 @@ public sealed class ForecastTests(ITestOutputHelper output)
     /// <summary>An incident is scraped 2.5 s after the time of each step.</summary>
     private static readonly TimeSpan LabelOffset = TimeSpan.FromSeconds(2.5);
 
-    /// <summary>Of members, clients, disks and services one each; with INCIDENT=, as in tests/release.sh, all.</summary>
+    /// <summary>One of each kind; with INCIDENT=, as in tests/release.sh, all.</summary>
     public static TheoryData<string> Scenarios =>
         Environment.GetEnvironmentVariable("INCIDENT") is null
             ? ["quorum-lost", "idc-lost", "repair-off", "proxies-lost"]
