@@ -18,7 +18,7 @@ internal static class Allocations
         Times = 2000;
 
     /// <summary>One /stat of the leader of a healthy cluster, on a transport that answers at once: request, reading,
-    /// fold, judgement, publication, history.</summary>
+    /// fold, judgement, publication, history; and conditions, which are decided once for three members.</summary>
     public static double OfPoll()
     {
         var time = TimeProvider.System;
@@ -40,7 +40,15 @@ internal static class Allocations
         var leader = known.Analysis.Leader is { } leading
             ? known.Snapshot.Members.ToList().FindIndex(member => member.Name == leading.Name)
             : throw new InvalidOperationException("the simulated cluster has no leader");
-        return Measure(() => collector.CollectStatAsync(leader, CancellationToken.None).GetAwaiter().GetResult());
+        var answers = 0;
+        return Measure(() =>
+        {
+            collector.CollectStatAsync(leader, CancellationToken.None).GetAwaiter().GetResult();
+            if (++answers % 3 == 0 && state.Analysis.Conditions.IsEmpty)
+            {
+                throw new InvalidOperationException("no condition was decided");
+            }
+        });
     }
 
     /// <summary>Writing and compressing the page of a cluster after it has changed.</summary>

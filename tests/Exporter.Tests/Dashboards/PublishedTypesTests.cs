@@ -80,7 +80,7 @@ public sealed class PublishedTypesTests
         var tsc = Path.Combine(modules, "typescript", "bin", "tsc");
         Assert.SkipUnless(
             File.Exists(tsc),
-            "tests/web/node_modules is missing; tests/run-all.sh installs it, or npm ci in tests/web"
+            "tests/web/node_modules is missing; tests/release.sh installs it, or npm ci in tests/web"
         );
         using var folder = new TempFolder();
         Directory.CreateDirectory(Path.Combine(folder.Path, "node_modules", "@grafana"));
