@@ -34,7 +34,6 @@ public sealed class ReadmeCommandTests
             "dotnet run -c Release --project src/Exporter -- demo" => BuildsAndServesAsync(command),
             _ when command.StartsWith("install ", StringComparison.Ordinal)
                     || command.StartsWith("[ -e ", StringComparison.Ordinal) => CopiesAsync(command),
-            "prometheus --config.file=prometheus.yml --rules.alert.for-grace-period=1m" => PrometheusTakesItAsync(),
             _ when command.StartsWith(Program, StringComparison.Ordinal) => RunsAsync(command[Program.Length..]),
             _ => throw new InvalidOperationException($"no test runs {command}"),
         };
@@ -73,7 +72,8 @@ public sealed class ReadmeCommandTests
         Assert.NotEmpty(Directory.GetFiles(folder.Path));
     }
 
-    private static async Task PrometheusTakesItAsync()
+    [Fact]
+    public async Task PrometheusTakesItsConfiguration()
     {
         var config = Regex.Match(
             Readme,

@@ -110,6 +110,15 @@ grep -q 'ARGS="--log.level=debug"' <(box cat /etc/default/clustermgr-exporter) |
 [ "$(box systemctl is-active clustermgr-exporter)" = active ] || fail "it does not run after the upgrade"
 [ "$(box systemctl show -p MainPID --value clustermgr-exporter)" != "$pid" ] || fail "the old one runs on"
 
+say "a file that is invalid: a reload and an upgrade say so"
+box sh -c 'cd /etc/clustermgr-exporter && cp exporter.yaml /root/good.yaml && echo "pol_interval: 1s" >>exporter.yaml'
+box systemctl reload clustermgr-exporter
+refused() { box systemctl show clustermgr-exporter -p StatusText | grep -q 'the last reload failed'; }
+soon refused || fail "its status does not say that the reload failed"
+box dpkg -i /root/in/new.deb >"$work/said" 2>&1 </dev/null
+grep -q 'DOES NOT RUN' "$work/said" || { cat "$work/said"; fail "the upgrade does not say that it stopped the exporter"; }
+box sh -c 'cat /root/good.yaml >/etc/clustermgr-exporter/exporter.yaml && systemctl restart clustermgr-exporter'
+
 say "by a socket of systemd's"
 box sh -c 'echo "ARGS=\"--web.systemd-socket\"" >/etc/default/clustermgr-exporter'
 box sh -c 'systemctl stop clustermgr-exporter && systemctl enable --now clustermgr-exporter.socket && systemctl start clustermgr-exporter' 2>/dev/null

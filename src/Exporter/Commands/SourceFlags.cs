@@ -68,6 +68,8 @@ internal sealed class SourceFlags
         Arity = ArgumentArity.ZeroOrOne,
     };
 
+    private readonly bool _asksOnce;
+
     /// <param name="hidden">True for demo, which defines the flags only to refuse them.</param>
     /// <param name="ofSite">True for rehearse, which polls no cluster of the file, and sends the alerts of the
     /// site.</param>
@@ -75,6 +77,7 @@ internal sealed class SourceFlags
     /// serve, but not shown.</param>
     public SourceFlags(bool hidden = false, bool asksOnce = false, bool ofSite = false)
     {
+        _asksOnce = asksOnce;
         All = [_configFile, _rules, _url, .. _settings.Select(setting => setting.Flag), _secret];
         foreach (var option in All)
         {
@@ -136,6 +139,12 @@ internal sealed class SourceFlags
         var rules = values.Text(_rules);
         if (urls.Length > 0)
         {
+            if (!_asksOnce && File.Exists(defaultFile))
+            {
+                values.Warnings.Add(
+                    $"{defaultFile} is ignored, since {urls[0].Origin} is given; remove that to use the file"
+                );
+            }
             return new ConfigSource(null, source) { Rules = rules, Origin = urls[0].Origin };
         }
         foreach (var lonely in source.Settings.Values)

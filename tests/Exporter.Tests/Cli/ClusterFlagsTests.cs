@@ -72,7 +72,7 @@ public sealed class ClusterFlagsTests : IDisposable
         var loaded = Load([$"--config.file={file}"]);
         Assert.Null(loaded.Config);
         Assert.Equal(3, loaded.Errors.Length);
-        Assert.Equal($"{file} is not valid; nothing was asked", loaded.Errors[2]);
+        Assert.Equal($"{file} cannot be used; nothing was asked", loaded.Errors[2]);
     }
 
     [Fact]
@@ -98,7 +98,12 @@ public sealed class ClusterFlagsTests : IDisposable
 
         Assert.Equal(file, Read([])?.File);
         Assert.Equal("other.yaml", Read(["--config.file=other.yaml"])?.File);
-        Assert.Null(Read(["--clustermgr.url=http://a:9998"])?.File);
+        var withUrl = Values(["--clustermgr.url=http://a:9998"]);
+        Assert.Null(flags.Read(withUrl, file)?.File);
+        Assert.Equal(
+            [$"{file} is ignored, since --clustermgr.url is given; remove that to use the file"],
+            withUrl.Warnings
+        );
         Assert.Null(new SourceFlags().Read(Values([]), _folder.PathOf("absent.yaml")));
 
         ConfigSource? Read(string[] args) => flags.Read(Values(args), file);

@@ -82,6 +82,7 @@ public sealed record Advice(Deed Deed, params ImmutableArray<string> Targets)
         Deed switch
         {
             Deed.StopMember => $"Stop the process of {Names}.",
+            Deed.StartMember when Targets.IsEmpty => "If other members are down, start them.",
             Deed.StartMember => $"Start {Names}.",
             Deed.PowerMember => $"Bring back the machine of {Names}.",
             Deed.ConnectMember =>

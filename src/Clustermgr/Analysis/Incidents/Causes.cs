@@ -58,7 +58,7 @@ internal static class Causes
         )
         {
             Harm = Harm.ClientsSoon,
-            Obstacles = [WriteObstacle.NoQuorum, WriteObstacle.Canary],
+            Obstacles = [WriteObstacle.NoQuorum, WriteObstacle.CutOff, WriteObstacle.Canary],
             Never = ServicesStay,
             FixedWhen = "a majority of the members follows one leader",
         },

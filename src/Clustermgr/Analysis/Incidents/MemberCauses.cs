@@ -22,6 +22,10 @@ internal static class MemberCauses
         var snapshot = analysis.Snapshot;
         var up = snapshot.Members.Count(member => member.Up);
         var missing = Revive(analysis, member => !member.Up);
+        if (IsAlone(analysis) && !IsElecting(analysis))
+        {
+            return [new($"{snapshot.Members[0].Name} finds no majority", Rejoin(analysis))];
+        }
         if (analysis.Holds("quorum_lost") || (analysis.Holds("no_leader") && !CanElect(analysis)))
         {
             return
@@ -38,14 +42,30 @@ internal static class MemberCauses
 
     public static IEnumerable<Fault> FindElection(ClusterAnalysis analysis) =>
         analysis.Holds("no_leader") && IsElecting(analysis)
-            ? [new("no member leads", new Advice(Deed.Wait, "an election takes up to 40 s"))]
+            ?
+            [
+                new(
+                    "no member leads",
+                    [new(Deed.Wait, "an election takes up to 40 s"), .. IsAlone(analysis) ? Rejoin(analysis) : []]
+                ),
+            ]
             : [];
+
+    /// <summary>Whether the only member that is known here has no leader: the others may be down, or cut off.</summary>
+    private static bool IsAlone(ClusterAnalysis analysis) =>
+        analysis.Snapshot.Settings.Sidecar && analysis.Holds("no_leader");
+
+    private static ImmutableArray<Advice> Rejoin(ClusterAnalysis analysis) =>
+        [new(Deed.StartMember), new(Deed.ConnectMember, Names(analysis))];
 
     private static bool CanElect(ClusterAnalysis analysis) =>
         analysis.Snapshot.Members.Count(member => member.Up) * 2 > analysis.Snapshot.Members.Length;
 
     private static bool IsElecting(ClusterAnalysis analysis) =>
-        CanElect(analysis) && analysis.Snapshot.At - analysis.GetBegin("no_leader") < ElectionLasts;
+        CanElect(analysis)
+        && analysis.Snapshot.At - analysis.GetBegin("no_leader") < ElectionLasts
+        // A member that takes all disks for silent has been without a leader for minutes.
+        && !(IsAlone(analysis) && analysis.WritesByMember[0]?.Obstacle == WriteObstacle.CutOff);
 
     private static string DescribeAnswering(int up, int all) =>
         up switch

@@ -47,13 +47,14 @@ internal sealed class SystemdNotifications(
     {
         var now = time.GetTimestamp() * (1_000_000.0 / time.TimestampFrequency);
         Notify($"RELOADING=1\nMONOTONIC_USEC={now:0}");
+        var isLoaded = false;
         try
         {
-            return await reload();
+            return isLoaded = await reload();
         }
         finally
         {
-            NotifyReady();
+            NotifyReady(isLoaded ? "" : "; the last reload failed, see the log");
         }
     }
 
@@ -85,7 +86,7 @@ internal sealed class SystemdNotifications(
         }
     }
 
-    private void NotifyReady() => Notify($"READY=1\nSTATUS={status()}");
+    private void NotifyReady(string remark = "") => Notify($"READY=1\nSTATUS={status()}{remark}");
 
     private void Notify(string state)
     {

@@ -29,10 +29,14 @@ internal sealed class AlertStateFile(string folder, FileStream held, ILogger log
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             log.Error(
-                "{Folder:l} cannot be used for the state of alerts: {Reason:l}; is another exporter using it? Nothing is "
+                "{Folder:l} cannot be used for the state of alerts: {Reason:l}; {Advice:l} Nothing is "
                     + "kept over a restart",
                 folder,
-                e.Message
+                e.Message.TrimEnd('.'),
+                e is UnauthorizedAccessException
+                    ? $"give it to this user: chown -R {ShellText.Quote(Environment.UserName)}: "
+                        + $"{ShellText.Quote(folder)}, and restart."
+                    : "is another exporter using it?"
             );
             return null;
         }

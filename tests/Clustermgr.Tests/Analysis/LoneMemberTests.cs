@@ -1,0 +1,27 @@
+using static Clustermgr.Tests.Analysis.Cluster;
+
+namespace Clustermgr.Tests.Analysis;
+
+/// <summary>Only one member is known, and it has no leader: nobody can tell whether the others are down or cut
+/// off.</summary>
+public sealed class LoneMemberTests
+{
+    private const string Rejoin =
+        "If other members are down, start them. Mend the network between a and the other members.";
+
+    [Theory]
+    [InlineData(0, 1000, "no member leads. Wait: an election takes up to 40 s. " + Rejoin)]
+    [InlineData(45, 1000, "a finds no majority. " + Rejoin)]
+    [InlineData(0, 0, "a finds no majority. " + Rejoin)]
+    public void BothAreMended(double seconds, long writable, string expected)
+    {
+        var reading = Follower(1, 5, 0).WithSpace(new IdcReading { Idc = "z0", Available = 3 });
+        reading = reading with { Blobnodes = reading.Blobnodes! with { Writable = writable } };
+        var first = Of(Rules with { Sidecar = true }, "a").Says(0, reading);
+
+        var analysis = ClusterAnalysis.FromSnapshot(first).Continue(first.Says(0, reading, seconds));
+
+        var incident = Assert.Single(analysis.Incidents);
+        Assert.Equal(expected, $"{incident.What}. {string.Join(' ', incident.Advice)}");
+    }
+}
