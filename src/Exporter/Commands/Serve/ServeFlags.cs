@@ -24,7 +24,7 @@ internal sealed class ServeFlags
 
     private readonly Option<string> _storage = Flag.Text(
         "--storage.path=DIR",
-        "Folder in which pending and firing alerts survive a restart, and the members that a sidecar has found "
+        "Folder that keeps pending and firing alerts, and the members that a sidecar has found, over a restart "
             + "(default: none). Example: --storage.path=/var/lib/clustermgr-exporter"
     );
 
