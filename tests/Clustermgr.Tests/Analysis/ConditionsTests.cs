@@ -215,6 +215,23 @@ public sealed class ConditionsTests
             $"quorum_lost: a leads, and reads that need a quorum fail. {Lost}"
         );
 
+    /// <summary>It leads for some seconds more: the words of the page do not depend on them.</summary>
+    [Fact]
+    public void ALeaderWhoseFollowersAreDeadNamesThem() =>
+        Assert.Equal(
+            $"Only 1 of 3 voters answers; 2 are needed. b is silent. c is silent. {Lost}",
+            ClusterAnalysis
+                .FromSnapshot(
+                    Healthy()
+                        .Fails(1, Outcome.Refused, at: 40)
+                        .Fails(2, Outcome.Refused, at: 40)
+                        .Says(0, Leader(1, 5, [1, 2, 3]), at: 60)
+                        .ApplyQuorum(false)
+                )
+                .Conditions.Single(condition => condition.Name == "quorum_lost")
+                .Text
+        );
+
     /// <summary>The third voter is none of the configured members.</summary>
     [Fact]
     public void WhereNotEveryVoterIsWatchedTheLeaderKnowsTheMargin()

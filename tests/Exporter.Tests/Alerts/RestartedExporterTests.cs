@@ -4,9 +4,18 @@ namespace ClustermgrExporter.Tests.Alerts;
 /// no alert may end or begin again for that.</summary>
 public sealed class RestartedExporterTests
 {
+    /// <summary>Their alerts begin only because the dead have answered this exporter before: a limit in deploy.md.
+    /// </summary>
+    private static readonly ImmutableArray<string> NeedMemory =
+    [
+        "the-schedulers-vanish-with-two-members",
+        "an-exporter-restarts-while-all-idcs-are-dark",
+    ];
+
     public static TheoryData<string> Watched =>
         Incidents.SelectSample(incident =>
             incident is { Watching: ExporterPlacement.Central, Also: null, Raises.Length: > 0 }
+            && !NeedMemory.Contains(incident.Name)
         );
 
     public static TheoryData<string> Direct =>

@@ -45,28 +45,28 @@ internal static class QuorumConditions
         {
             return new(Name, Conditions.IsBlind(snapshot) ? ConditionState.Unknown : ConditionState.No);
         }
-        // The last read may be older than the leader: those of an election fail.
-        if (
-            snapshot.LinearizableReadUp is false
-            && analysis.Leader is { Up: true } leader
-            && !(snapshot.LinearizableReadAt - (leader.TermSince ?? leader.Since) < TimeSpan.FromSeconds(10))
-        )
-        {
-            return new(Name, ConditionState.Yes, $"{leader.Name} leads, and reads that need a quorum fail. {Impact}");
-        }
         var (following, voters) = CountVoters(snapshot, NewLeaderIsSilent);
         // A member that rejects our secret is alive and can vote.
         following += snapshot.Members.Count(member =>
             member.Outcome == Outcome.Auth && snapshot.At - member.Since >= NewLeaderIsSilent
         );
         var majority = Quorum.MajorityOf(voters);
+        var areTooFew = !snapshot.Settings.Sidecar && following < majority;
+        // The last read may be older than the leader: those of an election fail.
+        if (
+            !areTooFew
+            && snapshot.LinearizableReadUp is false
+            && analysis.Leader is { Up: true } leader
+            && !(snapshot.LinearizableReadAt - (leader.TermSince ?? leader.Since) < TimeSpan.FromSeconds(10))
+        )
+        {
+            return new(Name, ConditionState.Yes, $"{leader.Name} leads, and reads that need a quorum fail. {Impact}");
+        }
         return Condition.Create(
             Name,
+            areTooFew ? true
                 // After a restart without a leader it is not known who votes.
-                snapshot.Settings.Sidecar || following is not { } count
-                    ? null
-                : count < majority ? true
-                : snapshot.LastVoters is null ? null
+                : snapshot.Settings.Sidecar || following is null || snapshot.LastVoters is null ? null
                 : false,
             () =>
                 $"{(following == 0 ? "None" : $"Only {following}")} of {voters} voters "

@@ -72,7 +72,7 @@ internal static class StorageConditions
                     (
                         DescribeFailing(writes!, "Writes")
                         + (writes!.Conclusion.Length > 0 ? $"The members say: {writes.Conclusion}. " : "")
-                        + DescribeSilentHosts(snapshot)
+                        + DescribeSilentHosts(snapshot, writes)
                     ).TrimEnd()
             ),
         ];
@@ -160,8 +160,11 @@ internal static class StorageConditions
                 "Deletions fail: the proxies reach no Kafka. Nothing is deleted, and shards that a write missed are not repaired."
         );
 
-    private static string DescribeSilentHosts(ClusterSnapshot snapshot) =>
-        snapshot.Services.SilentBlobnodes is { Count: > 0 and <= Conditions.MaxNames } hosts
+    /// <summary>Not while a member is to blame: live hosts seem silent then, in turns.</summary>
+    private static string DescribeSilentHosts(ClusterSnapshot snapshot, ClientAnswer writes) =>
+        writes.Obstacle
+            is not (WriteObstacle.Hangs or WriteObstacle.Vanished or WriteObstacle.CutOff or WriteObstacle.Removed)
+        && snapshot.Services.SilentBlobnodes is { Count: > 0 and <= Conditions.MaxNames } hosts
             ? Conditions.Each(hosts.Order(StringComparer.Ordinal), "is silent")
             : "";
 
@@ -170,7 +173,9 @@ internal static class StorageConditions
         var isBlind = Conditions.IsBlind(snapshot); // the exporter's own network may be down
         return Condition.CreateEach(
             "proxies_down",
-            isKnown: !isBlind && !(snapshot.Proxies.IsEmpty && snapshot.Services.Services.IsEmpty),
+            isKnown: !isBlind
+                && !(snapshot.Proxies.IsEmpty && snapshot.Services.Services.IsEmpty)
+                && !ProxyRecord.IsAnyIdcInDoubt(snapshot),
             (isBlind ? [] : ProxyRecord.FindIdcsWithout(snapshot)).Select(idc => new Condition(
                 $"All proxies in {idc} are offline: clients there can neither write nor read. "
                     + Conditions

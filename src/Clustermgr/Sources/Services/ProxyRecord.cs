@@ -23,6 +23,12 @@ public sealed record ProxyRecord(string Host, string Idc)
     /// <summary>Whether it was ever alive. Otherwise it may have been retired long ago.</summary>
     private bool WasAlive { get; init; }
 
+    /// <summary>Whether it is not listed while heartbeats may be delayed.</summary>
+    private bool MayBeLate { get; init; }
+
+    /// <summary>Whether it counts as alive only because heartbeats may be delayed.</summary>
+    private bool IsInDoubt => MayBeLate && IsAlive && Outcome != Analysis.Outcome.Ok;
+
     public bool IsAlive =>
         Outcome == Analysis.Outcome.Ok
         || (
@@ -40,6 +46,7 @@ public sealed record ProxyRecord(string Host, string Idc)
             this with
             {
                 Idc = idc,
+                MayBeLate = mayBeLate && !isLive,
                 Listed =
                     isLive ? (Listed?.First ?? at, at)
                     : mayBeLate ? (at, at)
@@ -61,10 +68,22 @@ public sealed record ProxyRecord(string Host, string Idc)
             }
         );
 
-    private static ProxyRecord Remember(ProxyRecord now) => now with { WasAlive = now.WasAlive || now.IsAlive };
+    private static ProxyRecord Remember(ProxyRecord now) =>
+        now with
+        {
+            WasAlive = now.WasAlive || now is { IsAlive: true, IsInDoubt: false },
+        };
 
     /// <summary>The IDCs that have clients or disks in use and no live proxy, in order.</summary>
-    public static IEnumerable<string> FindIdcsWithout(ClusterSnapshot snapshot)
+    public static IEnumerable<string> FindIdcsWithout(ClusterSnapshot snapshot) =>
+        FindIdcsWithout(snapshot, proxy => proxy.IsAlive);
+
+    /// <summary>Whether there may be more of them.</summary>
+    public static bool IsAnyIdcInDoubt(ClusterSnapshot snapshot) =>
+        snapshot.Proxies.Any(proxy => proxy.IsInDoubt)
+        && FindIdcsWithout(snapshot, proxy => proxy is { IsAlive: true, IsInDoubt: false }).Any();
+
+    private static IEnumerable<string> FindIdcsWithout(ClusterSnapshot snapshot, Func<ProxyRecord, bool> isAlive)
     {
         var used = snapshot
             .Members.SelectMany(member => member.Reading?.Blobnodes?.Idcs ?? [])
@@ -73,9 +92,7 @@ public sealed record ProxyRecord(string Host, string Idc)
             .ToHashSet(StringComparer.Ordinal);
         return snapshot
             .Proxies.GroupBy(proxy => proxy.Idc, StringComparer.Ordinal)
-            .Where(idc =>
-                !idc.Any(proxy => proxy.IsAlive) && (used.Contains(idc.Key) || idc.Any(proxy => proxy.WasAlive))
-            )
+            .Where(idc => !idc.Any(isAlive) && (used.Contains(idc.Key) || idc.Any(proxy => proxy.WasAlive)))
             .Select(idc => idc.Key)
             .Order(StringComparer.Ordinal);
     }
