@@ -232,6 +232,26 @@ public sealed class ConditionsTests
                 .Text
         );
 
+    [Fact]
+    public void WhereClientsCannotReadALostQuorumDoesNotSayThatTheyCan()
+    {
+        ServiceInstance[] proxies = [new("PROXY", "http://10.3.0.1", "z0")];
+        var analysis = ClusterAnalysis.FromSnapshot(
+            Healthy()
+                .WithProxies(proxies, _ => true)
+                .WithProxies(proxies, _ => false)
+                .Fails(1, Outcome.Refused, at: 40)
+                .Fails(2, Outcome.Refused, at: 40)
+                .Says(0, Leader(1, 5, [1, 2, 3]), at: 60)
+        );
+
+        Assert.Equal(ClientCan.No, analysis.Reads?.Answer);
+        Assert.Equal(
+            "Only 1 of 3 voters answers; 2 are needed. b is silent. c is silent.",
+            analysis.Conditions.Single(condition => condition.Name == "quorum_lost").Text
+        );
+    }
+
     /// <summary>The third voter is none of the configured members.</summary>
     [Fact]
     public void WhereNotEveryVoterIsWatchedTheLeaderKnowsTheMargin()

@@ -7,9 +7,6 @@ internal static class QuorumConditions
     /// <summary>A new leader may not answer for 10 s.</summary>
     private static readonly TimeSpan NewLeaderIsSilent = TimeSpan.FromSeconds(12);
 
-    private const string Impact =
-        "Clients can read while the blobnodes run; their writes fail within one to six minutes.";
-
     public static IEnumerable<Condition> Find(ClusterAnalysis analysis)
     {
         var quorum = FindQuorumLost(analysis);
@@ -60,7 +57,11 @@ internal static class QuorumConditions
             && !(snapshot.LinearizableReadAt - (leader.TermSince ?? leader.Since) < TimeSpan.FromSeconds(10))
         )
         {
-            return new(Name, ConditionState.Yes, $"{leader.Name} leads, and reads that need a quorum fail. {Impact}");
+            return new(
+                Name,
+                ConditionState.Yes,
+                $"{leader.Name} leads, and reads that need a quorum fail. {DescribeImpact(analysis)}".TrimEnd()
+            );
         }
         return Condition.Create(
             Name,
@@ -69,9 +70,11 @@ internal static class QuorumConditions
                 : snapshot.Settings.Sidecar || following is null || snapshot.LastVoters is null ? null
                 : false,
             () =>
-                $"{(following == 0 ? "None" : $"Only {following}")} of {voters} voters "
-                + $"{(following > 1 ? "answer" : "answers")}; {majority} are needed. "
-                + $"{DescribeMissing(analysis, [])}{Impact}"
+                (
+                    $"{(following == 0 ? "None" : $"Only {following}")} of {voters} voters "
+                    + $"{(following > 1 ? "answer" : "answers")}; {majority} are needed. "
+                    + $"{DescribeMissing(analysis, [])}{DescribeImpact(analysis)}"
+                ).TrimEnd()
         );
     }
 
@@ -90,25 +93,25 @@ internal static class QuorumConditions
                         CountVoters(snapshot).Following is null
                         || (snapshot.LinearizableReadUp is true && ClusterFacts.GetUnlistedLeader(analysis) is not null)
                     ),
-            () =>
-                string.Concat(
-                    snapshot.Members.Select(member =>
-                        !member.Up ? $"{member.Name} is silent. "
-                        : member.Reading?.Raft.Leader is null or 0 ? $"{member.Name} knows no leader. "
-                        : $"{member.Name} names a leader that does not answer. "
-                    )
-                )
-                + (
-                    snapshot.LinearizableReadUp is true
-                    && analysis.NamedLeader is not (null or 0)
-                    && (
-                        analysis.Leader is not { } silent
-                        || snapshot.LinearizableReadAt - silent.Since > NewLeaderIsSilent
-                    )
-                        ? "Reads reach a quorum all the same: a leader works, and only its answers are missing here."
-                        : Impact
-                )
+            () => DescribeNoLeader(analysis)
         );
+    }
+
+    private static string DescribeNoLeader(ClusterAnalysis analysis)
+    {
+        var snapshot = analysis.Snapshot;
+        var members = snapshot.Members.Select(member =>
+            !member.Up ? $"{member.Name} is silent. "
+            : member.Reading?.Raft.Leader is null or 0 ? $"{member.Name} knows no leader. "
+            : $"{member.Name} names a leader that does not answer. "
+        );
+        var impact =
+            snapshot.LinearizableReadUp is true
+            && analysis.NamedLeader is not (null or 0)
+            && (analysis.Leader is not { } silent || snapshot.LinearizableReadAt - silent.Since > NewLeaderIsSilent)
+                ? "Reads reach a quorum all the same: a leader works, and only its answers are missing here."
+                : DescribeImpact(analysis);
+        return $"{string.Concat(members)}{impact}".TrimEnd();
     }
 
     /// <summary>Whether the one member that is polled here knows no leader. One that it names may be dead.</summary>
@@ -238,6 +241,12 @@ internal static class QuorumConditions
                 snapshot.Members.Count(member => member.Up && !Leadership.IsCutOff(snapshot, member)),
                 snapshot.Members.Length
             );
+
+    /// <summary>Nothing where worse is known.</summary>
+    private static string DescribeImpact(ClusterAnalysis analysis) =>
+        analysis.Reads is { Answer: not ClientCan.Yes }
+            ? ""
+            : "Clients can read while the blobnodes run; their writes fail within one to six minutes.";
 
     /// <summary>Not those that were removed from the cluster.</summary>
     /// <param name="peers">Of these, voters that are not watched here are named too.</param>

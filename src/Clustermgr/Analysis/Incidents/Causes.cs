@@ -65,7 +65,7 @@ internal static class Causes
         new(
             "member_hangs",
             MemberCauses.FindHanging,
-            "member_hangs heartbeats_wait scheduler_leader_down proxies_down",
+            "member_hangs heartbeats_wait proxies_down",
             OfClients,
             OfRaft,
             OfHosts
@@ -77,14 +77,7 @@ internal static class Causes
             Never = "restart a blobnode, or set a disk broken: they are well",
             FixedWhen = ClientsWrite,
         },
-        new(
-            "member_vanished",
-            MemberCauses.FindVanished,
-            "heartbeats_wait scheduler_leader_down",
-            OfClients,
-            OfRaft,
-            OfHosts
-        )
+        new("member_vanished", MemberCauses.FindVanished, "heartbeats_wait", OfClients, OfRaft, OfHosts)
         {
             Harm = Harm.LessRedundancy,
             Obstacles = [WriteObstacle.Vanished, WriteObstacle.Canary],

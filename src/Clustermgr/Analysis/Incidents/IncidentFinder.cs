@@ -98,7 +98,11 @@ internal static partial class IncidentFinder
         }
         if (harm >= Harm.ClientsSoon)
         {
-            (harm, whom) = (cause.Harm, cause.Whom);
+            // An earlier cause may have been blamed for all clients. Those without a proxy are hurt by this one too.
+            (harm, whom) =
+                !cause.OnlySeems && explained.Exists(one => one.Name == "proxies_down")
+                    ? DescribeHarm(analysis.Reads, analysis.Reads)
+                    : (cause.Harm, cause.Whom);
         }
         return new(
             cause.Name,
