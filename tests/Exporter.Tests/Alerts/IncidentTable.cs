@@ -1,22 +1,23 @@
 namespace ClustermgrExporter.Tests.Alerts;
 
 /// <summary>Reads incidents.txt, which describes its format.</summary>
-internal static class IncidentTable
+internal static partial class IncidentTable
 {
     private const string Table = "tests/Exporter.Tests/Alerts/incidents.txt";
 
     public static IEnumerable<AlertIncident[]> Sections =>
         Read().GroupBy(row => row.Section, row => row.Incident).Select(section => section.ToArray());
 
-    /// <summary>Incidents that last for hours need not be evaluated four times a minute.</summary>
-    private static AlertIncident Coarser(AlertIncident incident) =>
-        incident.Length > TimeSpan.FromHours(1) && incident.StepSeconds == 15
-            ? incident with
-            {
-                StepSeconds = 60,
-                PollSeconds = 30,
-            }
-            : incident;
+    /// <summary>Incidents that last for hours need not be evaluated four times a minute, and long ones in which raft is
+    /// well need no more polls than scrapes.</summary>
+    private static AlertIncident Coarser(AlertIncident incident, string steps) =>
+        incident.StepSeconds != 15 ? incident
+        : incident.Length > TimeSpan.FromHours(1) ? incident with { StepSeconds = 60, PollSeconds = 30 }
+        : incident.Length > TimeSpan.FromMinutes(15) && !OfRaft().IsMatch(steps) ? incident with { PollSeconds = 15 }
+        : incident;
+
+    [GeneratedRegex(@"\b(kill|hang|vanish|isolate|transfer|remove|learner|voter|peer|fault|gone|exporters?)\b")]
+    private static partial Regex OfRaft();
 
     private static List<(string Section, AlertIncident Incident)> Read()
     {
@@ -35,16 +36,18 @@ internal static class IncidentTable
                 case ['+', ..]:
                     var first = rows[^1].Incident;
                     var also = Create([$"{first.Name}-too", first.Lasts, "", .. columns]);
-                    rows[^1] = (
-                        section,
-                        first with
-                        {
-                            Also = also with { StepSeconds = first.StepSeconds, PollSeconds = first.PollSeconds },
-                        }
-                    );
+                    also =
+                        first.StepSeconds == 15
+                            ? Coarser(also, columns[0])
+                            : also with
+                            {
+                                StepSeconds = first.StepSeconds,
+                                PollSeconds = first.PollSeconds,
+                            };
+                    rows[^1] = (section, first with { Also = also });
                     break;
                 default:
-                    rows.Add((section, Coarser(Create(columns))));
+                    rows.Add((section, Coarser(Create(columns), columns[3])));
                     break;
             }
         }

@@ -86,11 +86,23 @@ public sealed class JsonReaderTests(JsonReaderTests.Exporters exporters) : IClas
     }
 
     /// <summary>Answers as one exporter after the other.</summary>
-    public sealed class Exporters : IDisposable
+    public sealed class Exporters : IAsyncLifetime
     {
         private readonly WireMockServer _server = WireMockServer.Start("http://127.0.0.1:0");
 
-        public void Dispose() => _server.Dispose();
+        /// <summary>On a busy machine the first answer takes longer than status waits.</summary>
+        public async ValueTask InitializeAsync()
+        {
+            _server.Given(Request.Create().WithPath("/")).RespondWith(Response.Create().WithBody("{}"));
+            using var http = new HttpClient { Timeout = Timeout.InfiniteTimeSpan };
+            await http.GetStringAsync(new Uri(_server.Url!), Ct);
+        }
+
+        public ValueTask DisposeAsync()
+        {
+            _server.Dispose();
+            return ValueTask.CompletedTask;
+        }
 
         /// <returns>Its URL.</returns>
         internal string Serve(ApiAnswers answers)

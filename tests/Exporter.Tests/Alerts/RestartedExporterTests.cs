@@ -4,12 +4,12 @@ namespace ClustermgrExporter.Tests.Alerts;
 /// no alert may end or begin again for that.</summary>
 public sealed class RestartedExporterTests
 {
-    /// <summary>Their alerts begin only because the dead have answered this exporter before: a limit in deploy.md.
-    /// </summary>
+    /// <summary>Their alerts begin in time only by what the exporter has seen: see Limits in deploy.md.</summary>
     private static readonly ImmutableArray<string> NeedMemory =
     [
         "the-schedulers-vanish-with-two-members",
         "an-exporter-restarts-while-all-idcs-are-dark",
+        "an-exporter-restarts-long-after-a-member-has-vanished",
     ];
 
     public static TheoryData<string> Watched =>
