@@ -16,7 +16,7 @@ internal static partial class IncidentTable
         : incident.Length > TimeSpan.FromMinutes(15) && !OfRaft().IsMatch(steps) ? incident with { PollSeconds = 15 }
         : incident;
 
-    [GeneratedRegex(@"\b(kill|hang|vanish|isolate|transfer|remove|learner|voter|peer|fault|gone|exporters?)\b")]
+    [GeneratedRegex(@"\b(kill|hang|vanish|isolate|transfer|remove|learner|voter|peer|fault|lose|gone|exporters?)\b")]
     private static partial Regex OfRaft();
 
     private static List<(string Section, AlertIncident Incident)> Read()
