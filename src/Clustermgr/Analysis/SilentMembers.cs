@@ -14,7 +14,10 @@ internal static class SilentMembers
 
     public static bool DelaysHeartbeats(ClusterSnapshot snapshot, MemberRecord member, Silence? silence) =>
         silence == Silence.Hangs
-        || (silence == Silence.Vanished && snapshot.At - member.Since < Thresholds.HeartbeatsWaitFor);
+        || (
+            silence == Silence.Vanished
+            && snapshot.At - (member.RanAt > member.Since ? member.RanAt : member.Since) < Thresholds.HeartbeatsWaitFor
+        );
 
     /// <returns>Null for a member that is not silent, that others hear, or of which that is not known.</returns>
     public static Silence? Judge(ClusterSnapshot snapshot, MemberRecord? leader, MemberRecord member) =>

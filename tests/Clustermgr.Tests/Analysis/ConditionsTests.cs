@@ -252,6 +252,29 @@ public sealed class ConditionsTests
         );
     }
 
+    /// <summary>One that answers nonsense takes heartbeats all the same; one that has ended takes none.</summary>
+    [Theory]
+    [InlineData(Outcome.Invalid, true)]
+    [InlineData(Outcome.Auth, true)]
+    [InlineData(Outcome.Refused, false)]
+    public void HeartbeatsWaitForAMachineThatVanishesLongAfterItsMemberBeganToFail(Outcome before, bool doWait)
+    {
+        var vanished = new Answer<StatReading>(Outcome.Timeout, null, "", Start.AddSeconds(1205), TimeSpan.Zero)
+        {
+            Silence = Silence.Vanished,
+        };
+        var snapshot = Healthy()
+            .Fails(2, before, at: 10)
+            .Fails(2, before, at: 1200)
+            .Apply(2, vanished)
+            .Says(0, Leader(1, 5, [1, 2]), at: 1210);
+
+        Assert.Equal(
+            doWait,
+            ClusterAnalysis.FromSnapshot(snapshot).Conditions.Any(one => one.Name == "heartbeats_wait")
+        );
+    }
+
     /// <summary>The third voter is none of the configured members.</summary>
     [Fact]
     public void WhereNotEveryVoterIsWatchedTheLeaderKnowsTheMargin()

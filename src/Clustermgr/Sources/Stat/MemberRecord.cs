@@ -30,6 +30,9 @@ public sealed record MemberRecord
     /// once too many wait.</summary>
     public Silence? Silence { get; init; }
 
+    /// <summary>When its process last answered, if only with an error; null if it never did.</summary>
+    public DateTimeOffset? RanAt { get; init; }
+
     /// <summary>Since when it has been up, or down, without a break; null before the first poll.</summary>
     public DateTimeOffset? Since { get; init; }
 

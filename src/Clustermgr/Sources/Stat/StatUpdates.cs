@@ -49,6 +49,7 @@ public static class StatUpdates
             ConsecutiveOutcomes = alike,
             ReportedOutcome = turned || alike >= Thresholds.ReportAfterPolls ? answer.Outcome : member.ReportedOutcome,
             Since = turned ? answer.At : member.Since,
+            RanAt = answer.Outcome is Outcome.Refused or Outcome.Timeout or Outcome.Dns ? member.RanAt : answer.At,
         };
         var next =
             now.Outcome == Outcome.OtherCluster
