@@ -9,7 +9,6 @@ public sealed class RestartedExporterTests
     [
         "the-schedulers-vanish-with-two-members",
         "an-exporter-restarts-while-all-idcs-are-dark",
-        "an-exporter-restarts-long-after-a-member-has-vanished",
     ];
 
     public static TheoryData<string> Watched =>
