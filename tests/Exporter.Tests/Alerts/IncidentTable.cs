@@ -8,16 +8,18 @@ internal static partial class IncidentTable
     public static IEnumerable<AlertIncident[]> Sections =>
         Read().GroupBy(row => row.Section, row => row.Incident).Select(section => section.ToArray());
 
-    /// <summary>Incidents that last for hours need not be evaluated four times a minute, and long ones in which raft is
-    /// well need no more polls than scrapes.</summary>
+    /// <summary>Incidents that last for hours need not be evaluated four times a minute, and long ones in which all
+    /// members are well need no more polls than scrapes.</summary>
     private static AlertIncident Coarser(AlertIncident incident, string steps) =>
         incident.StepSeconds != 15 ? incident
         : incident.Length > TimeSpan.FromHours(1) ? incident with { StepSeconds = 60, PollSeconds = 30 }
-        : incident.Length > TimeSpan.FromMinutes(15) && !OfRaft().IsMatch(steps) ? incident with { PollSeconds = 15 }
+        : incident.Length > TimeSpan.FromMinutes(15) && !OfMembers().IsMatch(steps) ? incident with { PollSeconds = 15 }
         : incident;
 
-    [GeneratedRegex(@"\b(kill|hang|vanish|isolate|transfer|remove|learner|voter|peer|fault|lose|gone|exporters?)\b")]
-    private static partial Regex OfRaft();
+    [GeneratedRegex(
+        @"\b(kill|hang|vanish|isolate|transfer|remove|learner|voter|peer|fault|fail|lose|gone|exporters?)\b"
+    )]
+    private static partial Regex OfMembers();
 
     private static List<(string Section, AlertIncident Incident)> Read()
     {
