@@ -34,6 +34,21 @@ public sealed class DashboardTests
         );
     }
 
+    /// <summary>Free space also shrinks when disks break, and nobody writes.</summary>
+    [Theory]
+    [InlineData("fleet")]
+    [InlineData("cluster")]
+    public void HowLongSpaceLastsGoesByTheUsedSpace(string name)
+    {
+        var text = File.ReadAllText(PathOf(GoldenFile.GetRepositoryRoot(), name));
+
+        var compared = Regex
+            .Matches(text, @"(clustermgr_space_\w+)\{[^}]*\} offset")
+            .Select(one => one.Groups[1].Value);
+
+        Assert.Equal(["clustermgr_space_used_bytes"], compared);
+    }
+
     [Fact]
     public void TheFirstScreenOfAClusterAnswersTheFiveQuestions()
     {

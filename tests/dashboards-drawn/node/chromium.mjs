@@ -62,11 +62,7 @@ export class Chromium {
   /** Takes a PNG screenshot; scale 0.5 is half as wide. */
   async picture(width, height, scale = 1) {
     const clip = { x: 0, y: 0, width, height, scale };
-    const { data } = await this.#send('Page.captureScreenshot', {
-      format: 'png',
-      clip,
-      captureBeyondViewport: true,
-    });
+    const { data } = await this.#send('Page.captureScreenshot', { format: 'png', clip });
     return Buffer.from(data, 'base64');
   }
 

@@ -44,11 +44,12 @@ export function opened(dashboard) {
 
 let root;
 
-/** Tables measure themselves and are drawn again, plots come with the next frame: until all is there and still. */
+/** Tables measure themselves and are drawn again, plots come with the next frame: until all is there and still.
+ *  Returns the panels that stay blank. */
 async function settled(panels) {
   const awaited = { table: '[role=columnheader]', timeseries: '.uplot canvas' };
   const missing = () =>
-    panels.some(({ panel, frames, error }) => {
+    panels.filter(({ panel, frames, error }) => {
       if (!awaited[panel.type] || error || isEmpty(frames)) return false;
       const element = document.querySelector(`[data-panel="${panel.id}"]`);
       return !element?.querySelector(awaited[panel.type]) && !element?.querySelector('[data-part=error]');
@@ -56,11 +57,12 @@ async function settled(panels) {
   let quiet = 0;
   const observer = new MutationObserver(() => (quiet = 0));
   observer.observe(document.body, { subtree: true, childList: true, attributes: true, characterData: true });
-  for (let tries = 0; tries < 300 && (quiet < 6 || missing()); tries++) {
+  for (let tries = 0; tries < 300 && (quiet < 6 || missing().length > 0); tries++) {
     await new Promise((resolve) => setTimeout(resolve, 100));
     quiet++;
   }
   observer.disconnect();
+  return missing();
 }
 
 window.draw = async (dashboard, { mode, expand, ...asked }) => {
@@ -156,7 +158,8 @@ window.draw = async (dashboard, { mode, expand, ...asked }) => {
     </ThemeContext.Provider>,
   );
   await document.fonts.ready;
-  await settled(panels);
+  const blank = await settled(panels);
   const errors = [...document.querySelectorAll('[data-part=error]')].map((error) => error.textContent.slice(0, 300));
+  errors.push(...blank.map(({ panel }) => `${panel.title} stays blank`));
   return { width: Width + 2 * Margin, height: lowest + 2 * Margin, errors };
 };
