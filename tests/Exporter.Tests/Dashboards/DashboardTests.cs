@@ -26,6 +26,7 @@ public sealed class DashboardTests
         Assert.Equal($"clustermgr-{name}", Text(dashboard.Json, "uid"));
         Assert.Equal(39, dashboard.Json["schemaVersion"]!.GetValue<int>());
         Assert.False(dashboard.Json.ContainsKey("id"), "an id is valid in one Grafana only");
+        Assert.Distinct(dashboard.Panels.Select(panel => panel["id"]!.GetValue<int>()));
         Assert.False(dashboard.Json["editable"]!.GetValue<bool>());
         Assert.InRange(new FileInfo(PathOf(GoldenFile.GetRepositoryRoot(), name)).Length, 1, MostBytes);
         Assert.Equal(
