@@ -11,6 +11,13 @@ internal sealed record AlertIncident(string Name, string Lasts, string[] Raises,
 
     public double PollSeconds { get; init; } = 5;
 
+    /// <summary>Whether no switch changes and every member answers, so that one read of the switches in five minutes
+    /// finds what ten would.</summary>
+    public bool SwitchesRest { get; init; }
+
+    /// <summary>The same for disks, services and schedulers.</summary>
+    public bool StorageRests { get; init; }
+
     /// <summary>Number of members in the exporters' configuration.</summary>
     public int Members { get; init; } = 3;
 

@@ -16,6 +16,9 @@ internal static partial class IncidentTable
         : incident.Length > TimeSpan.FromMinutes(15) && !OfMembers().IsMatch(steps) ? incident with { PollSeconds = 15 }
         : incident;
 
+    [GeneratedRegex(@"\b(switch|unread)\b")]
+    private static partial Regex OfSwitches();
+
     [GeneratedRegex(
         @"\b(kill|hang|vanish|isolate|transfer|remove|learner|voter|peer|fault|fail|lose|gone|exporters?)\b"
     )]
@@ -67,6 +70,7 @@ internal static partial class IncidentTable
         )
         {
             JustBelow = alerts.FirstOrDefault(alert => alert[0] == '<')?[1..],
+            SwitchesRest = !OfMembers().IsMatch(columns[3]) && !OfSwitches().IsMatch(columns[3]),
         };
         return Words(columns.ElementAtOrDefault(4) ?? "").Aggregate(incident, Set);
     }

@@ -13,25 +13,27 @@ internal sealed class InputSeries(TimeSpan interval)
     public int Scrapes { get; private set; }
 
     /// <param name="samples">Values by series, which is name{labels} as on the page.</param>
-    public void Add(IReadOnlyDictionary<string, string> samples)
+    public void Add(IEnumerable<KeyValuePair<string, string>> samples)
     {
-        foreach (var (series, runs) in _runs)
-        {
-            if (runs[^1].Value is not null && !samples.ContainsKey(series))
-            {
-                runs.Add(new SeriesRun(Scrapes, null));
-            }
-        }
+        var present = new HashSet<List<SeriesRun>>(_runs.Count);
         foreach (var (series, value) in samples)
         {
             if (!_runs.TryGetValue(series, out var runs))
             {
                 _runs.Add(string.Intern(series), runs = []);
             }
+            if (!present.Add(runs))
+            {
+                throw new ArgumentException($"{series} comes twice", nameof(samples));
+            }
             if (runs.Count == 0 || runs[^1].Value != value)
             {
                 runs.Add(new SeriesRun(Scrapes, string.Intern(value)));
             }
+        }
+        foreach (var runs in _runs.Values.Where(runs => runs[^1].Value is not null && !present.Contains(runs)))
+        {
+            runs.Add(new SeriesRun(Scrapes, null));
         }
         Scrapes++;
     }

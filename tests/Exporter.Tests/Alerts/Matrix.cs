@@ -9,8 +9,7 @@ internal static class Matrix
     public const string Other = "other";
 
     private static readonly ConcurrentDictionary<string, Lazy<InputSeries>> Inputs = new();
-    private static readonly ConcurrentDictionary<(string, double, double, string), Lazy<InputSeries>> HealthyInputs =
-        new();
+    private static readonly ConcurrentDictionary<string, Lazy<InputSeries>> HealthyInputs = new();
     private static readonly ConcurrentDictionary<string, Lazy<AlertTimeline>> Timelines = new();
     private static readonly ConcurrentDictionary<string, Web.ApiAnswers> Answers = new();
 
@@ -55,40 +54,38 @@ internal static class Matrix
     public static AlertTimeline Timeline(AlertIncident incident) =>
         Timelines.GetOrAdd(incident.Name, _ => new(() => Input(incident).Evaluate(Rules))).Value;
 
-    /// <summary>A healthy cluster that is watched in the same way for the same time.</summary>
-    public static InputSeries Well(AlertIncident like) =>
-        HealthyInputs
-            .GetOrAdd(
-                (GetHealthyLength(like), like.StepSeconds, like.PollSeconds, like.LabelsClash is null ? "" : like.Name),
-                _ =>
-                    new(() =>
-                        IncidentRun.Play(
-                            new AlertIncident("well", GetHealthyLength(like), [], _ => { })
-                            {
-                                StepSeconds = like.StepSeconds,
-                                PollSeconds = like.PollSeconds,
-                                LabelsClash = like.LabelsClash,
-                            },
-                            ExporterPlacement.Central,
-                            Other,
-                            options =>
-                                options with
-                                {
-                                    BlobnodesPerIdc = 25,
-                                    DisksPerBlobnode = 6,
-                                    Seed = 9,
-                                    // Its figures stay, and 450 disks take a while to count.
-                                    RefreshInterval = TimeSpan.FromMinutes(5),
-                                }
-                        )
-                    )
-            )
-            .Value;
+    /// <summary>A healthy cluster that is polled and scraped in the same way, for the same time or longer.</summary>
+    public static InputSeries Well(AlertIncident like)
+    {
+        var longest = like.LabelsClash is not null
+            ? like
+            : Incidents
+                .All.Where(other => (other.StepSeconds, other.PollSeconds) == (like.StepSeconds, like.PollSeconds))
+                .Where(other => other.LabelsClash is null)
+                .MaxBy(other => other.Length)!;
+        return HealthyInputs.GetOrAdd(longest.Name, _ => new(() => PlayHealthy(longest))).Value;
+    }
 
-    /// <summary>Incidents share the healthy cluster, which may last longer than they do.</summary>
-    private static string GetHealthyLength(AlertIncident like) =>
-        like.StepSeconds >= 300 ? $"{Math.Ceiling(like.Length.TotalHours / 25) * 25}:00:00"
-        : like.Length <= TimeSpan.FromHours(1) ? "1:00:00"
-        : like.Length <= TimeSpan.FromHours(2) ? "2:00:00"
-        : "10:00:00";
+    private static InputSeries PlayHealthy(AlertIncident like) =>
+        IncidentRun.Play(
+            new AlertIncident("well", like.Lasts, [], _ => { })
+            {
+                StepSeconds = like.StepSeconds,
+                PollSeconds = like.PollSeconds,
+                LabelsClash = like.LabelsClash,
+                SwitchesRest = true,
+                StorageRests = true,
+            },
+            ExporterPlacement.Central,
+            Other,
+            options =>
+                options with
+                {
+                    BlobnodesPerIdc = 25,
+                    DisksPerBlobnode = 6,
+                    Seed = 9,
+                    // Its figures stay, and 450 disks take a while to count.
+                    RefreshInterval = TimeSpan.FromHours(1),
+                }
+        );
 }
