@@ -17,6 +17,9 @@ case $kind in
 esac
 . tests/checks.sh
 
+# The analyzer for native code takes a third of the build. tests/release.sh runs it, and builds the native program.
+export EnableAotAnalyzer=false EnableTrimAnalyzer=false EnableSingleFileAnalyzer=false
+
 # One project is built after the other, which leaves a processor free.
 start formatting check_format
 if [ "$kind" = quick ]; then
@@ -28,7 +31,9 @@ else
   check "programs that the tests use" install_programs promtool=prometheus amtool=prometheus-alertmanager chromium=chromium || finish
   check "build, with warnings as errors" "${short_lived[@]}" dotnet build Exporter.sln -c Release -v minimal || finish
   DOTNET_TieredPGO=0 start Clustermgr.Tests run_tests Clustermgr.Tests
-  start Exporter.Tests run_tests Exporter.Tests -trait- Run=release -maxThreads 1.5x # some of them wait
+  # Without a delay: the runtime would optimize nothing for as long as tests call new code, which is a minute.
+  DOTNET_TC_CallCountingDelayMs=0 DOTNET_TC_CallCountThreshold=800 \
+    start Exporter.Tests run_tests Exporter.Tests -trait- Run=release -maxThreads 1.5x # some of them wait
   DOTNET_TieredPGO=0 start Exporter.EndToEnd run_tests Exporter.EndToEnd -trait Run=always
 fi
 check "formatting" await formatting

@@ -16,7 +16,8 @@ internal static partial class IncidentTable
         : incident.Length > TimeSpan.FromMinutes(15) && !OfMembers().IsMatch(steps) ? incident with { PollSeconds = 15 }
         : incident;
 
-    [GeneratedRegex(@"\b(switch|unread)\b")]
+    /// <summary>What changes a switch, or keeps it from being read.</summary>
+    [GeneratedRegex(@"\b(switch|unread|kill|hang|vanish|isolate|transfer|remove|fault|fail|lose|gone)\b")]
     private static partial Regex OfSwitches();
 
     [GeneratedRegex(
@@ -70,7 +71,7 @@ internal static partial class IncidentTable
         )
         {
             JustBelow = alerts.FirstOrDefault(alert => alert[0] == '<')?[1..],
-            SwitchesRest = !OfMembers().IsMatch(columns[3]) && !OfSwitches().IsMatch(columns[3]),
+            SwitchesRest = !OfSwitches().IsMatch(columns[3]),
         };
         return Words(columns.ElementAtOrDefault(4) ?? "").Aggregate(incident, Set);
     }

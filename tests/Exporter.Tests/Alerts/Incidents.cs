@@ -171,6 +171,7 @@ internal static class Incidents
         new($"scenario-{scenario.Name}{often}", lasts, raises, story => scenario.Play(story.Cluster))
         {
             Shape = options => scenario.Configure(options with { FirstLeader = null }),
+            PollSeconds = scenario.RepeatEvery is null ? 15 : 5, // what comes once lasts for minutes
             VolumeScan = scenario.Name == "volume-at-risk" ? TimeSpan.FromMinutes(1) : TimeSpan.Zero,
         };
 

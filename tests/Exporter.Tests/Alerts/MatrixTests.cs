@@ -48,7 +48,7 @@ public sealed class MatrixTests
     public void EvaluatedByItselfAClusterRaisesTheSame(string name) =>
         Assert.Equal(
             $"{Matrix.Timeline(Incidents.Named(name))}",
-            $"{Matrix.Input(Incidents.Named(name)).EvaluateApart(Matrix.Rules)}"
+            $"{Matrix.Alone(Incidents.Named(name)).EvaluateApart(Matrix.Rules)}"
         );
 
     [Fact]

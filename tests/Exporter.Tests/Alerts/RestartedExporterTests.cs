@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+
 namespace ClustermgrExporter.Tests.Alerts;
 
 /// <summary>The exporter is restarted while alerts are pending, and while they fire: it forgets what it has seen, and
@@ -10,6 +12,9 @@ public sealed class RestartedExporterTests
         "the-schedulers-vanish-with-two-members",
         "an-exporter-restarts-while-all-idcs-are-dark",
     ];
+
+    /// <summary>An incident with one alert has the same restarts in both tests.</summary>
+    private static readonly ConcurrentDictionary<string, InputSeries> Played = new();
 
     public static TheoryData<string> Watched =>
         Incidents.SelectSample(incident =>
@@ -27,7 +32,7 @@ public sealed class RestartedExporterTests
         var incident = Incidents.Named(name);
         var whole = Matrix.Timeline(incident);
 
-        var restarted = Restarted(incident, whole).Evaluate(Matrix.Rules);
+        var restarted = Restarted(incident, whole).Beside(Matrix.Well(incident)).Evaluate(Matrix.Rules);
 
         AssertSame(whole, restarted);
     }
@@ -58,12 +63,16 @@ public sealed class RestartedExporterTests
 
     private static InputSeries Restarted(AlertIncident incident, AlertTimeline whole)
     {
-        return IncidentRun.Play(incident with { Tell = Tell }).Beside(Matrix.Well(incident));
+        var restarts = GetRestarts(incident, whole).ToList();
+        return Played.GetOrAdd(
+            $"{incident.Name} {string.Join(' ', restarts)}",
+            _ => IncidentRun.Play(incident with { Tell = Tell })
+        );
 
         void Tell(IncidentRun story)
         {
             incident.Tell(story);
-            foreach (var at in GetRestarts(incident, whole))
+            foreach (var at in restarts)
             {
                 story.At($"{at.TotalSeconds}", () => story.Watchers.ForEach(watcher => watcher.Restart()));
             }
