@@ -1,29 +1,12 @@
 namespace ClustermgrExporter.Tests.Alerts;
 
 /// <summary>Reads incidents.txt, which describes its format.</summary>
-internal static partial class IncidentTable
+internal static class IncidentTable
 {
     private const string Table = "tests/Exporter.Tests/Alerts/incidents.txt";
 
     public static IEnumerable<AlertIncident[]> Sections =>
         Read().GroupBy(row => row.Section, row => row.Incident).Select(section => section.ToArray());
-
-    /// <summary>Incidents that last for hours need not be evaluated four times a minute, and long ones in which all
-    /// members are well need no more polls than scrapes.</summary>
-    private static AlertIncident Coarser(AlertIncident incident, string steps) =>
-        incident.StepSeconds != 15 ? incident
-        : incident.Length > TimeSpan.FromHours(1) ? incident with { StepSeconds = 60, PollSeconds = 30 }
-        : incident.Length > TimeSpan.FromMinutes(15) && !OfMembers().IsMatch(steps) ? incident with { PollSeconds = 15 }
-        : incident;
-
-    /// <summary>What changes a switch, or keeps it from being read.</summary>
-    [GeneratedRegex(@"\b(switch|unread|kill|hang|vanish|isolate|transfer|remove|fault|fail|lose|gone)\b")]
-    private static partial Regex OfSwitches();
-
-    [GeneratedRegex(
-        @"\b(kill|hang|vanish|isolate|transfer|remove|learner|voter|peer|fault|fail|lose|gone|exporters?)\b"
-    )]
-    private static partial Regex OfMembers();
 
     private static List<(string Section, AlertIncident Incident)> Read()
     {
@@ -44,7 +27,7 @@ internal static partial class IncidentTable
                     var also = Create([$"{first.Name}-too", first.Lasts, "", .. columns]);
                     also =
                         first.StepSeconds == 15
-                            ? Coarser(also, columns[0])
+                            ? IncidentPace.Coarser(also, columns[0])
                             : also with
                             {
                                 StepSeconds = first.StepSeconds,
@@ -53,7 +36,7 @@ internal static partial class IncidentTable
                     rows[^1] = (section, first with { Also = also });
                     break;
                 default:
-                    rows.Add((section, Coarser(Create(columns), columns[3])));
+                    rows.Add((section, IncidentPace.Coarser(Create(columns), columns[3])));
                     break;
             }
         }
@@ -71,7 +54,8 @@ internal static partial class IncidentTable
         )
         {
             JustBelow = alerts.FirstOrDefault(alert => alert[0] == '<')?[1..],
-            SwitchesRest = !OfSwitches().IsMatch(columns[3]),
+            SwitchesRest = IncidentPace.LeavesSwitches(columns[3]),
+            StorageRests = IncidentPace.LeavesStorage(columns[3]),
         };
         return Words(columns.ElementAtOrDefault(4) ?? "").Aggregate(incident, Set);
     }

@@ -1,0 +1,20 @@
+using ClustermgrExporter.Tests.Alerting;
+using ClustermgrExporter.Tests.Explored;
+
+[assembly: TestCollectionOrderer(typeof(IncidentsFirst))]
+
+namespace ClustermgrExporter.Tests.Support;
+
+/// <summary>Starts the classes first that play the most incidents.</summary>
+public sealed class IncidentsFirst()
+    : SlowestFirst(
+        typeof(MatrixTests),
+        typeof(JsonReaderTests),
+        typeof(ExploredTests),
+        typeof(VariantTests),
+        typeof(SendingTests),
+        typeof(RestartedExporterTests),
+        typeof(IncidentTests),
+        typeof(PromtoolTests),
+        typeof(EndingAlertTests)
+    );
