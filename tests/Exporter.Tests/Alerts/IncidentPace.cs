@@ -5,25 +5,27 @@ namespace ClustermgrExporter.Tests.Alerts;
 internal static partial class IncidentPace
 {
     /// <summary>Incidents that last for hours need not be evaluated four times a minute, and long ones in which all
-    /// members are well need no more polls than scrapes.</summary>
+    /// members answer need no more polls than scrapes.</summary>
     public static AlertIncident Coarser(AlertIncident incident, string steps) =>
         incident.StepSeconds != 15 ? incident
         : incident.Length > TimeSpan.FromHours(1) ? incident with { StepSeconds = 60, PollSeconds = 30 }
-        : incident.Length > TimeSpan.FromMinutes(15) && !OfMembers().IsMatch(steps) ? incident with { PollSeconds = 15 }
+        : incident.Length >= TimeSpan.FromMinutes(10) && !OfAnswers().IsMatch(steps)
+            ? incident with
+            {
+                PollSeconds = 15,
+            }
         : incident;
 
     /// <summary>Whether no step changes a switch, or keeps it from being read.</summary>
-    public static bool LeavesSwitches(string steps) => !OfSwitches().IsMatch(steps);
+    public static bool LeavesSwitches(string steps) => !OfSwitches().IsMatch(steps) && !OfAnswers().IsMatch(steps);
 
     /// <summary>Whether each step is about the figures of raft, or about an exporter.</summary>
     public static bool LeavesStorage(string steps) => steps.Split(';').All(OfRaftOrExporters().IsMatch);
 
-    [GeneratedRegex(
-        @"\b(kill|hang|vanish|isolate|transfer|remove|learner|voter|peer|fault|fail|lose|gone|exporters?)\b"
-    )]
-    private static partial Regex OfMembers();
+    [GeneratedRegex(@"\b(kill|hang|vanish|isolate|transfer|remove|fault|fail|lose|gone)\b")]
+    private static partial Regex OfAnswers();
 
-    [GeneratedRegex(@"\b(switch|unread|kill|hang|vanish|isolate|transfer|remove|fault|fail|lose|gone)\b")]
+    [GeneratedRegex(@"\b(switch|unread)\b")]
     private static partial Regex OfSwitches();
 
     [GeneratedRegex(@"\b(peer|learner|voter|start|apply|stat raft_status|certificate|exporters?)\b")]
