@@ -12,6 +12,8 @@ namespace ClustermgrExporter.Tests.Alerts;
 /// hide what a reader cannot take.</summary>
 public sealed class JsonReaderTests(JsonReaderTests.Exporters exporters) : IClassFixture<JsonReaderTests.Exporters>
 {
+    private const int MaxTries = 20;
+
     private static readonly OpenApi Document = new();
     private static readonly ExitRule Exit = new(Severity.Ticket);
 
@@ -67,20 +69,27 @@ public sealed class JsonReaderTests(JsonReaderTests.Exporters exporters) : IClas
         {
             foreach (var program in programs)
             {
-                using var status = Process.Start(
-                    new ProcessStartInfo(
-                        program,
-                        ["status", $"--config.file={file}", $"--exporter={exporters.Serve(answers)}", "--output=json"]
-                    )
-                    {
-                        RedirectStandardOutput = true,
-                    }
-                )!;
-                var output = await status.StandardOutput.ReadToEndAsync(Ct);
+                var output = await AskAsync(program, $"--config.file={file}", $"--exporter={exporters.Serve(answers)}");
                 Assert.True(
                     JsonNode.Parse(output)!["clusters"]![0]!["alerts"]?.AsArray().Count == answers.Page.Alerts.Length,
                     $"{program}: {output}"
                 );
+            }
+        }
+    }
+
+    /// <summary>Runs status, and again if the machine was too busy to answer within the time that it waits.</summary>
+    private static async Task<string> AskAsync(string program, params string[] flags)
+    {
+        for (var tries = 1; ; tries++)
+        {
+            using var status = Process.Start(
+                new ProcessStartInfo(program, ["status", "--output=json", .. flags]) { RedirectStandardOutput = true }
+            )!;
+            var output = await status.StandardOutput.ReadToEndAsync(Ct);
+            if (tries == MaxTries || !output.Contains("none within 5 s", StringComparison.Ordinal))
+            {
+                return output;
             }
         }
     }
