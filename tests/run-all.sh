@@ -31,7 +31,7 @@ else
   check "programs that the tests use" install_programs promtool=prometheus amtool=prometheus-alertmanager chromium=chromium || finish
   check "build, with warnings as errors" "${short_lived[@]}" dotnet build Exporter.sln -c Release -v minimal || finish
   DOTNET_TieredPGO=0 start Clustermgr.Tests run_tests Clustermgr.Tests
-  # Without a delay: the runtime would optimize nothing for as long as tests call new code, which is a minute.
+  # By default the runtime puts off optimizing for as long as tests call new code, which is about a minute.
   DOTNET_TC_CallCountingDelayMs=0 DOTNET_TC_CallCountThreshold=800 \
     start Exporter.Tests run_tests Exporter.Tests -trait- Run=release -maxThreads 1.5x # some of them wait
   DOTNET_TieredPGO=0 start Exporter.EndToEnd run_tests Exporter.EndToEnd -trait Run=always
