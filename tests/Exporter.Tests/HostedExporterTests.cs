@@ -41,14 +41,12 @@ public sealed class HostedExporterTests
             ),
         };
 
-        var page = "";
-        for (var waited = 0; waited < 300 && page.Split('\n').Count(IsUp) < 3; waited++)
+        await Wait.UntilAsync(async () =>
         {
-            await Task.Delay(TimeSpan.FromMilliseconds(100), Ct);
-            page = await http.GetStringAsync($"{group}/clustermgr/metrics", Ct);
-        }
+            var page = await http.GetStringAsync($"{group}/clustermgr/metrics", Ct);
+            return page.Split('\n').Count(IsUp) == 3;
+        });
 
-        Assert.Equal(3, page.Split('\n').Count(IsUp));
         Assert.Equal("mine", await http.GetStringAsync("/mine", Ct));
         Assert.Contains(
             "\"prod-z0\"",
@@ -103,10 +101,7 @@ public sealed class HostedExporterTests
 
         using var host = builder.Build();
         await host.StartAsync(Ct);
-        while (!lines.Any(line => line.StartsWith("gone: ", StringComparison.Ordinal)))
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(20), Ct);
-        }
+        await Wait.UntilAsync(() => lines.Any(line => line.StartsWith("gone: ", StringComparison.Ordinal)));
         await host.StopAsync(Ct);
     }
 

@@ -92,19 +92,10 @@ public sealed class WebConfigWatchTests : IDisposable
             web: WebConfigReader.Load(File, _time).Config
         );
 
-    private async Task ChangedAsync(string said)
+    private Task ChangedAsync(string said)
     {
         _log.Clear();
-        for (var i = 0; i < 500; i++)
-        {
-            _time.Advance(FileWatcher.Interval);
-            await Task.Delay(10, Ct);
-            if (_log.Lines.Contains(said))
-            {
-                return;
-            }
-        }
-        Assert.Fail($"not logged: {said}");
+        return Wait.UntilAsync(() => _log.Lines.Contains(said), () => _time.Advance(FileWatcher.Interval), said);
     }
 
     private static async Task<(HttpStatusCode, HttpStatusCode)> AskAsync(

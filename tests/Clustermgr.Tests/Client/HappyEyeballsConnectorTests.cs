@@ -24,7 +24,7 @@ public sealed class HappyEyeballsConnectorTests
         Assert.Equal(["10.0.0.1"], _tried);
         _time.Advance(HappyEyeballsConnector.AttemptDelay - TimeSpan.FromMilliseconds(1));
         Assert.Equal(["10.0.0.1"], _tried);
-        await StepAsync(connecting, TimeSpan.FromMilliseconds(1), 1);
+        _time.Advance(TimeSpan.FromMilliseconds(1));
         Assert.Equal("10.0.0.2", ((Made)await Bounded(connecting)).Address);
         _tried.Clear();
         Assert.Equal("10.0.0.2", ((Made)await Bounded(ConnectAsync("10.0.0.1", "10.0.0.2"))).Address);
@@ -60,8 +60,10 @@ public sealed class HappyEyeballsConnectorTests
             9998,
             deadline.Token
         );
-        await StepAsync(connecting, TimeSpan.FromMilliseconds(100), 10);
-        Assert.Equal(2, _tried.Count);
+        _time.Advance(HappyEyeballsConnector.AttemptDelay);
+        await Wait.UntilAsync(() => _tried.Count == 2);
+        _time.Advance(TimeSpan.FromSeconds(1));
+        Assert.False(connecting.IsCompleted);
         await deadline.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Bounded(connecting));
         Assert.Empty(_made);
@@ -112,16 +114,6 @@ public sealed class HappyEyeballsConnectorTests
 
     private Task<Stream> ConnectAsync(params string[] addresses) =>
         _race.ConnectAsync("name", [.. addresses.Select(IPAddress.Parse)], 9998, Ct);
-
-    /// <summary>Advances the clock in steps, since the code that waits for it may run on another thread.</summary>
-    private async Task StepAsync(Task until, TimeSpan step, int least)
-    {
-        for (var i = 0; i < least || (_tried.Count < 2 && !until.IsCompleted && i < 200); i++)
-        {
-            _time.Advance(step);
-            await Task.Delay(5, Ct);
-        }
-    }
 
     private async Task<Stream> ConnectAsync(IPEndPoint address, CancellationToken ct)
     {

@@ -23,10 +23,7 @@ public sealed class NameResolverTests : AskingTests
             .ToList();
 
         Assert.Equal(Outcome.Ok, (await Bounded(Client(server.Url, http: http).GetStatAsync(Ct))).Outcome);
-        while (_lookups.Count < NameResolver.MaxLookups)
-        {
-            await Task.Delay(10, Ct); // the lookups begin on other threads
-        }
+        await Wait.UntilAsync(() => _lookups.Count >= NameResolver.MaxLookups); // they begin on other threads
         Assert.DoesNotContain(named, asking => asking.IsCompleted);
         Clock.Advance(TimeSpan.FromSeconds(3));
 
@@ -168,13 +165,5 @@ public sealed class NameResolverTests : AskingTests
         return _names.ResolveAsync(host, Ct);
     }
 
-    private async Task WaitForAsync(string host)
-    {
-        using var bound = CancellationTokenSource.CreateLinkedTokenSource(Ct);
-        bound.CancelAfter(TimeSpan.FromSeconds(30));
-        while (!_lookups.ContainsKey(host))
-        {
-            await Task.Delay(1, bound.Token);
-        }
-    }
+    private Task WaitForAsync(string host) => Wait.UntilAsync(() => _lookups.ContainsKey(host));
 }

@@ -221,7 +221,7 @@ public sealed class CanaryTests : IDisposable
         _access.Writing = written.Task;
         var trying = _canary.TryAsync(Ct);
         _clock.Advance(TimeSpan.FromSeconds(10));
-        await Eventually(() => Tries.Put.Last?.Error == "no answer within 10 s");
+        await Wait.UntilAsync(() => Tries.Put.Last?.Error == "no answer within 10 s");
 
         written.SetResult(
             new(HttpStatusCode.InternalServerError)
@@ -302,14 +302,6 @@ public sealed class CanaryTests : IDisposable
                 new CodeModePolicies([.. modes.Select(mode => new CodeModePolicy(CodeMode.Find(mode), 0, 1 << 20))])
             )
         );
-
-    private static async Task Eventually(Func<bool> isTrue)
-    {
-        while (!isTrue())
-        {
-            await Task.Delay(5, Ct);
-        }
-    }
 
     private sealed class RecordingHandler(HttpMessageHandler inner) : DelegatingHandler(inner)
     {

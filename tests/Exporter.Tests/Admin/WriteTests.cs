@@ -233,10 +233,7 @@ public sealed class WriteTests
             SetRequest,
             stop.Token
         );
-        while (cluster.Simulated.WritesReceived == 0)
-        {
-            await Task.Delay(10, Ct);
-        }
+        await Wait.UntilAsync(() => cluster.Simulated.WritesReceived > 0);
         await stop.CancelAsync();
         Assert.Equal(new WriteReply(WriteOutcome.Unknown, "stopped while it waited for the answer"), await sending);
     }

@@ -19,7 +19,7 @@ public sealed class AlertmanagerSenderTests
         await using var server = Server(() => RawServer.Response(200, ""));
         await using var sender = CreateSender(server.Url);
         Evaluate(sender, [.. Enumerable.Range(0, 130).Select(i => Message($"{i}"))]);
-        await HoldsAsync(() => Counts.GetValueOrDefault("ok") == 130);
+        await Wait.UntilAsync(() => Counts.GetValueOrDefault("ok") == 130);
         Assert.Equal([64, 64, 2], _bodies.Select(body => JsonNode.Parse(body)!.AsArray().Count));
         var first = JsonNode.Parse(_bodies.First())![0]!;
         Assert.Equal("0", first["labels"]!["alertname"]!.GetValue<string>());
@@ -42,8 +42,8 @@ public sealed class AlertmanagerSenderTests
         await using var server = Server(() => RawServer.Response(sick ? status : 200, "", header));
         await using var sender = CreateSender(server.Url);
         Evaluate(sender, Message("a"));
-        await HoldsAsync(() => !_log.Lines.IsEmpty);
-        await HoldsAsync(() => Counts.ContainsKey(outcome));
+        await Wait.UntilAsync(() => !_log.Lines.IsEmpty);
+        await Wait.UntilAsync(() => Counts.ContainsKey(outcome));
         var warning = Assert.Single(_log.Lines);
         Assert.StartsWith(
             $"Warning: alerts do not reach {sender.Name}: HTTP {status}",
@@ -76,7 +76,7 @@ public sealed class AlertmanagerSenderTests
         await using var server = Server(() => RawServer.Response(bad ? 400 : 200, ""));
         await using var sender = CreateSender(server.Url);
         Evaluate(sender, Message("bad"));
-        await HoldsAsync(() => Counts.GetValueOrDefault("dropped") == 1);
+        await Wait.UntilAsync(() => Counts.GetValueOrDefault("dropped") == 1);
         Assert.Equal(
             $"Warning: alerts do not reach {sender.Name}: HTTP 400; it may keep the valid ones; all that still fire are sent again in a minute",
             Assert.Single(_log.Lines)
@@ -93,9 +93,9 @@ public sealed class AlertmanagerSenderTests
         await using var server = Server(() => down ? null : RawServer.Response(200, ""));
         await using var sender = CreateSender(server.Url);
         Evaluate(sender, Message("over"));
-        await HoldsAsync(() => Counts.GetValueOrDefault("refused") >= 1);
+        await Wait.UntilAsync(() => Counts.GetValueOrDefault("refused") >= 1);
         Evaluate(sender, Message("fires", "old"));
-        await HoldsAsync(() => Counts.GetValueOrDefault("refused") >= 2);
+        await Wait.UntilAsync(() => Counts.GetValueOrDefault("refused") >= 2);
         down = false;
         await EvaluateUntilAsync(sender, () => Counts.GetValueOrDefault("ok") >= 1, Message("fires", "new"));
         Assert.DoesNotContain("over", _bodies.Last(), StringComparison.Ordinal);
@@ -115,10 +115,10 @@ public sealed class AlertmanagerSenderTests
         await using var second = CreateSender(well.Url);
         Evaluate(first, Message("a"));
         Evaluate(second, Message("a"));
-        await HoldsAsync(() => Counts.GetValueOrDefault("ok") == 1 && hung.Connections == 1);
+        await Wait.UntilAsync(() => Counts.GetValueOrDefault("ok") == 1 && hung.Connections == 1);
         Evaluate(first, Message("a")); // one request at a time
         _time.Advance(TimeSpan.FromSeconds(10));
-        await HoldsAsync(() => Counts.GetValueOrDefault("timeout") == 1);
+        await Wait.UntilAsync(() => Counts.GetValueOrDefault("timeout") == 1);
         Assert.InRange(hung.Connections, 1, 2); // the next one may have begun
         Assert.Contains(_log.Lines, line => line.Contains("no answer within 10 s", StringComparison.Ordinal));
     }
@@ -140,7 +140,7 @@ public sealed class AlertmanagerSenderTests
         );
         await using var sender = CreateSender(first.Port, () => [second, IPAddress.Loopback]);
         Evaluate(sender, Message("a"));
-        await HoldsAsync(() => hung.Connections == 1 && Counts.GetValueOrDefault("ok") == 1);
+        await Wait.UntilAsync(() => hung.Connections == 1 && Counts.GetValueOrDefault("ok") == 1);
         await EvaluateUntilAsync(sender, () => Counts.GetValueOrDefault("ok") == 2, Message("a"), Message("b"));
         Assert.Equal((1, 1), (hung.Connections, Counts.Count(count => count.Key is "ok" or "timeout")));
         Assert.Equal(2, _bodies.Count);
@@ -157,7 +157,7 @@ public sealed class AlertmanagerSenderTests
         IPAddress[] addresses = [IPAddress.Loopback, second];
         await using var sender = CreateSender(first.Port, () => addresses);
         Evaluate(sender, Message("a"));
-        await HoldsAsync(() => late.Count == 1 && _bodies.Count == 1);
+        await Wait.UntilAsync(() => late.Count == 1 && _bodies.Count == 1);
         addresses = [IPAddress.Loopback];
         await EvaluateUntilAsync(sender, () => _bodies.Count == 2);
         addresses = [IPAddress.Loopback, second];
@@ -183,7 +183,7 @@ public sealed class AlertmanagerSenderTests
         });
         await using var sender = CreateSender(slow.Url);
         Evaluate(sender, Message("a"));
-        await HoldsAsync(() => Counts.GetValueOrDefault("timeout") >= 1);
+        await Wait.UntilAsync(() => Counts.GetValueOrDefault("timeout") >= 1);
     }
 
     /// <summary>If it no longer resolves, the last addresses stay in use.</summary>
@@ -197,7 +197,7 @@ public sealed class AlertmanagerSenderTests
             () => known ? [IPAddress.Loopback] : throw new SocketException((int)SocketError.HostNotFound)
         );
         Evaluate(sender, Message("a"));
-        await HoldsAsync(() => Counts.GetValueOrDefault("dns") == 1);
+        await Wait.UntilAsync(() => Counts.GetValueOrDefault("dns") == 1);
         known = true;
         await EvaluateUntilAsync(sender, () => Counts.GetValueOrDefault("ok") == 1, Message("a"));
         known = false;
@@ -210,12 +210,11 @@ public sealed class AlertmanagerSenderTests
         var names = new NameResolver(_ => new TaskCompletionSource<IPAddress[]>().Task);
         await using var sender = CreateSender(new AlertmanagerConfig(new Uri("http://am.example:9093/")), names);
         Evaluate(sender, Message("a"));
-        for (var i = 0; i < 300 && !Counts.ContainsKey("timeout"); i++)
-        {
-            _time.Advance(TimeSpan.FromSeconds(1));
-            await Task.Delay(10, Ct);
-        }
-        Assert.Contains(_log.Lines, line => line.Contains("no answer within 10 s", StringComparison.Ordinal));
+        await Wait.UntilAsync(
+            () => _log.Lines.Any(line => line.Contains("no answer within 10 s", StringComparison.Ordinal)),
+            () => _time.Advance(TimeSpan.FromSeconds(1))
+        );
+        await Wait.UntilAsync(() => Counts.ContainsKey("timeout"));
     }
 
     [Fact]
@@ -235,7 +234,7 @@ public sealed class AlertmanagerSenderTests
         await using var bearer = CreateSender(config with { Login = new(null, new Secret("token")) });
         Evaluate(basic, Message("a"));
         Evaluate(bearer, Message("a"));
-        await HoldsAsync(() => heads.Count == 2);
+        await Wait.UntilAsync(() => heads.Count == 2);
         Assert.All(heads, head => Assert.StartsWith("POST /am/api/v2/alerts ", head, StringComparison.Ordinal));
         Assert.Contains(heads, head => head.Contains("Authorization: Bearer token", StringComparison.Ordinal));
         var login = Convert.ToBase64String(Encoding.UTF8.GetBytes("x:pass:word"));
@@ -277,15 +276,8 @@ public sealed class AlertmanagerSenderTests
     private void Send(AlertmanagerSender sender, AlertMessage[] alerts) =>
         sender.Send(new(alerts.ToDictionary(alert => alert.Key), _now, AlertHarness.Start.AddSeconds(_now)));
 
-    private async Task EvaluateUntilAsync(AlertmanagerSender sender, Func<bool> holds, params AlertMessage[] alerts)
-    {
-        for (var i = 0; i < 3000 && !holds(); i++)
-        {
-            Send(sender, alerts);
-            await Task.Delay(10, Ct);
-        }
-        Assert.True(holds());
-    }
+    private Task EvaluateUntilAsync(AlertmanagerSender sender, Func<bool> holds, params AlertMessage[] alerts) =>
+        Wait.UntilAsync(holds, () => Send(sender, alerts));
 
     private RawServer Server(Func<string?> answer) => Server(answer, _bodies);
 
@@ -316,13 +308,4 @@ public sealed class AlertmanagerSenderTests
             false,
             "http://exporter/?cluster=a"
         );
-
-    private static async Task HoldsAsync(Func<bool> holds)
-    {
-        for (var i = 0; i < 3000 && !holds(); i++)
-        {
-            await Task.Delay(10, Ct);
-        }
-        Assert.True(holds());
-    }
 }

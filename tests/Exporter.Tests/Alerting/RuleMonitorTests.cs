@@ -96,13 +96,6 @@ public sealed class RuleMonitorTests : IDisposable
             base.CreateTimer(given => ThreadPool.QueueUserWorkItem(_ => callback(given)), state, dueTime, period);
     }
 
-    private async Task TurnUntilAsync(Func<bool> holds)
-    {
-        for (var i = 0; i < 3000 && !holds(); i++)
-        {
-            _time.Advance(TimeSpan.FromSeconds(1));
-            await Task.Delay(5, Ct);
-        }
-        Assert.True(holds());
-    }
+    private Task TurnUntilAsync(Func<bool> holds) =>
+        Wait.UntilAsync(holds, () => _time.Advance(TimeSpan.FromSeconds(1)));
 }

@@ -51,7 +51,7 @@ public sealed class MemberDiscoveryTests : IAsyncDisposable
         _dns["a"] = Answer("a", 1, 2, 7);
         _dns["b"] = Answer("b", 5);
         Turn(30);
-        await HoldsAsync(() => _applied == 1);
+        await Wait.UntilAsync(() => _applied == 1);
         Assert.Contains("Information: dns+http://b:9998 stands for 10.0.0.5:9998", _log.Lines);
         Assert.Equal(["10.0.0.1:9998", "10.0.0.2:9998", "10.0.0.7:9998", "10.0.0.5:9998"], await ExpandAsync("a", "b"));
         Turn(30);
@@ -65,7 +65,7 @@ public sealed class MemberDiscoveryTests : IAsyncDisposable
         _dns["cm"] = Answer("cm", 1, 2);
         await ExpandAsync("cm");
         _dns["cm"] = DnsAnswer.FromFailure("no DNS server answers in time");
-        await HoldsAsync(() =>
+        await Wait.UntilAsync(() =>
         {
             Turn(30);
             return _asked.Count > 5;
@@ -80,7 +80,7 @@ public sealed class MemberDiscoveryTests : IAsyncDisposable
             _log.Lines.Where(line => line.StartsWith("Warning", StringComparison.Ordinal))
         );
         _dns["cm"] = Answer("cm", 1, 2);
-        await HoldsAsync(() =>
+        await Wait.UntilAsync(() =>
         {
             Turn(30);
             return _discovery.Failing == 0;
@@ -107,7 +107,7 @@ public sealed class MemberDiscoveryTests : IAsyncDisposable
         _dns["hangs"] = Answer("hangs", 9);
         _hanging["hangs"].SetResult();
         await LoggedAsync("Information: dns+http://hangs:9998 stands for 10.0.0.9:9998");
-        await HoldsAsync(() => _applied == 1);
+        await Wait.UntilAsync(() => _applied == 1);
         Assert.Equal(["10.0.0.1:9998", "10.0.0.9:9998"], await ExpandAsync("good", "hangs"));
     }
 
@@ -128,7 +128,7 @@ public sealed class MemberDiscoveryTests : IAsyncDisposable
         await AskedAsync("cm", 3);
         Assert.Empty(_servers);
         Turn(30);
-        await HoldsAsync(() => _applied == 1); // their current answer is applied
+        await Wait.UntilAsync(() => _applied == 1); // their current answer is applied
     }
 
     [Fact]
@@ -142,7 +142,7 @@ public sealed class MemberDiscoveryTests : IAsyncDisposable
         _dns["b"] = Answer("b", 1, 2);
         Turn(30);
         await LoggedAsync("Information: dns+http://b:9998 stands for 10.0.0.1:9998, 10.0.0.2:9998");
-        await HoldsAsync(() => _discovery.Failing == 1);
+        await Wait.UntilAsync(() => _discovery.Failing == 1);
         Assert.Equal(["a:9998", "10.0.0.1:9998", "10.0.0.2:9998"], await ExpandAsync("a", "b"));
     }
 
@@ -210,16 +210,8 @@ public sealed class MemberDiscoveryTests : IAsyncDisposable
 
     private void Turn(int seconds) => _time.Advance(TimeSpan.FromSeconds(seconds));
 
-    private Task AskedAsync(string name, int times) => HoldsAsync(() => _asked.Count(asked => asked == name) == times);
+    private Task AskedAsync(string name, int times) =>
+        Wait.UntilAsync(() => _asked.Count(asked => asked == name) == times);
 
-    private Task LoggedAsync(string line) => HoldsAsync(() => _log.Lines.Contains(line));
-
-    private static async Task HoldsAsync(Func<bool> holds)
-    {
-        for (var i = 0; i < 3000 && !holds(); i++)
-        {
-            await Task.Delay(10, TestContext.Current.CancellationToken);
-        }
-        Assert.True(holds());
-    }
+    private Task LoggedAsync(string line) => Wait.UntilAsync(() => _log.Lines.Contains(line));
 }

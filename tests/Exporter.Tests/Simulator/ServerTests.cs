@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using ClustermgrSimulator.Faults;
 
 namespace ClustermgrExporter.Tests.Simulator;
@@ -6,8 +5,6 @@ namespace ClustermgrExporter.Tests.Simulator;
 /// <summary>The simulated members on real sockets, where a client sees more than the answers.</summary>
 public sealed class ServerTests : IAsyncLifetime
 {
-    private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(10);
-
     private readonly SimulatedCluster _cluster = new(
         new SimulatorOptions
         {
@@ -17,7 +14,7 @@ public sealed class ServerTests : IAsyncLifetime
         TimeProvider.System
     );
 
-    private readonly HttpClient _client = new() { Timeout = MaxWait };
+    private readonly HttpClient _client = new();
     private SimulatorServer _server = null!;
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
@@ -66,13 +63,7 @@ public sealed class ServerTests : IAsyncLifetime
             Assert.IsType<SocketException>(refused.InnerException).SocketErrorCode
         );
         _cluster.Start(2);
-        var waited = Stopwatch.StartNew();
-        while (!_cluster.Members[1].Listening)
-        {
-            Assert.True(waited.Elapsed < MaxWait, "the member did not listen again");
-            await Task.Delay(10, Ct);
-        }
-        Assert.Contains("\"node_id\":2,", await _client.GetStringAsync(Stat(2), Ct), StringComparison.Ordinal);
+        await Wait.UntilAsync(() => AnswersAsync(2));
     }
 
     [Fact]
@@ -85,15 +76,15 @@ public sealed class ServerTests : IAsyncLifetime
         Assert.False(connecting.IsCompleted);
 
         _cluster.Start(2);
-        Assert.Contains("\"node_id\":2,", await _client.GetStringAsync(Stat(2), Ct), StringComparison.Ordinal);
+        await Wait.UntilAsync(() => AnswersAsync(2));
     }
 
     [Fact]
     public async Task AMemberKilledWhileItHangsResetsWhoWaits()
     {
         _cluster.Hang(3);
-        var waiting = _client.GetStringAsync(Stat(3), Ct);
-        await Task.Delay(200, Ct);
+        var waiting = _client.PostAsync(new Uri(Url(3), "/config/set"), null, Ct);
+        await Wait.UntilAsync(() => _cluster.WritesReceived > 0);
         _cluster.Kill(3);
         var reset = await Assert.ThrowsAsync<HttpRequestException>(() => waiting);
         Assert.Equal(SocketError.ConnectionReset, Assert.IsType<SocketException>(Innermost(reset)).SocketErrorCode);
@@ -150,6 +141,20 @@ public sealed class ServerTests : IAsyncLifetime
     private Uri Url(ulong member) => _server.GetUrls(_cluster)[member];
 
     private Uri Stat(ulong member) => new(Url(member), "/stat");
+
+    /// <summary>The port of a member opens a moment after the cluster says that it listens.</summary>
+    private async Task<bool> AnswersAsync(ulong member)
+    {
+        try
+        {
+            var body = await _client.GetStringAsync(Stat(member), Ct);
+            return body.Contains($"\"node_id\":{member},", StringComparison.Ordinal);
+        }
+        catch (HttpRequestException e) when (e.HttpRequestError == HttpRequestError.ConnectionError)
+        {
+            return false;
+        }
+    }
 
     private static Exception Innermost(Exception e) => e.InnerException is { } inner ? Innermost(inner) : e;
 }

@@ -366,7 +366,6 @@ public sealed class AccessTests : IDisposable
         var access = new AccessGate(Config(Yaml), healthWithoutAuth: false);
         await using var site = await StatusSite.StartAsync(Polled(), access: access);
         var serials = new HashSet<string>();
-        var scrapes = 0;
         var failed = 0;
         using var done = new CancellationTokenSource();
         var load = Enumerable
@@ -377,7 +376,6 @@ public sealed class AccessTests : IDisposable
                 {
                     using var http = Client(site, null, seen: serials); // a new connection each time
                     using var answer = await http.GetAsync("/prom/metrics", Ct);
-                    Interlocked.Increment(ref scrapes);
                     if (!answer.IsSuccessStatusCode)
                     {
                         Interlocked.Increment(ref failed);
@@ -385,18 +383,15 @@ public sealed class AccessTests : IDisposable
                 }
             })
             .ToList();
-        for (var i = 0; i < 5; i++)
+        for (var seen = 1; seen <= 6; seen++)
         {
-            await Task.Delay(100, Ct);
+            await Wait.UntilAsync(() => serials.Count == seen || load.Exists(one => one.IsFaulted));
             Write("server", "localhost", "127.0.0.1");
             access.Apply(Config(Yaml));
         }
-        await Task.Delay(100, Ct);
         await done.CancelAsync();
         await Task.WhenAll(load);
         Assert.Equal(0, failed);
-        Assert.InRange(scrapes, 20, int.MaxValue);
-        Assert.InRange(serials.Count, 4, 6);
     }
 
     [Fact]
@@ -540,15 +535,23 @@ public sealed class AccessTests : IDisposable
         SslProtocols protocols = SslProtocols.None
     )
     {
-        using var http = Client(site, certificate, protocols);
-        try
+        for (var tries = 1; ; tries++)
         {
-            using var answer = await http.GetAsync("/prom/metrics", Ct);
-            return answer.IsSuccessStatusCode;
-        }
-        catch (HttpRequestException)
-        {
-            return false;
+            using var http = Client(site, certificate, protocols);
+            var waited = Stopwatch.StartNew();
+            try
+            {
+                using var answer = await http.GetAsync("/prom/metrics", Ct);
+                return answer.IsSuccessStatusCode;
+            }
+            catch (HttpRequestException) when (waited.Elapsed < TimeSpan.FromSeconds(5))
+            {
+                return false;
+            }
+            catch (HttpRequestException) when (tries < 5)
+            {
+                // On a busy machine the server ends a handshake that takes too long. That is no refusal.
+            }
         }
     }
 

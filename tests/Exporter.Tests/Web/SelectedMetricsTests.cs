@@ -75,16 +75,16 @@ public sealed class SelectedMetricsTests
             Config = new ExporterConfig { Clusters = [PollingFixture.Cluster("prod", "abc")] },
         };
         polled.Members.Instead = (_, _, ct) => polled.Members.HangAsync(ct);
-        await using var site = await StatusSite.StartAsync(polled, seconds: 0);
+        await using var site = await StatusSite.StartAsync(polled, seconds: 0.1);
+        bool IsProbeWaiting() => polled.Clock.NextDue - polled.Clock.GetUtcNow() <= TimeSpan.FromMilliseconds(50);
+        Assert.False(IsProbeWaiting());
         var waiting = site.GetAsync("/probe?cluster=prod", ("X-Prometheus-Scrape-Timeout-Seconds", "2"));
-        await Task.Delay(100, Ct);
+        await Wait.UntilAsync(IsProbeWaiting);
         Assert.False(waiting.IsCompleted);
         // The clock stops at the scrape's timeout, before that of the poll (3 s).
-        for (var i = 0; i < 20; i++)
-        {
-            site.Polled.Run(0.1);
-            await Task.Delay(5, Ct);
-        }
+        polled.Run(1.9);
+        await Wait.UntilAsync(() => waiting.IsCompleted || IsProbeWaiting());
+        polled.Run(0.1);
         using var answer = await waiting.WaitAsync(TimeSpan.FromSeconds(30), Ct);
         Assert.Contains("probe_success 0", await answer.Content.ReadAsStringAsync(Ct), StringComparison.Ordinal);
     }

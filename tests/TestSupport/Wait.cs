@@ -1,0 +1,37 @@
+using System.Diagnostics;
+using System.Runtime.CompilerServices;
+using Xunit;
+
+namespace ClustermgrExporter.Tests.Support;
+
+/// <summary>Waits for what other threads do.</summary>
+public static class Wait
+{
+    /// <summary>Only a test that fails waits this long.</summary>
+    private static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(2);
+
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(10);
+
+    /// <param name="meanwhile">Called after each look that was in vain, for instance to advance a clock.</param>
+    public static Task UntilAsync(
+        Func<bool> holds,
+        Action? meanwhile = null,
+        [CallerArgumentExpression(nameof(holds))] string what = ""
+    ) => UntilAsync(() => Task.FromResult(holds()), meanwhile, what);
+
+    /// <inheritdoc cref="UntilAsync(Func{bool}, Action, string)"/>
+    public static async Task UntilAsync(
+        Func<Task<bool>> holds,
+        Action? meanwhile = null,
+        [CallerArgumentExpression(nameof(holds))] string what = ""
+    )
+    {
+        var waited = Stopwatch.StartNew();
+        while (!await holds())
+        {
+            Assert.True(waited.Elapsed < MaxWait, $"waited in vain for {what}");
+            meanwhile?.Invoke();
+            await Task.Delay(Pause);
+        }
+    }
+}
