@@ -45,13 +45,14 @@ public sealed class LiveAlertsTests(LiveIncidents incidents) : IClassFixture<Liv
     }
 
     [Fact]
-    public async Task AClusterThatIsDownAltogetherPagesOnceThatItsCanaryCannotWrite()
+    public async Task AClusterThatIsDownAltogetherPagesOnce()
     {
         AlertChain.Need();
 
         var incident = await incidents.Blind.WaitAsync(Ct);
 
-        incidents.PagedOnceFor(incident, "ClientsCannotWrite");
+        // Which comes first depends on when the canary tried last.
+        incidents.PagedOnceFor(incident, "ClientsCannotWrite", "ClusterBlind");
     }
 
     [Fact]

@@ -83,12 +83,12 @@ public sealed class LiveIncidents : IAsyncLifetime
     internal async Task AllEndedAsync() =>
         await ((Task)Task.WhenAll(QuorumLost, NoLeader, Blind)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
-    /// <summary>Asserts one group, one page with only this alert during the fault, and one notification of its
-    /// end.</summary>
-    internal void PagedOnceFor(LiveIncident incident, string alert)
+    /// <summary>Asserts one group, one page with only one of these alerts during the fault, and one notification of
+    /// its end.</summary>
+    internal void PagedOnceFor(LiveIncident incident, params string[] oneOf)
     {
         var heard = Chain.Receiver.Of(AlertChain.Pages, incident.Cluster);
-        Assert.Equal([alert], incident.Page.FiringAlerts);
+        Assert.Contains(Assert.Single(incident.Page.FiringAlerts), oneOf);
         // During the recovery an inhibited alert may outlast the inhibiting one by an evaluation, and be sent if a
         // group is due at that moment.
         Assert.Equal([incident.Page], heard.Where(one => one.At < incident.Mended));
@@ -96,7 +96,7 @@ public sealed class LiveIncidents : IAsyncLifetime
         Assert.Equal(incident.Resolved, heard[^1]);
         Assert.Single(heard.Select(one => one.GroupKey).Distinct());
         // Alertmanager may list alerts as ended that were inhibited all the time.
-        Assert.Contains(incident.Resolved.Alerts, ended => ended.Name == alert);
+        Assert.Contains(incident.Resolved.Alerts, ended => oneOf.Contains(ended.Name));
         // None of its tickets is due this early.
         Assert.DoesNotContain(
             Chain.Receiver.All,
