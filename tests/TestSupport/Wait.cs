@@ -12,7 +12,7 @@ public static class Wait
 
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(10);
 
-    /// <param name="meanwhile">Called after each look that was in vain, for instance to advance a clock.</param>
+    /// <param name="meanwhile">Runs after each failed check, for example to advance a clock.</param>
     public static Task UntilAsync(
         Func<bool> holds,
         Action? meanwhile = null,
@@ -29,7 +29,7 @@ public static class Wait
         var waited = Stopwatch.StartNew();
         while (!await holds())
         {
-            Assert.True(waited.Elapsed < MaxWait, $"waited in vain for {what}");
+            Assert.True(waited.Elapsed < MaxWait, $"timed out waiting for {what}");
             meanwhile?.Invoke();
             await Task.Delay(Pause);
         }

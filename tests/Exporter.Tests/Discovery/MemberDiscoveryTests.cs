@@ -65,11 +65,7 @@ public sealed class MemberDiscoveryTests : IAsyncDisposable
         _dns["cm"] = Answer("cm", 1, 2);
         await ExpandAsync("cm");
         _dns["cm"] = DnsAnswer.FromFailure("no DNS server answers in time");
-        await Wait.UntilAsync(() =>
-        {
-            Turn(30);
-            return _asked.Count > 5;
-        });
+        await Wait.UntilAsync(() => _asked.Count > 5, () => Turn(30));
         Assert.Equal(1, _discovery.Failing);
         Assert.Equal(["10.0.0.1:9998", "10.0.0.2:9998"], await ExpandAsync("cm"));
         Assert.Equal(
@@ -80,11 +76,7 @@ public sealed class MemberDiscoveryTests : IAsyncDisposable
             _log.Lines.Where(line => line.StartsWith("Warning", StringComparison.Ordinal))
         );
         _dns["cm"] = Answer("cm", 1, 2);
-        await Wait.UntilAsync(() =>
-        {
-            Turn(30);
-            return _discovery.Failing == 0;
-        });
+        await Wait.UntilAsync(() => _discovery.Failing == 0, () => Turn(30));
         Assert.Contains("Information: dns+http://cm:9998 resolves again", _log.Lines);
         Assert.Equal((0, 0), (_discovery.Failing, _applied));
     }

@@ -392,6 +392,7 @@ public sealed class AccessTests : IDisposable
         await done.CancelAsync();
         await Task.WhenAll(load);
         Assert.Equal(0, failed);
+        Assert.InRange(serials.Count, 6, 7); // the last one may not have been seen
     }
 
     [Fact]

@@ -76,6 +76,7 @@ public sealed class SelectedMetricsTests
         };
         polled.Members.Instead = (_, _, ct) => polled.Members.HangAsync(ct);
         await using var site = await StatusSite.StartAsync(polled, seconds: 0.1);
+        // A probe that waits checks every 50 ms; no other timer is due so soon.
         bool IsProbeWaiting() => polled.Clock.NextDue - polled.Clock.GetUtcNow() <= TimeSpan.FromMilliseconds(50);
         Assert.False(IsProbeWaiting());
         var waiting = site.GetAsync("/probe?cluster=prod", ("X-Prometheus-Scrape-Timeout-Seconds", "2"));
