@@ -68,6 +68,27 @@ public sealed class IncidentTests
         GoldenFile.AssertMatches($"tests/Exporter.Tests/Golden/incidents/{cause}.txt", story.ToString());
     }
 
+    [Fact]
+    public void AnIdcWhoseHeartbeatsWaitIsNotCalledDead()
+    {
+        var (silent, blamed) = (new SortedSet<string>(), new SortedSet<string>());
+
+        IncidentRun.Play(
+            Incidents.Named("an-idc-is-dark-and-another-one-seems-so"),
+            watch: (_, analysis) =>
+            {
+                var blobnodes = analysis.Snapshot.Services.Services.GetValueOrDefault(ServiceRecord.Blobnode);
+                silent.UnionWith(blobnodes?.Counts.Where(idc => idc.Online == 0).Select(idc => idc.Idc) ?? []);
+                blamed.UnionWith(
+                    analysis.Incidents.Where(one => one.Cause == "idc_down").SelectMany(one => one.Subjects)
+                );
+            }
+        );
+
+        Assert.Equal(["z0", "z2"], silent);
+        Assert.Equal(["z0"], blamed);
+    }
+
     /// <summary>A title that was shortened is translated up to its colon.</summary>
     private static IEnumerable<string> ListWords(Incident incident) =>
         [

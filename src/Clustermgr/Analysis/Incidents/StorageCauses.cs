@@ -6,7 +6,9 @@ internal static class StorageCauses
     public static IEnumerable<Fault> FindDeadIdcs(ClusterAnalysis analysis)
     {
         var blobnodes = analysis.Snapshot.Services.Services.GetValueOrDefault(ServiceRecord.Blobnode);
-        var dead = GetDeadIdcs(blobnodes);
+        // While heartbeats wait for a member, all hosts of a live IDC may seem silent. Its proxies still answer.
+        var dead = GetDeadIdcs(blobnodes)
+            .RemoveAll(idc => analysis.Holds("heartbeats_wait") && !analysis.Holds("proxies_down", idc: idc));
         return dead.IsEmpty
             ? []
             :
