@@ -158,6 +158,7 @@ public sealed class NightTests
         {
             await Task.Delay(rest, Ct);
         }
+        await Task.WhenAll(nights.Select(night => night.ReadLastSummaryAsync()));
         var mended = TimeProvider.System.GetUtcNow();
         mend();
         await Task.WhenAll(nights.Select(night => night.AwaitEndAsync(mended)));
@@ -175,6 +176,7 @@ public sealed class NightTests
     {
         private Notification? _page;
         private Notification? _end;
+        private string _lastSummary = "";
 
         private List<Notification> Heard => HeardPages.Select(watch.Pages.Skip(before));
 
@@ -182,6 +184,19 @@ public sealed class NightTests
         {
             _page = await WaitAsync(() => Heard.FirstOrDefault(one => one.Firing), incident.Limit);
             await watch.RestartAsync(incident.Restarted, Ct);
+        }
+
+        public async Task ReadLastSummaryAsync()
+        {
+            if (incident.Page is not null)
+            {
+                var alerts = await watch.Alertmanager.AnnotationsAsync($"Clustermgr{incident.Page}", Ct);
+                _lastSummary = string.Join(
+                    '\n',
+                    alerts.Select(alert => alert["summary"]).Order(StringComparer.Ordinal)
+                );
+                Tell($"{watch}: first \"{_page?.Alerts[0].Annotations["summary"]}\", last \"{_lastSummary}\"");
+            }
         }
 
         public async Task AwaitEndAsync(DateTimeOffset mended)
@@ -232,6 +247,10 @@ public sealed class NightTests
             {
                 yield return $"{watch}: {words}\n{other}: {others}";
             }
+            if (_lastSummary.Length == 0 || _lastSummary != other._lastSummary)
+            {
+                yield return $"{watch}: at last \"{_lastSummary}\", {other}: \"{other._lastSummary}\"";
+            }
         }
 
         public string Describe(DateTimeOffset mended) =>
@@ -244,7 +263,8 @@ public sealed class NightTests
 
         public override string ToString() => $"{watch}";
 
-        /// <summary>Writes that fail soon at one look may have failed by the next.</summary>
+        /// <summary>Writes that fail soon at one look may have failed by the next. The last summaries, read at one
+        /// time, must agree in this too.</summary>
         private static string GetWords(Notification page) =>
             string.Join(
                     '\n',

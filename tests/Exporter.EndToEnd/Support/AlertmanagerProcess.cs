@@ -85,8 +85,18 @@ internal sealed partial class AlertmanagerProcess : IAsyncDisposable
     }
 
     /// <summary>Labels of each firing alert of a name.</summary>
-    public async Task<ImmutableArray<ImmutableDictionary<string, string>>> LabelsAsync(
+    public Task<ImmutableArray<ImmutableDictionary<string, string>>> LabelsAsync(string alert, CancellationToken ct) =>
+        ReadAsync(alert, "labels", ct);
+
+    /// <summary>What each firing alert of a name says by now. A change of it is not notified.</summary>
+    public Task<ImmutableArray<ImmutableDictionary<string, string>>> AnnotationsAsync(
         string alert,
+        CancellationToken ct
+    ) => ReadAsync(alert, "annotations", ct);
+
+    private async Task<ImmutableArray<ImmutableDictionary<string, string>>> ReadAsync(
+        string alert,
+        string part,
         CancellationToken ct
     ) =>
         [
@@ -94,7 +104,7 @@ internal sealed partial class AlertmanagerProcess : IAsyncDisposable
                 .Parse(await _http.GetStringAsync($"/api/v2/alerts?active=true&filter=alertname=%22{alert}%22", ct))!
                 .AsArray()
                 .Select(one =>
-                    one!["labels"]!
+                    one![part]!
                         .AsObject()
                         .ToImmutableDictionary(label => label.Key, label => label.Value!.GetValue<string>())
                 ),

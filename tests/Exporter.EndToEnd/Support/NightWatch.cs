@@ -27,6 +27,8 @@ internal sealed class NightWatch : IAsyncDisposable
     /// <summary>Null without Prometheus.</summary>
     public AlertChain? Chain { get; private set; }
 
+    public AlertmanagerProcess Alertmanager => Chain?.Alertmanager ?? _alertmanager!;
+
     public IReadOnlyList<Notification> Pages => (Chain?.Receiver ?? _receiver!).Of(AlertChain.Pages, _cluster);
 
     public static async Task<NightWatch> StartCentralAsync(LocalCluster cluster, string name, CancellationToken ct)
@@ -92,7 +94,7 @@ internal sealed class NightWatch : IAsyncDisposable
                 await Chain.Prometheus.RestartAsync(ct);
                 break;
             case RestartedProgram.Alertmanager:
-                await (Chain?.Alertmanager ?? _alertmanager!).RestartAsync(ct);
+                await Alertmanager.RestartAsync(ct);
                 break;
             default:
                 await EndExportersAsync();
