@@ -27,6 +27,38 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
     }
 
     [Fact]
+    public async Task WhoTypesKeepsTheFieldWhileANoticeComesAndGoes()
+    {
+        await using var opened = await chromium.OpenAsync(thousand.Root);
+        await opened.GoAsync("?q=prod");
+        var page = opened.Page;
+        await page.RouteAsync(
+            "**/?q=prod-",
+            async route =>
+            {
+                var response = await route.FetchAsync();
+                var html = await response.TextAsync();
+                const string List = "<div class=\"list\"";
+                var body = html.Replace(
+                    List,
+                    $"<p class=\"notice\" id=\"added\">Look.</p>\n{List}",
+                    StringComparison.Ordinal
+                );
+                await route.FulfillAsync(new() { Response = response, Body = body });
+            }
+        );
+
+        await page.Keyboard.PressAsync("/");
+        await page.Keyboard.TypeAsync("prod-");
+        await Assertions.Expect(page.Locator("#added")).ToBeVisibleAsync();
+        await Assertions.Expect(page.Locator("#q")).ToBeFocusedAsync();
+        await page.Keyboard.TypeAsync("disk");
+        await Assertions.Expect(page.Locator("#shown")).ToHaveTextAsync("1 of 1,000 clusters");
+        await Assertions.Expect(page.Locator("#added")).ToHaveCountAsync(0);
+        await Assertions.Expect(page.Locator("#q")).ToBeFocusedAsync();
+    }
+
+    [Fact]
     public async Task TheKeyboardAloneFindsOpensAndLeavesACluster()
     {
         await using var opened = await chromium.OpenAsync(thousand.Root);

@@ -37,7 +37,7 @@ internal static class ListView
         var rows = found[first..last].Select(one => ListRow.Render(one, words));
         return Markup.From(
             $"""
-            <div class="list">
+            <div class="list" data-key="list">
             <div class="head"><h1 tabindex="-1">Clusters</h1>{Summary(clusters)}</div>
             {Search(query, FormatCount(first, last, found.Length, clusters.Length))}
             <table class="cards clusters" role="table"><caption class="spoken">Clusters</caption>
