@@ -226,17 +226,19 @@ public sealed class NightTests
             return faults.Select(fault => $"{watch}: {fault}");
         }
 
-        /// <summary>An exporter beside each member pages at the same time as a central one, and with the same
-        /// words.</summary>
+        /// <summary>The alert of an exporter beside each member fires at the same time as that of a central one, and
+        /// with the same words. Its page may wait for group_interval, since the group of the last incident lives on.
+        /// </summary>
         public IEnumerable<string> Compare(Night other)
         {
             if (_page is null || other._page is null)
             {
                 yield break;
             }
-            if ((_page.At - other._page.At).Duration() > SameTime)
+            var (fired, otherFired) = (GetFiredAt(_page), GetFiredAt(other._page));
+            if ((fired - otherFired).Duration() > SameTime)
             {
-                yield return $"{watch}: paged at {_page.At:T}, {other}: at {other._page.At:T}";
+                yield return $"{watch}: fired at {fired:T}, {other}: at {otherFired:T}";
             }
             // The evidence at the end may have grown between two looks.
             var (words, others) = (GetWords(_page), GetWords(other._page));
@@ -256,12 +258,15 @@ public sealed class NightTests
         public string Describe(DateTimeOffset mended) =>
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"{watch}: {(_page is null ? "no page" : $"{string.Join(", ", _page.FiringAlerts)} after {(_page.At - began).TotalSeconds:0} s")}, "
+                $"{watch}: {(_page is null ? "no page" : $"{string.Join(", ", _page.FiringAlerts)} after {(_page.At - began).TotalSeconds:0} s (fired after {(GetFiredAt(_page) - began).TotalSeconds:0} s)")}, "
                     + $"{incident.Restarted} restarted, "
                     + $"{(_end is null ? "no end" : $"end {(_end.At - mended).TotalSeconds:0} s after it was mended")}"
             );
 
         public override string ToString() => $"{watch}";
+
+        private static DateTimeOffset GetFiredAt(Notification page) =>
+            page.Alerts.Where(alert => alert.Firing).Min(alert => alert.FiredAt);
 
         /// <summary>Writes that fail soon at one look may have failed by the next. The last summaries, read at one
         /// time, must agree in this too.</summary>

@@ -35,7 +35,10 @@ internal sealed record Notification(
                         alert["status"]!.GetValue<string>() == "firing",
                         Texts(alert["labels"]!),
                         Texts(alert["annotations"]!)
-                    )),
+                    )
+                    {
+                        FiredAt = alert["startsAt"]!.GetValue<DateTimeOffset>(),
+                    }),
             ]
         );
 
@@ -52,7 +55,10 @@ internal sealed record NotifiedAlert(
     bool Firing,
     ImmutableDictionary<string, string> Labels,
     ImmutableDictionary<string, string> Annotations
-);
+)
+{
+    public DateTimeOffset FiredAt { get; init; }
+}
 
 internal static class AlertNames
 {
