@@ -38,7 +38,10 @@ public sealed class EssentialTests(Chromium chromium)
 
         await Assertions.Expect(opened.Page.Locator("h1")).ToHaveTextAsync("demo");
         await Assertions.Expect(opened.Page.Locator(".verdict.good")).ToHaveTextAsync("healthy");
-        await Assertions.Expect(opened.Page.Locator("main")).ToContainTextAsync("MemberAuthRefused");
+        // A slow machine misses the first round of the scenario, and waits three minutes for the next.
+        await Assertions
+            .Expect(opened.Page.Locator("main"))
+            .ToContainTextAsync("MemberAuthRefused", new() { Timeout = (float)AlertChain.Patience.TotalMilliseconds });
         opened.AssertQuiet();
     }
 
