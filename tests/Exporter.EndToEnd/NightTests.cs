@@ -99,7 +99,7 @@ public sealed class NightTests
                 return () => cluster.SetService("PROXY", online: true, "z0");
             },
             "ProxiesDown",
-            TimeSpan.FromMinutes(3),
+            TimeSpan.FromMinutes(4), // three until it fires, and group_interval
             RestartedProgram.Alertmanager
         ),
         new(
