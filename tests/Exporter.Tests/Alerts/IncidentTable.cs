@@ -43,7 +43,7 @@ internal static class IncidentTable
         return rows;
     }
 
-    private static AlertIncident Create(string[] columns)
+    public static AlertIncident Create(string[] columns)
     {
         var alerts = Words(columns[2]);
         var incident = new AlertIncident(

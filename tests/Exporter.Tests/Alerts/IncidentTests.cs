@@ -89,6 +89,34 @@ public sealed class IncidentTests
         Assert.Equal(["z0"], blamed);
     }
 
+    [Fact]
+    public void AMemberThatIsCutOffIsStartedOnlyAfterItWasStopped()
+    {
+        var advised = new SortedSet<string>();
+
+        IncidentRun.Play(
+            IncidentTable.Create([
+                "cut-off-and-needed",
+                "6:00",
+                "",
+                "2:00 isolate 2; 4:11 vanish 1",
+                "leader=3 refresh=300",
+            ]) with
+            {
+                StepSeconds = 5,
+                PollSeconds = 5,
+            },
+            watch: (_, analysis) =>
+                advised.UnionWith(
+                    analysis
+                        .Incidents.Where(one => one.Cause == "member_cut_off")
+                        .Select(one => string.Join(' ', one.Advice.Select(step => step.Deed)))
+                )
+        );
+
+        Assert.Equal(["ConnectMember", "StopMember ConnectMember StartMember"], advised);
+    }
+
     /// <summary>A title that was shortened is translated up to its colon.</summary>
     private static IEnumerable<string> ListWords(Incident incident) =>
         [

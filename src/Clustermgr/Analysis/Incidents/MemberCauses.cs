@@ -99,14 +99,10 @@ internal static class MemberCauses
                 Of(
                     member,
                     $"{member} is cut off from the others",
-                    [
-                        // Without the others it would cost the quorum.
-                        .. analysis is { Leader.Up: true, QuorumMargin: >= 0 }
-                            ? [new(Deed.StopMember, member)]
-                            : ImmutableArray<Advice>.Empty,
-                        new(Deed.ConnectMember, member),
-                        new(Deed.StartMember, member),
-                    ]
+                    // Without the others, stopping it would cost the quorum.
+                    analysis is { Leader.Up: true, QuorumMargin: >= 0 }
+                        ? [new(Deed.StopMember, member), new(Deed.ConnectMember, member), new(Deed.StartMember, member)]
+                        : [new(Deed.ConnectMember, member)]
                 )
             );
 
