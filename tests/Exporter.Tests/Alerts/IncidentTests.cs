@@ -104,7 +104,6 @@ public sealed class IncidentTests
             ]) with
             {
                 StepSeconds = 5,
-                PollSeconds = 5,
             },
             watch: (_, analysis) =>
                 advised.UnionWith(
