@@ -31,8 +31,8 @@ public sealed record ClientAnswer(ClientCan Answer, WriteObstacle? Obstacle, Imm
     public bool? IsLasting { get; init; } = false;
 
     /// <summary>Says why hosts or volumes only seem to be missing: heartbeats of live hosts wait for members that hang
-    /// or have vanished, or all hosts are back and not counted yet.</summary>
-    public ClientAnswer BecauseOf(ILookup<Silence, string> deaf, bool areHostsBack) =>
+    /// or have vanished, or are lost at one that is cut off, or all hosts are back and not counted yet.</summary>
+    public ClientAnswer BecauseOf(ILookup<Silence, string> deaf, ImmutableArray<string> cutOff, bool areHostsBack) =>
         Obstacle
             is not (WriteObstacle.Hosts or WriteObstacle.Volumes or WriteObstacle.CodeModes or WriteObstacle.Canary)
             ? this
@@ -43,6 +43,7 @@ public sealed record ClientAnswer(ClientCan Answer, WriteObstacle? Obstacle, Imm
                 Obstacle = WriteObstacle.Vanished,
                 Where = [.. deaf[Silence.Vanished]],
             }
+        : !cutOff.IsEmpty ? this with { Obstacle = WriteObstacle.CutOff, Where = cutOff }
         : areHostsBack && Obstacle != WriteObstacle.Canary
             ? this with
             {

@@ -109,6 +109,9 @@ public sealed record ClusterAnalysis
     internal IEnumerable<Condition> FindHolding(string name) =>
         Conditions.Where(one => one.State == ConditionState.Yes && one.Name == name);
 
+    /// <summary>Names of the members that run apart from a leader that answers.</summary>
+    internal ImmutableArray<string> CutOff { get; private init; } = [];
+
     /// <summary>Whether members count live disks as silent, because they have not computed their figures
     /// since.</summary>
     internal bool AreHostsBack { get; private init; }
@@ -192,13 +195,17 @@ public sealed record ClusterAnalysis
             .Members.Zip(silences)
             .Where(one => SilentMembers.DelaysHeartbeats(snapshot, one.First, one.Second))
             .ToLookup(one => one.Second!.Value, one => one.First.Name);
+        ImmutableArray<string> cutOff =
+        [
+            .. snapshot.Members.Where(member => PeerView.IsCutOff(snapshot, peers, member)).Select(one => one.Name),
+        ];
         var areHostsBack =
             snapshot.Services.Services.GetValueOrDefault(ServiceRecord.Blobnode)?.ReadAt < snapshot.HeartbeatsFlowSince
             || (
                 snapshot.Services.SilentBlobnodes.IsEmpty
                 && snapshot.Services.GetReturnedBlobnodes(snapshot.At).Count > 0
             );
-        var concluded = ClientAnswers.FromMembers(snapshot, writes)?.BecauseOf(deaf, areHostsBack);
+        var concluded = ClientAnswers.FromMembers(snapshot, writes)?.BecauseOf(deaf, cutOff, areHostsBack);
         return new ClusterAnalysis
         {
             Snapshot = snapshot,
@@ -218,9 +225,10 @@ public sealed record ClusterAnalysis
             ],
             Silences = silences,
             WritesByMember = writes,
+            CutOff = cutOff,
             AreHostsBack = areHostsBack,
             ConcludedWrites = concluded,
-            Writes = ClientAnswers.Write(snapshot, concluded)?.BecauseOf(deaf, areHostsBack),
+            Writes = ClientAnswers.Write(snapshot, concluded)?.BecauseOf(deaf, cutOff, areHostsBack),
             Reads = ClientAnswers.Read(snapshot),
         };
     }

@@ -89,6 +89,21 @@ public sealed record PeerView(PeerReading Row, bool IsLeader, MemberRecord? Memb
             ? !polled.Up || Leadership.IsCutOff(snapshot, polled)
             : snapshot.Members.Any(member => member is { Up: false, Outcome: not null, NodeId: null });
 
+    /// <summary>Whether a member runs apart from a leader that answers. Where its answers cannot be read, they show
+    /// that it runs, and the leader tells the rest.</summary>
+    public static bool IsCutOff(ClusterSnapshot snapshot, ImmutableArray<PeerView> peers, MemberRecord member)
+    {
+        if (member.Outcome is not (Outcome.NoLeader or Outcome.Auth or Outcome.Invalid))
+        {
+            return Leadership.IsCutOff(snapshot, member);
+        }
+        // One that never answered may be any that no other member is.
+        var own = peers.Where(peer => member.NodeId is { } id ? peer.Row.Id == id : peer.Member is null).ToList();
+        return Leadership.FindLeader(snapshot) is { Up: true }
+            && own.Count > 0
+            && own.TrueForAll(peer => peer.Active is false);
+    }
+
     /// <summary>Of two addresses of one member the one that answers.</summary>
     public static MemberRecord? FindMember(ClusterSnapshot snapshot, ulong id) =>
         snapshot.Members.Where(member => member.NodeId == id).MaxBy(member => member.Up);

@@ -116,6 +116,41 @@ public sealed class IncidentTests
         Assert.Equal(["ConnectMember", "StopMember ConnectMember StartMember"], advised);
     }
 
+    [Theory]
+    [InlineData("4:50 fault 3 forward; 5:00 isolate 3")]
+    [InlineData("4:50 fault 3 garbage; 5:00 isolate 3")]
+    [InlineData("4:50 fault 3 auth; 4:55 exporters restart; 5:00 isolate 3")]
+    // The others compute their space before it does.
+    [InlineData("0:10 kill 3; 1:10 start 3; 5:30 isolate 3")]
+    public void LiveHostsAreNotBlamedForAMemberThatIsCutOff(string steps) =>
+        Assert.Equal(["member_cut_off 10.0.0.3:9998"], FindCausesInSecondHalf(steps));
+
+    [Fact]
+    public void AMemberThatRefusesTheSecretIsNotTakenForAnotherOneThatIsDead() =>
+        Assert.Equal(
+            ["member_down 10.0.0.2:9998"],
+            FindCausesInSecondHalf("2:00 fault 3 auth; 2:00 kill 2; 2:30 exporters restart")
+        );
+
+    private static SortedSet<string> FindCausesInSecondHalf(string steps)
+    {
+        var causes = new SortedSet<string>();
+        IncidentRun.Play(
+            IncidentTable.Create(["two-halves", "12:00", "", steps, "refresh=300 canary"]) with
+            {
+                StepSeconds = 5,
+                PollSeconds = 5,
+            },
+            watch: (at, analysis) =>
+                causes.UnionWith(
+                    analysis
+                        .Incidents.Where(_ => at.TotalMinutes > 6)
+                        .Select(one => $"{one.Cause} {string.Join(' ', one.Subjects)}")
+                )
+        );
+        return causes;
+    }
+
     /// <summary>A title that was shortened is translated up to its colon.</summary>
     private static IEnumerable<string> ListWords(Incident incident) =>
         [

@@ -84,7 +84,7 @@ internal static class StorageConditions
         analysis.Snapshot.CanaryTries.Any(canary => canary.Put.IsFailing is null)
         || (analysis.Writes?.Tried is not null && analysis.WritesByMember.Any(one => one is { CanWrite: false }))
         // Some refreshes of a member that is cut off let clients in, for minutes.
-        || analysis.Snapshot.Members.Any(member => Leadership.IsCutOff(analysis.Snapshot, member));
+        || !analysis.CutOff.IsEmpty;
 
     /// <summary>Whether a canary fails; unknown before four tries.</summary>
     private static Condition FindFailing(

@@ -91,8 +91,7 @@ internal static class MemberCauses
         analysis
             .Snapshot.Members.Zip(analysis.WritesByMember)
             .Where(member =>
-                member.Second?.Obstacle == WriteObstacle.CutOff
-                || (analysis.Leader is { Up: true } && Leadership.IsCutOff(analysis.Snapshot, member.First))
+                member.Second?.Obstacle == WriteObstacle.CutOff || analysis.CutOff.Contains(member.First.Name)
             )
             .Select(member => member.First.Name)
             .Select(member =>
