@@ -95,7 +95,7 @@ public sealed record PeerView(PeerReading Row, bool IsLeader, MemberRecord? Memb
     {
         if (member.Outcome is not (Outcome.NoLeader or Outcome.Auth or Outcome.Invalid))
         {
-            return Leadership.IsCutOff(snapshot, member);
+            return member.Outcome != Outcome.Refused && Leadership.IsCutOff(snapshot, member);
         }
         // One that never answered may be any that no other member is.
         var own = peers.Where(peer => member.NodeId is { } id ? peer.Row.Id == id : peer.Member is null).ToList();
