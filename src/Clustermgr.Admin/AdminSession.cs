@@ -26,6 +26,12 @@ public sealed record AdminSession(
 
     public required Func<ClusterConfig, HttpMessageHandler> CreateWriteTransport { get; init; }
 
+    /// <summary>URL of the exporter that is asked if none is named; null for none.</summary>
+    public Uri? LocalExporter { get; init; }
+
+    /// <summary>Connects to a running exporter; null to connect as its address says.</summary>
+    public Func<HttpMessageHandler>? CreateExporterTransport { get; init; }
+
     /// <summary>Prints why the cluster could not be asked or its answer not be read.</summary>
     /// <returns>The exit code.</returns>
     public int Fail(params IEnumerable<string> errors)

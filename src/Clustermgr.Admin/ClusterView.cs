@@ -23,7 +23,8 @@ public sealed class ClusterView(
     /// <summary>Two election timeouts, and a second.</summary>
     private static readonly TimeSpan NoticesWithin = TimeSpan.FromSeconds(21);
 
-    private readonly ClusterConfig _configured = cluster;
+    /// <summary>The members that need no proof: those that are configured, or all once a sidecar's are found.</summary>
+    private ClusterConfig _configured = cluster;
 
     /// <summary>The leader that was found although it is not configured, and its term.</summary>
     private (ulong Node, ulong Term)? _found;
@@ -41,11 +42,17 @@ public sealed class ClusterView(
             session.WriteError
         ) { }
 
-    /// <summary>Whether to find all members if only one was named. Nothing may be written then.</summary>
-    public bool FindsAll { get; init; }
+    /// <summary>Whether a sidecar's peer counts as a member that is down if its presumed address does not answer,
+    /// although the leader still hears it. A guard must assume so; a report must not, since it may be a
+    /// firewall.</summary>
+    public bool AssumesPeersDown { get; init; } = true;
 
-    /// <summary>The configured cluster, plus the leader when a member named one that is not configured, and all others
-    /// if they were to be found.</summary>
+    /// <summary>Asks a running exporter about the cluster; the result is null if none knows it.</summary>
+    public Func<ClusterConfig, CancellationToken, Task<ExporterKnowledge?>> AskExporterAsync { get; init; } =
+        (_, _) => Task.FromResult<ExporterKnowledge?>(null);
+
+    /// <summary>The configured cluster, plus the leader when a member named one that is not configured, and a sidecar's
+    /// peers.</summary>
     public ClusterConfig Cluster { get; private set; } = cluster;
 
     /// <summary>Reads from the members that the last look found.</summary>
@@ -88,9 +95,13 @@ public sealed class ClusterView(
         if (ReferenceEquals(Cluster, _configured))
         {
             await IncludeLeaderAsync(ct);
-            if (FindsAll && _configured.Sidecar)
+            if (_configured.Sidecar)
             {
-                await IncludePeersAsync(ct);
+                await (
+                    Analysis.Leader is { Up: true, Reading.Raft: var leader }
+                        ? IncludePeersAsync(leader, ct)
+                        : IncludeMembersOfExporterAsync(ct)
+                );
             }
         }
         if (ForeignMembers.DescribeDoubt(Analysis.Snapshot) is not null)
@@ -133,44 +144,54 @@ public sealed class ClusterView(
         Missing = [.. new[] { found.UnreachableReason, WriteRefusal }.OfType<string>()];
     }
 
-    private async Task IncludePeersAsync(CancellationToken ct)
+    private async Task IncludePeersAsync(RaftReading leader, CancellationToken ct)
     {
-        if (Analysis.Leader is not { Up: true, Reading.Raft: var leader })
-        {
-            return;
-        }
+        var own = _configured.Members[0];
         var peers = await PeerLocator.FindAsync(
             Cluster,
-            _configured.Members[0],
+            own,
             leader,
             node => Analysis.Snapshot.Members.Any(member => member.NodeId == node),
             peer => collectors.CreateClient(peer, _configured, config, transport),
             ct
         );
-        Missing = [.. Missing, .. peers.Missing];
-        if (peers.Missing.IsEmpty || !peers.Found.IsEmpty)
+        var isPortShared = Cluster.Members.All(member => member.Url.Port == own.Url.Port);
+        var down = AssumesPeersDown && isPortShared ? peers.NotResponding : [];
+        var isComplete = peers.Missing.Length == down.Length;
+        Missing = isComplete ? Missing : [.. Missing, .. peers.Missing];
+        var others = peers.Found.Select(peer => peer.Member).Concat(down).ToList();
+        if (isComplete || others.Count > 0)
         {
-            Cluster = Cluster with
-            {
-                Members = Cluster.Members.InsertRange(
-                    _configured.Members.Length,
-                    peers.Found.Select(peer => peer.Member)
-                ),
-                Sidecar = !peers.Missing.IsEmpty,
-            };
-            Collector = await ReadAsync(Cluster, ct);
+            await UseAsync(Cluster.Members.InsertRange(1, others), isComplete, ct);
         }
     }
 
-    /// <summary>Looks again if the leader does not hear a voter that answers here, or if a member has not applied all
-    /// that is committed: both may be so for a moment only.</summary>
+    /// <summary>Without a leader no member lists the others, but the sidecar remembers them.</summary>
+    private async Task IncludeMembersOfExporterAsync(CancellationToken ct)
+    {
+        if (await AskExporterAsync(_configured, ct) is { Members.Length: > 1 } known)
+        {
+            await UseAsync(known.Members, isComplete: true, ct);
+            await IncludeLeaderAsync(ct);
+        }
+    }
+
+    private async Task UseAsync(ImmutableArray<MemberConfig> members, bool isComplete, CancellationToken ct)
+    {
+        Cluster = Cluster with { Members = members, Sidecar = !isComplete };
+        (_configured, _found) = isComplete ? (Cluster, null) : (_configured, _found);
+        Collector = await ReadAsync(Cluster, ct);
+    }
+
+    /// <summary>Looks again if the leader does not hear a voter that answers here, or if a member is in a state that
+    /// healthy ones pass through: both may be so for a moment only.</summary>
     /// <param name="peer">A node that it should hear all the same.</param>
     public async Task<ClusterAnalysis> LookTwiceAsync(CancellationToken ct, ulong? peer = null)
     {
         if (
             !Analysis.Peers.Any(voter =>
                 voter is { IsVoter: true, IsHeard: false } && (voter.Row.Id == peer || voter.Member is { Up: true })
-            ) && !Analysis.Snapshot.Members.Any(member => Leadership.IsApplyStalled(Analysis.Snapshot, member))
+            ) && !Leadership.IsAnyInTransition(Analysis)
         )
         {
             return Analysis;
@@ -279,3 +300,11 @@ public sealed class ClusterView(
                 .Select(member => collector.CollectStatAsync(member, ct))
         );
 }
+
+/// <summary>What a running exporter knows of a cluster, and a one-off check cannot find out.</summary>
+/// <param name="OfflineFor">By URL of a service instance, for how long its heartbeat has at least been
+/// expired.</param>
+public sealed record ExporterKnowledge(
+    ImmutableArray<MemberConfig> Members,
+    IReadOnlyDictionary<string, TimeSpan> OfflineFor
+);

@@ -53,6 +53,10 @@ public static class ContentActions
             found.Used = (long)(found.Size * share);
         });
 
+    /// <summary>A blobnode skips a path that is not mounted, and runs on.</summary>
+    public static void SetDiskMounted(this SimulatedCluster cluster, uint disk, bool isMounted) =>
+        cluster.Update(() => cluster.State.Inventory.Find(disk).UnmountedAt = isMounted ? null : cluster.State.Now);
+
     public static bool SetDiskReadonly(this SimulatedCluster cluster, uint disk, bool value) =>
         cluster.Commit(disk, d => d.Readonly = value);
 

@@ -19,6 +19,10 @@ public static class ServiceActions
     public static void SetRepairStalled(this SimulatedCluster cluster, bool stalled) =>
         cluster.Update(() => cluster.State.Scheduler.Stalled = stalled);
 
+    /// <summary>Whether proxies keep their active volumes, whose units a drop cannot move.</summary>
+    public static void SetVolumesHeld(this SimulatedCluster cluster, bool areHeld) =>
+        cluster.Update(() => cluster.State.Volumes.AreHeld = areHeld);
+
     public static void SetRepairErrors(this SimulatedCluster cluster, double perSecond) =>
         cluster.Update(() => cluster.State.Scheduler.ErrorsPerSecond = perSecond);
 

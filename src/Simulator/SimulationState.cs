@@ -176,8 +176,8 @@ internal sealed class SimulationState
     /// </summary>
     public bool IsHeard(string blobnode, Member member) =>
         Raft.Members.TrueForAll(other => other is { IsolatedAt: null, Hung: false })
-        || Inventory.Disks.Find(disk => disk.Host.Url == blobnode) is not { } disk
-        || !Heartbeats.IsExpired(disk, member);
+        || Inventory.Blobnodes.Find(host => host.Url == blobnode) is not { } host
+        || !Heartbeats.IsExpired(host, member);
 
     /// <summary>Whether clustermgr calls an instance live.</summary>
     public bool IsListedLive(SimulatedService service)

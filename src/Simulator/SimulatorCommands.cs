@@ -50,9 +50,10 @@ public static class SimulatorCommands
             "disk ID STATUS                normal, readonly, broken, repairing, repaired, dropping or dropped",
             Disk
         ),
+        ("mount", "mount ID on|off               its blobnode runs on without the disk", Mount),
         ("volume", "volume UNITS STATUS           the same for disks with units of one volume", ChangeVolume),
         ("host", "host N|IDC on|off             the Nth blobnode, or all of an IDC", Host),
-        ("repair", "repair normal|stalled|failing how the schedulers work", Repair),
+        ("repair", "repair STATE                  normal, stalled, failing, or held (drops wait for proxies)", Repair),
         ("switch", "switch KEY VALUE|-            store a task switch; - makes it unset", Switch),
         ("service", "service NAME on|off [IDC]     SCHEDULER, PROXY, ACCESS, WORKER, BLOBNODE or SHARDNODE", Service),
         (
@@ -121,7 +122,7 @@ public static class SimulatorCommands
                     "heal all",
                     "resume all",
                     "start all",
-                    .. cluster.DiskIds.Select(disk => $"disk {disk} normal"),
+                    .. cluster.DiskIds.SelectMany(disk => (string[])[$"disk {disk} normal", $"mount {disk} on"]),
                     .. cluster.Blobnodes.Select((_, i) => $"host {i + 1} on"),
                     .. ((string[])["SCHEDULER", "PROXY", "ACCESS", "WORKER", "BLOBNODE", "SHARDNODE"]).Select(name =>
                         $"service {name} on"
@@ -251,6 +252,14 @@ public static class SimulatorCommands
         return FormatCommitted(done, $"disk {disk} {args[1]}; /stat shows it after the next refresh");
     }
 
+    private static string Mount(SimulatedCluster cluster, string[] args)
+    {
+        cluster.SetDiskMounted(uint.Parse(args[0], NumberStyles.None, CultureInfo.InvariantCulture), IsOn(args[1]));
+        return $"done: disk {args[0]} {args[1]}";
+    }
+
+    private static bool IsOn(string word) => word is "on" or "off" ? word == "on" : throw new FormatException();
+
     private static string ChangeVolume(SimulatedCluster cluster, string[] args)
     {
         var units = int.Parse(args[0], NumberStyles.None, CultureInfo.InvariantCulture);
@@ -274,11 +283,12 @@ public static class SimulatorCommands
 
     private static string Repair(SimulatedCluster cluster, string[] args)
     {
-        if (args[0] is not ("normal" or "stalled" or "failing"))
+        if (args[0] is not ("normal" or "stalled" or "failing" or "held"))
         {
             throw new FormatException();
         }
         cluster.SetRepairStalled(args[0] == "stalled");
+        cluster.SetVolumesHeld(args[0] == "held");
         cluster.SetRepairErrors(args[0] == "failing" ? 0.5 : 0);
         return $"done: {args[0]}";
     }

@@ -111,36 +111,54 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
 
     private string? FindSignOfLife()
     {
-        var snapshot = survey.Analysis.Snapshot;
         if (_order.IsOfShardnode is true)
         {
-            var silent = survey
+            var expired = survey
                 .Analysis.Leader?.Reading?.Shardnodes?.Idcs.FirstOrDefault(idc => idc.Idc == First.Idc)
                 ?.Expired;
-            return silent >= _targets.Length
-                ? null
-                : $"shardnode {First.Host} may answer: clustermgr counts {silent ?? 0} silent disks of shardnodes "
+            if (!(expired >= _targets.Length))
+            {
+                return $"shardnode {First.Host} may answer: clustermgr counts {expired ?? 0} silent disks of shardnodes "
                     + $"in {First.Idc}, every five minutes";
+            }
         }
-        if (!_targets[0].IsSilent)
+        else if (!_targets[0].IsSilent)
         {
             return $"{First.Host} answers: only a disk that is silent or fails is set broken, and a healthy one "
                 + "is dropped";
         }
-        var deaf = snapshot.Members.Where(
-            (member, index) =>
-                survey.Analysis.Silences[index] is not null
-                || Leadership.IsCutOff(snapshot, member)
-                || ClusterFacts.IsRemoved(survey.Analysis.Leader, member)
+
+        return FindBlockedHeartbeats(survey.Analysis) is { } doubt ? $"{First.Host} may be running: {doubt}" : null;
+    }
+
+    /// <summary>An expired heartbeat proves something only if each voter follows the leader or refuses
+    /// connections.</summary>
+    private static string? FindBlockedHeartbeats(ClusterAnalysis analysis)
+    {
+        var members = analysis.Snapshot.Members;
+        var suspect = members.FirstOrDefault(member =>
+            member.Outcome is not (Outcome.Ok or Outcome.Refused)
+            || Leadership.IsCutOff(analysis.Snapshot, member)
+            || ClusterFacts.IsRemoved(analysis.Leader, member)
         );
-        return deaf.FirstOrDefault() is { } cause
-            ? $"{First.Host} may only seem silent: {cause.Name} hangs, has vanished or is cut off, and keeps "
-                + "heartbeats of live hosts; mend that first"
+        if (suspect is not null)
+        {
+            var state = suspect.Up
+                ? "does not follow the leader"
+                : $"is not responding ({LabelNames.ToLabel(suspect.Outcome!.Value)})";
+            return $"{suspect.Name} {state}, and may be blocking heartbeats; fix that first";
+        }
+
+        var unknown = analysis.Peers.Where(peer => peer is { IsVoter: true, Member: null }).ToList();
+        return analysis.Peers.IsEmpty ? "no leader lists the voters, and one of them may be blocking heartbeats"
+            : unknown.Exists(peer => peer.IsHeard) || unknown.Count > members.Count(member => member.NodeId is null)
+                ? $"the HTTP address of {PeerLookup.Describe(analysis, unknown[^1].Row.Id)} is unknown, and it may be "
+                    + "blocking heartbeats; list all members in the configuration"
             : null;
     }
 
-    /// <summary>Each IDC takes its share of a stripe: on as many hosts with host_aware, else on as many
-    /// disks.</summary>
+    /// <summary>Each IDC takes its share of a stripe: on as many hosts with host_aware, else on as many disks.
+    /// Only those with a free chunk count.</summary>
     private string? FindStoppedWrites()
     {
         if (
@@ -151,9 +169,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
         {
             return null;
         }
-        var before = survey
-            .All.Where(one => one is { State: "normal", IsSilent: false } && one.Disk.Idc == First.Idc)
-            .ToList();
+        var before = survey.All.Where(one => one.UsableChunks is not 0 && one.Disk.Idc == First.Idc).ToList();
         var after = before.Except(_targets).ToList();
         var (what, had, left) = ClusterFacts.GetSpareHosts(survey.Analysis).Any()
             ? ("host", before.DistinctBy(one => one.Disk.Host).Count(), after.DistinctBy(one => one.Disk.Host).Count())
@@ -214,14 +230,15 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
             );
         }
         // Its figures change while clients write.
-        if (units.WithoutTarget.Count > 0 || units.CountUsableChunks(First.Idc) < units.Units)
+        if (units.WithoutTarget.Count > 0 || units.CountUsableChunks(First.Idc) < units.Units + units.Waiting)
         {
             var why =
                 units.WithoutTarget.Count > 0
                     ? $"no free chunk for {Name(units.WithoutTarget)} on a host that the volume does not use yet; "
                         + "add a blobnode or disks there first"
-                    : $"{units.CountUsableChunks(First.Idc)} free chunks for {units.Units} units; add disks there "
-                        + "first";
+                    : $"{units.CountUsableChunks(First.Idc)} free chunks for {units.Units} units"
+                        + (units.Waiting > 0 ? $" and {units.Waiting} that are already waiting to move" : "")
+                        + "; add disks there first";
             yield return new($"{First.Idc} has {why}", Forcible: true) { Key = "no target" };
         }
     }

@@ -5,6 +5,12 @@ namespace Clustermgr.Admin;
 /// <param name="say">Receives a line now and then while the volumes are scanned.</param>
 public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Action<string> say)
 {
+    /// <summary>A host that reboots is back by then.</summary>
+    private static readonly TimeSpan RebootTime = TimeSpan.FromMinutes(15);
+
+    /// <summary>Asked once: a figure that grows is no change of the cluster.</summary>
+    private Task<ExporterKnowledge?>? _exporter;
+
     /// <param name="task">The switch of <see cref="DiskOrder.Task"/>.</param>
     public async Task<Plan> PlanAsync(ClusterView view, SwitchReading task, CancellationToken ct)
     {
@@ -43,18 +49,34 @@ public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Acti
             ? await UnitOutlook.ScanAsync(survey, view.Collector, say, ct)
             : null;
         var host = RemovalImpact.NormalizeHost(targets[0].Disk.Host);
+        var (downtime, warning) =
+            order.Change == DiskChange.Broken && targets[0].IsSilent
+                ? DescribeDowntime(targets[0].Disk.Host, await (_exporter ??= view.AskExporterAsync(view.Cluster, ct)))
+                : ([], "");
         return plan with
         {
-            Facts = [.. plan.Facts, .. targets.Select(Describe)],
+            Facts = [.. plan.Facts, .. targets.Select(Describe), .. downtime],
             Subject = units is null
                 ? ""
                 : $"{Pluralizer.Count(units.Units, "unit")} of volumes will be moved within {targets[0].Disk.Idc}",
             Writes = [.. targets.Select(order.CreateRequest)],
-            Guards = guards.Check(task, units),
+            Guards = guards.Check(task, units).WithWarning(warning),
             Verify = (now, stop) => ObserveAsync(now, targets, stop),
             NextStep = DescribeNextStep(targets),
             FollowUpVerb = order.IsOfShardnode is true ? "status" : $"disk list --host={ShellText.Quote(host)}",
         };
+    }
+
+    private static (string[] Facts, string Warning) DescribeDowntime(string host, ExporterKnowledge? exporter)
+    {
+        var risk = $"a reboot can take {RebootTime.TotalMinutes} minutes, and disks that are set broken never return";
+        if (exporter is null || !exporter.OfflineFor.TryGetValue(host, out var time))
+        {
+            return ([], $"it is unknown how long {host} has been down (an exporter knows: --exporter=URL); {risk}");
+        }
+
+        var fact = $"the heartbeat of {host} has been expired for at least {DurationText.FormatRough(time)}";
+        return time < RebootTime ? ([], $"{fact}; {risk}") : ([fact], "");
     }
 
     private string Describe(ListedDisk one) =>

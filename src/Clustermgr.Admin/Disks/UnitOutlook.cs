@@ -15,8 +15,11 @@ public sealed class UnitOutlook
     /// <summary>Disks that can take a unit, by IDC.</summary>
     private readonly ILookup<string, ListedDisk> _open;
 
+    private readonly string _idc;
+
     private UnitOutlook(DiskSurvey survey)
     {
+        _idc = survey.Targets[0].Disk.Idc;
         _disks = survey.OfBlobnodes.ToDictionary(one => one.Disk.Id);
         _leaving = [.. survey.Targets.Select(one => one.Disk.Id)];
         _open = survey
@@ -25,6 +28,9 @@ public sealed class UnitOutlook
     }
 
     public long Units { get; private set; }
+
+    /// <summary>Units of the same IDC that wait for their repair or drop, and need free chunks too.</summary>
+    public long Waiting { get; private set; }
 
     /// <summary>Volumes of which too few units are left without these disks to read them.</summary>
     public SortedSet<ulong> Unreadable { get; } = [];
@@ -67,6 +73,11 @@ public sealed class UnitOutlook
     private void Add(VolumeRow volume)
     {
         var leaving = volume.Units.Where(unit => _leaving.Contains(unit.DiskId)).ToList();
+        var waiting = volume.Units.Count(unit =>
+            _disks.GetValueOrDefault(unit.DiskId) is { State: "broken" or "repairing" or "dropping" } disk
+            && disk.Disk.Idc == _idc
+        );
+        Waiting += waiting;
         if (leaving.Count == 0)
         {
             return;
@@ -77,21 +88,36 @@ public sealed class UnitOutlook
             OfUnknownCodeMode.Add(volume.Id);
         }
         // Local parity, which comes last, helps within its AZ alone. Read-only disks can be read.
-        else if (volume.Units.Take(mode.Data + mode.Parity).Count(IsLost) > mode.SurvivesLosses)
+        else if (
+            volume.Units.Take(mode.Data + mode.Parity).Count(IsLost) + CountUnexplained(volume)
+            > mode.SurvivesLosses
+        )
         {
             Unreadable.Add(volume.Id);
         }
         // clustermgr does not tell whether host_aware is on; two units on one host show that it is not.
         var isHostAware = volume.Units.DistinctBy(unit => unit.Host).Count() == volume.Units.Length;
-        var places = _open[_disks[leaving[0].DiskId].Disk.Idc]
+        var places = _open[_idc]
             .Where(one =>
                 !volume.Units.Any(unit => isHostAware ? unit.Host == one.Disk.Host : unit.DiskId == one.Disk.Id)
-            );
-        if (!places.Skip(leaving.Count - 1).Any())
+            )
+            .DistinctBy(one => (one.Disk.Host, isHostAware ? 0 : one.Disk.Id));
+        if (!places.Skip(leaving.Count + waiting - 1).Any())
         {
             WithoutTarget.Add(volume.Id);
         }
     }
+
+    /// <summary>Units that health_score counts although their disks are normal and their hosts live: the heartbeat of
+    /// a disk that is not mounted expires.</summary>
+    private int CountUnexplained(VolumeRow volume) =>
+        Math.Max(
+            0,
+            volume.Missing
+                - volume.Units.Count(unit =>
+                    _disks.GetValueOrDefault(unit.DiskId) is not { IsSilent: false, State: "normal" }
+                )
+        );
 
     private bool IsLost(VolumeUnit unit) =>
         _leaving.Contains(unit.DiskId)

@@ -202,7 +202,7 @@ public sealed record ClusterAnalysis
         var areHostsBack =
             snapshot.Services.Services.GetValueOrDefault(ServiceRecord.Blobnode)?.ReadAt < snapshot.HeartbeatsFlowSince
             || (
-                snapshot.Services.SilentBlobnodes.IsEmpty
+                !ClusterFacts.GetExpiredBlobnodes(snapshot).Any()
                 && snapshot.Services.GetReturnedBlobnodes(snapshot.At).Count > 0
             );
         var concluded = ClientAnswers.FromMembers(snapshot, writes)?.BecauseOf(deaf, cutOff, areHostsBack);
@@ -221,7 +221,11 @@ public sealed record ClusterAnalysis
             NamedLeader = claimed?.FirstOrDefault(),
             SafeToRestart =
             [
-                .. snapshot.Members.Select(member => Analysis.Quorum.IsSafeToRestart(snapshot, member, leader, peers)),
+                .. snapshot.Members.Select(member =>
+                    whole is null
+                        ? Analysis.Quorum.IsSafeToRestart(snapshot, member, leader, peers)
+                        : whole.SafeToRestart[whole.Snapshot.Members.IndexOf(member)]
+                ),
             ],
             Silences = silences,
             WritesByMember = writes,

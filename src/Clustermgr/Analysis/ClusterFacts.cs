@@ -67,6 +67,36 @@ public static class ClusterFacts
         && leader is { Up: true, Reading.Raft.Peers: { IsEmpty: false } peers }
         && !peers.Any(peer => peer.Id == id);
 
+    /// <summary>Whether the member has stopped, and the leader's last list has no place for it. It may be a peer that
+    /// never answered here: any, if its own id is unknown, else a replacement on the same host.</summary>
+    public static bool IsRetired(ClusterSnapshot snapshot, MemberRecord member) =>
+        member.Outcome is Outcome.Refused or Outcome.Timeout or Outcome.Dns
+        && snapshot.LastFigures?.Raft.Peers is { IsEmpty: false } peers
+        && !peers.Any(peer =>
+            peer.Id == member.NodeId
+            || (
+                PeerView.FindMember(snapshot, peer.Id) is null
+                && (member.NodeId is null || MemberIdentity.HostOf(peer.Host) == MemberIdentity.HostOf(member.Address))
+            )
+        );
+
+    /// <summary>The blobnodes whose heartbeat has expired, without those whose disks are all broken, repaired or
+    /// dropped: these stay registered, and starting them does not help.</summary>
+    public static IEnumerable<OfflineInstance> GetExpiredBlobnodes(ClusterSnapshot snapshot) =>
+        (snapshot.Services.Services.GetValueOrDefault(ServiceRecord.Blobnode)?.Offline ?? []).Where(host =>
+        {
+            var retired = snapshot
+                .Disks.Disks.Where(disk => disk.Disk.Host == host.Host && !disk.IsDropping)
+                .Select(disk => disk.Disk.Id)
+                .ToList();
+            return retired.Count == 0
+                || snapshot.HostChunks?.Knows(host.Idc) is not true
+                || snapshot
+                    .HostChunks.Hosts.GetValueOrDefault(host.Host)
+                    ?.Listed.Any(disk => !retired.Contains(disk.Id))
+                    is true;
+        });
+
     /// <summary>Sums a count of disks over all IDCs and both node types; null when one of the counts is
     /// unknown.</summary>
     public static long? Disks(ClusterAnalysis analysis, Func<IdcReading, long?> count)

@@ -27,12 +27,25 @@ public static class Leadership
     /// <summary>Why a voter must not lead although it replicates, as a sentence that follows its name; null if nothing
     /// is known against it.</summary>
     public static string? FindHandicap(ClusterSnapshot snapshot, MemberRecord? leader, MemberRecord member) =>
-        IsApplyStalled(snapshot, member) ? "does not apply entries that are committed"
+        IsApplyStalled(member) is true ? "does not apply entries that are committed"
         : CountsOtherVolumes(snapshot, leader, member) ? "has other metadata than the leader"
         : null;
 
-    public static bool IsApplyStalled(ClusterSnapshot snapshot, MemberRecord member) =>
-        member.Up && snapshot.At - member.NotAppliedSince >= Thresholds.AppliesWithin;
+    /// <summary>Null while one answer is all that shows it: a busy member is often an entry behind.</summary>
+    public static bool? IsApplyStalled(MemberRecord member) =>
+        member is not { Up: true, NotAppliedSince: { } since } ? false
+        : member.HasApplied ? member.RequestedAt - since >= Thresholds.AppliesWithin
+        : member.RequestedAt - since >= Thresholds.FirstAppliesWithin ? true
+        : null;
+
+    /// <summary>Whether a member is in a state that healthy ones pass through, so that one answer proves
+    /// nothing.</summary>
+    public static bool IsAnyInTransition(ClusterAnalysis analysis) =>
+        analysis.Snapshot.Members.Any(member =>
+            IsApplyStalled(member) is null
+            || member is { Up: true, Reading.Raft.Transferee: > 0 }
+            || CountsOtherVolumes(analysis.Snapshot, analysis.Leader, member)
+        );
 
     /// <summary>The volumes that can be allocated may differ: only the leader counts them anew.</summary>
     public static bool CountsOtherVolumes(ClusterSnapshot snapshot, MemberRecord? leader, MemberRecord member) =>

@@ -73,7 +73,7 @@ public static class MemberIdentity
         return mayForward ? null : other;
     }
 
-    private static string HostOf(string address) => address[..Math.Max(0, address.LastIndexOf(':'))];
+    internal static string HostOf(string address) => address[..Math.Max(0, address.LastIndexOf(':'))];
 
     /// <summary>Whether this answer proves the member's identity: only a leader's body is ever forwarded, and one that
     /// names the member's own address is its own.</summary>

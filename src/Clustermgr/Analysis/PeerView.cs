@@ -39,7 +39,12 @@ public sealed record PeerView(PeerReading Row, bool IsLeader, MemberRecord? Memb
             {
                 return true;
             }
-            if (Active is false || Row.State != PeerState.Replicate || !(LagEntries <= Thresholds.CaughtUpLagEntries))
+
+            if (
+                Active is false
+                || Row is { State: not PeerState.Replicate } or { Match: 0 }
+                || !(LagEntries <= Thresholds.CaughtUpLagEntries)
+            )
             {
                 return false;
             }

@@ -1,3 +1,5 @@
+using Clustermgr.Formatting;
+
 namespace Clustermgr.Analysis;
 
 /// <summary>Progress of disk repairs and drops for pages, API and command line: units left, rate and time
@@ -56,6 +58,7 @@ public static class ProgressFacts
                 $"the disk is empty; the last step waits for {disk.Task}, which is {off}",
             { IsDone: true } => "the disk is empty; the last step remains",
             _ when off is not null => $"{(IsStalled(analysis, disk) ? "stalled" : "waiting")}: {disk.Task} is {off}",
+            { WaitsForActiveVolumes: true } => $"waits for {Pluralizer.Count(disk.Left, "active volume")}",
             _ when IsStalled(analysis, disk) => "stalled",
             _ when EstimateRemaining(analysis, disk) is { } left => $"{FormatApproximate(left)} left",
             _ when FindDiskBefore(analysis, disk) is { } other => $"waits for disk {other.Disk}: one disk at a time",

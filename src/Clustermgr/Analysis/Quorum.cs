@@ -69,7 +69,7 @@ public static class Quorum
     /// <summary>
     /// Whether a majority of healthy voters remains without this member, and whichever of them is elected may lead.
     /// False while no leader answers, since the health of the others is unknown then. Null when only a leader that is
-    /// not polled here would know, and while a member that never answered may be a voter that is needed.
+    /// not polled here would know, and while a voter that never answered here is needed.
     /// </summary>
     public static bool? IsSafeToRestart(
         ClusterSnapshot snapshot,
@@ -112,6 +112,12 @@ public static class Quorum
         var rest = peers.Where(peer => peer.IsVoter && peer.Row.Id != away).ToList();
         var majority = MajorityOf(peers.Count(peer => peer.IsVoter));
         var (sure, possible) = CountHealthy(snapshot, rest);
+        if (!snapshot.Settings.Sidecar)
+        {
+            // The leader calls a voter active for 25 s after a crash: only its own answer proves that it runs.
+            var answering = rest.Count(peer => peer is { IsHealthy: true, Member: not null });
+            sure = Math.Min(sure, answering + FindUnidentified(snapshot).Count(other => other.Outcome == Outcome.Auth));
+        }
         return sure >= majority ? true
             : possible >= majority ? null
             : false;

@@ -31,6 +31,9 @@ public static class Thresholds
     /// <summary>Committed entries that wait for a shorter time before they are applied are normal.</summary>
     public static readonly TimeSpan AppliesWithin = TimeSpan.FromMinutes(2);
 
+    /// <summary>The same for a member that was never seen to apply any: it may have been stalled for long.</summary>
+    public static readonly TimeSpan FirstAppliesWithin = TimeSpan.FromSeconds(2);
+
     /// <summary>Below this share of the median of free chunks a host is short of them.</summary>
     public const double SparseHostShare = 0.1;
 

@@ -1,7 +1,7 @@
 namespace Clustermgr.Collection;
 
 /// <summary>
-/// Finds the members of a cluster that are not configured, for reading: at the hosts of the leader's list, with the
+/// Finds the members of a cluster that are not configured: at the hosts of the leader's list, with the
 /// HTTP port of the member that was named. Another process may listen there, so each must prove that it is the node of
 /// the list, and follows the same leader or is cut off from it. Before that it is asked for /stat alone, whose token
 /// opens nothing else.
@@ -32,11 +32,12 @@ public static class PeerLocator
                     .Select(one =>
                         $"node {one.Peer.Id} (raft {one.Peer.Host}) was not polled: {one.Why}; name it with --clustermgr.url"
                     ),
-            ]
+            ],
+            [.. asked.Select(one => one.NotResponding).OfType<MemberConfig>()]
         );
     }
 
-    private static async Task<(PeerReading Peer, MemberConfig? Found, string Why)> AskAsync(
+    private static async Task<AskedPeer> AskAsync(
         PeerReading peer,
         RaftReading leader,
         MemberConfig? address,
@@ -46,7 +47,7 @@ public static class PeerLocator
     {
         if (address is null)
         {
-            return (peer, null, "the leader's list has only its raft address");
+            return new(peer, null, "the leader's list has only its raft address");
         }
         var answer = await createClient(address).GetStatAsync(ct);
         if (answer.Value is { Raft: var found })
@@ -57,15 +58,15 @@ public static class PeerLocator
                     ? found.Term == leader.Term
                     : found.Leader == 0 && peer.Active is false && found.Term <= leader.Term;
             return found.NodeId == peer.Id && belongs
-                ? (peer, address, "")
-                : (peer, null, $"at {address.Name} node {found.NodeId} answers, in term {found.Term}");
+                ? new(peer, address, "")
+                : new(peer, null, $"at {address.Name} node {found.NodeId} answers, in term {found.Term}");
         }
         // The leader does not hear it either: it is dead, wherever it listens.
         if (peer.Active is false && answer.Outcome is Outcome.Refused or Outcome.Timeout)
         {
-            return (peer, address, "");
+            return new(peer, address, "");
         }
-        return (peer, null, $"{address.Name} does not answer ({answer.Detail})");
+        return new(peer, null, $"{address.Name} does not answer ({answer.Detail})") { NotResponding = address };
     }
 
     /// <summary>Null where it cannot be the peer's.</summary>
@@ -79,10 +80,17 @@ public static class PeerLocator
             ? new(url.Label, url.Url)
             : null;
     }
+
+    private sealed record AskedPeer(PeerReading Peer, MemberConfig? Found, string Why)
+    {
+        public MemberConfig? NotResponding { get; init; }
+    }
 }
 
 /// <param name="Missing">A sentence for each that was not found.</param>
+/// <param name="NotResponding">The presumed addresses of those of them that gave no answer.</param>
 public sealed record LocatedPeers(
     ImmutableArray<(ulong Node, MemberConfig Member)> Found,
-    ImmutableArray<string> Missing
+    ImmutableArray<string> Missing,
+    ImmutableArray<MemberConfig> NotResponding
 );

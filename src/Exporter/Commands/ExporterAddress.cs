@@ -43,7 +43,21 @@ internal sealed record ExporterAddress(Uri Url, string? Socket, Login? Login = n
         }
     }
 
-    public HttpClient Connect(TimeSpan timeout, int maxBytes)
+    /// <param name="transport">Null to connect to this address.</param>
+    public HttpClient Connect(TimeSpan timeout, int maxBytes, HttpMessageHandler? transport = null)
+    {
+        var client = new HttpClient(transport ?? CreateTransport())
+        {
+            BaseAddress = Url,
+            Timeout = timeout,
+            MaxResponseContentBufferSize = maxBytes,
+            DefaultRequestHeaders = { { "User-Agent", BuildVersion.UserAgent } },
+        };
+        client.DefaultRequestHeaders.Authorization = Login?.CreateHeader();
+        return client;
+    }
+
+    private SocketsHttpHandler CreateTransport()
     {
         // On loopback every certificate is accepted, unless an authority is named: without TLS another process of this
         // machine could answer just as well.
@@ -64,15 +78,7 @@ internal sealed record ExporterAddress(Uri Url, string? Socket, Login? Login = n
                 return new NetworkStream(socket, ownsSocket: true);
             };
         }
-        var client = new HttpClient(handler)
-        {
-            BaseAddress = Url,
-            Timeout = timeout,
-            MaxResponseContentBufferSize = maxBytes,
-            DefaultRequestHeaders = { { "User-Agent", BuildVersion.UserAgent } },
-        };
-        client.DefaultRequestHeaders.Authorization = Login?.CreateHeader();
-        return client;
+        return handler;
     }
 
     /// <summary>Returns why there is no answer; null for other exceptions.</summary>

@@ -92,6 +92,9 @@ internal sealed class AlertRules
 
     private ImmutableArray<string> PageSeverities { get; }
 
+    /// <summary>Why shipped alerts of the file are missing here; "" if none are.</summary>
+    public string Failure { get; private init; } = "";
+
     /// <summary>Version of the file: the number with which its alert RulesOutdated compares that of the exporter. Null
     /// without that alert.</summary>
     public double? Version =>
@@ -144,10 +147,14 @@ internal sealed class AlertRules
 
     public double MaxLookbackSeconds => _lookbackSeconds.Values.DefaultIfEmpty().Max() + MinLookbackSeconds;
 
-    public AlertRules Where(Func<Rule, bool> predicate) => new([.. All.Where(predicate)], PageSeverities);
+    public AlertRules Where(Func<Rule, bool> predicate) =>
+        new([.. All.Where(predicate)], PageSeverities) { Failure = Failure };
+
+    public AlertRules WithFailure(string failure) => new(All, PageSeverities) { Failure = failure };
 
     /// <param name="severities">Values of the label severity that wake somebody.</param>
-    public AlertRules WithPageSeverities(ImmutableArray<string> severities) => new(All, severities);
+    public AlertRules WithPageSeverities(ImmutableArray<string> severities) =>
+        new(All, severities) { Failure = Failure };
 
     /// <param name="severity">The label of an alert.</param>
     public Severity GetSeverity(string severity) => PageSeverities.Contains(severity) ? Severity.Page : Severity.Ticket;

@@ -58,7 +58,10 @@ internal sealed record AlertTexts(ImmutableArray<KeyValuePair<string, string>> A
 
     public static AlertTexts Render(ActiveAlert alert, Instant at, AlertSite site)
     {
-        var context = CreateContext(alert.Labels.Pairs.ToDictionary(), alert.Value, at, site.ExternalLabels);
+        var context = CreateContext(alert.Labels.Pairs.ToDictionary(), alert.Value, at, site.ExternalLabels) with
+        {
+            ExternalUrl = site.Page?.AbsoluteUri.TrimEnd('/') ?? "",
+        };
         var quoted = CreateContext(
             alert.Labels.Pairs.ToDictionary(label => label.Key, label => ShellText.Quote(label.Value)),
             alert.Value,

@@ -61,6 +61,17 @@ internal sealed class ClusterRuleEvaluator
 
     public IReadOnlyDictionary<string, string> Failures => _evaluator.Failures;
 
+    /// <summary>Whether a shipped alert cannot be evaluated, so that an incident may go unnoticed.</summary>
+    public bool IsImpaired =>
+        Rules.Failure.Length > 0
+        || (
+            Failures.Count > 0
+            && Rules
+                .All.Where(rule => DirectRules.IsShippedAlert(rule.Name))
+                .SelectMany(rule => Rules.GetChain(rule))
+                .Any(rule => Failures.ContainsKey(rule.Name))
+        );
+
     /// <summary>Replaces the rules; samples stay, and alerts whose rule is still there.</summary>
     public void UseRules(AlertRules rules, AlertRules? readers = null)
     {
@@ -176,7 +187,7 @@ internal sealed class ClusterRuleEvaluator
         new(
             // A site may have two rules of one name, a ticket and a page: the worse one counts.
             [.. GetAlerts(alerts, at, wall).DistinctBy(alert => (alert.Name, alert.Key))],
-            string.Join("; ", Failures.Take(1).Select(failure => $"{failure.Key}: {failure.Value}"))
+            Failures.Select(failure => $"{failure.Key}: {failure.Value}").FirstOrDefault(Rules.Failure)
         );
 
     /// <summary>Pending and firing, with their texts, worst first.</summary>

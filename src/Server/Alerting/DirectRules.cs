@@ -61,6 +61,10 @@ internal static class DirectRules
     public static AlertRules SelectExporterRules(AlertRules rules) =>
         rules.Where(rule => IsSent(rule) && IsExporterRule(rule, rules.All));
 
+    /// <summary>Whether it is the name of a built-in alert that the exporter evaluates.</summary>
+    public static bool IsShippedAlert(string name) =>
+        !NotSent.Contains(name) && LoadShipped().All.Any(rule => rule.IsAlert && rule.Name == name);
+
     public static bool IsWatchdog(Rule rule) => rule.Name == Watchdog;
 
     /// <summary>The cluster of a saved alert; "" for the exporter's own.</summary>
@@ -85,17 +89,23 @@ internal static class DirectRules
         {
             rule = source;
         }
-        return rule.Metrics.IsEmpty ? rule.IsAlert : ExporterMetrics.Contains(rule.Metrics[0]);
+        return rule.Metrics.IsEmpty
+            ? rule.IsAlert
+            : ExporterMetrics.Contains(rule.Metrics[0])
+                || rule.Metrics[0].StartsWith("clustermgr_exporter_", StringComparison.Ordinal);
     }
 
     /// <summary>Whether it reads series of clusters although it is evaluated without them.</summary>
-    public static bool MixesSeries(Rule rule, IReadOnlyCollection<Rule> all) =>
+    /// <param name="missing">Series that are empty everywhere.</param>
+    public static bool MixesSeries(Rule rule, IReadOnlyCollection<Rule> all, ImmutableArray<string> missing) =>
         IsExporterRule(rule, all)
         && !IsOnExporterSeries(rule.Name)
-        && !rule.Metrics.All(metric =>
-            ExporterMetrics.Contains(metric)
-            || all.Any(other => !other.IsAlert && other.Name == metric && IsExporterRule(other, all))
-        );
+        && !rule
+            .Metrics.Except(missing)
+            .All(metric =>
+                ExporterMetrics.Contains(metric)
+                || all.Any(other => !other.IsAlert && other.Name == metric && IsExporterRule(other, all))
+            );
 
     private static bool IsOnExporterSeries(string alert) =>
         alert

@@ -18,11 +18,13 @@ internal static partial class SiteRules
             return loaded;
         }
         var problems = new ConfigProblems(file.Path);
-        CheckUse(Parse(file.Text, problems), loaded.Config, problems);
+        var rules = Parse(file.Text, problems);
+        CheckUse(rules, loaded.Config, problems);
         var found = problems.ToResult(loaded.Config);
         return loaded with
         {
             Config = found.Config,
+            RulesFailure = rules.Failure,
             Errors = [.. loaded.Errors, .. found.Errors],
             Warnings = [.. loaded.Warnings, .. found.Warnings],
             Reload = loaded.Reload is { } again ? () => Check(again()) : null,
@@ -47,12 +49,31 @@ internal static partial class SiteRules
                 skipped[node.Line] = (name, e.Message);
             }
         }
-        SkipUnknown(read, skipped);
+        var shipped = FindShipped(read.ConvertAll(one => one.Rule), skipped.Values.Select(one => one.Name));
+        var empty = SkipUnknown(read, skipped, shipped);
         foreach (var (line, (name, reason)) in skipped)
         {
             problems.Warning(line, $"{name} is not evaluated: {reason}");
         }
-        var rules = AlertRules.Create(read.Select(one => one.Rule));
+
+        if (empty.Count > 0)
+        {
+            problems.Warning(
+                0,
+                $"this exporter has no series {string.Join(", ", empty)}, and treats it as empty; if the rules are newer "
+                    + "than the exporter, install those that it prints: clustermgr-exporter rules"
+            );
+        }
+
+        var rules = AlertRules
+            .Create(read.Select(one => one.Rule))
+            .WithFailure(
+                skipped
+                    .Values.Where(one => shipped.Contains(one.Name))
+                    .Select(one => $"{one.Name} cannot be evaluated: {one.Reason}")
+                    .FirstOrDefault("")
+            );
+
         if (
             !problems.HasErrors
             && !rules.All.Any(rule => rule.IsAlert && rule.Name != rule.ShortName)
@@ -85,10 +106,26 @@ internal static partial class SiteRules
     )]
     private static partial Regex Matcher();
 
-    /// <summary>Removes the rules that mean something else here than in Prometheus, and those that read them.</summary>
-    private static void SkipUnknown(
+    /// <summary>Names of the shipped alerts that are evaluated here, and of all that they read in this file.</summary>
+    /// <param name="invalid">Names of the rules that could not be parsed.</param>
+    private static HashSet<string> FindShipped(List<Rule> read, IEnumerable<string> invalid)
+    {
+        var rules = AlertRules.Create(read);
+        var chains = read.Where(rule => DirectRules.IsShippedAlert(rule.Name)).SelectMany(rule => rules.GetChain(rule));
+        return
+        [
+            .. chains.SelectMany(rule => rule.Metrics.Add(rule.Name)),
+            .. invalid.Where(DirectRules.IsShippedAlert),
+        ];
+    }
+
+    /// <summary>Removes the rules that mean something else here than in Prometheus, and those that read them. Shipped
+    /// alerts stay if a series is missing: most of what they detect does not depend on it.</summary>
+    /// <returns>These series.</returns>
+    private static SortedSet<string> SkipUnknown(
         List<(YamlNode Node, Rule Rule)> read,
-        SortedDictionary<int, (string Name, string Reason)> skipped
+        SortedDictionary<int, (string Name, string Reason)> skipped,
+        HashSet<string> shipped
     )
     {
         var series = Catalogue
@@ -96,22 +133,37 @@ internal static partial class SiteRules
             .Concat(ExporterSeries.All.Select(one => one.Name))
             .Append(RuleEvaluator.Alerts)
             .ToHashSet(StringComparer.Ordinal);
+        var empty = new SortedSet<string>(StringComparer.Ordinal);
         int before;
         do
         {
             before = skipped.Count;
-            var known = read.Where(one => !one.Rule.IsAlert).Select(one => one.Rule.Name).Concat(series).ToHashSet();
-            known.ExceptWith(skipped.Values.Select(one => one.Name));
-            var all = read.Select(one => one.Rule).ToList();
-            foreach (var (node, rule) in read)
+            var gone = skipped.Values.Select(one => one.Name).ToHashSet();
+            var known = read.Where(one => !one.Rule.IsAlert)
+                .Select(one => one.Rule.Name)
+                .Concat(series)
+                .Except(gone)
+                .ToHashSet();
+            var all = read.ConvertAll(one => one.Rule);
+            foreach (var (node, rule) in read.Where(one => !DirectRules.NotSent.Contains(one.Rule.Name)))
             {
-                if (FindProblem(rule, all, known, [.. skipped.Values.Select(one => one.Name)]) is { } problem)
+                var missing = rule.Metrics.RemoveAll(known.Contains);
+                var isShipped =
+                    shipped.Contains(rule.Name) || DirectRules.LoadShipped().All.Any(one => one.Name == rule.Name);
+                empty.UnionWith(isShipped ? missing.Except(gone) : []);
+                var problem =
+                    isShipped || missing.IsEmpty ? FindProblem(rule, all, missing)
+                    : missing.FirstOrDefault(gone.Contains) is { } other ? $"{other}, which it reads, is not evaluated"
+                    : $"the exporter has no series {missing[0]}";
+                if (problem is not null)
                 {
                     skipped[node.Line] = (rule.Name, problem);
                 }
             }
+
             read.RemoveAll(one => skipped.ContainsKey(one.Node.Line));
         } while (skipped.Count > before);
+        return empty;
     }
 
     /// <summary>Warns of what the rules leave out: nobody else would say it.</summary>
@@ -168,12 +220,8 @@ internal static partial class SiteRules
 
     /// <summary>Null for a rule that can be evaluated for each cluster by itself. Rules about the exporter are
     /// evaluated once.</summary>
-    private static string? FindProblem(Rule rule, List<Rule> all, HashSet<string> known, HashSet<string> skipped) =>
-        DirectRules.NotSent.Contains(rule.Name) ? null
-        : rule.Metrics.FirstOrDefault(skipped.Contains) is { } gone ? $"{gone}, which it reads, is not evaluated"
-        : rule.Metrics.FirstOrDefault(metric => !known.Contains(metric)) is { } metric
-            ? $"the exporter has no series {metric}"
-        : DirectRules.MixesSeries(rule, all) ? "it filters series of the exporter by those of clusters"
+    private static string? FindProblem(Rule rule, List<Rule> all, ImmutableArray<string> missing) =>
+        DirectRules.MixesSeries(rule, all, missing) ? "it filters series of the exporter by those of clusters"
         : !rule.Expression.KeepsCluster && !DirectRules.IsExporterRule(rule, all)
             ? "its result has no label cluster, or depends on several clusters, and each is evaluated by itself"
         : null;

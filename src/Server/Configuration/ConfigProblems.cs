@@ -12,6 +12,10 @@ internal sealed record ConfigResult(
     /// <summary>Those of <see cref="Warnings"/> that matter only to who polls again and again.</summary>
     public ImmutableArray<string> PollingWarnings { get; init; } = [];
 
+    /// <summary>Why shipped alerts of the rules file cannot be evaluated; "" if all can. The exporter runs all the
+    /// same: Prometheus needs its series.</summary>
+    public string RulesFailure { get; init; } = "";
+
     /// <summary>Null if alerting is off.</summary>
     public AlertingConfig? Alerting { get; init; }
 

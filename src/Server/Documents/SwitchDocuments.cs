@@ -19,4 +19,6 @@ internal sealed class ServiceDocument(ClusterSnapshot snapshot, ServiceCount cou
     public long Online => count.Online;
     public long Offline => count.Offline;
     public IEnumerable<string> OfflineHosts => snapshot.Services.GetOfflineHosts(count);
+    public IEnumerable<long> OfflineSeconds =>
+        snapshot.Services.GetOffline(count).Select(one => (long)(snapshot.At - one.Since).TotalSeconds);
 }

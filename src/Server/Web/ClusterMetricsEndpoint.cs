@@ -66,13 +66,13 @@ internal sealed class ClusterMetricsEndpoint(ClusterRegistry registry, ExporterM
         await new MetricsEndpoint(() => Pages(names), exporter, last: () => ProbeLines(names[0]!)).InvokeAsync(context);
     }
 
-    /// <summary>The lines that end a probe's page: whether at least one member of the cluster answers for itself, and
-    /// where links in alerts lead.</summary>
+    /// <summary>The lines that end a probe's page: whether at least one member of the cluster answers for itself (of a
+    /// sidecar, its own), and where links in alerts lead.</summary>
     private ExporterLines ProbeLines(string name)
     {
         var answers =
             registry.Find(name)?.Publication is { Snapshot.PolledOnce: true } polled
-            && ClusterFacts.Up(polled.Analysis) > 0;
+            && ClusterFacts.Up(polled.Analysis.Scraped) > 0;
         var text = $"""
             # HELP probe_success 1 if at least one member of the cluster answers for itself, 0 if none does.
             # TYPE probe_success gauge

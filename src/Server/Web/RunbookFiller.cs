@@ -24,7 +24,9 @@ internal sealed partial class RunbookFiller(ClusterAnalysis analysis, ClusterCon
         ["DISK"] = GetOnly(
             analysis.Snapshot.Disks.Disks.Where(disk => disk.IsUnderWay).Select(disk => $"{disk.Disk.Id}")
         ),
-        ["BLOBNODE"] = GetOnly(analysis.Snapshot.Services.SilentBlobnodes.Select(RemovalImpact.NormalizeHost))
+        ["BLOBNODE"] = GetOnly(
+            ClusterFacts.GetExpiredBlobnodes(analysis.Snapshot).Select(one => RemovalImpact.NormalizeHost(one.Host))
+        )
             is { } silent
             ? FindAddress(silent, [])
             : null,

@@ -27,7 +27,10 @@ internal sealed class Disk(uint id, uint nodeId, Blobnode host, string path, lon
 
     /// <summary>Whether clients reach what is on it: broken disks are not read any more, even if they could
     /// be.</summary>
-    public bool IsLive => Status != SimulatedDiskStatus.Broken && Host.SilentSince is null;
+    public bool IsLive => Status != SimulatedDiskStatus.Broken && Host.SilentSince is null && UnmountedAt is null;
+
+    /// <summary>Since when its blobnode runs without it: it stays normal, and its heartbeat expires.</summary>
+    public DateTimeOffset? UnmountedAt { get; set; }
 
     public long Used { get; set; }
     public long Free => size - Used;

@@ -63,18 +63,22 @@ internal sealed class Heartbeats(SimulationState state)
         KeepAgain();
     }
 
-    /// <summary>Whether a member has heard nothing of the disk's host for too long.</summary>
-    public bool IsExpired(Disk disk, Member member)
+    /// <summary>Whether a member has heard nothing of the disk for too long.</summary>
+    public bool IsExpired(Disk disk, Member member) =>
+        IsExpired(disk.Host, member) || state.Now - disk.UnmountedAt > state.Options.Timings.HeartbeatExpiry;
+
+    public bool IsExpired(Blobnode host, Member member)
     {
         var until =
-            GetWaitingSince(disk.Host.Url) is { } waiting && waiting <= member.HeardAt
+            GetWaitingSince(host.Url) is { } waiting && waiting <= member.HeardAt
                 ? waiting - TimeSpan.FromTicks(1)
                 : member.HeardAt;
-        var heard = disk.Host.GetLastHeartbeatBefore(until, Interval);
-        while (IsLost(disk.Host, heard))
+        var heard = host.GetLastHeartbeatBefore(until, Interval);
+        while (IsLost(host, heard))
         {
             heard -= Interval;
         }
+
         var since = heard > member.StartedAt ? heard : member.StartedAt;
         return state.Now + member.ClockSkew - since > state.Options.Timings.HeartbeatExpiry;
     }

@@ -101,6 +101,9 @@ internal sealed class VolumeSet
 
     public List<Volume> All { get; } = [];
 
+    /// <summary>Whether proxies keep their active volumes: a drop cannot lock those.</summary>
+    public bool AreHeld { get; set; }
+
     /// <summary>Creates a volume, as the leader does when proxies ask for one and none is left: each IDC takes as many
     /// units, with host_aware each on another host.</summary>
     /// <param name="expired">Whether the leader takes a disk for silent.</param>
@@ -166,7 +169,7 @@ internal sealed class VolumeSet
     public bool MoveOne(Disk from, DiskInventory inventory)
     {
         var volumes = GetVolumesOn(from).ToList();
-        foreach (var volume in volumes)
+        foreach (var volume in volumes.Where(one => !(AreHeld && from.Dropping && one.Status == VolumeStatus.Active)))
         {
             if (FindTarget(volume, from, inventory) is { } to)
             {

@@ -9,7 +9,10 @@ public sealed class HandicapTests
     public void AMemberThatAppliesNothingMustNotLead()
     {
         var snapshot = Healthy();
-        var stuck = snapshot.Members[1] with { NotAppliedSince = snapshot.At - Thresholds.AppliesWithin };
+        var stuck = snapshot.Members[1] with
+        {
+            NotAppliedSince = snapshot.Members[1].RequestedAt - Thresholds.AppliesWithin,
+        };
 
         Assert.Equal("does not apply entries that are committed", Find(snapshot, stuck));
         Assert.Null(Find(snapshot, stuck with { NotAppliedSince = snapshot.At }));
@@ -20,7 +23,10 @@ public sealed class HandicapTests
     public void BesideSuchAFollowerTheLeaderIsNotSafeToRestart()
     {
         var snapshot = Healthy();
-        var stuck = snapshot.Members[1] with { NotAppliedSince = snapshot.At - Thresholds.AppliesWithin };
+        var stuck = snapshot.Members[1] with
+        {
+            NotAppliedSince = snapshot.Members[1].RequestedAt - Thresholds.AppliesWithin,
+        };
 
         Assert.True(ClusterAnalysis.FromSnapshot(snapshot).SafeToRestart[0]);
         Assert.False(

@@ -269,4 +269,17 @@ public sealed class QuorumTests
         var analysis = ClusterAnalysis.FromSnapshot(Healthy().Says(0, Leader(1, 5, [1, 2])));
         Assert.Equal((2, 2, 0), (analysis.Voters, analysis.Quorum, analysis.QuorumMargin));
     }
+
+    /// <summary>A leader calls a new voter active at first, and keeps the row of one that has crashed.</summary>
+    [Theory]
+    [InlineData(0, false)]
+    [InlineData(90, null)]
+    public void NoRestartIsSafeThatDependsOnAVoterThatNeverAnswered(ulong match, bool? expected)
+    {
+        var snapshot = Of("a", "b")
+            .Says(0, Leader(1, 5, [Peer(1), Peer(2), Peer(4, match: match)]))
+            .Says(1, Follower(2, 5, 1));
+
+        Assert.Equal([expected, expected], ClusterAnalysis.FromSnapshot(snapshot).SafeToRestart);
+    }
 }

@@ -17,7 +17,7 @@ public sealed class VolumeStockTests
     [Theory]
     [InlineData(1, 0, 10, true)] // idle, as those of the disabled code mode
     [InlineData(2, 0, 10, false)] // a proxy has it, and it can be written
-    [InlineData(1, -3, 10, false)] // 13 of 16 units, and a write needs 14
+    [InlineData(1, -5, 10, false)] // 13 of 18 units, and a write needs 14
     [InlineData(3, 0, 10, false)] // locked
     [InlineData(1, 0, 0, false)] // full
     public void OnlyVolumesOfEnabledCodeModesCount(int status, int health, long free, bool isAllocatable)
@@ -44,6 +44,27 @@ public sealed class VolumeStockTests
         );
         var canWrite = isAllocatable || status == 2;
         Assert.Equal(canWrite ? ClientCan.Yes : ClientCan.No, ClusterAnalysis.FromSnapshot(snapshot).Writes!.Answer);
+    }
+
+    [Theory]
+    [InlineData(5, 0, true)]
+    [InlineData(1, 0, false)]
+    [InlineData(5, 4, true)] // 14 of 18 units, local parity included
+    [InlineData(5, 5, false)]
+    public void AVolumeIsAllocatableAsClustermgrDecidesIt(long freeGib, int missing, bool isAllocatable)
+    {
+        var volume = new VolumeRow(1, New, missing)
+        {
+            Status = 1,
+            Size = 96L << 30,
+            Free = freeGib << 30,
+            Used = 1,
+        };
+
+        Assert.Equal(
+            isAllocatable ? ConditionState.No : ConditionState.Yes,
+            GetState(Stocked(volume), "no_allocatable_volumes")
+        );
     }
 
     /// <summary>A proxy asks for volumes when a client wants to write: those of a code mode that nobody uses may all be

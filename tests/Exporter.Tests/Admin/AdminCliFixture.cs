@@ -1,5 +1,7 @@
 using System.CommandLine;
 using ClustermgrExporter.Terminal;
+using ClustermgrExporter.Tests.Explored;
+using ClustermgrExporter.Tests.Web;
 
 namespace ClustermgrExporter.Tests.Admin;
 
@@ -43,6 +45,16 @@ internal sealed class AdminCliFixture : IDisposable
     /// <summary>Stdout fails from the first text that begins with this; null for no failure.</summary>
     public string? OutputLostFrom { get; set; }
 
+    /// <summary>The only member that command lines name, as on a sidecar's machine; null for all.</summary>
+    public ulong? LocalMember { get; set; }
+
+    /// <summary>The exporter that runs on the same machine; null for none.</summary>
+    public ExploredExporter? Exporter { get; private set; }
+
+    /// <summary>Starts an exporter that watches all members.</summary>
+    public void StartExporter() =>
+        Exporter = new(new() { Clusters = [Cli.StatusCliFixture.Config(Cluster)] }, Cluster, Clock, folder: null);
+
     public void Set(string variable, string value) => _environment[variable] = value;
 
     /// <summary>Runs the command line to its end. The cluster's members are added if it names none.</summary>
@@ -61,7 +73,7 @@ internal sealed class AdminCliFixture : IDisposable
             [
                 .. args,
                 .. Cluster
-                    .Members.Where(member => member.Id <= 3)
+                    .Members.Where(member => LocalMember is { } local ? member.Id == local : member.Id <= 3)
                     .Select(member => $"--clustermgr.url=http://{member.HttpHost}"),
                 "--clustermgr.cluster=prod-z0",
             ];
@@ -86,6 +98,8 @@ internal sealed class AdminCliFixture : IDisposable
         {
             Time = Clock,
             MachineName = "vm",
+            LocalExporter = Exporter is null ? null : new(ExporterAddress.DefaultUrl),
+            CreateExporterTransport = () => new ExporterApi(Exporter!),
             CreateReadTransport = _ => Network(new SimulatorHandler([Cluster], Clock)),
             CreateWriteTransport = _ =>
             {
@@ -150,7 +164,25 @@ internal sealed class AdminCliFixture : IDisposable
         return answer.Status == 200 ? System.Text.Encoding.UTF8.GetString(answer.Body.Span).Trim('"') : null;
     }
 
-    public void Dispose() => Cluster.Dispose();
+    public void Dispose()
+    {
+        Exporter?.Dispose();
+        Cluster.Dispose();
+    }
+
+    /// <summary>Answers as the API does, without leaving the test's thread.</summary>
+    private sealed class ExporterApi(ExploredExporter exporter) : HttpMessageHandler
+    {
+        protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken ct) =>
+            Task.FromResult(
+                new HttpResponseMessage
+                {
+                    Content = new StringContent(
+                        ApiAnswers.AskCluster(exporter.Registry, request.RequestUri!.AbsolutePath)
+                    ),
+                }
+            );
+    }
 
     private sealed class Tee(StringWriter one, StringWriter other)
         : StringWriter(System.Globalization.CultureInfo.InvariantCulture)

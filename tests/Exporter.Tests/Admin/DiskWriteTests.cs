@@ -3,7 +3,7 @@ using ClustermgrSimulator.Faults;
 namespace ClustermgrExporter.Tests.Admin;
 
 /// <summary>Each IDC has five hosts with two disks: z0 has the disks 1 to 10, and 10.1.0.1 the first two.</summary>
-public sealed class DiskWriteTests : IDisposable
+public class DiskWriteTests : IDisposable
 {
     private static readonly SimulatorOptions Roomy = new()
     {
@@ -17,9 +17,18 @@ public sealed class DiskWriteTests : IDisposable
         RefreshInterval = TimeSpan.FromSeconds(10),
     };
 
-    private AdminCliFixture _acted = new(Roomy);
+    private AdminCliFixture _acted;
 
-    public void Dispose() => _acted.Dispose();
+    public DiskWriteTests()
+        : this(null) { }
+
+    protected DiskWriteTests(ulong? localMember) => _acted = new(Roomy) { LocalMember = localMember };
+
+    public void Dispose()
+    {
+        _acted.Dispose();
+        GC.SuppressFinalize(this);
+    }
 
     [Fact]
     public void TheDisksOfAHostThatIsLostAreRepairedOneAfterTheOther()
@@ -107,7 +116,9 @@ public sealed class DiskWriteTests : IDisposable
     )]
     [InlineData("host 1 off; switch disk_repair false; disk 11 broken", "broken 1", "disks are broken in z1 too")]
     [InlineData("host 1 off; host 2 off", "broken 1", "z0 has no free chunk for ")]
-    [InlineData("host 1 off; isolate 3", "broken 1", "http://10.1.0.1:8889 may only seem silent: 10.0.0.3:9998 ")]
+    [InlineData("host 1 off; isolate 3", "broken 1", "http://10.1.0.1:8889 may be running: 10.0.0.3:9998 ")]
+    [InlineData("host 1 off; vanish 3", "broken 1", "http://10.1.0.1:8889 may be running: 10.0.0.3:9998 ")]
+    [InlineData("host 1 off; fault 3 garbage", "broken 1", "http://10.1.0.1:8889 may be running: 10.0.0.3:9998 ")]
     [InlineData(
         "disk 1 readonly; switch disk_drop false",
         "drop 1",
@@ -159,6 +170,110 @@ public sealed class DiskWriteTests : IDisposable
         AssertRefused($"disk broken --host=10.1.0.1 --yes --force --lose-volumes={named.Groups[1]}", "too few units");
         AssertRefused($"disk broken --host=10.1.0.1 --yes {named}", "the data of ");
         Succeed($"disk broken --host=10.1.0.1 --yes --force {named}");
+    }
+
+    [Fact]
+    public void AHealthyHostWhoseHeartbeatsAMemberBlocksKeepsItsDisks()
+    {
+        _acted.Break("hang 3");
+        _acted.Pass(90);
+        var host = Regex.Match(Succeed("disk list --state=silent"), @"10\.1\.\d\.\d:8889").Value;
+
+        AssertRefused(
+            $"disk broken --host={host} --yes",
+            $"http://{host} may be running: 10.0.0.3:9998 is not responding"
+        );
+    }
+
+    [Fact]
+    public void AMemberThatCrashedBlocksNoHeartbeats()
+    {
+        _acted.Break("host 1 off; kill 3");
+        _acted.Pass(90);
+
+        Succeed("disk broken --host=10.1.0.1 --yes");
+    }
+
+    [Fact]
+    public void AVoterAtAnUnknownAddressMayBlockHeartbeats()
+    {
+        _acted.Cluster.AddMember(4, "10.0.0.4:7000", "10.0.0.3:10111", learner: false);
+        _acted.Break("start 4; host 1 off");
+        _acted.Pass(90);
+
+        AssertRefused("disk broken 1 --yes", "http://10.1.0.1:8889 may be running: the HTTP address of node 4 ");
+    }
+
+    [Fact]
+    public void UnitsOnUnmountedDisksOfLiveHostsCountAsLost()
+    {
+        var disks = _acted.Cluster.GetDisksOfVolume(1);
+        _acted.Break(string.Join("; ", disks.Skip(1).Take(6).Select(disk => $"mount {disk} off")));
+        _acted.Break($"host {(disks[0] + 1) / 2} off");
+        _acted.Pass(90);
+
+        AssertRefused($"disk broken {disks[0]} --yes --force", "too few units would be left to read ");
+    }
+
+    /// <summary>Each of the three disks fits by itself.</summary>
+    [Theory]
+    [InlineData("dropping")]
+    [InlineData("broken")]
+    public void UnitsThatAlreadyWaitNeedFreeChunksToo(string state)
+    {
+        Use(Roomy with { BlobnodesPerIdc = 10, Volumes = 100, SchedulersRun = false });
+        for (uint disk = 1; disk <= 20; disk++)
+        {
+            _acted.Cluster.SetDiskUse(disk, 1 - (2.0 / 512));
+        }
+
+        _acted.Break("disk 1 readonly");
+        Succeed("disk drop 1 --dry-run");
+        _acted.Break($"disk 9 {state}; disk 15 {state}");
+
+        AssertRefused("disk drop 1 --yes", "z0 has 34 free chunks for ");
+    }
+
+    [Fact]
+    public void FullHostsDoNotKeepWritesGoing()
+    {
+        Use(Roomy with { BlobnodesPerIdc = 10 });
+        for (uint disk = 9; disk <= 20; disk++)
+        {
+            _acted.Cluster.SetDiskUse(disk, 1);
+        }
+
+        AssertRefused("disk readonly on --host=10.1.0.1 --yes", "z0 would keep 3 writable hosts, and EC6P6 needs 4");
+    }
+
+    [Fact]
+    public void WithoutAnExporterItIsUnknownHowLongAHostIsDown()
+    {
+        _acted.Break("host 1 off");
+        _acted.Pass(74);
+
+        Succeed("disk broken --host=10.1.0.1 --dry-run");
+
+        Assert.Contains(
+            "warning: it is unknown how long http://10.1.0.1:8889 has been down",
+            _acted.Screen,
+            StringComparison.Ordinal
+        );
+    }
+
+    [Theory]
+    [InlineData(74, "warning: the heartbeat of http://10.1.0.1:8889 has been expired for at least ")]
+    [InlineData(1020, "\nthe heartbeat of http://10.1.0.1:8889 has been expired for at least 16m")]
+    public void AHostThatMayBeRebootingIsWarnedOf(int seconds, string expected)
+    {
+        _acted.StartExporter();
+        _acted.Pass(5);
+        _acted.Break("host 1 off");
+        _acted.Pass(seconds);
+
+        Succeed("disk broken --host=10.1.0.1 --yes");
+
+        Assert.Contains(expected, _acted.Screen, StringComparison.Ordinal);
     }
 
     /// <summary>clustermgr counts their units as missing, and they can be read.</summary>
@@ -250,7 +365,7 @@ public sealed class DiskWriteTests : IDisposable
     private void Use(SimulatorOptions options)
     {
         _acted.Dispose();
-        _acted = new(options);
+        _acted = new(options) { LocalMember = _acted.LocalMember };
     }
 
     private string Succeed(string line)

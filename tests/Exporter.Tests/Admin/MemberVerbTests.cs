@@ -352,11 +352,13 @@ public sealed class MemberVerbTests : IDisposable
         Assert.Equal(AdminResult.Done, _acted.Run("member remove --peer=1 --yes").Exit);
     }
 
-    /// <summary>The others may be dead, as far as is seen here.</summary>
+    /// <summary>A voter that is not found may be dead.</summary>
     [Fact]
-    public void WhereOneMemberIsNamedTheLeaderGetsTimeToNoticeOnce()
+    public void WhereAVoterIsNotFoundTheLeaderGetsTimeToNoticeOnce()
     {
-        var (exit, _, error) = _acted.Run("member remove --peer=3 --yes --clustermgr.url=http://10.0.0.1:9998");
+        _acted.Cluster.SetHost(2, "10.0.0.2:7000");
+
+        var (exit, _, error) = _acted.Run("member remove --peer=3 --yes --force --clustermgr.url=http://10.0.0.1:9998");
 
         Assert.Equal(AdminResult.Done, exit);
         Assert.Equal(1, Regex.Count(error, "waiting 21 s"));

@@ -92,7 +92,17 @@ internal sealed class AlertHarness
         _cluster.Site = AlertSite.Create(Config, new("http://exporter:19998/"));
         Shown = _cluster.GetResult(_cluster.Active, at, Wall).Alerts;
         Told.Receive(
-            [.. _sending.GetMessages(_cluster, at, sends, _file is { IsWritable: true }, Wall, Config)],
+            [
+                .. _sending.GetMessages(
+                    _cluster,
+                    at,
+                    sends,
+                    _file is { IsWritable: true },
+                    withWatchdog: true,
+                    Wall,
+                    Config
+                ),
+            ],
             now,
             Wall
         );

@@ -161,11 +161,11 @@ public sealed class SiteRulesTests : IDisposable
     {
         var (rules, problems) = Parse(
             $"{Head}{Ours}  - alert: Own\n    expr: clustermgr_up == 0\n"
-                + "    labels: { severity: '{{ stripPort $labels.member }}' }\n"
+                + "    labels: { severity: '{{ tmpl $labels.member }}' }\n"
         );
         Assert.Equal("ClustermgrMemberDown", Assert.Single(rules.All).Name);
         Assert.Equal(
-            "site.yaml:7: Own is not evaluated: the function stripPort is not known here",
+            "site.yaml:7: Own is not evaluated: the function tmpl is not known here",
             Assert.Single(problems.Warnings)
         );
     }

@@ -22,6 +22,7 @@ public sealed class IncidentTests
             { "hosts_down", "scenario-host-lost" },
             { "too_few_disks", "one-of-too-few-disks-breaks" },
             { "drop_without_target", "a-drop-lacks-a-host" },
+            { "drop_waiting", "a-drop-waits-for-active-volumes" },
             { "disks_full", "disks-are-full-soon-after-a-lost-quorum-here-and-not-elsewhere" },
             { "access_fails", "the-access-service-is-dead" },
             { "repair_off", "a-disk-breaks-and-repair-is-off" },
@@ -181,5 +182,17 @@ public sealed class IncidentTests
                 explains: {string.Join(", ", explained)}
 
             """;
+    }
+
+    [Fact]
+    public void ProxiesDownKeepsFiringThroughARestartOfTheExporter()
+    {
+        var firings = Matrix.Timeline(Incidents.Named("all-proxies-die-and-the-exporter-restarts")).Firings;
+
+        Assert.Equal(3, firings.Count());
+        Assert.All(
+            firings,
+            firing => Assert.True(firing.From.TotalMinutes < 5 && firing.To >= TimeSpan.FromMinutes(8))
+        );
     }
 }

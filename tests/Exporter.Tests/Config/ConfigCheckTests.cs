@@ -99,4 +99,18 @@ public sealed class ConfigCheckTests(ConfigFolder folder) : IClassFixture<Config
             output
         );
     }
+
+    [Fact]
+    public void RulesWhoseShippedAlertsCannotBeEvaluatedFail()
+    {
+        folder.Write(
+            "newer.yaml",
+            DirectRules.ReadShippedText().Replace("changes(", "future(", StringComparison.Ordinal)
+        );
+
+        var (exitCode, _, error) = Run("rules_file: newer.yaml\nclusters: [{ name: a, members: ['http://a:1'] }]");
+
+        Assert.Equal(ExitCodes.Failed, exitCode);
+        Assert.Contains("ClustermgrLeaderFlapping cannot be evaluated", error, StringComparison.Ordinal);
+    }
 }

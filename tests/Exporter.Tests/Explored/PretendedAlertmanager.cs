@@ -17,6 +17,11 @@ internal sealed class PretendedAlertmanager(TimeProvider clock)
             )
             .Select(alert => alert.Key);
 
+    public bool HasWatchdog =>
+        _alerts.Any(alert =>
+            alert.Value.Ends > clock.GetUtcNow() && alert.Key.Contains("Watchdog", StringComparison.Ordinal)
+        );
+
     public static string GetKey(IEnumerable<KeyValuePair<string, string>> labels) =>
         string.Join(' ', labels.Select(label => $"{label.Key}={label.Value}").Order(StringComparer.Ordinal));
 

@@ -198,8 +198,8 @@ public sealed class VolumeScanTests : IDisposable
             polled.Page,
             StringComparison.Ordinal
         );
-        var finding = Assert.Single(polled.Analysis.FindAlerts());
-        Assert.Equal("HostShortOfChunks", finding.Name);
+        Assert.Equal(["NoSpareHost", "HostShortOfChunks"], polled.Analysis.FindAlerts().Select(alert => alert.Name));
+        var finding = polled.Analysis.FindAlerts().Last();
         Assert.Contains("http://10.1.0.1:8889 in z0", finding.Sentence, StringComparison.Ordinal);
         Fill(0.5);
         polled.Run(310);

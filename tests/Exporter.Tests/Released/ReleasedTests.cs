@@ -59,6 +59,30 @@ public sealed class ReleasedTests(ConfigFolder folder) : IClassFixture<ConfigFol
         Assert.Contains(Incidents.Named(incident).Raises[0], timeline.Alerts);
     }
 
+    /// <summary>rules-inputs.txt has the rules version of the last release, and the series and conditions that its
+    /// rules read.</summary>
+    [Fact]
+    public void RulesThatReadSomethingNewPageForAnExporterThatLacksIt()
+    {
+        var rules = DirectRules.ReadShippedText();
+        var released = Lines("rules-inputs.txt");
+        var added = Regex
+            .Matches(rules, @"(?<![:\w])clustermgr_\w+(?![:\w])|(?<=condition=~?\\?"")[a-z_|]+")
+            .SelectMany(match => match.Value.Split('|'))
+            .Except(released)
+            .ToList();
+        var needed = int.Parse(released[0], CultureInfo.InvariantCulture) + (added.Count > 0 ? 1 : 0);
+
+        var demanded = Regex
+            .Matches(rules, @"rules_version\[1m\]\) >= (\d+)")
+            .Min(match => int.Parse(match.Groups[1].Value, CultureInfo.InvariantCulture));
+
+        Assert.True(
+            demanded >= needed && DirectRules.LoadShipped().Version >= demanded,
+            $"raise the version in ExporterOutdated and RulesOutdated to {needed}: {string.Join(", ", added)}"
+        );
+    }
+
     [Fact]
     public void EveryFieldOfTheApiIsThere()
     {

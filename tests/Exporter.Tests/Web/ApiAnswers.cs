@@ -30,11 +30,18 @@ internal sealed record ApiAnswers(ClusterPage Page, ImmutableDictionary<string, 
         );
     }
 
-    private static string Ask(RequestDelegate endpoint, string query = $"?{ApiEndpoints.Report}")
+    public static string AskCluster(ClusterRegistry registry, string path) =>
+        Ask(new ApiEndpoints(registry, "/metrics", new()).ClusterAsync, "", path);
+
+    private static string Ask(
+        RequestDelegate endpoint,
+        string query = $"?{ApiEndpoints.Report}",
+        string path = $"{ApiEndpoints.Clusters}/prod"
+    )
     {
         using var body = new MemoryStream();
         var context = new DefaultHttpContext { Request = { QueryString = new(query) }, Response = { Body = body } };
-        context.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget = $"{ApiEndpoints.Clusters}/prod";
+        context.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget = path;
         endpoint(context).GetAwaiter().GetResult();
         return Encoding.UTF8.GetString(body.ToArray());
     }

@@ -66,6 +66,24 @@ public sealed class SelectedMetricsTests
         );
     }
 
+    [Fact]
+    public async Task TheProbeOfASidecarIsAboutItsOwnMember()
+    {
+        var cluster = PollingFixture.Cluster("prod", "abc");
+        var polled = new PollingFixture
+        {
+            Config = new ExporterConfig { Clusters = [cluster with { Beside = cluster.Members[1].Name }] },
+        };
+        await using var site = await StatusSite.StartAsync(polled);
+        Assert.EndsWith("\nprobe_success 1\n", await site.TextAsync("/probe?cluster=prod"), StringComparison.Ordinal);
+
+        polled.Members.Instead = (member, _, _) =>
+            member == "b" ? throw ScriptedMembers.Refused : Task.FromResult<(int, string)?>(null);
+        polled.Run(10);
+
+        Assert.EndsWith("\nprobe_success 0\n", await site.TextAsync("/probe?cluster=prod"), StringComparison.Ordinal);
+    }
+
     /// <summary>The probe waits as long as the scrape timeout allows, and no longer.</summary>
     [Fact]
     public async Task AClusterThatWasNotPolledYetIsWaitedFor()

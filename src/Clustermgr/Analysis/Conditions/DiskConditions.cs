@@ -129,7 +129,11 @@ internal static class DiskConditions
     private static IEnumerable<Condition> FindSilentDisks(ClusterAnalysis analysis, StatReading? figures)
     {
         var snapshot = analysis.Snapshot;
-        var offline = snapshot.Services.Services.Values.SelectMany(service => service.Offline).ToList();
+        var offline = snapshot
+            .Services.Services.Values.SelectMany(service =>
+                service.Service == ServiceRecord.Blobnode ? ClusterFacts.GetExpiredBlobnodes(snapshot) : service.Offline
+            )
+            .ToList();
         return Condition.CreateEach(
             "disks_silent",
             isKnown: figures is not null,

@@ -8,7 +8,7 @@ internal static class MemberConditions
         var snapshot = analysis.Snapshot;
         return
         [
-            .. snapshot.Members.Select(FindDown),
+            .. snapshot.Members.Select(member => FindDown(snapshot, member)),
             .. FindHanging(analysis.Whole ?? analysis),
             // An exporter that was cut off from a member which hung does not see that it answers again.
             .. snapshot
@@ -43,7 +43,7 @@ internal static class MemberConditions
             .. FindMembers(
                 snapshot,
                 "apply_stalled",
-                member => Leadership.IsApplyStalled(snapshot, member),
+                Leadership.IsApplyStalled,
                 _ =>
                     "does not apply entries that are committed. Its answers are outdated; if it leads, the whole cluster "
                     + "waits"
@@ -100,11 +100,14 @@ internal static class MemberConditions
         ];
     }
 
-    /// <summary>A member that answers for another one, or refuses the secret, is not down.</summary>
-    private static Condition FindDown(MemberRecord member) =>
+    /// <summary>A member that answers for another one, or refuses the secret, is not down. One that was removed is
+    /// meant to be.</summary>
+    private static Condition FindDown(ClusterSnapshot snapshot, MemberRecord member) =>
         Condition.Create(
             "member_down",
-            member.Outcome is Outcome.Forwarded or Outcome.Auth ? null : !member.Up,
+            member.Outcome is Outcome.Forwarded or Outcome.Auth
+                ? null
+                : !member.Up && !ClusterFacts.IsRetired(snapshot, member),
             () =>
                 $"{member.Name} does not answer: "
                 + (
@@ -133,11 +136,11 @@ internal static class MemberConditions
     {
         var members = analysis.Snapshot.Members;
         var wrong = members.LastOrDefault(member =>
-            GetMachine(member.Address) == GetMachine(peer.Row.Host)
+            MemberIdentity.HostOf(member.Address) == MemberIdentity.HostOf(peer.Row.Host)
             && GetId(member) is { } id
             && (
                 !analysis.Peers.Any(other =>
-                    other.Row.Id == id && GetMachine(other.Row.Host) == GetMachine(member.Address)
+                    other.Row.Id == id && MemberIdentity.HostOf(other.Row.Host) == MemberIdentity.HostOf(member.Address)
                 ) || (member.Up && members.Count(other => other.Up && GetId(other) == id) > 1)
             )
         );
@@ -152,8 +155,6 @@ internal static class MemberConditions
             && (member.Up || raft.State != RaftState.Leader)
                 ? raft.NodeId
                 : null;
-
-        static string GetMachine(string address) => address[..Math.Max(0, address.LastIndexOf(':'))];
     }
 
     private static IEnumerable<Condition> FindHanging(ClusterAnalysis analysis)
@@ -185,14 +186,14 @@ internal static class MemberConditions
     private static IEnumerable<Condition> FindMembers(
         ClusterSnapshot snapshot,
         string name,
-        Func<MemberRecord, bool> holds,
+        Func<MemberRecord, bool?> holds,
         Func<MemberRecord, string> text
     ) =>
         Condition.CreateEach(
             name,
-            isKnown: !Conditions.IsBlind(snapshot),
+            isKnown: !Conditions.IsBlind(snapshot) && snapshot.Members.All(member => holds(member) is not null),
             snapshot
-                .Members.Where(holds)
+                .Members.Where(member => holds(member) is true)
                 .Select(member => new Condition($"{member.Name} {text(member)}.") { Member = member.Name })
         );
 

@@ -215,7 +215,9 @@ internal static class QuorumConditions
             snapshot.Members.Select(member => member.NodeId).OfType<ulong>().Distinct().Count()
             + snapshot.Members.Count(member => member.NodeId is null);
         var stranger = snapshot.Members.FirstOrDefault(member =>
-            member is { Up: true, NodeId: { } node } && !list.Voters.Contains(node) && !list.Learners.Contains(node)
+            member is { Up: true, NodeId: { } node }
+                ? !list.Voters.Contains(node) && !list.Learners.Contains(node)
+                : ClusterFacts.IsRetired(snapshot, member)
         );
         return Condition.Create(
             Name,

@@ -20,6 +20,7 @@ internal static class StorageConditions
             FindNoVolumes(figures),
             FindVolumesUnlocking(analysis.Snapshot, figures),
             FindHostsShortOfChunks(analysis.Snapshot.HostChunks),
+            .. FindStaleData(analysis),
             FindVolumesNearLoss(analysis.Snapshot, "volume_at_risk", left => left <= 0),
             FindVolumesNearLoss(analysis.Snapshot, "volume_one_loss_left", left => left == 1),
         ];
@@ -164,7 +165,8 @@ internal static class StorageConditions
     private static string DescribeSilentHosts(ClusterSnapshot snapshot, ClientAnswer writes) =>
         writes.Obstacle
             is not (WriteObstacle.Hangs or WriteObstacle.Vanished or WriteObstacle.CutOff or WriteObstacle.Removed)
-        && snapshot.Services.SilentBlobnodes is { Count: > 0 and <= Conditions.MaxNames } hosts
+        && ClusterFacts.GetExpiredBlobnodes(snapshot).Select(host => host.Host).ToList()
+            is { Count: > 0 and <= Conditions.MaxNames } hosts
             ? Conditions.Each(hosts.Order(StringComparer.Ordinal), "is silent")
             : "";
 
@@ -266,6 +268,28 @@ internal static class StorageConditions
                     )
                     .TrimEnd()
         );
+
+    /// <summary>Lists that are missing although reads reach a quorum. The counters of an endpoint do not show it while
+    /// another of its requests succeeds.</summary>
+    private static IEnumerable<Condition> FindStaleData(ClusterAnalysis analysis)
+    {
+        var snapshot = analysis.Snapshot;
+        (Endpoint Endpoint, bool IsMissing)[] lists =
+        [
+            (Endpoint.Disks, snapshot.DisksAttempted && !Enum.GetValues<DiskListKind>().All(snapshot.Disks.Has)),
+            (
+                Endpoint.Services,
+                snapshot is { ServicesAttempted: true, Services: { Services.IsEmpty: true, IsNoneRegistered: false } }
+            ),
+        ];
+        return Condition.CreateEach(
+            "stale_data",
+            isKnown: true,
+            lists
+                .Where(list => list.IsMissing && snapshot.LinearizableReadUp is true && analysis.Leader is { Up: true })
+                .Select(list => new Condition("") { Task = LabelNames.ToLabel(list.Endpoint) })
+        );
+    }
 
     private static Condition FindHostsShortOfChunks(HostChunks? chunks) =>
         Condition.Create(

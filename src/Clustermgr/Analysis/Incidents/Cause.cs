@@ -37,13 +37,14 @@ internal sealed record Cause(string Name, Func<ClusterAnalysis, IEnumerable<Faul
 
     public required string FixedWhen { get; init; }
 
-    /// <summary>Whether disks and hosts only seem to be missing: no data is at risk for that.</summary>
+    /// <summary>Whether disks and hosts only seem to be missing: data may not be at risk although volumes look so.</summary>
     public bool OnlySeems { get; init; }
 
     public bool IsExplained(Fault fault, Condition condition) =>
         _explained.Contains(condition.Name)
         && (condition.Member.Length == 0 || fault.Members.IsEmpty || fault.Members.Contains(condition.Member))
-        && (condition.Idc.Length == 0 || fault.Idcs.IsEmpty || fault.Idcs.Contains(condition.Idc));
+        && (condition.Idc.Length == 0 || fault.Idcs.IsEmpty || fault.Idcs.Contains(condition.Idc))
+        && fault.CanCause(condition);
 }
 
 /// <summary>Something that is broken.</summary>
@@ -56,4 +57,7 @@ internal sealed record Fault(string What, params ImmutableArray<Advice> Advice)
 
     /// <summary>Likewise.</summary>
     public ImmutableArray<string> Idcs { get; init; } = [];
+
+    /// <summary>False for a condition about another peer, task or service.</summary>
+    public Func<Condition, bool> CanCause { get; init; } = _ => true;
 }

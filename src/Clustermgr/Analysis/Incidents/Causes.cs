@@ -11,7 +11,8 @@ internal static class Causes
         OfHosts =
             "disks_silent expired_surge broken_in_two_idcs no_allocatable_volumes no_volumes writable_space_critical "
             + "no_spare_host repair_reserve_low repair_lacks_host repair_has_no_target idc_bottleneck "
-            + "host_short_of_chunks volume_at_risk volume_one_loss_left service_offline",
+            + "host_short_of_chunks volume_at_risk volume_one_loss_left",
+        OfHeartbeats = $"{OfHosts} service_offline",
         OfRepair = "disk_broken another_disk_broken broken_in_two_idcs volume_at_risk volume_one_loss_left";
 
     private const string ServicesStay = "restart a blobnode, proxy, scheduler or access service: none would start",
@@ -19,12 +20,18 @@ internal static class Causes
 
     public static readonly ImmutableArray<Cause> All =
     [
-        new("exporter_cut_off", MemberCauses.FindCutOffExporter, "cluster_blind", OfClients, OfRaft, OfHosts)
+        new("exporter_cut_off", MemberCauses.FindCutOffExporter, "cluster_blind", OfClients, OfRaft, OfHeartbeats)
         {
             Harm = Harm.None,
             Whom = "The exporter is blind",
             OnlySeems = true,
             FixedWhen = "the clusters answer",
+        },
+        new("cluster_silent", MemberCauses.FindRejectedSecret, "cluster_blind member_auth_refused")
+        {
+            Harm = Harm.None,
+            Whom = "Only monitoring is affected",
+            FixedWhen = "members answer, and follow one leader",
         },
         new(
             "cluster_silent",
@@ -32,7 +39,7 @@ internal static class Causes
             "cluster_blind member_auth_refused quorum_lost",
             OfClients,
             OfRaft,
-            OfHosts
+            OfHeartbeats
         )
         {
             Harm = Harm.ClientsSoon,
@@ -54,7 +61,7 @@ internal static class Causes
             "quorum_lost member_hangs heartbeats_wait scheduler_leader_down stale_data",
             OfClients,
             OfRaft,
-            OfHosts
+            OfHeartbeats
         )
         {
             Harm = Harm.ClientsSoon,
@@ -68,7 +75,7 @@ internal static class Causes
             "member_hangs heartbeats_wait proxies_down",
             OfClients,
             OfRaft,
-            OfHosts
+            OfHeartbeats
         )
         {
             Harm = Harm.ClientsSoon,
@@ -77,7 +84,14 @@ internal static class Causes
             Never = "restart a blobnode, or set a disk broken: they are well",
             FixedWhen = ClientsWrite,
         },
-        new("member_vanished", MemberCauses.FindVanished, "heartbeats_wait", OfClients, OfRaft, OfHosts)
+        new(
+            "member_vanished",
+            analysis => MemberCauses.FindVanished(analysis, blocksHeartbeats: true),
+            "heartbeats_wait",
+            OfClients,
+            OfRaft,
+            OfHeartbeats
+        )
         {
             Harm = Harm.LessRedundancy,
             Obstacles = [WriteObstacle.Vanished, WriteObstacle.Canary],
@@ -85,7 +99,7 @@ internal static class Causes
             Never = "restart a blobnode, or set a disk broken: they are back within 15 minutes by themselves",
             FixedWhen = ClientsWrite,
         },
-        new("member_cut_off", MemberCauses.FindCutOff, OfClients, OfRaft, OfHosts)
+        new("member_cut_off", MemberCauses.FindCutOff, OfClients, OfRaft, OfHeartbeats)
         {
             Harm = Harm.ClientsSoon,
             Obstacles = [WriteObstacle.CutOff, WriteObstacle.Canary],
@@ -93,11 +107,10 @@ internal static class Causes
             Never = "restart another member, or a blobnode",
             FixedWhen = ClientsWrite,
         },
-        new("member_removed", MemberCauses.FindRemoved, "voter_mismatch", OfClients, OfRaft, OfHosts)
+        new("member_removed", MemberCauses.FindRemoved, "voter_mismatch", OfClients, OfRaft)
         {
             Harm = Harm.ClientsSoon,
             Obstacles = [WriteObstacle.Removed, WriteObstacle.Canary],
-            OnlySeems = true,
             FixedWhen = "it does not answer any more; then take it out of all configurations",
         },
         new("member_read_only", MemberCauses.FindReadOnly, "read_only_member", OfClients)
@@ -106,14 +119,14 @@ internal static class Causes
             Obstacles = [WriteObstacle.ReadOnly],
             FixedWhen = "no member is read-only",
         },
-        new("hosts_return", StorageCauses.FindReturningHosts, "scheduler_leader_down", OfClients, OfHosts)
+        new("hosts_return", StorageCauses.FindReturningHosts, "scheduler_leader_down", OfClients, OfHeartbeats)
         {
             Harm = Harm.LessRedundancy,
             Obstacles = [WriteObstacle.Returning, WriteObstacle.Hosts, WriteObstacle.Volumes],
             OnlySeems = true,
             FixedWhen = "clients write again",
         },
-        new("idc_down", StorageCauses.FindDeadIdcs, "proxies_down scheduler_leader_down", OfClients, OfHosts)
+        new("idc_down", StorageCauses.FindDeadIdcs, "proxies_down scheduler_leader_down", OfClients, OfHeartbeats)
         {
             Harm = Harm.LessRedundancy,
             Obstacles =
@@ -163,7 +176,7 @@ internal static class Causes
             "disks_full",
             StorageCauses.FindFullDisks,
             "no_allocatable_volumes writable_space_critical writable_space_runway host_short_of_chunks idc_bottleneck "
-                + "repair_has_no_target repair_lacks_host repair_reserve_low repair_stalled",
+                + "repair_has_no_target repair_lacks_host repair_reserve_low repair_stalled no_spare_host",
             OfClients,
             OfRepair
         )
@@ -222,6 +235,13 @@ internal static class Causes
             Whom = "Volumes may get locked",
             FixedWhen = "disk_drop is enabled again, and units leave the disk",
         },
+        new("drop_waiting", RepairCauses.FindWaitingDrops, "drop_stalled")
+        {
+            Harm = Harm.None,
+            Whom = "No client impact",
+            Never = "pull a disk before it is empty",
+            FixedWhen = "units leave the disk",
+        },
         new("repair_stalled", RepairCauses.FindStalled, "repair_stalled drop_stalled", OfRepair)
         {
             Harm = Harm.LessRedundancy,
@@ -238,6 +258,12 @@ internal static class Causes
         {
             Harm = Harm.LessRedundancy,
             FixedWhen = "it is live",
+        },
+        new("member_vanished", analysis => MemberCauses.FindVanished(analysis, blocksHeartbeats: false), OfRaft)
+        {
+            Harm = Harm.LessRedundancy,
+            Never = "restart another member meanwhile",
+            FixedWhen = "it answers, and follows the leader",
         },
         new("member_down", MemberCauses.FindDown, OfRaft)
         {

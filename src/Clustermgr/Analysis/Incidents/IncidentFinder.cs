@@ -29,6 +29,7 @@ internal static partial class IncidentFinder
         "scheduler_auth_refused",
         "code_mode_not_loaded",
         "no_spare_disk",
+        "stale_data",
     ];
 
     /// <summary>What no cause explains may pass by itself.</summary>
@@ -92,9 +93,9 @@ internal static partial class IncidentFinder
     )
     {
         var (harm, whom) = DescribeHarm(clients.Writes, clients.Reads);
-        if (!cause.OnlySeems && explained.Exists(one => one.Name == "volume_at_risk"))
+        if (explained.Exists(one => one.Name == "volume_at_risk"))
         {
-            (harm, whom) = (Harm.DataAtRisk, "The next lost unit loses data");
+            (harm, whom) = (Harm.DataAtRisk, cause.OnlySeems ? "Data may be at risk" : "The next lost unit loses data");
         }
         if (harm >= Harm.ClientsSoon)
         {

@@ -11,11 +11,18 @@ internal static class MemberCauses
             ? [new("most clusters fell silent together", new Advice(Deed.ConnectExporter))]
             : [];
 
+    /// <summary>Members that answer 403 are running.</summary>
+    public static IEnumerable<Fault> FindRejectedSecret(ClusterAnalysis analysis) =>
+        Names(analysis, member => member.Outcome == Outcome.Auth) is var rejecting
+        && analysis.Holds("cluster_blind")
+        && rejecting.Length * 2 > analysis.Snapshot.Members.Length
+            ? [new("the members reject the exporter's secret", new Advice(Deed.GiveSecret, rejecting))]
+            : [];
+
     public static IEnumerable<Fault> FindSilentCluster(ClusterAnalysis analysis) =>
-        !analysis.Holds("cluster_blind") ? []
-        : analysis.Snapshot.Members.All(member => member.Outcome == Outcome.Auth)
-            ? [new("every member refuses the exporter's secret", new Advice(Deed.GiveSecret, Names(analysis)))]
-        : [new("no member answers", Revive(analysis, _ => true))];
+        analysis.Holds("cluster_blind") && !FindRejectedSecret(analysis).Any()
+            ? [new("no member answers", Revive(analysis, _ => true))]
+            : [];
 
     public static IEnumerable<Fault> FindLostQuorum(ClusterAnalysis analysis)
     {
@@ -77,14 +84,21 @@ internal static class MemberCauses
 
     public static IEnumerable<Fault> FindHanging(ClusterAnalysis analysis) =>
         FindSilent(analysis, Silence.Hangs)
-            .Select(member =>
-                Of(member, $"{member} hangs", new(Deed.StopMember, member), new(Deed.StartMember, member))
-            );
+            .Select(member => Of(analysis, member, $"{member.Name} hangs", Revive(analysis, other => other == member)));
 
-    public static IEnumerable<Fault> FindVanished(ClusterAnalysis analysis) =>
+    public static IEnumerable<Fault> FindVanished(ClusterAnalysis analysis, bool blocksHeartbeats) =>
         FindSilent(analysis, Silence.Vanished)
+            .Where(member =>
+                SilentMembers.DelaysHeartbeats(analysis.Snapshot, member, Silence.Vanished) == blocksHeartbeats
+            )
+            .Where(member => blocksHeartbeats || !ClusterFacts.IsRetired(analysis.Snapshot, member))
             .Select(member =>
-                Of(member, $"the machine of {member} has vanished", new Advice(Deed.PowerMember, member))
+                Of(
+                    analysis,
+                    member,
+                    $"the machine of {member.Name} has vanished",
+                    Revive(analysis, other => other == member)
+                )
             );
 
     public static IEnumerable<Fault> FindCutOff(ClusterAnalysis analysis) =>
@@ -93,23 +107,35 @@ internal static class MemberCauses
             .Where(member =>
                 member.Second?.Obstacle == WriteObstacle.CutOff || analysis.CutOff.Contains(member.First.Name)
             )
-            .Select(member => member.First.Name)
+            .Select(member => (member.First, member.First.Name))
             .Select(member =>
                 Of(
-                    member,
-                    $"{member} is cut off from the others",
+                    analysis,
+                    member.First,
+                    $"{member.Name} is cut off from the others",
                     // Without the others, stopping it would cost the quorum.
                     analysis is { Leader.Up: true, QuorumMargin: >= 0 }
-                        ? [new(Deed.StopMember, member), new(Deed.ConnectMember, member), new(Deed.StartMember, member)]
-                        : [new(Deed.ConnectMember, member)]
+                        ?
+                        [
+                            new(Deed.StopMember, member.Name),
+                            new(Deed.ConnectMember, member.Name),
+                            new(Deed.StartMember, member.Name),
+                        ]
+                        : [new(Deed.ConnectMember, member.Name)]
                 )
             );
 
     public static IEnumerable<Fault> FindRemoved(ClusterAnalysis analysis) =>
         analysis
             .Snapshot.Members.Where(member => ClusterFacts.IsRemoved(analysis.Leader, member))
-            .Select(member => member.Name)
-            .Select(member => Of(member, $"{member} was removed, and still runs", new Advice(Deed.StopMember, member)));
+            .Select(member =>
+                Of(
+                    analysis,
+                    member,
+                    $"{member.Name} was removed, and still runs",
+                    new Advice(Deed.StopMember, member.Name)
+                )
+            );
 
     public static IEnumerable<Fault> FindReadOnly(ClusterAnalysis analysis) =>
         Names(analysis, member => member is { Up: true, Reading.ReadOnly: true }) is { IsEmpty: false } members
@@ -117,7 +143,15 @@ internal static class MemberCauses
             [
                 new(
                     $"{string.Join(", ", members)} {(members.Length == 1 ? "is" : "are")} read-only",
-                    new Advice(Deed.OpenMember, members)
+                    analysis
+                        .Snapshot.Members.Zip(analysis.SafeToRestart)
+                        .All(one => one.Second is true || !members.Contains(one.First.Name))
+                        ? [new(Deed.OpenMember, members)]
+                        :
+                        [
+                            .. Revive(analysis, member => !member.Up),
+                            new(Deed.Wait, "clearing readonly takes a restart, which is not safe yet"),
+                        ]
                 )
                 {
                     Members = members,
@@ -128,16 +162,30 @@ internal static class MemberCauses
     public static IEnumerable<Fault> FindDown(ClusterAnalysis analysis) =>
         analysis
             .Snapshot.Members.Where(member => analysis.Holds("member_down", member.Name))
-            .Select(member => Of(member.Name, $"{member.Name} is down", Revive(analysis, other => other == member)));
+            .Select(member =>
+                Of(analysis, member, $"{member.Name} is down", Revive(analysis, other => other == member))
+            );
 
-    private static Fault Of(string member, string what, params ImmutableArray<Advice> advice) =>
-        new(what, advice) { Members = [member] };
+    private static Fault Of(
+        ClusterAnalysis analysis,
+        MemberRecord member,
+        string what,
+        params ImmutableArray<Advice> advice
+    ) =>
+        new(what, advice)
+        {
+            Members = [member.Name],
+            CanCause = condition =>
+                condition.Peer.Length > 0
+                    // One that never answered may be any peer that no other member is.
+                    ? member.NodeId is { } id
+                        ? condition.Peer == $"{id}"
+                        : !analysis.Snapshot.Members.Any(other => condition.Peer == $"{other.NodeId}")
+                    : StorageCauses.CanFollowFromHeartbeats(analysis, condition),
+        };
 
-    private static IEnumerable<string> FindSilent(ClusterAnalysis analysis, Silence silence) =>
-        analysis
-            .Snapshot.Members.Zip(analysis.Silences)
-            .Where(member => member.Second == silence)
-            .Select(member => member.First.Name);
+    private static IEnumerable<MemberRecord> FindSilent(ClusterAnalysis analysis, Silence silence) =>
+        analysis.Snapshot.Members.Zip(analysis.Silences).Where(one => one.Second == silence).Select(one => one.First);
 
     private static ImmutableArray<string> Names(ClusterAnalysis analysis, Func<MemberRecord, bool>? isMeant = null) =>
         [.. analysis.Snapshot.Members.Where(isMeant ?? (_ => true)).Select(member => member.Name)];
@@ -146,19 +194,23 @@ internal static class MemberCauses
     private static ImmutableArray<Advice> Revive(ClusterAnalysis analysis, Func<MemberRecord, bool> isMeant)
     {
         var hanging = Names(analysis, member => isMeant(member) && member.Silence == Silence.Hangs);
-        var dead = Names(analysis, member => isMeant(member) && member is { Silence: null, Outcome: Outcome.Refused });
+        var dead = Names(analysis, member => IsNeeded(member) && member is { Silence: null, Outcome: Outcome.Refused });
         var gone = Names(
             analysis,
-            member => isMeant(member) && (member.Silence == Silence.Vanished || member.Outcome == Outcome.Dns)
+            member => IsNeeded(member) && (member.Silence == Silence.Vanished || member.Outcome == Outcome.Dns)
         );
-        var others = Names(analysis, isMeant).Except(hanging).Except(dead).Except(gone).ToImmutableArray();
+        var needed = Names(analysis, IsNeeded);
+        var others = needed.Except(hanging).Except(dead).Except(gone).ToImmutableArray();
+
         Advice[] steps =
         [
             new(Deed.StopMember, hanging),
-            new(Deed.StartMember, [.. dead, .. hanging]),
+            new(Deed.StartMember, [.. dead, .. hanging.Intersect(needed)]),
             new(Deed.PowerMember, gone),
             new(Deed.ReachMember, others),
         ];
         return [.. steps.Where(step => !step.Targets.IsEmpty)];
+
+        bool IsNeeded(MemberRecord member) => isMeant(member) && !ClusterFacts.IsRetired(analysis.Snapshot, member);
     }
 }

@@ -1,3 +1,5 @@
+using Clustermgr.Formatting;
+
 namespace Clustermgr.Analysis;
 
 /// <summary>What is broken about disks and their repair.</summary>
@@ -9,7 +11,10 @@ internal static class RepairCauses
             .Select(found => new Fault(
                 $"disks are broken, and {found.Task} is off",
                 new Advice(Deed.EnableSwitch, found.Task)
-            ));
+            )
+            {
+                CanCause = condition => condition.Task.Length == 0 || condition.Task == found.Task,
+            });
 
     public static IEnumerable<Fault> FindWithoutTarget(ClusterAnalysis analysis) =>
         analysis
@@ -93,12 +98,27 @@ internal static class RepairCauses
                         .. StorageCauses.StartKafkaFirst(analysis),
                         new(Deed.StartScheduler, [.. FindSchedulers(analysis.Snapshot)]),
                     ]
-                ),
+                )
+                {
+                    CanCause = condition => condition.Task is "" or ServiceRecord.Scheduler,
+                },
             ]
             : [];
 
+    public static IEnumerable<Fault> FindWaitingDrops(ClusterAnalysis analysis) =>
+        ProgressFacts
+            .GetDisksInProgress(analysis)
+            .Where(disk => disk.WaitsForActiveVolumes)
+            .Take(1)
+            .Select(disk => new Fault(
+                $"the drop of disk {disk.Disk} waits for {Pluralizer.Count(disk.Left, "active volume")}",
+                new Advice(Deed.Wait, "units move once the proxies release their volumes")
+            ));
+
+    /// <summary>No scheduler starts without a quorum.</summary>
     public static IEnumerable<Fault> FindStalled(ClusterAnalysis analysis) =>
-        analysis.Holds("repair_stalled") || analysis.Holds("drop_stalled")
+        (analysis.Holds("repair_stalled") || analysis.Holds("drop_stalled"))
+        && analysis.Snapshot.LinearizableReadUp is true
             ?
             [
                 new(

@@ -3,39 +3,56 @@ namespace Clustermgr.Analysis;
 /// <summary>What is broken between clients and disks: hosts, proxies, Kafka, space.</summary>
 internal static class StorageCauses
 {
+    /// <summary>Volumes lack units for other reasons too, such as broken disks.</summary>
+    public static bool CanFollowFromHeartbeats(ClusterAnalysis analysis, Condition condition) =>
+        condition.Name is not ("volume_at_risk" or "volume_one_loss_left")
+        || analysis.Holds("disks_silent")
+        || ClusterFacts.GetExpiredBlobnodes(analysis.Snapshot).Any();
+
     public static IEnumerable<Fault> FindDeadIdcs(ClusterAnalysis analysis)
     {
-        var blobnodes = analysis.Snapshot.Services.Services.GetValueOrDefault(ServiceRecord.Blobnode);
+        var snapshot = analysis.Snapshot;
         // While heartbeats wait for a member, all hosts of a live IDC may seem silent. Its proxies still answer.
-        var dead = GetDeadIdcs(blobnodes)
+        var dead = GetDeadIdcs(snapshot)
             .RemoveAll(idc => analysis.Holds("heartbeats_wait") && !analysis.Holds("proxies_down", idc: idc));
-        return dead.IsEmpty
-            ? []
-            :
-            [
-                new(
-                    $"all blobnodes in {string.Join(" and ", dead)} are silent",
-                    new Advice(Deed.RestoreIdc, dead),
-                    new Advice(
-                        Deed.StartBlobnodes,
-                        [
-                            .. blobnodes!
-                                .Offline.Where(host => dead.Contains(host.Idc))
-                                .Select(host => GetName(host.Host)),
-                        ]
-                    )
-                )
-                {
-                    Idcs = dead,
-                },
-            ];
+        if (dead.IsEmpty)
+        {
+            return [];
+        }
+
+        var hosts = ClusterFacts.GetExpiredBlobnodes(snapshot).Where(host => dead.Contains(host.Idc));
+        var schedulers = snapshot.Services.Services.GetValueOrDefault(ServiceRecord.Scheduler)?.Hosts ?? [];
+        // The one that leads is known once it has answered.
+        var suspects = schedulers.Where(one =>
+            snapshot.Scheduler is { Host: not "", IsForwarded: false } known ? one.Host == known.Host : !one.IsLive
+        );
+        return
+        [
+            new(
+                $"all blobnodes in {string.Join(" and ", dead)} are silent",
+                new Advice(Deed.RestoreIdc, dead),
+                new Advice(Deed.StartBlobnodes, [.. hosts.Select(host => GetName(host.Host))])
+            )
+            {
+                Idcs = dead,
+                CanCause = condition =>
+                    condition.Name != "scheduler_leader_down" || suspects.All(one => dead.Contains(one.Idc)),
+            },
+        ];
     }
 
     /// <summary>Where one of several hosts lives, or there is one alone, it is hosts that are silent.</summary>
-    private static ImmutableArray<string> GetDeadIdcs(ServiceRecord? blobnodes) =>
-        blobnodes?.Counts.Any(idc => idc.Online > 0) is true
-            ? [.. blobnodes.Counts.Where(idc => idc is { Online: 0, Offline: > 1 }).Select(idc => idc.Idc)]
+    private static ImmutableArray<string> GetDeadIdcs(ClusterSnapshot snapshot)
+    {
+        var idcs = snapshot.Services.Services.GetValueOrDefault(ServiceRecord.Blobnode)?.Counts ?? [];
+        return idcs.Any(idc => idc.Online > 0)
+            ? [.. idcs.Where(idc => idc is { Online: 0, Offline: > 1 } && !IsRetired(idc)).Select(idc => idc.Idc)]
             : [];
+
+        bool IsRetired(ServiceCount idc) =>
+            snapshot.Services.GetOffline(idc).Any()
+            && !ClusterFacts.GetExpiredBlobnodes(snapshot).Any(host => host.Idc == idc.Idc);
+    }
 
     public static IEnumerable<Fault> FindIdcsWithoutProxy(ClusterAnalysis analysis) =>
         ProxyRecord
@@ -56,7 +73,10 @@ internal static class StorageCauses
                             ]
                         ),
                     ]
-                )
+                ) with
+                {
+                    CanCause = condition => condition.Task is "" or ServiceRecord.Proxy,
+                }
             );
 
     public static IEnumerable<Fault> FindOfflineServices(ClusterAnalysis analysis)
@@ -94,9 +114,11 @@ internal static class StorageCauses
 
     public static IEnumerable<Fault> FindSilentHosts(ClusterAnalysis analysis)
     {
-        var blobnodes = analysis.Snapshot.Services.Services.GetValueOrDefault(ServiceRecord.Blobnode);
-        var dead = GetDeadIdcs(blobnodes);
-        var silent = blobnodes?.Offline.Where(host => !dead.Contains(host.Idc)).ToList() ?? [];
+        var dead = GetDeadIdcs(analysis.Snapshot);
+        var silent = ClusterFacts
+            .GetExpiredBlobnodes(analysis.Snapshot)
+            .Where(host => !dead.Contains(host.Idc))
+            .ToList();
         return silent.Count == 0
             ? []
             :
@@ -110,6 +132,7 @@ internal static class StorageCauses
                 )
                 {
                     Idcs = [.. silent.Select(host => host.Idc).Distinct(StringComparer.Ordinal)],
+                    CanCause = condition => condition.Task is "" or ServiceRecord.Blobnode,
                 },
             ];
     }

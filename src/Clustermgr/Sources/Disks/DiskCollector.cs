@@ -8,6 +8,9 @@ public sealed class DiskCollector(ClusterCollector cluster)
     /// <summary>Maximum number of disks whose units are counted in one round, one read each.</summary>
     private const int MaxUnitReads = 32;
 
+    /// <summary>A drop that has not moved a unit for so long waits for something.</summary>
+    private static readonly TimeSpan DropPause = TimeSpan.FromMinutes(2);
+
     /// <returns>True when every list was read.</returns>
     public async Task<bool> CollectAsync(CancellationToken ct)
     {
@@ -150,6 +153,7 @@ public sealed class DiskCollector(ClusterCollector cluster)
             }
         }
         await CollectStuckJobsAsync(round, ct);
+        await CollectActiveVolumesAsync(round, ct);
     }
 
     /// <summary>The disks of shardnodes that are in use or wait for their repair; null if they cannot be
@@ -209,6 +213,23 @@ public sealed class DiskCollector(ClusterCollector cluster)
         (await cluster.AskAsync(Endpoint.Disks, new ReadRound(), client => client.CountUnitsAsync(disk, ct)))
             ?.Value
             ?.Count;
+
+    /// <summary>Reads whether proxies hold the volumes of a drop that does not advance.</summary>
+    private async Task CollectActiveVolumesAsync(ReadRound round, CancellationToken ct)
+    {
+        var drops = ProgressFacts
+            .GetDisksInProgress(cluster.State.Analysis)
+            .Where(disk => disk is { Task: TaskReading.DiskDrop, IsDone: false });
+        if (cluster.Clock.Now - drops.Max(disk => (DateTimeOffset?)disk.AdvancedAt) >= DropPause)
+        {
+            await cluster.AskAsync(
+                Endpoint.Disks,
+                round,
+                client => client.ListActiveVolumesAsync(ct),
+                (before, active, _) => before.ApplyActiveVolumes(active)
+            );
+        }
+    }
 
     /// <summary>Reads the jobs of a repair or drop that is stalled, to tell which one is stuck.</summary>
     private async Task CollectStuckJobsAsync(ReadRound round, CancellationToken ct)

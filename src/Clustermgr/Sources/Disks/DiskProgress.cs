@@ -34,6 +34,12 @@ public sealed record DiskProgress(
     /// <summary>Its first jobs; read only while it is stalled.</summary>
     public ImmutableArray<DiskJob> Jobs { get; init; } = [];
 
+    /// <summary>Units of volumes that proxies hold; read only while a drop does not advance.</summary>
+    public long ActiveUnits { get; init; }
+
+    /// <summary>A drop cannot lock an active volume, and goes on when its proxy releases it.</summary>
+    public bool WaitsForActiveVolumes => Left > 0 && ActiveUnits >= Left;
+
     /// <summary>The disk is empty: what is left of a repair or drop is the scheduler's last step, which needs the
     /// switch.</summary>
     public bool IsDone => Left == 0;
@@ -79,6 +85,7 @@ public sealed record DiskProgress(
             ReadAt = at,
             AdvancedAt = at,
             Jobs = [],
+            ActiveUnits = 0,
             // The rate begins with the first unit that leaves: before, the disk waited for its repair.
             Marks =
                 before.Marks.Length == 1

@@ -31,6 +31,17 @@ public static class DiskUpdates
         return before.Apply(DiskProgress.Update(known, disk.Disk.Id, disk.Task, units, at));
     }
 
+    public static ClusterSnapshot ApplyActiveVolumes(this ClusterSnapshot before, VolumeBatch active)
+    {
+        var units = active.Volumes.SelectMany(volume => volume.Units).CountBy(unit => unit.DiskId).ToDictionary();
+        return before
+            .Disks.Progress.Values.Where(disk => disk.Task == TaskReading.DiskDrop)
+            .Aggregate(
+                before,
+                (known, disk) => known.Apply(disk with { ActiveUnits = units.GetValueOrDefault(disk.Disk) })
+            );
+    }
+
     public static ClusterSnapshot ApplyJobs(this ClusterSnapshot before, ulong disk, DiskJobs jobs) =>
         before.Disks.Progress.TryGetValue(disk, out var progress)
             ? before.Apply(progress with { Jobs = jobs.Jobs })

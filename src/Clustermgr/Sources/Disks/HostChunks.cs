@@ -21,7 +21,7 @@ public readonly record struct DiskChunks(ulong Id, string Path, long Used, long 
 
 /// <summary>Where a repair can put units: a unit must stay in its IDC.</summary>
 /// <param name="Usable">Free chunks on writable disks of hosts that are live.</param>
-/// <param name="Hosts">Number of live hosts with writable disks.</param>
+/// <param name="Hosts">Number of live hosts with a free chunk on a writable disk.</param>
 /// <param name="LargestHost">Used and usable chunks of the host that has the most: if it failed, the others would need
 /// as many as are usable in all. Null in an IDC of one host.</param>
 public sealed record IdcReserve(string Idc, int Hosts, long Usable, long? LargestHost)
@@ -162,7 +162,7 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
             .OrderBy(idc => idc.Key, StringComparer.Ordinal)
             .Select(idc => new IdcReserve(
                 idc.Key,
-                idc.Count(host => host.Disks > 0),
+                idc.Count(host => host.Free > 0),
                 idc.Aggregate(0L, (sum, host) => AddSaturating(sum, host.Free)),
                 idc.Skip(1).Any() ? idc.Max(host => AddSaturating(host.Free, host.Used)) : null
             )

@@ -26,8 +26,15 @@ public sealed record ProxyRecord(string Host, string Idc)
     /// <summary>Whether it is not listed while heartbeats may be delayed.</summary>
     private bool MayBeLate { get; init; }
 
-    /// <summary>Whether it counts as alive only because heartbeats may be delayed.</summary>
-    private bool IsInDoubt => MayBeLate && IsAlive && Outcome != Analysis.Outcome.Ok;
+    /// <summary>Whether clustermgr has listed it as live for as long as this exporter knows it.</summary>
+    private bool WasAlwaysListed { get; init; } = true;
+
+    /// <summary>Whether it counts as alive only because heartbeats may be delayed, or because it may have died just
+    /// before this exporter started.</summary>
+    private bool IsInDoubt =>
+        IsAlive
+        && Outcome != Analysis.Outcome.Ok
+        && (MayBeLate || (WasAlwaysListed && Listed?.Last - Listed?.First < ListedWhenDead));
 
     public bool IsAlive =>
         Outcome == Analysis.Outcome.Ok
@@ -47,6 +54,7 @@ public sealed record ProxyRecord(string Host, string Idc)
             {
                 Idc = idc,
                 MayBeLate = mayBeLate && !isLive,
+                WasAlwaysListed = WasAlwaysListed && isLive,
                 Listed =
                     isLive ? (Listed?.First ?? at, at)
                     : mayBeLate ? (at, at)
@@ -71,7 +79,7 @@ public sealed record ProxyRecord(string Host, string Idc)
     private static ProxyRecord Remember(ProxyRecord now) =>
         now with
         {
-            WasAlive = now.WasAlive || now is { IsAlive: true, IsInDoubt: false },
+            WasAlive = now.WasAlive || (now.IsAlive && (!now.MayBeLate || now.Outcome == Analysis.Outcome.Ok)),
         };
 
     /// <summary>The IDCs that have clients or disks in use and no live proxy, in order.</summary>

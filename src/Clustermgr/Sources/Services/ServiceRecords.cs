@@ -20,10 +20,12 @@ public sealed record ServiceRecords
     /// <summary>Number of services, IDCs, hosts and texts left out or shortened because they exceed a limit.</summary>
     public int Cuts => Services.IsEmpty ? 0 : ListCuts + Services.Values.Sum(service => service.Cuts);
 
-    /// <summary>Hosts of the instances that a row counts as offline, in order; at most
+    /// <summary>The instances that a row counts as offline, in order; at most
     /// <see cref="Thresholds.MaxServiceRows"/> of a service.</summary>
-    public IEnumerable<string> GetOfflineHosts(ServiceCount row) =>
-        Services[row.Service].Offline.Where(instance => instance.Idc == row.Idc).Select(instance => instance.Host);
+    public IEnumerable<OfflineInstance> GetOffline(ServiceCount row) =>
+        Services[row.Service].Offline.Where(instance => instance.Idc == row.Idc);
+
+    public IEnumerable<string> GetOfflineHosts(ServiceCount row) => GetOffline(row).Select(instance => instance.Host);
 
     /// <summary>URLs of the blobnodes that are registered and not live.</summary>
     public ImmutableHashSet<string> SilentBlobnodes =>
@@ -69,12 +71,19 @@ public sealed record ServiceRecord(
     public ImmutableDictionary<string, DateTimeOffset> Returned { get; private init; } =
         ImmutableDictionary.Create<string, DateTimeOffset>(StringComparer.Ordinal);
 
-    /// <summary>Remembers which hosts have returned since an earlier reading.</summary>
+    /// <summary>Remembers which hosts have returned since an earlier reading, and since when the others are
+    /// offline.</summary>
     public ServiceRecord After(ServiceRecord? before) =>
         before is null || (before.OfflineHosts.IsEmpty && before.Returned.IsEmpty)
             ? this
             : this with
             {
+                Offline =
+                [
+                    .. Offline.Select(one =>
+                        before.Offline.FirstOrDefault(old => (old.Host, old.Idc) == (one.Host, one.Idc)) ?? one
+                    ),
+                ],
                 Returned = before
                     .Returned.Where(host => ReadAt - host.Value < Thresholds.RefreshesWithin)
                     .Concat(before.OfflineHosts.Select(host => KeyValuePair.Create(host, ReadAt)))
@@ -113,7 +122,7 @@ public sealed record ServiceRecord(
             var all = idc.Select(instance => instance.Host).Distinct(StringComparer.Ordinal).ToList();
             var dead = all.Where(host => !hosts.Contains(host)).Order(StringComparer.Ordinal).ToList();
             counts.Add(new ServiceCount(service, idc.Key, all.Count - dead.Count, dead.Count));
-            offline.AddRange(dead.Select(host => new OfflineInstance(service, idc.Key, host)));
+            offline.AddRange(dead.Select(host => new OfflineInstance(service, idc.Key, host) { Since = at }));
         }
         return new ServiceRecord(
             service,
@@ -153,7 +162,11 @@ public sealed record ServiceRecord(
 public readonly record struct ServiceHost(string Host, string Idc, bool IsLive);
 
 /// <summary>An instance that is registered and not live.</summary>
-public sealed record OfflineInstance(string Service, string Idc, string Host);
+public sealed record OfflineInstance(string Service, string Idc, string Host)
+{
+    /// <summary>When this exporter first saw it so, without a break.</summary>
+    public DateTimeOffset Since { get; init; }
+}
 
 public sealed record ServiceCount(string Service, string Idc, int Online, int Offline);
 

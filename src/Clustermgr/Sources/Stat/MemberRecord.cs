@@ -72,6 +72,9 @@ public sealed record MemberRecord
     /// <summary>Since when it has applied nothing although entries are committed; null while none wait.</summary>
     public DateTimeOffset? NotAppliedSince { get; init; }
 
+    /// <summary>Whether it was seen to apply entries, or to have none waiting, since it began to answer.</summary>
+    public bool HasApplied { get; init; }
+
     /// <summary>Indexed by <see cref="Endpoint"/>.</summary>
     public required ImmutableArray<EndpointTally> Tallies { get; init; }
 

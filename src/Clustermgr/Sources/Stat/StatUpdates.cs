@@ -78,6 +78,8 @@ public static class StatUpdates
     {
         var leader = reading.Raft.Leader;
         var changed = leader != 0 && member.LastLeader is { } last && last != leader;
+        var hasBacklog = reading.Raft.Commit > reading.Raft.Applied;
+        var isUnchanged = reading.Raft.Applied == member.Reading?.Raft.Applied;
         return member with
         {
             Reading = reading,
@@ -90,11 +92,10 @@ public static class StatUpdates
             NoSpaceSince = reading.Blobnodes?.Writable is <= 0 ? member.NoSpaceSince ?? requestedAt : null,
             HadSpace = member.HadSpace || reading.Blobnodes?.Writable is > 0,
             NotAppliedSince =
-                !(reading.Raft.Commit > reading.Raft.Applied) ? null
-                // In a first look it is not known for how long.
-                : member.Reading is null ? requestedAt - Thresholds.AppliesWithin
-                : reading.Raft.Applied == member.Reading.Raft.Applied ? member.NotAppliedSince ?? requestedAt
+                !hasBacklog ? null
+                : isUnchanged ? member.NotAppliedSince ?? requestedAt
                 : requestedAt,
+            HasApplied = !hasBacklog || (isUnchanged ? member.HasApplied : member.Reading is not null),
         };
     }
 

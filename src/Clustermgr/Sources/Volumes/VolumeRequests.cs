@@ -4,7 +4,8 @@ namespace Clustermgr.Client;
 
 public static class VolumeRequests
 {
-    private const int Unlocking = 4;
+    private const int Active = 2,
+        Unlocking = 4;
 
     private static readonly ResponseFormat<VolumeBatch> Volumes = new(VolumeBatchParser.Parse)
     {
@@ -32,6 +33,12 @@ public static class VolumeRequests
                     .ListAsync(ClustermgrClient.BatchSize, ClustermgrClient.GetMarker(marker), stop),
             ct
         );
+
+    /// <summary>The volumes that proxies hold, with their units.</summary>
+    public static Task<Answer<VolumeBatch>> ListActiveVolumesAsync(
+        this ClustermgrClient client,
+        CancellationToken ct
+    ) => client.AskAsync(VolumesWithUnits, stop => client.Get<IVolumeReads>().ListByStatusAsync(Active, stop), ct);
 
     public static Task<Answer<VolumeBatch>> ListUnlockingVolumesAsync(
         this ClustermgrClient client,

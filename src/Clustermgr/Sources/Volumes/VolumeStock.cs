@@ -15,7 +15,10 @@ public sealed record VolumeStock(
     bool IsWhole
 )
 {
-    /// <summary>Of the size: allocatable_size is 1 GiB, and a volume has 16, unless configured.</summary>
+    /// <summary>The default of allocatable_size, whatever the size of a volume.</summary>
+    private const long MinFreeBytes = 1L << 30;
+
+    /// <summary>A site with volumes of less than 16 GiB has lowered it too.</summary>
     private const double MinFreeShare = 1.0 / 16;
 
     private const int Idle = 1,
@@ -44,8 +47,9 @@ public sealed record VolumeStock(
             Allocatable = Allocatable.Union(
                 FindModes(volume =>
                     volume.Status == Idle
-                    && volume.Free > volume.Size * MinFreeShare
-                    && CodeMode.Find(volume.CodeMode)?.WritesLeft(volume.Missing) >= 0
+                    && volume.Free > Math.Min(MinFreeBytes, volume.Size * MinFreeShare)
+                    && CodeMode.Find(volume.CodeMode) is { } mode
+                    && mode.Units - volume.Missing >= mode.PutQuorum
                 )
             ),
             Held = Held.Union(FindModes(volume => volume is { Status: Active, Free: > 0 })),

@@ -33,17 +33,19 @@ internal static class AdminCommand
     )
     {
         var clusters = new ClusterFlags();
+        var exporters = new ExporterFlags();
         var output = OutputFlag.Create();
         return new Verb(
             name,
             description,
-            [.. verbFlags, .. clusters.All, output],
+            [.. verbFlags, .. clusters.All, .. exporters.All, output],
             (values, session) =>
             {
                 var show = read(values);
                 var json = output.Json(values);
                 var loaded = clusters.LoadOne(values);
-                return ct => RunAsync(session, loaded, ShowAsync, ct, findsAll: true);
+                var exporter = exporters.Read(values, loaded.Config?.Links.Exporter ?? session.LocalExporter);
+                return ct => RunAsync(session, loaded, exporter, ShowAsync, ct);
 
                 async Task<int> ShowAsync(ClusterView view, CancellationToken ct)
                 {
@@ -79,6 +81,7 @@ internal static class AdminCommand
                 var options = flags.Read(values);
                 var isJson = flags.Json(values);
                 var loaded = flags.Clusters.LoadOne(values);
+                var exporter = flags.Exporters.Read(values, loaded.Config?.Links.Exporter ?? session.LocalExporter);
                 // The document has what is wrong with the command line, too.
                 var (errors, warnings) = isJson
                     ? (FlagValues.Take(values.Errors), FlagValues.Take(values.Warnings))
@@ -91,7 +94,9 @@ internal static class AdminCommand
                     string? cluster = null;
                     AdminOperation? operation = null;
                     world.Fail(warnings.Select(warning => $"warning: {warning}"));
-                    var exit = errors.IsEmpty ? await RunAsync(world, loaded, ActAsync, ct) : world.Fail(errors);
+                    var exit = errors.IsEmpty
+                        ? await RunAsync(world, loaded, exporter, ActAsync, ct)
+                        : world.Fail(errors);
                     if (isJson)
                     {
                         var outcome = exit switch
@@ -139,9 +144,9 @@ internal static class AdminCommand
     private static async Task<int> RunAsync(
         AdminSession session,
         ConfigResult loaded,
+        ExporterAddress? exporter,
         Func<ClusterView, CancellationToken, Task<int>> action,
-        CancellationToken ct,
-        bool findsAll = false
+        CancellationToken ct
     )
     {
         try
@@ -150,7 +155,10 @@ internal static class AdminCommand
             {
                 return ExitCodes.CannotTell;
             }
-            using var view = new ClusterView(config.Clusters[0], config, session) { FindsAll = findsAll };
+            using var view = new ClusterView(config.Clusters[0], config, session)
+            {
+                AskExporterAsync = new ExporterQuery(exporter, session).AskAsync,
+            };
             return await action(view, ct);
         }
         catch (InvalidDataException e)
@@ -182,7 +190,11 @@ internal static class AdminCommand
         option.Name == "--cluster"
         || (
             !option.Hidden
-            && (option.Name == "--config.file" || option.Name.StartsWith("--clustermgr.", StringComparison.Ordinal))
+            && (
+                option.Name == "--config.file"
+                || option.Name.StartsWith("--clustermgr.", StringComparison.Ordinal)
+                || option.Name.StartsWith("--exporter", StringComparison.Ordinal)
+            )
         );
 }
 
@@ -198,6 +210,7 @@ internal static class ConsoleSession
         {
             IsTerminal = ProgramConsole.IsErrorOnTerminal,
             MachineName = Environment.MachineName,
+            LocalExporter = new(ExporterAddress.DefaultUrl),
             CreateReadTransport = cluster => CollectorFactory.CreateTransport(cluster, names),
             CreateWriteTransport = cluster =>
                 HttpProxy.AddLogin(

@@ -23,7 +23,9 @@ internal sealed class WriteFlags
 
     public ClusterFlags Clusters { get; } = new(mustBeNamed: true);
 
-    public ImmutableArray<Option> All => [.. Clusters.All, _yes, _dryRun, _force, _wait, _output];
+    public ExporterFlags Exporters { get; } = new();
+
+    public ImmutableArray<Option> All => [.. Clusters.All, .. Exporters.All, _yes, _dryRun, _force, _wait, _output];
 
     /// <summary>Whether JSON is requested. JSON output disables the confirmation, so --yes or --dry-run is required
     /// with it.</summary>

@@ -17,6 +17,15 @@ internal static class ConfigCheck
             return source.File is null ? ExitCodes.Usage : ExitCodes.Failed;
         }
 
+        if (result.RulesFailure.Length > 0)
+        {
+            session.WriteError(
+                $"{config.Rules!.Path} does not work with this exporter: {result.RulesFailure}; install the rules that "
+                    + "it prints: clustermgr-exporter rules"
+            );
+            return ExitCodes.Failed;
+        }
+
         var names = config.Clusters.Sum(cluster => cluster.Sources.Length);
         output.WriteLine(
             $"{source.Name} is valid: {Pluralizer.Count(config.Clusters.Length, "cluster")}, "

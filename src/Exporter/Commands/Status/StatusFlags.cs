@@ -20,6 +20,9 @@ internal sealed record StatusOptions(
     public bool Scans => Volumes || !SimulatedRemoval.IsEmpty;
 
     public Removal SimulatedRemoval { get; init; } = Removal.Nothing;
+
+    /// <summary>Whether the exporter on this machine may be asked for a sidecar's peers if none is named.</summary>
+    public bool AsksLocalExporter { get; init; }
 }
 
 internal sealed class StatusFlags
@@ -53,19 +56,10 @@ internal sealed class StatusFlags
         ["auto", "always", "never"]
     );
 
-    private readonly Option<string> _exporter = Flag.Text(
-        "--exporter=URL",
+    private readonly ExporterFlags _exporter = new(
         "Show the clusters as the exporter at this URL (or unix:/path) sees them, with its alerts; or none: ask the "
-            + "members. If it does not answer, they are asked (default: links.exporter of the configuration file). "
-            + $"Example: --exporter={ExporterAddress.DefaultUrl}"
+            + "members. If it does not answer, they are asked (default: links.exporter of the configuration file)"
     );
-
-    private readonly Option<string> _exporterCa = Flag.Text(
-        "--exporter.ca-file=FILE",
-        "PEM file with the authority of its certificate (default: the system's). Example: --exporter.ca-file=ca.pem"
-    );
-
-    private readonly LoginFlags _login = new("exporter");
 
     private readonly Option<bool> _wide = Flag.Switch(
         "--wide",
@@ -101,9 +95,7 @@ internal sealed class StatusFlags
             _watch,
             _failOn,
             _exitCodes,
-            _exporter,
-            _exporterCa,
-            .. _login.All,
+            .. _exporter.All,
             _volumes,
             _withoutHost,
             _withoutDisk,
@@ -115,11 +107,11 @@ internal sealed class StatusFlags
     /// <param name="watching">The exporter that the configuration names; null for none.</param>
     public StatusOptions Read(FlagValues values, Uri? watching)
     {
-        var exporter = Exporter(values, watching);
+        var exporter = _exporter.Read(values, watching);
         var failOn = values.Word(_failOn);
         if (failOn == "firing" && exporter is null)
         {
-            values.Errors.Add($"{_failOn.Name}=firing needs an exporter to ask; name it with {_exporter.Name}");
+            values.Errors.Add($"{_failOn.Name}=firing needs an exporter to ask; name it with {ExporterFlags.Name}");
         }
         return new(
             _output.Json(values),
@@ -143,6 +135,7 @@ internal sealed class StatusFlags
             values.IsSet(_volumes)
         )
         {
+            AsksLocalExporter = !_exporter.IsNone(values),
             SimulatedRemoval = new(
                 [.. values.Texts(_withoutHost).Select(given => given.Text)],
                 [.. values.Texts(_withoutDisk).Select(given => Disk(given, values)).OfType<ulong>()],
@@ -165,19 +158,5 @@ internal sealed class StatusFlags
         }
         values.Errors.Add($"{given.Origin} is {Quoted.From(given.Text)}; write a disk's id, such as 5");
         return null;
-    }
-
-    private ExporterAddress? Exporter(FlagValues values, Uri? watching)
-    {
-        var login = _login.Read(values);
-        var trusted = values.Read<TlsOptions>(_exporterCa, ExporterAddress.ReadAuthority);
-        if (values.Text(_exporter)?.Text == "none")
-        {
-            return null;
-        }
-        var address =
-            values.Read<ExporterAddress>(_exporter, ExporterAddress.Parse)
-            ?? (watching is null ? null : ExporterAddress.Parse(watching.AbsoluteUri, out _));
-        return address is null ? null : address with { Login = login, Tls = trusted };
     }
 }

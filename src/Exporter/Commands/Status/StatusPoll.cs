@@ -29,6 +29,9 @@ internal sealed class StatusPoll(
         StringComparer.Ordinal
     );
 
+    /// <summary>Knows a sidecar's peers while no leader does; null for none.</summary>
+    public ExporterQuery? Exporter { get; init; }
+
     public bool Volumes { get; init; }
 
     public Removal SimulatedRemoval { get; init; } = Removal.Nothing;
@@ -61,7 +64,8 @@ internal sealed class StatusPoll(
     {
         using var view = new ClusterView(cluster, config, transport(cluster), _collectors, time, _ => { })
         {
-            FindsAll = true,
+            AssumesPeersDown = false,
+            AskExporterAsync = async (asked, stop) => Exporter is null ? null : await Exporter.AskAsync(asked, stop),
         };
         // Enough for /stat of all members in parallel, then in the worst case for one read at each member in turn, and
         // one to spare.
@@ -91,6 +95,7 @@ internal sealed class StatusPoll(
             look < MaxLooks
                 && (
                     !Conditions.CanFind(collector.State.Analysis)
+                    || Leadership.IsAnyInTransition(collector.State.Analysis)
                     || (look == 1 && ForeignMembers.DescribeDoubt(collector.State.Snapshot) is not null)
                 );
             look++

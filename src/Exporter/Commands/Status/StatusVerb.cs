@@ -75,6 +75,11 @@ internal static class StatusVerb
         var screen = new StatusScreen(view, ProgramConsole.Size, session.Environment);
         var poll = new StatusPoll(config, session.CreateReadTransport, session.Time, log)
         {
+            Exporter = new(
+                view.Exporter
+                    ?? (view.AsksLocalExporter && session.LocalExporter is { } local ? new(local, null) : null),
+                session
+            ),
             Volumes = view.Volumes,
             SimulatedRemoval = view.SimulatedRemoval,
             Progress = text => ProgramConsole.Error.WriteLine(text),

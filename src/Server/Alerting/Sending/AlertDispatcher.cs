@@ -24,16 +24,18 @@ internal sealed class AlertDispatcher
     /// <summary>The firing alerts, by their final labels.</summary>
     /// <param name="sends">False while Prometheus does.</param>
     /// <param name="isSaved">Whether this program knows after a restart what it has sent.</param>
+    /// <param name="withWatchdog">False to leave out the alert that always fires.</param>
     public IEnumerable<AlertMessage> GetMessages(
         ClusterRuleEvaluator cluster,
         Instant at,
         bool sends,
         bool isSaved,
+        bool withWatchdog,
         DateTimeOffset wall,
         AlertingConfig config
     )
     {
-        foreach (var alert in cluster.Active)
+        foreach (var alert in cluster.Active.Where(alert => withWatchdog || !DirectRules.IsWatchdog(alert.Rule)))
         {
             var restarts = isSaved && sends && !DirectRules.IsWatchdog(alert.Rule);
             var expiry = restarts ? ExpiryOverRestarts : Expiry;

@@ -75,9 +75,19 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
         _dispatcher.SetScraped(unscraped ? null : now);
         var sends = config.SendAlways || unscraped;
         var isSaved = file is { IsWritable: true };
+        // Watchdog and heartbeat promise that an incident would page.
+        var isWorking = !clusters.Any(cluster => cluster.IsImpaired);
         var alerts = clusters
             .SelectMany(cluster =>
-                _dispatcher.GetMessages(cluster, cluster.CreateInstant(sample, wall), sends, isSaved, wall, config)
+                _dispatcher.GetMessages(
+                    cluster,
+                    cluster.CreateInstant(sample, wall),
+                    sends,
+                    isSaved,
+                    isWorking,
+                    wall,
+                    config
+                )
             )
             // Relabelled, two may have the same labels: for Alertmanager they are one.
             .DistinctBy(alert => alert.Key)
@@ -87,7 +97,10 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
             sender.Send(new(alerts, now, wall));
         }
         file?.Save([.. clusters], GetTold(), sends, now, wall);
-        _heartbeat.SendIfDue(now);
+        if (isWorking)
+        {
+            _heartbeat.SendIfDue(now);
+        }
         return sends;
     }
 

@@ -11,6 +11,9 @@ internal sealed record TemplateContext(
 {
     /// <summary>Why a text could not be rendered; null if all could.</summary>
     public string? Failure { get; set; }
+
+    /// <summary>URL of whoever evaluates the rule; "" if it has none.</summary>
+    public string ExternalUrl { get; init; } = "";
 }
 
 /// <summary>A text of a rule with {{ … }}: a subset of Go templates, with the functions of Prometheus.</summary>
@@ -49,7 +52,7 @@ internal sealed partial class AlertTemplate
     public string Render(TemplateContext context)
     {
         var text = new StringBuilder();
-        RenderNodes(_nodes, null, context, text);
+        RenderNodes(_nodes, context, new TemplateScope(context), text);
         return text.ToString();
     }
 
@@ -81,6 +84,10 @@ internal sealed partial class AlertTemplate
                 continue;
             }
             part = part.Trim();
+            if (part is ['/', '*', .., '*', '/'])
+            {
+                continue;
+            }
             var word = part.Split(' ', 2)[0];
             if (word is "end" or "else")
             {
@@ -115,7 +122,7 @@ internal sealed partial class AlertTemplate
             : throw new FormatException($"{{{{ {text} }}}} is not ended");
     }
 
-    private static void RenderNodes(Node[] nodes, object? dot, TemplateContext context, StringBuilder text)
+    private static void RenderNodes(Node[] nodes, object? dot, TemplateScope scope, StringBuilder text)
     {
         foreach (var node in nodes)
         {
@@ -124,24 +131,31 @@ internal sealed partial class AlertTemplate
                 text.Append(node.Text);
                 continue;
             }
-            var value = pipeline.Value(dot, context);
+
+            var value = pipeline.Value(dot, scope);
             if (node.Word.Length == 0)
             {
-                text.Append(TemplateFunctions.Print(value));
+                pipeline.Bind(scope, value);
+                text.Append(pipeline.SetsVariables ? "" : TemplateFunctions.Print(value));
+                continue;
             }
-            else if (!TemplateFunctions.IsTrue(value))
+
+            var inner = scope.Enter();
+            pipeline.Bind(inner, value);
+            if (!TemplateFunctions.IsTrue(value))
             {
-                RenderNodes(node.Otherwise, dot, context, text);
+                RenderNodes(node.Otherwise, dot, inner, text);
             }
             else if (node.Word != "range")
             {
-                RenderNodes(node.Inner, node.Word == "with" ? value : dot, context, text);
+                RenderNodes(node.Inner, node.Word == "with" ? value : dot, inner, text);
             }
             else
             {
-                foreach (var row in value as IReadOnlyList<QueryRow> ?? throw new FormatException("range needs rows"))
+                foreach (var (key, item) in TemplateFunctions.Enumerate(value))
                 {
-                    RenderNodes(node.Inner, row, context, text);
+                    pipeline.Bind(inner, item, key);
+                    RenderNodes(node.Inner, item, inner, text);
                 }
             }
         }
@@ -153,130 +167,4 @@ internal sealed partial class AlertTemplate
     /// <summary>With the blanks that {{- and -}} remove.</summary>
     [GeneratedRegex(@"(?:\s*\{\{- |\{\{)(.*?)(?: -\}\}\s*|\}\})", RegexOptions.Singleline)]
     private static partial Regex Action { get; }
-}
-
-/// <summary>$value | humanizePercentage: commands, each of which receives the result of the one before.</summary>
-/// <param name="commands">Words, and pipelines that stood in parentheses.</param>
-internal sealed partial class TemplatePipeline(List<List<object>> commands)
-{
-    /// <exception cref="FormatException">It is none.</exception>
-    public static TemplatePipeline Parse(string text)
-    {
-        var words = new Queue<string>(Word.Matches(text).Select(word => word.Value));
-        var pipeline = Parse(words, text);
-        return words.Count == 0 ? pipeline : throw new FormatException($"{{{{ {text} }}}} has a ) too many");
-    }
-
-    /// <param name="whole">For errors.</param>
-    private static TemplatePipeline Parse(Queue<string> words, string whole)
-    {
-        var commands = new List<List<object>> { new() };
-        while (words.TryPeek(out var word) && word != ")")
-        {
-            words.Dequeue();
-            if (word == "|")
-            {
-                commands.Add([]);
-            }
-            else if (word == "(")
-            {
-                commands[^1].Add(Parse(words, whole));
-                if (!words.TryDequeue(out _))
-                {
-                    throw new FormatException($"{{{{ {whole} }}}} lacks a )");
-                }
-            }
-            else
-            {
-                commands[^1].Add(word);
-            }
-        }
-        if (commands.Exists(command => command.Count == 0))
-        {
-            throw new FormatException($"{{{{ {whole} }}}} has an empty command");
-        }
-        var unknown = commands
-            .Select(command => command[0] as string ?? "")
-            .FirstOrDefault(word => IsFunction(word) && !TemplateFunctions.Names.Contains(word));
-        return unknown is null ? new(commands) : throw new FormatException($"the function {unknown} is not known here");
-    }
-
-    public object? Value(object? dot, TemplateContext context)
-    {
-        object? value = null;
-        foreach (var (i, command) in commands.Index())
-        {
-            value = Value(command, i == 0 ? [] : [value], dot, context);
-        }
-        return value;
-    }
-
-    /// <param name="given">The result of the command before; none for the first.</param>
-    private static object? Value(List<object> command, object?[] given, object? dot, TemplateContext context)
-    {
-        var values = command.Skip(1).Select(word => Operand(word, dot, context)).Concat(given);
-        return command[0] switch
-        {
-            // As in Go, what stands after the deciding value is not evaluated.
-            "or" or "and" when command.Count > 1 => Decide(values, stopsAt: command[0] is "or"),
-            string name when IsFunction(name) => TemplateFunctions.Call(name, [.. values], context.Query),
-            var only when command.Count == 1 && given.Length == 0 => Operand(only, dot, context),
-            var other => throw new FormatException($"{other} is not a function"),
-        };
-    }
-
-    private static bool IsFunction(string word) => word is not ("" or "true" or "false") && char.IsAsciiLetter(word[0]);
-
-    private static object? Decide(IEnumerable<object?> values, bool stopsAt)
-    {
-        object? last = null;
-        foreach (var value in values)
-        {
-            last = value;
-            if (TemplateFunctions.IsTrue(value) == stopsAt)
-            {
-                break;
-            }
-        }
-        return last;
-    }
-
-    private static object? Operand(object operand, object? dot, TemplateContext context)
-    {
-        if (operand is TemplatePipeline inner)
-        {
-            return inner.Value(dot, context);
-        }
-        const string Labels = "$labels.";
-        const string External = "$externalLabels.";
-        var word = (string)operand;
-        if (word.StartsWith(Labels, StringComparison.Ordinal))
-        {
-            return context.Labels.GetValueOrDefault(word[Labels.Length..], "");
-        }
-        if (word.StartsWith(External, StringComparison.Ordinal))
-        {
-            return context.ExternalLabels.GetValueOrDefault(word[External.Length..], "");
-        }
-        return (word, dot) switch
-        {
-            ("$value", _) => context.Value,
-            (".", _) => dot,
-            (".Value", QueryRow row) => row.Value,
-            (_, QueryRow row) when word.StartsWith(".Labels.", StringComparison.Ordinal) =>
-                row.Labels.GetValueOrDefault(word[".Labels.".Length..], ""),
-            (['"', .. var text, '"'], _) => text.Replace("\\\"", "\"", StringComparison.Ordinal)
-                .Replace("\\n", "\n", StringComparison.Ordinal)
-                .Replace("\\\\", "\\", StringComparison.Ordinal),
-            _ when double.TryParse(word, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) => number,
-            _ => throw new FormatException($"{word} is not known here"),
-        };
-    }
-
-    [GeneratedRegex(
-        """
-            "(?:\\.|[^"\\])*"?|[|()]|[^ |()]+
-            """
-    )]
-    private static partial Regex Word { get; }
 }

@@ -25,10 +25,12 @@ internal static partial class TemplateFunctions
         "humanizeDuration",
         "humanizePercentage",
         "humanizeTimestamp",
+        "index",
         "label",
         "le",
         "len",
         "lt",
+        "match",
         "ne",
         "not",
         "or",
@@ -36,6 +38,7 @@ internal static partial class TemplateFunctions
         "query",
         "reReplaceAll",
         "sortByLabel",
+        "stripPort",
         "title",
         "toLower",
         "toUpper",
@@ -54,6 +57,16 @@ internal static partial class TemplateFunctions
             ("len", [IReadOnlyList<QueryRow> rows]) => (double)rows.Count,
             ("label", [string label, QueryRow row]) => row.Labels.GetValueOrDefault(label, ""),
             ("value", [QueryRow row]) => row.Value,
+            ("index", [IReadOnlyDictionary<string, string> labels, string label]) => labels.GetValueOrDefault(
+                label,
+                ""
+            ),
+            ("match", [string pattern, string text]) => Regex.IsMatch(
+                text,
+                pattern,
+                RegexOptions.NonBacktracking | RegexOptions.CultureInvariant
+            ),
+            ("stripPort", [string address]) => Port.Replace(address, "$1"),
             ("sortByLabel", [string label, IReadOnlyList<QueryRow> rows]) => rows.OrderBy(
                     row => row.Labels.GetValueOrDefault(label, ""),
                     StringComparer.Ordinal
@@ -100,6 +113,7 @@ internal static partial class TemplateFunctions
             double number => number != 0,
             string text => text.Length > 0,
             IReadOnlyList<QueryRow> rows => rows.Count > 0,
+            IReadOnlyDictionary<string, string> labels => labels.Count > 0,
             _ => value is not null,
         };
 
@@ -109,8 +123,24 @@ internal static partial class TemplateFunctions
             string text => text,
             double number => GoText.FormatShortest(number),
             bool truth => truth ? "true" : "false",
+            IReadOnlyDictionary<string, string> =>
+                $"map[{string.Join(' ', Enumerate(value).Select(label => $"{label.Key}:{label.Item}"))}]",
             _ => "<no value>",
         };
+
+    /// <summary>What range goes through: rows with their indexes, or labels by name.</summary>
+    public static IEnumerable<(object Key, object Item)> Enumerate(object? value) =>
+        value switch
+        {
+            IReadOnlyList<QueryRow> rows => rows.Select((row, index) => ((object)(double)index, (object)row)),
+            IReadOnlyDictionary<string, string> labels => labels
+                .OrderBy(label => label.Key, StringComparer.Ordinal)
+                .Select(label => ((object)label.Key, (object)label.Value)),
+            _ => throw new FormatException("range needs rows"),
+        };
+
+    [GeneratedRegex(@"^(?:\[(?<1>.*)\]|(?<1>[^:]*)):\d*$")]
+    private static partial Regex Port { get; }
 
     private static string DescribeType(object? value) =>
         value switch

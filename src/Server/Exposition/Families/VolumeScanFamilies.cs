@@ -117,7 +117,7 @@ internal static class VolumeScanFamilies
         Each(
             "clustermgr_hosts_spare",
             "idc",
-            "Live blobnodes with writable disks, minus the units that a stripe has in the IDC.",
+            "Live blobnodes with a free chunk, minus the units that a stripe has in the IDC.",
             $"{DiskSource} At 0, one silent host stops all writes where host_aware is on. By the enabled code mode with "
                 + "the most units. Absent where clients write with fewer hosts, so without host_aware.",
             ClusterFacts.GetSpareHosts,

@@ -1,0 +1,190 @@
+namespace ClustermgrExporter.Alerting.Templates;
+
+/// <summary>$value | humanizePercentage: commands, each of which receives the result of the one before.</summary>
+/// <param name="commands">Words, and pipelines that stood in parentheses.</param>
+internal sealed partial class TemplatePipeline(List<List<object>> commands)
+{
+    /// <summary>The variables before := or =.</summary>
+    private string[] _variables = [];
+
+    private bool _declares;
+
+    /// <summary>What follows its closing parenthesis: .Labels.cluster.</summary>
+    private string _fields = "";
+
+    public bool SetsVariables => _variables.Length > 0;
+
+    /// <exception cref="FormatException">It is none.</exception>
+    public static TemplatePipeline Parse(string text)
+    {
+        var assignment = Assignment.Match(text);
+        var words = new Queue<string>(Word.Matches(text[assignment.Length..]).Select(word => word.Value));
+        var pipeline = Parse(words, text);
+        pipeline._variables = [.. assignment.Groups["name"].Captures.Select(name => name.Value)];
+        pipeline._declares = assignment.Value.Contains(':', StringComparison.Ordinal);
+        return words.Count == 0 ? pipeline : throw new FormatException($"{{{{ {text} }}}} has a ) too many");
+    }
+
+    /// <param name="whole">For errors.</param>
+    private static TemplatePipeline Parse(Queue<string> words, string whole)
+    {
+        var commands = new List<List<object>> { new() };
+        while (words.TryPeek(out var word) && word[0] != ')')
+        {
+            words.Dequeue();
+            if (word == "|")
+            {
+                commands.Add([]);
+            }
+            else if (word == "(")
+            {
+                var inner = Parse(words, whole);
+                inner._fields = words.TryDequeue(out var end)
+                    ? end[1..]
+                    : throw new FormatException($"{{{{ {whole} }}}} lacks a )");
+                commands[^1].Add(inner);
+            }
+            else
+            {
+                commands[^1].Add(word);
+            }
+        }
+        if (commands.Exists(command => command.Count == 0))
+        {
+            throw new FormatException($"{{{{ {whole} }}}} has an empty command");
+        }
+        var unknown = commands
+            .Select(command => command[0] as string ?? "")
+            .FirstOrDefault(word => IsFunction(word) && !TemplateFunctions.Names.Contains(word));
+        return unknown is null ? new(commands) : throw new FormatException($"the function {unknown} is not known here");
+    }
+
+    public object? Value(object? dot, TemplateScope scope)
+    {
+        object? value = null;
+        foreach (var (i, command) in commands.Index())
+        {
+            value = Value(command, i == 0 ? [] : [value], dot, scope);
+        }
+        return GetFields(value, _fields);
+    }
+
+    /// <param name="key">For the first of two variables of a range.</param>
+    public void Bind(TemplateScope scope, object? value, object? key = null)
+    {
+        foreach (var (index, name) in _variables.Index())
+        {
+            scope.Set(name, index == _variables.Length - 1 ? value : key, _declares);
+        }
+    }
+
+    /// <param name="given">The result of the command before; none for the first.</param>
+    private static object? Value(List<object> command, object?[] given, object? dot, TemplateScope scope)
+    {
+        var values = command.Skip(1).Select(word => Operand(word, dot, scope)).Concat(given);
+        return command[0] switch
+        {
+            // As in Go, what stands after the deciding value is not evaluated.
+            "or" or "and" when command.Count > 1 => Decide(values, stopsAt: command[0] is "or"),
+            string name when IsFunction(name) => TemplateFunctions.Call(name, [.. values], scope.Context.Query),
+            var only when command.Count == 1 && given.Length == 0 => Operand(only, dot, scope),
+            var other => throw new FormatException($"{other} is not a function"),
+        };
+    }
+
+    private static bool IsFunction(string word) => word is not ("" or "true" or "false") && char.IsAsciiLetter(word[0]);
+
+    private static object? Decide(IEnumerable<object?> values, bool stopsAt)
+    {
+        object? last = null;
+        foreach (var value in values)
+        {
+            last = value;
+            if (TemplateFunctions.IsTrue(value) == stopsAt)
+            {
+                break;
+            }
+        }
+        return last;
+    }
+
+    private static object? Operand(object operand, object? dot, TemplateScope scope)
+    {
+        if (operand is TemplatePipeline inner)
+        {
+            return inner.Value(dot, scope);
+        }
+        var word = (string)operand;
+        var name = word.Split('.')[0];
+        return word switch
+        {
+            "true" or "false" => word == "true",
+            ['`', .. var text, '`'] => text,
+            ['"', .. var text, '"'] => text.Replace("\\\"", "\"", StringComparison.Ordinal)
+                .Replace("\\n", "\n", StringComparison.Ordinal)
+                .Replace("\\\\", "\\", StringComparison.Ordinal),
+            _ when double.TryParse(word, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) => number,
+            ['.', ..] => GetFields(dot, word),
+            ['$', ..] => GetFields(scope.Get(name), word[name.Length..]),
+            _ => throw new FormatException($"{word} is not known here"),
+        };
+    }
+
+    /// <param name="path">.Labels.cluster; "" or a dot for the value itself.</param>
+    private static object? GetFields(object? value, string path) =>
+        path.Split('.', StringSplitOptions.RemoveEmptyEntries)
+            .Aggregate(
+                value,
+                (parent, field) =>
+                    (parent, field) switch
+                    {
+                        (IReadOnlyDictionary<string, string> labels, _) => labels.GetValueOrDefault(field, ""),
+                        (QueryRow row, "Labels") => row.Labels,
+                        (QueryRow row, "Value") => row.Value,
+                        (TemplateContext alert, "Labels") => alert.Labels,
+                        (TemplateContext alert, "Value") => alert.Value,
+                        (TemplateContext alert, "ExternalLabels") => alert.ExternalLabels,
+                        (TemplateContext alert, "ExternalURL") => alert.ExternalUrl,
+                        _ => throw new FormatException($"{path} is not known here"),
+                    }
+            );
+
+    [GeneratedRegex(@"^\s*(?<name>\$\w+)(?:\s*,\s*(?<name>\$\w+))?\s*:?=")]
+    private static partial Regex Assignment { get; }
+
+    [GeneratedRegex(
+        """
+            "(?:\\.|[^"\\])*"?|`[^`]*`|[|(]|\)[.\w]*|[^\s|()]+
+            """
+    )]
+    private static partial Regex Word { get; }
+}
+
+/// <summary>The variables of a block of a template, beginning with those that Prometheus declares.</summary>
+internal sealed class TemplateScope(TemplateContext context, TemplateScope? outer = null)
+{
+    private readonly Dictionary<string, object?> _variables = outer is not null
+        ? []
+        : new()
+        {
+            ["$"] = context,
+            ["$labels"] = context.Labels,
+            ["$externalLabels"] = context.ExternalLabels,
+            ["$externalURL"] = context.ExternalUrl,
+            ["$value"] = context.Value,
+        };
+
+    public TemplateContext Context => context;
+
+    public TemplateScope Enter() => new(context, this);
+
+    public object? Get(string name) => FindOwner(name)._variables[name];
+
+    public void Set(string name, object? value, bool declares) =>
+        (declares ? this : FindOwner(name))._variables[name] = value;
+
+    private TemplateScope FindOwner(string name) =>
+        _variables.ContainsKey(name)
+            ? this
+            : outer?.FindOwner(name) ?? throw new FormatException($"{name} is not known here");
+}

@@ -1,0 +1,137 @@
+namespace ClustermgrExporter.Tests.Alerts;
+
+/// <summary>Advice never makes an incident worse, and a cause explains only what it can cause.</summary>
+public sealed class AdviceTests
+{
+    [Fact]
+    public void AReadOnlyMemberIsRestartedOnlyOnceThatIsSafe()
+    {
+        const string Steps = "0:10 readonly 2 on; 0:10 kill 3; 3:00 start 3";
+
+        Assert.Equal(["StartMember 10.0.0.3:9998", "Wait"], GetSteps(Play("2:30", Steps), "member_read_only"));
+        Assert.Equal(["OpenMember 10.0.0.2:9998"], GetSteps(Play("5:00", Steps), "member_read_only"));
+    }
+
+    [Fact]
+    public void AnUnreachableMemberExplainsExpiredHostsOnlyWhileItBlocksHeartbeats()
+    {
+        var analysis = Play("30:00", "0:30 vanish 3; 25:00 host 1 off", "hosts=12 refresh=300");
+
+        Assert.Equal("StartBlobnodes 10.1.0.1:8889", GetSteps(analysis, "hosts_down")[0]);
+        Assert.DoesNotContain("blobnode", Find(analysis, "member_vanished").Never, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void ARemovedMemberExplainsNoExpiredHost() =>
+        Assert.Equal(
+            "StartBlobnodes 10.1.0.1:8889",
+            GetSteps(Play("4:00", "0:30 remove 3; 1:00 host 1 off"), "hosts_down")[0]
+        );
+
+    [Theory]
+    [InlineData("20:00", "repair_stalled")]
+    [InlineData("6:00", "member_vanished")]
+    public void DataAtRiskIsNeverDowngraded(string at, string cause)
+    {
+        var worst = Play(at, "0:10 volume 6 broken; 0:30 vanish 3", "scan hosts=12").Incidents[0];
+
+        Assert.Equal((Harm.DataAtRisk, cause), (worst.Harm, worst.Cause));
+    }
+
+    [Fact]
+    public void ADeadMemberDoesNotExplainAnotherPeersSnapshot()
+    {
+        var analysis = Play("3:00", "0:10 kill 2; 0:10-4:00 peer 4 state StateSnapshot", "voters=5 members=5");
+
+        Assert.Equal("peer_snapshot", FindCause(analysis, "peer_snapshot"));
+    }
+
+    [Theory]
+    [InlineData("0:10 idc z2 off; 0:10 service SCHEDULER off z0", "scheduler_down")]
+    [InlineData("0:10 idc z0 off", "idc_down")]
+    public void ADeadIdcExplainsOnlyItsOwnSchedulers(string steps, string cause) =>
+        Assert.Equal(cause, FindCause(Play("4:00", steps, "jobs=2"), "scheduler_leader_down"));
+
+    [Theory]
+    [InlineData("0:10 host 6 off; 0:10 service SCHEDULER off z1")]
+    [InlineData("0:10 service PROXY off z2; 0:10 service SCHEDULER off z1")]
+    public void AnOfflineSchedulerIsNotExplainedByAnotherService(string steps) =>
+        Assert.Equal(["StartScheduler 10.2.1.1:9800"], GetSteps(Play("6:00", steps, "jobs=2"), "service_down"));
+
+    [Theory]
+    [InlineData("repaired")]
+    [InlineData("dropped")]
+    [InlineData("broken")]
+    public void AHostWithoutDisksInUseIsNotToBeStarted(string state)
+    {
+        var analysis = Play(
+            "6:00",
+            $"0:10 host 1 off; 2:00 disk 1 {state}; 2:00 disk 2 {state}; 2:00 disk 3 {state}; 3:00 host 2 off",
+            "hosts=12"
+        );
+
+        Assert.Equal(["StartBlobnodes 10.1.0.2:8889", "GiveUpHost 10.1.0.2:8889"], GetSteps(analysis, "hosts_down"));
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("; 2:00 exporters restart")]
+    [InlineData("; 2:00 kill 2")]
+    public void ARemovedMemberThatHasStoppedIsNotToBeStarted(string more) =>
+        Assert.DoesNotContain(
+            "10.0.0.3:9998",
+            Play("4:00", $"0:30 remove 3; 0:40 kill 3{more}")
+                .Incidents.SelectMany(incident => incident.Advice)
+                .SelectMany(step => step.Targets)
+        );
+
+    [Fact]
+    public void ADropSaysThatItWaitsForActiveVolumes()
+    {
+        var analysis = Play("16:00", "0:10 repair held; 0:10 disk 5 dropping", "jobs=2");
+
+        var incident = Assert.Single(analysis.Incidents);
+        Assert.Matches(@"the drop of disk 5 waits for \d+ active volumes$", incident.Title);
+        Assert.Equal(Deed.Wait, Assert.Single(incident.Advice).Deed);
+        Assert.Matches(
+            @"^waits for \d+ active volumes",
+            ProgressFacts.DescribeOutlook(analysis, ProgressFacts.GetDisksInProgress(analysis).Single())
+        );
+    }
+
+    [Fact]
+    public void ARejectedSecretAffectsOnlyMonitoring()
+    {
+        var incident = Assert.Single(Play("2:00", "0:10 fault 1 auth; 0:10 fault 2 auth; 0:10 fault 3 auth").Incidents);
+
+        Assert.Equal((Harm.None, Deed.GiveSecret), (incident.Harm, incident.Advice[0].Deed));
+        Assert.StartsWith("Only monitoring is affected", incident.Title, StringComparison.Ordinal);
+    }
+
+    /// <summary>What the exporter knows at the end.</summary>
+    private static ClusterAnalysis Play(string length, string steps, string settings = "")
+    {
+        ClusterAnalysis? last = null;
+        IncidentRun.Play(
+            IncidentTable.Create(["advice", length, "", steps, settings]),
+            watch: (_, analysis) => last = analysis
+        );
+        return last!;
+    }
+
+    private static Incident Find(ClusterAnalysis analysis, string cause) =>
+        Assert.Single(analysis.Incidents, incident => incident.Cause == cause);
+
+    private static string? FindCause(ClusterAnalysis analysis, string condition) =>
+        analysis
+            .FindIncident(analysis.Conditions.Single(one => one.Name == condition && one.State == ConditionState.Yes))
+            ?.Cause;
+
+    private static string[] GetSteps(ClusterAnalysis analysis, string cause) =>
+        [
+            .. Find(analysis, cause)
+                .Advice.Select(step =>
+                    step.Deed == Deed.Wait ? "Wait" : $"{step.Deed} {string.Join(' ', step.Targets)}"
+                ),
+        ];
+}

@@ -1,0 +1,35 @@
+namespace ClustermgrExporter.Tests.Cli;
+
+/// <summary>What a healthy, busy cluster shows for a moment is no finding of a one-off check.</summary>
+public sealed class TransientStateTests
+{
+    [Theory]
+    [InlineData("raft_status", "applied", 48209, "ApplyStalled")]
+    [InlineData("raft_status", "transferee", 1, "TransferStuck")]
+    [InlineData("volume_stat", "total_volume", 99, "MemberDiffers")]
+    public void OnlyWhatLastsIsReported(string part, string field, int value, string alert)
+    {
+        Assert.Empty(Check(answers: 1));
+        Assert.Equal([alert], Check(answers: int.MaxValue));
+
+        IEnumerable<string> Check(int answers)
+        {
+            var cli = new StatusCliFixture();
+            using var cluster = cli.Simulated();
+            List<AnswerEdit> edits = [new("10.0.0.2:9998", "/stat", Change, null)];
+            return cli.Judge(
+                    _ => new EditedMembers(new SimulatorHandler([cluster], cli.Clock), edits),
+                    StatusCliFixture.Config(cluster)
+                )[0]
+                .Page.Alerts.Select(one => one.Name);
+
+            void Change(JsonNode stat)
+            {
+                if (answers-- > 0)
+                {
+                    stat[part]![field] = value;
+                }
+            }
+        }
+    }
+}
