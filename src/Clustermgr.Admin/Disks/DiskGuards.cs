@@ -118,8 +118,8 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
                 ?.Expired;
             if (!(expired >= _targets.Length))
             {
-                return $"shardnode {First.Host} may answer: clustermgr counts {expired ?? 0} silent disks of shardnodes "
-                    + $"in {First.Idc}, every five minutes";
+                return $"shardnode {First.Host} may answer: clustermgr counts {expired ?? 0} silent disks of "
+                    + $"shardnodes in {First.Idc}, every five minutes";
             }
         }
         else if (!_targets[0].IsSilent)

@@ -60,8 +60,8 @@ internal static partial class SiteRules
         {
             problems.Warning(
                 0,
-                $"this exporter has no series {string.Join(", ", empty)}, and treats it as empty; if the rules are newer "
-                    + "than the exporter, install those that it prints: clustermgr-exporter rules"
+                $"this exporter has no series {string.Join(", ", empty)}, and treats it as empty; if the rules "
+                    + "are newer than the exporter, install those that it prints: clustermgr-exporter rules"
             );
         }
 

@@ -37,7 +37,8 @@ internal sealed record Cause(string Name, Func<ClusterAnalysis, IEnumerable<Faul
 
     public required string FixedWhen { get; init; }
 
-    /// <summary>Whether disks and hosts only seem to be missing: data may not be at risk although volumes look so.</summary>
+    /// <summary>Whether disks and hosts only seem to be missing: data may not be at risk although volumes look
+    /// so.</summary>
     public bool OnlySeems { get; init; }
 
     public bool IsExplained(Fault fault, Condition condition) =>

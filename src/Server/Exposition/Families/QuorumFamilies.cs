@@ -110,8 +110,9 @@ internal static class QuorumFamilies
             "clustermgr_member_safe_to_restart",
             "member",
             "1 if a majority of healthy, caught-up voters remains without the member.",
-            "0 if not, or if no leader answers that could confirm it. Absent until a leader has listed the voters, while it "
-                + "depends on a voter that never answered, and on a follower's sidecar that has not found its peers.",
+            "0 if not, or if no leader answers that could confirm it. Absent until a leader has listed the voters, "
+                + "while it depends on a voter that never answered, and on a follower's sidecar that has not found "
+                + "its peers.",
             analysis => analysis.Snapshot.Members.Zip(analysis.SafeToRestart),
             (lines, member) => lines.Add(member.Second, member.First.Name)
         ),
