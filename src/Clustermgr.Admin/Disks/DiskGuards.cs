@@ -71,8 +71,8 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
         survey
             .Named.Where(one => !one.IsInUse && !_order.IsDone(one.State))
             // Repaired and dropped disks stay registered with their host for ever.
-            .Where(one => _targets.IsEmpty || one.State is not ("repaired" or "dropped"))
-            .GroupBy(one => one.State, StringComparer.Ordinal)
+            .Where(one => _targets.IsEmpty || one.State is not (DiskState.Repaired or DiskState.Dropped))
+            .GroupBy(one => one.State.Name, StringComparer.Ordinal)
             .Select(same => $"{DiskSurvey.NameWithVerb([.. same])} {same.Key}, and that cannot be taken back");
 
     private IEnumerable<string> DescribeConsequences()
@@ -99,7 +99,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
     {
         if (
             _order.Change == DiskChange.Drop
-            && _targets.RemoveAll(one => one.State != "normal") is { IsEmpty: false } writable
+            && _targets.RemoveAll(one => one.State != DiskState.Normal) is { IsEmpty: false } writable
         )
         {
             yield return new(
@@ -138,7 +138,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
         var members = analysis.Snapshot.Members;
         var suspect = members.FirstOrDefault(member =>
             member.Outcome is not (Outcome.Ok or Outcome.Refused)
-            || Leadership.IsCutOff(analysis.Snapshot, member)
+            || Leadership.HasLostLeader(analysis.Snapshot, member)
             || ClusterFacts.IsRemoved(analysis.Leader, member)
         );
         if (suspect is not null)
@@ -188,7 +188,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
 
     private string? FindBrokenElsewhere() =>
         survey
-            .All.Where(one => one.State is "broken" or "repairing" && one.Disk.Idc != First.Idc)
+            .All.Where(one => one.State is DiskState.Broken or DiskState.Repairing && one.Disk.Idc != First.Idc)
             .Select(one => one.Disk.Idc)
             .Distinct()
             .Order()

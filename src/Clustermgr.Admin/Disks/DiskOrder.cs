@@ -29,23 +29,23 @@ public sealed record DiskOrder(DiskChange Change, ulong? Disk, string Host)
         : TaskReading.DiskRepair;
 
     /// <summary>The state that the disks are to have.</summary>
-    public string Goal =>
+    public DiskState Goal =>
         Change switch
         {
-            DiskChange.Broken => "broken",
-            DiskChange.Readonly => "readonly",
-            DiskChange.Writable => "normal",
-            _ => "dropping",
+            DiskChange.Broken => DiskState.Broken,
+            DiskChange.Readonly => DiskState.Readonly,
+            DiskChange.Writable => DiskState.Normal,
+            _ => DiskState.Dropping,
         };
 
     public bool Means(ListedDisk listed) =>
         Disk is { } id ? listed.Disk.Id == id : RemovalImpact.IsHost(listed.Disk.Host, Host);
 
     /// <summary>Whether a disk has that state, or one that follows it.</summary>
-    public bool IsDone(string state) =>
+    public bool IsDone(DiskState state) =>
         state == Goal
-        || (Change == DiskChange.Broken && state is "repairing" or "repaired")
-        || (Change == DiskChange.Drop && state == "dropped");
+        || (Change == DiskChange.Broken && state is DiskState.Repairing or DiskState.Repaired)
+        || (Change == DiskChange.Drop && state == DiskState.Dropped);
 
     public WriteRequest CreateRequest(ListedDisk listed) =>
         Change switch

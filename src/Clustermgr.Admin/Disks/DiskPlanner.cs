@@ -36,7 +36,7 @@ public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Acti
         {
             var done = survey
                 .Named.Where(one => order.IsDone(one.State))
-                .GroupBy(one => one.State, StringComparer.Ordinal);
+                .GroupBy(one => one.State.Name, StringComparer.Ordinal);
             return plan with
             {
                 NoOpReason = string.Join(
@@ -82,7 +82,7 @@ public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Acti
     private string Describe(ListedDisk one) =>
         $"disk {one.Disk.Id}: {one.Disk.Path} on {(order.IsOfShardnode is true ? "shardnode" : "blobnode")} "
         + $"{one.Disk.Host} in {one.Disk.Idc}, "
-        + $"{one.State}{(one.IsSilent ? ", silent" : "")}";
+        + $"{one.State.Name}{(one.IsSilent ? ", silent" : "")}";
 
     private string DescribeNextStep(ImmutableArray<ListedDisk> targets) =>
         order switch
@@ -114,7 +114,7 @@ public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Acti
                 : order.MovesUnits
         );
         return left.IsEmpty
-            ? new(true, $"{DiskSurvey.NameWithVerb(targets)} {order.Goal}")
-            : new(false, $"{DiskSurvey.NameWithVerb(left)} not {order.Goal}");
+            ? new(true, $"{DiskSurvey.NameWithVerb(targets)} {order.Goal.Name}")
+            : new(false, $"{DiskSurvey.NameWithVerb(left)} not {order.Goal.Name}");
     }
 }

@@ -74,7 +74,8 @@ public sealed class UnitOutlook
     {
         var leaving = volume.Units.Where(unit => _leaving.Contains(unit.DiskId)).ToList();
         var waiting = volume.Units.Count(unit =>
-            _disks.GetValueOrDefault(unit.DiskId) is { State: "broken" or "repairing" or "dropping" } disk
+            _disks.GetValueOrDefault(unit.DiskId)
+                is { State: DiskState.Broken or DiskState.Repairing or DiskState.Dropping } disk
             && disk.Disk.Idc == _idc
         );
         Waiting += waiting;
@@ -115,12 +116,12 @@ public sealed class UnitOutlook
             0,
             volume.Missing
                 - volume.Units.Count(unit =>
-                    _disks.GetValueOrDefault(unit.DiskId) is not { IsSilent: false, State: "normal" }
+                    _disks.GetValueOrDefault(unit.DiskId) is not { IsSilent: false, State: DiskState.Normal }
                 )
         );
 
     private bool IsLost(VolumeUnit unit) =>
         _leaving.Contains(unit.DiskId)
         || _disks.GetValueOrDefault(unit.DiskId)
-            is not { IsSilent: false, State: "normal" or "readonly" or "dropping" };
+            is not { IsSilent: false, State: DiskState.Normal or DiskState.Readonly or DiskState.Dropping };
 }

@@ -51,63 +51,41 @@ public sealed record ClusterAnalysis
     public ClientAnswer? ConcludedWrites { get; init; }
 
     private ImmutableArray<Condition> _conditions;
-    private bool _wasContinued;
 
     /// <summary>What may be wrong, each decided here and nowhere else.</summary>
     public ImmutableArray<Condition> Conditions =>
-        _conditions.IsDefault ? _conditions = Analysis.Conditions.Find(this) : _conditions;
+        _conditions.IsDefault ? _conditions = ConditionFinder.Find(this) : _conditions;
 
-    /// <summary>What was wrong in earlier analyses.</summary>
-    public ImmutableArray<PastCondition> Earlier { get; private init; } = [];
+    public IEnumerable<Condition> Holding => Conditions.Where(one => one.Holds);
 
-    /// <summary>What was wrong, and is not known now.</summary>
-    public IEnumerable<PastCondition> NotKnownAnyMore =>
-        Earlier.Where(earlier => GetState(earlier.Condition) == ConditionState.Unknown);
+    /// <summary>What held at the end of the previous round of polls, as <see cref="ConditionTracker"/> recorded
+    /// it.</summary>
+    public ImmutableArray<PastCondition> History { get; private init; } = [];
+
+    /// <summary>What held, and is unknown now.</summary>
+    public IEnumerable<PastCondition> NoLongerKnown =>
+        History.Where(past => GetState(past.Condition) == ConditionState.Unknown);
 
     /// <summary>The state of a condition now; null if only a rule decides it.</summary>
     public ConditionState? GetState(Condition condition) =>
         (
-            Conditions.FirstOrDefault(one => one.IsAboutSame(condition))
-            ?? Conditions.FirstOrDefault(one => one.IsAboutSame(new(condition.Name, default)))
+            Conditions.FirstOrDefault(condition.IsSameAs)
+            ?? Conditions.FirstOrDefault(one => one.Kind == condition.Kind && one.Subject == Subject.Cluster)
         )?.State;
-
-    /// <summary>Analyses the next snapshot. It remembers what was wrong, and since when.</summary>
-    /// <remarks>The answers of a poll come together, and deciding costs more than all else that an answer does: of the
-    /// analyses of one second the last is remembered, and any at which somebody has looked.</remarks>
-    public ClusterAnalysis Continue(ClusterSnapshot next)
-    {
-        // Only once, so that a bug which throws for this snapshot does not keep all later ones out.
-        var isLast = !_wasContinued && next.At.ToUnixTimeSeconds() != Snapshot.At.ToUnixTimeSeconds();
-        _wasContinued = true;
-        return Create(
-            next,
-            (_conditions.IsDefault && !isLast) || Conditions.IsEmpty
-                ? Earlier
-                :
-                [
-                    .. NotKnownAnyMore,
-                    .. Conditions
-                        .Where(one => one.State == ConditionState.Yes)
-                        .Select(one => new PastCondition(one, GetBegin(one), Snapshot.At)),
-                ]
-        );
-    }
 
     /// <summary>Since when a condition holds, as far as this program has seen.</summary>
     public DateTimeOffset GetBegin(Condition condition) =>
-        Earlier.FirstOrDefault(one => one.Condition.IsAboutSame(condition))?.Began ?? Snapshot.At;
+        History.FirstOrDefault(past => past.Condition.IsSameAs(condition))?.Began ?? Snapshot.At;
 
-    /// <inheritdoc cref="GetBegin(Condition)"/>
-    internal DateTimeOffset GetBegin(string name) => GetBegin(new Condition(name, ConditionState.Yes));
+    /// <summary>The same of a condition about the whole cluster.</summary>
+    internal DateTimeOffset GetBegin(ConditionKind kind) => GetBegin(new Condition(kind, Subject.Cluster, default));
 
-    /// <param name="member">Any, if it is "".</param>
-    /// <param name="idc">Likewise.</param>
-    internal bool Holds(string name, string member = "", string idc = "") =>
-        FindHolding(name)
-            .Any(one => (member.Length == 0 || one.Member == member) && (idc.Length == 0 || one.Idc == idc));
+    /// <param name="subject">Null for any.</param>
+    public bool Holds(ConditionKind kind, Subject? subject = null) =>
+        FindHolding(kind).Any(one => subject is null || one.Subject == subject);
 
-    internal IEnumerable<Condition> FindHolding(string name) =>
-        Conditions.Where(one => one.State == ConditionState.Yes && one.Name == name);
+    internal IEnumerable<Condition> FindHolding(ConditionKind kind) =>
+        Conditions.Where(one => one.Holds && one.Kind == kind);
 
     /// <summary>Names of the members that run apart from a leader that answers.</summary>
     internal ImmutableArray<string> CutOff { get; private init; } = [];
@@ -119,8 +97,8 @@ public sealed record ClusterAnalysis
     /// <summary>Whether the live blobnodes were read before disks fell silent, or clients were turned away.</summary>
     public bool AreBlobnodesOutdated =>
         Snapshot.Services.Services.TryGetValue(ServiceRecord.Blobnode, out var blobnodes)
-        && FindHolding("disks_silent")
-            .Concat(FindHolding("clients_cannot_write"))
+        && FindHolding(ConditionKind.DisksSilent)
+            .Concat(FindHolding(ConditionKind.ClientsCannotWrite))
             .Any(condition => blobnodes.ReadAt < GetBegin(condition));
 
     /// <summary>Whether most clusters of this exporter fell silent together with this one.</summary>
@@ -137,8 +115,8 @@ public sealed record ClusterAnalysis
         _incidents.IsDefault ? _incidents = IncidentFinder.Find(this) : _incidents;
 
     /// <summary>What a condition follows from; null if no cause explains it.</summary>
-    public Incident? FindIncident(Condition condition) =>
-        Incidents.FirstOrDefault(incident => incident.Explains(condition));
+    public Incident? FindIncident(Condition? condition) =>
+        condition is null ? null : Incidents.FirstOrDefault(incident => incident.Explains(condition));
 
     /// <summary>The text of a condition that holds. It begins with what is broken, and what to do about it.</summary>
     public string Describe(Condition condition) =>
@@ -167,12 +145,15 @@ public sealed record ClusterAnalysis
     private bool MayBeCutOff =>
         Snapshot.Members.Count(member => member.Silence != Silence.Vanished) * 2 <= Snapshot.Members.Length;
 
-    /// <summary>Analyses a snapshot. Pure: the same snapshot gives the same facts.</summary>
-    public static ClusterAnalysis FromSnapshot(ClusterSnapshot snapshot) => Create(snapshot, []);
+    /// <summary>Analyses a snapshot. Pure: the same snapshot and history give the same facts.</summary>
+    public static ClusterAnalysis FromSnapshot(
+        ClusterSnapshot snapshot,
+        ImmutableArray<PastCondition>? history = null
+    ) => Create(snapshot, history ?? []);
 
     private static ClusterAnalysis Create(
         ClusterSnapshot snapshot,
-        ImmutableArray<PastCondition> earlier,
+        ImmutableArray<PastCondition> history,
         ClusterAnalysis? whole = null
     )
     {
@@ -197,7 +178,9 @@ public sealed record ClusterAnalysis
             .ToLookup(one => one.Second!.Value, one => one.First.Name);
         ImmutableArray<string> cutOff =
         [
-            .. snapshot.Members.Where(member => PeerView.IsCutOff(snapshot, peers, member)).Select(one => one.Name),
+            .. snapshot
+                .Members.Where(member => PeerView.IsPartitioned(snapshot, peers, member))
+                .Select(one => one.Name),
         ];
         var areHostsBack =
             snapshot.Services.Services.GetValueOrDefault(ServiceRecord.Blobnode)?.ReadAt < snapshot.HeartbeatsFlowSince
@@ -209,7 +192,7 @@ public sealed record ClusterAnalysis
         return new ClusterAnalysis
         {
             Snapshot = snapshot,
-            Earlier = earlier,
+            History = history,
             Whole = whole,
             Leader = leader,
             Peers = peers,
@@ -237,8 +220,3 @@ public sealed record ClusterAnalysis
         };
     }
 }
-
-/// <summary>What was wrong in an earlier analysis.</summary>
-/// <param name="Began">When it was first seen, without a break since.</param>
-/// <param name="At">When it was last known.</param>
-public sealed record PastCondition(Condition Condition, DateTimeOffset Began, DateTimeOffset At);

@@ -130,28 +130,28 @@ public static class ClusterChanges
             }
             var from =
                 other is null ? ""
-                : record.State is "repaired" or "dropped"
-                    ? $", was {other.State} (seen for {DurationText.FormatRough(record.Since - other.Since)})"
-                : $", was {other.State}";
+                : record.State is DiskState.Repaired or DiskState.Dropped
+                    ? $", was {other.State.Name} (seen for {DurationText.FormatRough(record.Since - other.Since)})"
+                : $", was {other.State.Name}";
             yield return new(
                 ClusterChange.Disk,
                 $"{record.Disk.Id}",
-                record.State is "broken" or "repairing",
-                $"is {record.State}{from}: {record.Disk.Host} {record.Disk.Path} in {record.Disk.Idc}"
+                record.State is DiskState.Broken or DiskState.Repairing,
+                $"is {record.State.Name}{from}: {record.Disk.Host} {record.Disk.Path} in {record.Disk.Idc}"
             );
         }
         if (now.Truncated)
         {
             yield break; // a disk beyond the bound is not gone
         }
-        var read = now.Lists.Keys.Select(LabelNames.ToLabel).ToHashSet(); // nor is one whose list went stale
+        var read = now.Lists.Keys.ToHashSet(); // nor is one whose list went stale
         foreach (var record in was.Values.Where(record => read.Contains(record.State)))
         {
             yield return new(
                 ClusterChange.Disk,
                 $"{record.Disk.Id}",
                 false,
-                $"is no longer {record.State}: {record.Disk.Host} {record.Disk.Path}"
+                $"is no longer {record.State.Name}: {record.Disk.Host} {record.Disk.Path}"
             );
         }
     }

@@ -8,10 +8,6 @@ public sealed record LeaderFacts(string? Member, ulong NodeId, ulong Term, bool?
 /// <summary>Values derived from a judgement, shared by pages, API and command line.</summary>
 public static class ClusterFacts
 {
-    /// <summary>Whether every member was asked, and none answers.</summary>
-    public static bool IsBlind(ClusterAnalysis analysis) =>
-        analysis.Snapshot.Members.All(member => member is { Outcome: not null, Up: false });
-
     public static LeaderFacts? Leader(ClusterAnalysis analysis)
     {
         if (analysis.Leader is { Up: true, Reading.Raft: var raft } leader)
@@ -122,8 +118,8 @@ public static class ClusterFacts
     private static long? CountBroken(ClusterSnapshot snapshot, string type, IdcReading idc)
     {
         var listed = snapshot.Disks.Disks.Where(disk => disk.Disk.Idc == idc.Idc).ToList();
-        var isListed = snapshot.Disks is { ReadAt: not null, FirstCut: not DiskListKind.Broken } && listed.Count > 0;
-        return type == "blobnode" && isListed ? listed.Count(disk => disk.State == "broken") : idc.Broken;
+        var isListed = snapshot.Disks is { ReadAt: not null, FirstCut: not DiskState.Broken } && listed.Count > 0;
+        return type == "blobnode" && isListed ? listed.Count(disk => disk.State == DiskState.Broken) : idc.Broken;
     }
 
     /// <summary>User data that the blobnodes' disks can hold; null without a leader, and while the code modes are not

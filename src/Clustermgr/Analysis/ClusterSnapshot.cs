@@ -162,6 +162,9 @@ public sealed record ClusterSnapshot
     /// <summary>Peers that the leader's list has called inactive without interruption, by node id.</summary>
     public ImmutableDictionary<ulong, Inactivity> Inactive { get; init; } =
         ImmutableDictionary<ulong, Inactivity>.Empty;
+
+    /// <summary>Whether every member was asked, and none answers. The exporter itself may be partitioned.</summary>
+    public bool IsBlind => Members.All(member => member is { Outcome: not null, Up: false });
 }
 
 /// <summary>The settings that the judgement needs.</summary>

@@ -60,7 +60,7 @@ public static class Leadership
     /// shows that only if it was requested after the new term was first seen; otherwise the previous state of the
     /// member is kept.
     /// </summary>
-    public static bool IsCutOff(ClusterSnapshot snapshot, MemberRecord member)
+    public static bool HasLostLeader(ClusterSnapshot snapshot, MemberRecord member)
     {
         // Members that wait for an election are not cut off: some may still name the leader that is gone.
         if (member.Reading?.Raft is not { } raft || FindLeader(snapshot) is not { Up: true })
@@ -83,7 +83,7 @@ public static class Leadership
         {
             return next;
         }
-        var cutOff = before.Members.Where(member => IsCutOff(before, member)).Select(member => member.Name);
+        var cutOff = before.Members.Where(member => HasLostLeader(before, member)).Select(member => member.Name);
         return next with
         {
             HighestTermSeen = new TermObservation(term, before.PolledOnce ? next.At : null, [.. cutOff]),

@@ -91,11 +91,14 @@ public static class LabelNames
     public static string ToLabel<T>(T value)
         where T : struct, Enum => Names<T>.ByValue[value];
 
+    /// <summary>disks_silent of DisksSilent.</summary>
+    public static string ToSnakeCase(string name) => string.Concat(name.Select(ToSnakeCase));
+
     private static class Names<T>
         where T : struct, Enum
     {
         public static readonly Dictionary<T, string> ByValue = Enum.GetValues<T>()
-            .ToDictionary(value => value, value => string.Concat($"{value}".Select(ToSnakeCase)));
+            .ToDictionary(value => value, value => ToSnakeCase($"{value}"));
     }
 
     private static string ToSnakeCase(char letter, int index) =>

@@ -79,7 +79,7 @@ public sealed record PeerView(PeerReading Row, bool IsLeader, MemberRecord? Memb
                     Active = isLeader ? true : IsActive(row, snapshot),
                     Follows =
                         member is { Up: true, Reading.Raft: var own }
-                        && !Leadership.IsCutOff(snapshot, member)
+                        && !Leadership.HasLostLeader(snapshot, member)
                         && (own.Term < raft.Term || own.Leader == raft.NodeId),
                     Handicap = member is null ? null : Leadership.FindHandicap(snapshot, leader, member),
                 };
@@ -91,16 +91,16 @@ public sealed record PeerView(PeerReading Row, bool IsLeader, MemberRecord? Memb
     /// other member is.</summary>
     public static bool IsAway(ClusterSnapshot snapshot, ulong id) =>
         FindMember(snapshot, id) is { } polled
-            ? !polled.Up || Leadership.IsCutOff(snapshot, polled)
+            ? !polled.Up || Leadership.HasLostLeader(snapshot, polled)
             : snapshot.Members.Any(member => member is { Up: false, Outcome: not null, NodeId: null });
 
     /// <summary>Whether a member runs apart from a leader that answers. Where its answers cannot be read, they show
     /// that it runs, and the leader tells the rest.</summary>
-    public static bool IsCutOff(ClusterSnapshot snapshot, ImmutableArray<PeerView> peers, MemberRecord member)
+    public static bool IsPartitioned(ClusterSnapshot snapshot, ImmutableArray<PeerView> peers, MemberRecord member)
     {
         if (member.Outcome is not (Outcome.NoLeader or Outcome.Auth or Outcome.Invalid))
         {
-            return member.Outcome != Outcome.Refused && Leadership.IsCutOff(snapshot, member);
+            return member.Outcome != Outcome.Refused && Leadership.HasLostLeader(snapshot, member);
         }
         // One that never answered may be any that no other member is.
         var own = peers.Where(peer => member.NodeId is { } id ? peer.Row.Id == id : peer.Member is null).ToList();

@@ -14,7 +14,7 @@ public static class Quorum
     /// <param name="grace">For how long a member that stopped answering still counts.</param>
     public static int? CountAnswering(ClusterSnapshot snapshot, VoterList list, TimeSpan grace = default)
     {
-        if (IsBlind(snapshot))
+        if (!snapshot.PolledOnce || snapshot.IsBlind)
         {
             return null;
         }
@@ -26,7 +26,7 @@ public static class Quorum
             : voters.Count(voter =>
                 voter is not null
                 && (voter.Up || snapshot.At - voter.Since < grace)
-                && !Leadership.IsCutOff(snapshot, voter)
+                && !Leadership.HasLostLeader(snapshot, voter)
             );
     }
 
@@ -78,7 +78,7 @@ public static class Quorum
         ImmutableArray<PeerView> peers
     )
     {
-        if (IsBlind(snapshot))
+        if (!snapshot.PolledOnce || snapshot.IsBlind)
         {
             return null;
         }
@@ -122,9 +122,4 @@ public static class Quorum
             : possible >= majority ? null
             : false;
     }
-
-    /// <summary>Members that were not polled yet may answer, and when none answers this program may be the one that is
-    /// cut off.</summary>
-    private static bool IsBlind(ClusterSnapshot snapshot) =>
-        !snapshot.PolledOnce || snapshot.Members.All(member => !member.Up);
 }

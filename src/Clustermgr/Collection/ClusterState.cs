@@ -10,6 +10,7 @@ public delegate void AnalysisObserver(ClusterAnalysis before, ClusterAnalysis af
 public sealed class ClusterState(ClusterSnapshot start, SteadyClock clock, AnalysisObserver? analysisObserver = null)
 {
     private readonly Lock _applying = new();
+    private readonly ConditionTracker _tracker = new();
     private volatile ClusterAnalysis _analysis = ClusterAnalysis.FromSnapshot(start);
 
     public ClusterSnapshot Snapshot => _analysis.Snapshot;
@@ -21,7 +22,8 @@ public sealed class ClusterState(ClusterSnapshot start, SteadyClock clock, Analy
         lock (_applying)
         {
             var before = _analysis;
-            var after = before.Continue(
+            var after = _tracker.Advance(
+                before,
                 answer(before.Snapshot) with
                 {
                     WallClockOffset = clock.WallClockOffset,

@@ -104,6 +104,6 @@ public static class AllSources
             ),
         };
         ended = ended.SwitchesAttempted ? ended : ended.ApplyQuorum(null);
-        return ended.DisksAttempted ? ended : ended.Apply(new Dictionary<DiskListKind, DiskList>());
+        return ended.DisksAttempted ? ended : ended.Apply(new Dictionary<DiskState, DiskList>());
     }
 }

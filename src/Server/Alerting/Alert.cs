@@ -32,8 +32,8 @@ internal sealed record Alert(string Name, Severity Severity, string Subject, str
     /// <summary>The member that it is about; "" for none.</summary>
     public string Member { get; init; } = "";
 
-    /// <summary>What its rule looks for.</summary>
-    public Condition Condition { get; init; } = new("", ConditionState.Yes);
+    /// <summary>What its rule looks for; null if that is no condition of a cluster.</summary>
+    public Condition? Condition { get; init; }
 
     /// <summary>The next step, as a command of this program; "" to look at the cluster.</summary>
     public string Command { get; init; } = "";

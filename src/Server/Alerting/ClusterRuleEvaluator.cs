@@ -320,17 +320,7 @@ internal sealed class ClusterRuleEvaluator
             SeverityLabel = alert.Labels["severity"],
             Command = texts.Command,
             Member = alert.Labels["member"],
-            Condition = new(
-                alert.Labels["condition"] is { Length: > 0 } name ? name : ToName(alert.Rule.ShortName),
-                ConditionState.Yes
-            )
-            {
-                Member = alert.Labels["member"],
-                Peer = alert.Labels["peer"],
-                Idc = alert.Labels["idc"],
-                Task = alert.Labels["task"],
-                Disk = alert.Labels["disk_id"],
-            },
+            Condition = FindCondition(alert),
             Key = string.Join(' ', subject.Select(label => $"{label.Key}={label.Value}")),
             Labels = alert.Labels.Pairs.ToImmutableSortedDictionary(StringComparer.Ordinal),
             Since = since,
@@ -340,8 +330,16 @@ internal sealed class ClusterRuleEvaluator
         };
     }
 
-    /// <summary>disks_silent of DisksSilent.</summary>
-    private static string ToName(string alert) =>
-        string.Concat(alert.Select((letter, index) => index > 0 && char.IsUpper(letter) ? $"_{letter}" : $"{letter}"))
-            .ToLowerInvariant();
+    private static Condition? FindCondition(ActiveAlert alert)
+    {
+        var labels = alert.Labels;
+        var name = labels["condition"] is { Length: > 0 } named ? named : LabelNames.ToSnakeCase(alert.Rule.ShortName);
+        if (ConditionKind.Find(name) is not { } kind)
+        {
+            return null;
+        }
+        var task = kind.Scope == ConditionScope.Service ? labels["service"] + labels["node_type"] : labels["task"];
+        Subject subject = new(labels["member"], labels["peer"], labels["host"], labels["idc"], task, labels["disk_id"]);
+        return new(kind, subject, ConditionState.Yes);
+    }
 }

@@ -131,8 +131,8 @@ internal sealed class IncidentDocument(Incident incident, ClusterAnalysis analys
     /// <summary>Names of the conditions that follow from it.</summary>
     public IEnumerable<string> Explains =>
         analysis
-            .Conditions.Where(one => one is { State: ConditionState.Yes, Text: not "" } && incident.Explains(one))
-            .Select(one => one.Name)
+            .Holding.Where(one => one.Text.Length > 0 && incident.Explains(one))
+            .Select(one => one.Kind.Name)
             .Distinct();
 }
 

@@ -49,7 +49,7 @@ internal sealed class DiskDocument(ClusterSnapshot snapshot, DiskRecord record)
     public string? Path => record.Disk.Path;
     public string? Idc => record.Disk.Idc;
     public string? Rack => record.Disk.Rack;
-    public string State => record.State;
+    public string State => record.State.Name;
     public string? Since => JsonText.FormatTime(snapshot.ToWallClock(record.Since));
     public bool? Replaced => snapshot.Disks.Replaced.TryGetValue(record.Disk.Id, out var replaced) ? replaced : null;
 

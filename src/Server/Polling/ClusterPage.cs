@@ -38,7 +38,8 @@ internal sealed record ClusterPage(ClusterAnalysis Analysis, RenderFault? Fault 
         Incidents.IsEmpty
         && Alerts.Where(alert => alert.FiresAt is null).ToList() is { Count: > 0 } firing
         && firing.TrueForAll(alert =>
-            alert.FiredAt is not null && Analysis.GetState(alert.Condition) == ConditionState.No
+            alert is { FiredAt: not null, Condition: { } condition }
+            && Analysis.GetState(condition) == ConditionState.No
         );
 
     /// <summary>Orders clusters by whom it hurts, and then by how much is broken; 0 for a healthy one. One that cannot

@@ -45,7 +45,7 @@ internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory h
         var found = ClusterChanges.Between(before, after).ToList();
         lock (_publishing)
         {
-            var isCutOff = ClusterFacts.IsBlind(after) && IsExporterCutOff();
+            var isCutOff = after.Snapshot.IsBlind && IsExporterCutOff();
             _page = _page with { Analysis = isCutOff ? after with { IsExporterCutOff = true } : after };
             Record(found);
         }

@@ -69,7 +69,7 @@ internal sealed record ClusterVerdict(VerdictKind Kind, string Text)
 
     /// <summary>Why the cluster cannot be judged; null if it can.</summary>
     private static string? FindDoubt(ClusterPage page, bool sidecar, bool isNothingFound) =>
-        ClusterFacts.IsBlind(page.Analysis) ? (sidecar ? "the member does not answer" : "no member answers")
+        page.Analysis.Snapshot.IsBlind ? (sidecar ? "the member does not answer" : "no member answers")
         : !page.Snapshot.PolledOnce ? "not every member could be polled in time"
         : page.Evaluated is not { } rules ? "the alert rules were not evaluated yet"
         : rules.Failure.Length > 0 ? $"a rule failed: {rules.Failure}"

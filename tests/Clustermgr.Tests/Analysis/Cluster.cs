@@ -116,13 +116,13 @@ internal static class Cluster
 
     /// <summary>Folds in one round of lists, at the time of the first list; broken and repairing are always included,
     /// empty unless given.</summary>
-    public static ClusterSnapshot Fold(this ClusterSnapshot snapshot, params (DiskListKind Kind, DiskList List)[] round)
+    public static ClusterSnapshot Fold(this ClusterSnapshot snapshot, params (DiskState Kind, DiskList List)[] round)
     {
         var at = round[0].List.ReadAt;
-        var lists = new Dictionary<DiskListKind, DiskList>
+        var lists = new Dictionary<DiskState, DiskList>
         {
-            [DiskListKind.Broken] = new(at, [], false),
-            [DiskListKind.Repairing] = new(at, [], false),
+            [DiskState.Broken] = new(at, [], false),
+            [DiskState.Repairing] = new(at, [], false),
         };
         foreach (var (kind, list) in round)
         {
@@ -131,7 +131,7 @@ internal static class Cluster
         return (snapshot with { At = at }).Apply(lists);
     }
 
-    public static ClusterSnapshot Fold(this ClusterSnapshot snapshot, DiskListKind kind, DiskList list) =>
+    public static ClusterSnapshot Fold(this ClusterSnapshot snapshot, DiskState kind, DiskList list) =>
         snapshot.Fold((kind, list));
 
     public static Answer<T> Ok<T>(T value, double at = 0)

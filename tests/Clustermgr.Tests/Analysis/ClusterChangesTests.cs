@@ -101,13 +101,13 @@ public sealed class ClusterChangesTests
     public void ADiskThatLeavesTheListIsToldUnlessTheListWasCut()
     {
         var disk = new DiskReading(7, "http://h", "/d7", "z0", "r", false);
-        var before = Healthy().Fold(DiskListKind.Repairing, new DiskList(Start, [disk], false));
+        var before = Healthy().Fold(DiskState.Repairing, new DiskList(Start, [disk], false));
         Assert.Equal(["disk 7: disk is repairing: http://h /d7 in z0"], Told(Healthy(), before));
         Assert.Equal(
             ["disk 7: disk is no longer repairing: http://h /d7"],
-            Told(before, before.Fold(DiskListKind.Repairing, new DiskList(Start, [], false)))
+            Told(before, before.Fold(DiskState.Repairing, new DiskList(Start, [], false)))
         );
-        Assert.Equal([], Told(before, before.Fold(DiskListKind.Repairing, new DiskList(Start, [], true))));
+        Assert.Equal([], Told(before, before.Fold(DiskState.Repairing, new DiskList(Start, [], true))));
         Assert.DoesNotContain( // stale does not mean removed
             Told(before, before.Says(0, Leader(1, 5, [1, 2, 3]), at: 300)),
             line => line.StartsWith("disk", StringComparison.Ordinal)

@@ -32,7 +32,7 @@ public sealed class ConditionsTests
 
         Assert.Equal(
             "2 of 3 voters work together: a bare majority. Node 4 (d:10110) is silent.",
-            Find(replaced).Single(one => one.Name == "no_quorum_margin").Text
+            Find(replaced).Single(one => one.Kind == ConditionKind.NoQuorumMargin).Text
         );
     }
 
@@ -61,8 +61,13 @@ public sealed class ConditionsTests
             ["quorum_lost", "no_leader", "no_quorum_margin", "two_leaders_in_one_term", "voter_mismatch"],
             Find(blind)
                 .Where(one => one.State == ConditionState.Unknown)
-                .Select(one => one.Name)
-                .Intersect(Conditions.DeniedByName.Except(["clients_cannot_write", "leader_disagreement"]))
+                .Select(one => one.Kind.Name)
+                .Intersect(
+                    ConditionKind
+                        .All.Where(kind => kind.IsAlwaysExported)
+                        .Select(kind => kind.Name)
+                        .Except(["clients_cannot_write", "leader_disagreement"])
+                )
         );
     }
 
@@ -78,7 +83,7 @@ public sealed class ConditionsTests
         );
 
         static string GetText(ClusterSnapshot snapshot) =>
-            Find(snapshot).Single(one => one.Name == "cluster_blind").Text;
+            Find(snapshot).Single(one => one.Kind == ConditionKind.ClusterBlind).Text;
     }
 
     [Theory]
@@ -91,7 +96,9 @@ public sealed class ConditionsTests
 
         Assert.Equal(
             $"b does not answer: {told ?? page}.",
-            Find(Healthy().Apply(1, answer)).Single(one => one.Name == "member_down" && one.Member == "b").Text
+            Find(Healthy().Apply(1, answer))
+                .Single(one => one.Kind == ConditionKind.MemberDown && one.Subject.Member == "b")
+                .Text
         );
     }
 
@@ -162,7 +169,7 @@ public sealed class ConditionsTests
 
         Assert.StartsWith(
             "Only 2 of 5 voters answer; 3 are needed. c is silent.",
-            Find(five).Single(one => one.Name == "quorum_lost").Text,
+            Find(five).Single(one => one.Kind == ConditionKind.QuorumLost).Text,
             StringComparison.Ordinal
         );
     }
@@ -204,7 +211,7 @@ public sealed class ConditionsTests
                         .Fails(0, Outcome.Refused, at: 60)
                         .Says(2, Follower(3, 5, 1), at: 80)
                 )
-                .Conditions.Single(condition => condition.Name == "quorum_lost")
+                .Conditions.Single(condition => condition.Kind == ConditionKind.QuorumLost)
                 .State
         );
 
@@ -228,7 +235,7 @@ public sealed class ConditionsTests
                         .Says(0, Leader(1, 5, [1, 2, 3]), at: 60)
                         .ApplyQuorum(false)
                 )
-                .Conditions.Single(condition => condition.Name == "quorum_lost")
+                .Conditions.Single(condition => condition.Kind == ConditionKind.QuorumLost)
                 .Text
         );
 
@@ -248,7 +255,7 @@ public sealed class ConditionsTests
         Assert.Equal(ClientCan.No, analysis.Reads?.Answer);
         Assert.Equal(
             "Only 1 of 3 voters answers; 2 are needed. b is silent. c is silent.",
-            analysis.Conditions.Single(condition => condition.Name == "quorum_lost").Text
+            analysis.Conditions.Single(condition => condition.Kind == ConditionKind.QuorumLost).Text
         );
     }
 
@@ -271,7 +278,7 @@ public sealed class ConditionsTests
 
         Assert.Equal(
             doWait,
-            ClusterAnalysis.FromSnapshot(snapshot).Conditions.Any(one => one.Name == "heartbeats_wait")
+            ClusterAnalysis.FromSnapshot(snapshot).Conditions.Any(one => one.Kind == ConditionKind.HeartbeatsWait)
         );
     }
 
@@ -369,7 +376,7 @@ public sealed class ConditionsTests
                 FreeChunks = free,
                 UsedChunks = 1,
             };
-        var snapshot = Healthy().Fold(DiskListKind.Broken, new DiskList(Start, [broken], false));
+        var snapshot = Healthy().Fold(DiskState.Broken, new DiskList(Start, [broken], false));
         snapshot = snapshot with
         {
             HostChunks = new HostChunks(Start, Start).Add(new DiskBatch([other], 8), Start).Complete(Start),
@@ -381,7 +388,7 @@ public sealed class ConditionsTests
 
         Assert.Equal(
             lacks,
-            Find(snapshot).Any(one => one is { Name: "repair_has_no_target", State: ConditionState.Yes })
+            Find(snapshot).Any(one => one is { Kind.Name: "repair_has_no_target", State: ConditionState.Yes })
         );
     }
 
@@ -395,7 +402,7 @@ public sealed class ConditionsTests
         var member = down.Members[2] with { Outcome = Outcome.HttpError, Detail = detail, Reason = reason };
         Assert.Contains(
             Find(down with { Members = down.Members.SetItem(2, member) }),
-            one => one is { Name: "member_down", Text: var text } && text == $"c does not answer: {told}."
+            one => one is { Kind.Name: "member_down", Text: var text } && text == $"c does not answer: {told}."
         );
     }
 
@@ -419,10 +426,10 @@ public sealed class ConditionsTests
     }
 
     private static ImmutableArray<Condition> Find(ClusterSnapshot snapshot) =>
-        Conditions.Find(ClusterAnalysis.FromSnapshot(snapshot));
+        ClusterAnalysis.FromSnapshot(snapshot).Conditions;
 
     internal static ConditionState GetState(ClusterSnapshot snapshot, string condition) =>
-        ClusterAnalysis.FromSnapshot(snapshot).Conditions.First(one => one.Name == condition).State;
+        ClusterAnalysis.FromSnapshot(snapshot).Conditions.First(one => one.Kind.Name == condition).State;
 
     internal static void AssertHolds(ClusterSnapshot snapshot, params string[] expected) =>
         Assert.Equal(
@@ -431,7 +438,7 @@ public sealed class ConditionsTests
                 '\n',
                 Find(snapshot)
                     .Where(one => one is { State: ConditionState.Yes, Text.Length: > 0 })
-                    .Select(one => $"{one.Name}: {one.Text.Trim()}")
+                    .Select(one => $"{one.Kind.Name}: {one.Text.Trim()}")
             )
         );
 }

@@ -7,11 +7,11 @@ public sealed class DiskRecordsTests
     [Fact]
     public void ADisksStateKeepsTheTimeOfItsFirstSight()
     {
-        var snapshot = Healthy().Fold(DiskListKind.Broken, At(10, 5)).Fold(DiskListKind.Broken, At(70, 5));
+        var snapshot = Healthy().Fold(DiskState.Broken, At(10, 5)).Fold(DiskState.Broken, At(70, 5));
         Assert.Equal(Start.AddSeconds(10), snapshot.Disks.Disks.Single().Since);
-        var repairing = snapshot.Fold(DiskListKind.Repairing, At(130, 5));
+        var repairing = snapshot.Fold(DiskState.Repairing, At(130, 5));
         Assert.Equal(
-            ("repairing", Start.AddSeconds(130)),
+            (DiskState.Repairing, Start.AddSeconds(130)),
             (repairing.Disks.Disks.Single().State, repairing.Disks.Disks.Single().Since)
         );
     }
@@ -19,16 +19,16 @@ public sealed class DiskRecordsTests
     [Fact]
     public void ADiskThatMovedBetweenTwoListsHasTheStateReadLast()
     {
-        var moved = Healthy().Fold((DiskListKind.Broken, At(10, 5)), (DiskListKind.Repairing, At(11, 5)));
-        Assert.Equal("repairing", moved.Disks.Disks.Single().State);
+        var moved = Healthy().Fold((DiskState.Broken, At(10, 5)), (DiskState.Repairing, At(11, 5)));
+        Assert.Equal(DiskState.Repairing, moved.Disks.Disks.Single().State);
     }
 
     [Fact]
     public void DroppingIsAFlagSoAnyStatusWins()
     {
-        var both = Healthy().Fold((DiskListKind.Broken, At(11, 5)), (DiskListKind.Dropping, At(12, 5, 6)));
+        var both = Healthy().Fold((DiskState.Broken, At(11, 5)), (DiskState.Dropping, At(12, 5, 6)));
         Assert.Equal(
-            [(5UL, "broken"), (6UL, "dropping")],
+            [(5UL, DiskState.Broken), (6UL, DiskState.Dropping)],
             both.Disks.Disks.Select(record => (record.Disk.Id, record.State))
         );
     }
@@ -37,36 +37,36 @@ public sealed class DiskRecordsTests
     public void TheBoundKeepsTheWorstAndSaysThatItCut()
     {
         var many = Enumerable.Range(1, Thresholds.MaxDiskRows).Select(id => (ulong)id).ToArray();
-        var full = Healthy().Fold((DiskListKind.Repaired, At(10, many)), (DiskListKind.Broken, At(11, 9000)));
+        var full = Healthy().Fold((DiskState.Repaired, At(10, many)), (DiskState.Broken, At(11, 9000)));
         Assert.Equal(Thresholds.MaxDiskRows, full.Disks.Disks.Length);
-        Assert.Contains(full.Disks.Disks, record => record is { Disk.Id: 9000, State: "broken" });
+        Assert.Contains(full.Disks.Disks, record => record is { Disk.Id: 9000, State: DiskState.Broken });
         Assert.True(full.Disks.Truncated);
     }
 
     [Fact]
     public void ADiskWhoseNewListCouldNotBeReadKeepsItsLastState()
     {
-        var broken = Healthy().Fold(DiskListKind.Broken, At(10, 5));
+        var broken = Healthy().Fold(DiskState.Broken, At(10, 5));
         // it has moved to a list that could not be read
-        var half = broken.Apply(new Dictionary<DiskListKind, DiskList> { [DiskListKind.Broken] = At(70) });
-        Assert.Equal("broken", half.Disks.Disks.Single().State);
+        var half = broken.Apply(new Dictionary<DiskState, DiskList> { [DiskState.Broken] = At(70) });
+        Assert.Equal(DiskState.Broken, half.Disks.Disks.Single().State);
     }
 
     [Fact]
     public void WithoutBothListsThatMatterNothingIsSaidToBeKnown()
     {
-        var half = Healthy().Apply(new Dictionary<DiskListKind, DiskList> { [DiskListKind.Repaired] = At(10, 5) });
+        var half = Healthy().Apply(new Dictionary<DiskState, DiskList> { [DiskState.Repaired] = At(10, 5) });
         Assert.Null(half.Disks.ReadAt);
     }
 
     [Fact]
     public void AnOutageStartsNoClockAnew()
     {
-        var repairing = Healthy().Fold(DiskListKind.Repairing, At(10, 5));
+        var repairing = Healthy().Fold(DiskState.Repairing, At(10, 5));
         var stale = repairing.Says(0, Leader(1, 5, [1, 2, 3]), at: 400);
         Assert.Empty(stale.Disks.Disks);
-        Assert.Equal(Start.AddSeconds(10), stale.Fold(DiskListKind.Repairing, At(410, 5)).Disks.Disks.Single().Since);
-        var gone = stale.Fold(DiskListKind.Repairing, At(410)).Fold(DiskListKind.Repairing, At(470, 5));
+        Assert.Equal(Start.AddSeconds(10), stale.Fold(DiskState.Repairing, At(410, 5)).Disks.Disks.Single().Since);
+        var gone = stale.Fold(DiskState.Repairing, At(410)).Fold(DiskState.Repairing, At(470, 5));
         Assert.Equal(Start.AddSeconds(470), gone.Disks.Disks.Single().Since);
     }
 

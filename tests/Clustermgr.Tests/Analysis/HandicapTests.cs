@@ -47,7 +47,10 @@ public sealed class HandicapTests
 
         Assert.Equal(
             "Node 4 (d:10110): node 3 answers at d:9998, the address of node 4. Correct nodeId in its file.",
-            ClusterAnalysis.FromSnapshot(snapshot).Conditions.Single(one => one.Name == "peer_not_replicating").Text
+            ClusterAnalysis
+                .FromSnapshot(snapshot)
+                .Conditions.Single(one => one.Kind == ConditionKind.PeerNotReplicating)
+                .Text
         );
     }
 

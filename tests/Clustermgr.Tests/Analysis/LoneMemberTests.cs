@@ -19,7 +19,10 @@ public sealed class LoneMemberTests
         reading = reading with { Blobnodes = reading.Blobnodes! with { Writable = writable } };
         var first = Of(Rules with { Sidecar = true }, "a").Says(0, reading);
 
-        var analysis = ClusterAnalysis.FromSnapshot(first).Continue(first.Says(0, reading, seconds));
+        var analysis = new ConditionTracker().Advance(
+            ClusterAnalysis.FromSnapshot(first),
+            first.Says(0, reading, seconds)
+        );
 
         var incident = Assert.Single(analysis.Incidents);
         Assert.Equal(expected, $"{incident.What}. {string.Join(' ', incident.Advice)}");

@@ -73,7 +73,7 @@ public sealed class QuorumTests
         Assert.Equal(0, analysis.QuorumMargin);
         Assert.Contains(
             analysis.Conditions,
-            condition => condition is { Name: "no_quorum_margin", State: ConditionState.Yes }
+            condition => condition is { Kind.Name: "no_quorum_margin", State: ConditionState.Yes }
         );
     }
 

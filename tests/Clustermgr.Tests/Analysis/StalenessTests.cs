@@ -61,7 +61,7 @@ public sealed class StalenessTests
     {
         var disk = new DiskReading(5, "http://h", "/d", "z0", "r", false);
         var read = Healthy()
-            .Fold(DiskListKind.Broken, new DiskList(Start, [disk], false))
+            .Fold(DiskState.Broken, new DiskList(Start, [disk], false))
             .Apply(
                 "proxy",
                 ServiceRecord.Create("proxy", [new ServiceInstance("PROXY", "h", "z0")], new ServiceList([]), Start)

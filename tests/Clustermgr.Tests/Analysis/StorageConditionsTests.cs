@@ -136,7 +136,7 @@ public sealed class StorageConditionsTests
         var repaired = new DiskList(Start, [new DiskReading(5, "http://h", "/d5", "z0", "r", false)], false);
 
         AssertHolds(
-            Healthy().Fold(DiskListKind.Repaired, repaired).Apply(new HostChunks(Start, Start)),
+            Healthy().Fold(DiskState.Repaired, repaired).Apply(new HostChunks(Start, Start)),
             "disk_not_replaced: http://h /d5 in z0 was repaired and not replaced. Whether it is empty is not known: do not pull "
                 + "it yet."
         );

@@ -74,7 +74,7 @@ public sealed class ListTests : AskingTests
         Is(
             Outcome.Invalid,
             detail,
-            await AnswerOfAsync(200, "", client => client.ListDisksAsync(DiskListKind.Dropping, 0, Ct))
+            await AnswerOfAsync(200, "", client => client.ListDisksAsync(DiskState.Dropping, 0, Ct))
         );
         Is(Outcome.Invalid, detail, await AnswerOfAsync(200, "", client => client.ListServicesAsync(Ct)));
         Is(Outcome.Invalid, detail, await AnswerOfAsync(200, "", client => client.GetServiceAsync("PROXY", Ct)));
@@ -141,9 +141,9 @@ public sealed class ListTests : AskingTests
             }
         });
         var client = Client(server.Url);
-        await Bounded(client.ListDisksAsync(DiskListKind.Broken, 0, Ct));
-        await Bounded(client.ListDisksAsync(DiskListKind.Dropped, ulong.MaxValue, Ct));
-        await Bounded(client.ListDisksAsync(DiskListKind.Dropping, 0, Ct));
+        await Bounded(client.ListDisksAsync(DiskState.Broken, 0, Ct));
+        await Bounded(client.ListDisksAsync(DiskState.Dropped, ulong.MaxValue, Ct));
+        await Bounded(client.ListDisksAsync(DiskState.Dropping, 0, Ct));
         await Bounded(client.ListServicesAsync(Ct));
         await Bounded(client.GetServiceAsync("BLOBNODE", Ct));
         await Bounded(client.GetSwitchAsync("a&b=c d/é", Ct));
@@ -161,5 +161,5 @@ public sealed class ListTests : AskingTests
     }
 
     private Task<Answer<DiskBatch>> DisksOfAsync(string body) =>
-        AnswerOfAsync(200, body, client => client.ListDisksAsync(DiskListKind.Broken, 0, Ct));
+        AnswerOfAsync(200, body, client => client.ListDisksAsync(DiskState.Broken, 0, Ct));
 }

@@ -136,7 +136,7 @@ public sealed partial class ParserProperties : AskingTests
             var client = Client(server.Url, maxBodyBytes: 100);
             var stat = await Bounded(client.GetStatAsync(Ct));
             Assert.True(stat.Outcome != Outcome.Ok && stat.Detail.Length > 0, Convert.ToBase64String(bytes));
-            var disks = await Bounded(client.ListDisksAsync(DiskListKind.Broken, 0, Ct));
+            var disks = await Bounded(client.ListDisksAsync(DiskState.Broken, 0, Ct));
             Assert.True(disks.Value is not null == (disks.Outcome == Outcome.Ok), Convert.ToBase64String(bytes));
         }
     }

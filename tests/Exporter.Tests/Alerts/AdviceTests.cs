@@ -124,7 +124,9 @@ public sealed class AdviceTests
 
     private static string? FindCause(ClusterAnalysis analysis, string condition) =>
         analysis
-            .FindIncident(analysis.Conditions.Single(one => one.Name == condition && one.State == ConditionState.Yes))
+            .FindIncident(
+                analysis.Conditions.Single(one => one.Kind.Name == condition && one.State == ConditionState.Yes)
+            )
             ?.Cause;
 
     private static string[] GetSteps(ClusterAnalysis analysis, string cause) =>

@@ -172,7 +172,7 @@ public sealed class IncidentTests
     {
         var explained = analysis
             .Conditions.Where(one => one.State == ConditionState.Yes && incident.Explains(one))
-            .Select(one => $"{one.Name} {one.Member}{one.Idc}".TrimEnd())
+            .Select(one => $"{one.Kind.Name} {one.Subject.Member}{one.Subject.Idc}".TrimEnd())
             .Distinct();
         return $"""
               {incident.Harm}: {incident.Title}

@@ -113,12 +113,12 @@ public sealed class PeerDiscoveryTests : IDisposable
                 + "answers, in term 9; name it with --clustermgr.url",
             _log.Lines
         );
-        var alone = await RunUntilAsync(registry, analysis => analysis.Holds("voter_mismatch"));
+        var alone = await RunUntilAsync(registry, analysis => analysis.Holds(ConditionKind.VoterMismatch));
         Assert.Single(alone.Snapshot.Members);
         Assert.Equal(
             "The exporter beside cm-1:9998 watches this member alone: it does not find node 3 (10.0.0.3:10110). Configure "
                 + "all members there, or let them answer on the same port.",
-            alone.Conditions.Single(one => one.Name == "voter_mismatch").Text
+            alone.Conditions.Single(one => one.Kind == ConditionKind.VoterMismatch).Text
         );
         await registry.StopAsync();
     }

@@ -88,7 +88,9 @@ public sealed class ClusterPageTests
     {
         var path = "/" + new string('é', 70_000);
         DiskReading Disk(ulong id) => new(id, "h", id == 250 ? path : "/data", "z0", "r", false);
-        var disks = Enumerable.Range(1, 500).Select(id => new DiskRecord(Disk((ulong)id), "broken", Samples.Now));
+        var disks = Enumerable
+            .Range(1, 500)
+            .Select(id => new DiskRecord(Disk((ulong)id), DiskState.Broken, Samples.Now));
 
         var page = Samples.Scrape(
             MetricsFormat.Text004,
@@ -118,7 +120,7 @@ public sealed class ClusterPageTests
                 Switches = [new(evil, null, null, null)],
                 Disks = Samples.DisksRead(
                     false,
-                    new DiskRecord(new(1, evil, evil, evil, evil, false), evil, Samples.Now)
+                    new DiskRecord(new(1, evil, evil, evil, evil, false), DiskState.Broken, Samples.Now)
                 ),
                 Services = Samples.ServicesRead(new ServiceCount(evil, evil, 1, 1)),
             },

@@ -39,11 +39,15 @@ public sealed class ClusterVerdictTests
     [Fact]
     public void WhatIsOverIsNotCalledBroken()
     {
-        var ended = Page with { Condition = new("no_leader", ConditionState.Yes), FiredAt = Start };
+        var ended = Page with
+        {
+            Condition = new(ConditionKind.NoLeader, Subject.Cluster, ConditionState.Yes),
+            FiredAt = Start,
+        };
         Assert.Equal((VerdictKind.Findings, "over, 2 pages still firing"), Verdict(Judged(ended, ended)));
-        var ofRule = ended with { Condition = new("leader_flapping", ConditionState.Yes) };
+        var ofRule = ended with { Condition = new(ConditionKind.LeaderFlapping, Subject.Cluster, ConditionState.Yes) };
         Assert.Equal((VerdictKind.Findings, "not healthy, 2 pages"), Verdict(Judged(ended, ofRule)));
-        var unread = ended with { Condition = new("proxies_down", ConditionState.Yes) };
+        var unread = ended with { Condition = new(ConditionKind.ProxiesDown, Subject.Cluster, ConditionState.Yes) };
         Assert.Equal((VerdictKind.Findings, "not healthy, 1 page"), Verdict(Judged(unread)));
     }
 

@@ -63,7 +63,7 @@ public sealed class DiskListsTests
                 ? Answer(Disks(7, 1, 4), 7)
             : Healthy;
         polled.Start().Run(20);
-        Assert.Equal("repaired", polled.Analysis.Snapshot.Disks.Disks.Single().State);
+        Assert.Equal("repaired", polled.Analysis.Snapshot.Disks.Disks.Single().State.Name);
     }
 
     [Fact]

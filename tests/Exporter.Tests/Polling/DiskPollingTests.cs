@@ -46,9 +46,9 @@ public sealed class DiskPollingTests
             }
         }
 
-        var missing = Polled(cluster, 400).Analysis.Conditions.Where(one => one.Name == "disk_not_replaced");
+        var missing = Polled(cluster, 400).Analysis.Conditions.Where(one => one.Kind == ConditionKind.DiskNotReplaced);
 
-        Assert.Equal("99", Assert.Single(missing).Disk);
+        Assert.Equal("99", Assert.Single(missing).Subject.Disk);
     }
 
     /// <summary>All disks are listed every five minutes, and somebody may be about to pull the one that was
@@ -66,7 +66,7 @@ public sealed class DiskPollingTests
         Assert.Equal([true], polled.Analysis.Snapshot.Disks.Replaced.Values);
         Assert.Equal(
             ConditionState.No,
-            polled.Analysis.Conditions.Single(one => one.Name == "disk_not_replaced").State
+            polled.Analysis.Conditions.Single(one => one.Kind == ConditionKind.DiskNotReplaced).State
         );
 
         polled.Run(65);

@@ -178,7 +178,7 @@ public sealed class SchedulerPollingTests : IDisposable
         polled.Run(60);
         var scheduler = polled.Analysis.Snapshot.Scheduler;
         Assert.Equal((null, outcome), (scheduler.Reading, scheduler.Outcome));
-        Assert.Equal(["repairing"], polled.Analysis.Snapshot.Disks.Disks.Select(disk => disk.State));
+        Assert.Equal(["repairing"], polled.Analysis.Snapshot.Disks.Disks.Select(disk => disk.State.Name));
         Assert.StartsWith("does not answer (", scheduler.Describe(), StringComparison.Ordinal);
         Assert.DoesNotContain(_asked, host => host == "10.9.9.9:9800");
         Assert.DoesNotContain("clustermgr_task_enabled", polled.Page, StringComparison.Ordinal);

@@ -15,7 +15,7 @@ public sealed class RunbookFillerTests
         var disk = new DiskReading(7, "http://10.1.0.1:8889", "/d7", "z0", "r1", false);
         var snapshot = Samples.Snapshot("prod") with
         {
-            Disks = Samples.DisksRead(false, new DiskRecord(disk, "repairing", Samples.Now)),
+            Disks = Samples.DisksRead(false, new DiskRecord(disk, DiskState.Repairing, Samples.Now)),
         };
 
         var filler = new RunbookFiller(

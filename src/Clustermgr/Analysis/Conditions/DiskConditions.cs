@@ -24,12 +24,11 @@ internal static class DiskConditions
     {
         var snapshot = analysis.Snapshot;
         var broken = ClusterFacts.GetBroken(snapshot).ToList();
-        var repairing = snapshot.Disks.Disks.Where(disk => disk.State == "repairing").ToList();
+        var repairing = snapshot.Disks.Disks.Where(disk => disk.State == DiskState.Repairing).ToList();
         var waits = repairing.Exists(disk =>
             snapshot.Disks.Progress.GetValueOrDefault(disk.Disk.Id) is { Left: > 0, Done: 0 }
         );
-        return Condition.Create(
-            "disk_broken",
+        return ConditionKind.DiskBroken.Decide(
             broken.Count > 0 ? true
                 : figures is null || waits ? null
                 : false,
@@ -45,14 +44,14 @@ internal static class DiskConditions
                 )
                 + string.Concat(
                     snapshot
-                        .Disks.Disks.Where(disk => disk.State == "broken")
+                        .Disks.Disks.Where(disk => disk.State == DiskState.Broken)
                         .Select(disk => $"Disk {disk.Disk.Id} is {disk.Disk.Path} on {disk.Disk.Host}. ")
                         .Concat(
                             snapshot.BrokenShardnodeDisks.Select(disk =>
                                 $"Disk {disk.Id} of the shardnodes is {disk.Path} on {disk.Host}. "
                             )
                         )
-                        .Take(Conditions.MaxNames)
+                        .Take(ConditionText.MaxNames)
                 )
                 + (
                     repairing.Find(disk => snapshot.Disks.Progress.GetValueOrDefault(disk.Disk.Id)?.Done > 0) is { } now
@@ -82,7 +81,8 @@ internal static class DiskConditions
         // Of a disk whose units cannot be read it is not known how many chunks it needs.
         var needed = snapshot
             .Disks.Disks.Where(disk =>
-                disk.State is "broken" or "repairing" && snapshot.HostChunks?.Knows(disk.Disk.Idc) is true
+                disk.State is DiskState.Broken or DiskState.Repairing
+                && snapshot.HostChunks?.Knows(disk.Disk.Idc) is true
             )
             .GroupBy(
                 disk => disk.Disk.Idc,
@@ -92,35 +92,29 @@ internal static class DiskConditions
             .ToList();
         return
         [
-            .. Condition.CreateEach(
-                "repair_has_no_target",
+            .. ConditionKind.RepairHasNoTarget.DecideEach(
                 isKnown && needed.TrueForAll(idc => idc.All(units => units is not null)),
                 needed
                     .Where(idc => usable!.GetValueOrDefault(idc.Key) < idc.Sum())
-                    .Select(idc => new Condition(
+                    .Select(idc => new Finding(
+                        new(Idc: idc.Key),
                         $"{idc.Key} has fewer usable chunks than its broken disks need. They are repaired within their "
                             + "IDC."
-                    )
-                    {
-                        Idc = idc.Key,
-                    })
+                    ))
             ),
-            .. Condition.CreateEach(
-                "repair_lacks_host",
+            .. ConditionKind.RepairLacksHost.DecideEach(
                 isKnown,
                 ClusterFacts
                     .GetRepairTargets(analysis)
                     .Where(target => target.Hosts == 0)
                     .GroupBy(target => target.Disk.Idc, target => $"Disk {target.Disk.Id}", StringComparer.Ordinal)
-                    .Select(idc => new Condition(
-                        Conditions.Each(
+                    .Select(idc => new Finding(
+                        new(Idc: idc.Key),
+                        ConditionText.Each(
                             idc,
                             "lacks a host: every other one with room already holds a unit of its volumes"
                         ) + "Broken disks are repaired within their IDC."
-                    )
-                    {
-                        Idc = idc.Key,
-                    })
+                    ))
             ),
         ];
     }
@@ -134,13 +128,13 @@ internal static class DiskConditions
                 service.Service == ServiceRecord.Blobnode ? ClusterFacts.GetExpiredBlobnodes(snapshot) : service.Offline
             )
             .ToList();
-        return Condition.CreateEach(
-            "disks_silent",
+        return ConditionKind.DisksSilent.DecideEach(
             isKnown: figures is not null,
             ClusterFacts
                 .Idcs(figures)
                 .Where(row => row.Idc.Silent > 0)
-                .Select(row => new Condition(
+                .Select(row => new Finding(
+                    new(Idc: row.Idc.Idc, Task: row.Type),
                     $"{Pluralizer.Count(row.Idc.Silent!.Value, $"{row.Type} disk")} in {row.Idc.Idc} "
                         + $"{(row.Idc.Silent == 1 ? "sends" : "send")} no heartbeat. "
                         + (
@@ -148,29 +142,25 @@ internal static class DiskConditions
                                 .Where(host => host.Idc == row.Idc.Idc && host.Service == row.Type)
                                 .Select(host => host.Host)
                                 .ToList()
-                                is { Count: <= Conditions.MaxNames } hosts
-                                ? Conditions.Each(hosts, "is silent")
+                                is { Count: <= ConditionText.MaxNames } hosts
+                                ? ConditionText.Each(hosts, "is silent")
                                 : ""
                         )
-                )
-                {
-                    Idc = row.Idc.Idc,
-                    Task = row.Type,
-                })
+                ))
         );
     }
 
     private static IEnumerable<Condition> FindDisksNotReplaced(ClusterSnapshot snapshot)
     {
         var disks = snapshot.Disks;
-        return Condition.CreateEach(
-            "disk_not_replaced",
-            isKnown: disks.ReadAt is not null && !(disks.FirstCut <= DiskListKind.Repaired),
+        return ConditionKind.DiskNotReplaced.DecideEach(
+            isKnown: disks.ReadAt is not null && !(disks.FirstCut <= DiskState.Repaired),
             disks
                 .Disks.Where(disk =>
                     disk.IsRepaired && disks.Replaced.TryGetValue(disk.Disk.Id, out var isReplaced) && !isReplaced
                 )
-                .Select(disk => new Condition(
+                .Select(disk => new Finding(
+                    new(Disk: $"{disk.Disk.Id}"),
                     $"{disk.Disk.Host} {disk.Disk.Path} in {disk.Disk.Idc} was repaired and not replaced. "
                         + disks.Progress.GetValueOrDefault(disk.Disk.Id) switch
                         {
@@ -178,27 +168,21 @@ internal static class DiskConditions
                             { IsDone: true } => "It is empty and may be pulled.",
                             { Left: var left } => $"{left} units of volumes are still on it: do not pull it.",
                         }
-                )
-                {
-                    Disk = $"{disk.Disk.Id}",
-                })
+                ))
         );
     }
 
     private static IEnumerable<Condition> FindUnitsLeftBehind(DiskRecords disks) =>
-        Condition.CreateEach(
-            "units_left_behind",
+        ConditionKind.UnitsLeftBehind.DecideEach(
             isKnown: disks.ReadAt is not null && !disks.Truncated,
             disks
                 .Disks.Where(disk => !disk.IsUnderWay && disks.Progress.GetValueOrDefault(disk.Disk.Id)?.Left > 0)
                 .Select(disk => (disk.Disk, disk.State, disks.Progress[disk.Disk.Id].Left))
-                .Select(one => new Condition(
-                    $"Disk {one.Disk.Id} is {one.State}, and has {Pluralizer.Count(one.Left, "unit")} of volumes. Nobody "
+                .Select(one => new Finding(
+                    new(Disk: $"{one.Disk.Id}"),
+                    $"Disk {one.Disk.Id} is {one.State.Name}, and has {Pluralizer.Count(one.Left, "unit")} of volumes. Nobody "
                         + "moves them: do not pull the disk."
-                )
-                {
-                    Disk = $"{one.Disk.Id}",
-                })
+                ))
         );
 
     /// <summary>Without host_aware a stripe needs as many disks as it has units; with it, NoSpareHost says
@@ -212,32 +196,26 @@ internal static class DiskConditions
             isKnown && idcs.Length == mode!.Azs
                 ? idcs.RemoveAll(idc => !(idc.Available > 0 && idc.Available <= mode.HostsPerIdc))
                 : [];
-        return Condition.CreateEach(
-            "no_spare_disk",
+        return ConditionKind.NoSpareDisk.DecideEach(
             isKnown,
-            (scarce.IsEmpty || ClusterFacts.GetSpareHosts(analysis).Any() ? [] : scarce).Select(idc => new Condition(
+            (scarce.IsEmpty || ClusterFacts.GetSpareHosts(analysis).Any() ? [] : scarce).Select(idc => new Finding(
+                new(Idc: idc.Idc),
                 $"{idc.Idc} has no disk to spare: {Pluralizer.Count(idc.Available!.Value, "disk", "is")} "
                     + $"writable, and {mode!.Name} needs {mode.HostsPerIdc}."
-            )
-            {
-                Idc = idc.Idc,
-            })
+            ))
         );
     }
 
     /// <summary>RepairHasNoTarget pages once a disk is broken.</summary>
     private static IEnumerable<Condition> FindReservesLow(ClusterSnapshot snapshot) =>
-        Condition.CreateEach(
-            "repair_reserve_low",
+        ConditionKind.RepairReserveLow.DecideEach(
             isKnown: snapshot.HostChunks is not null,
             (snapshot.HostChunks?.GetReserves(snapshot.Services.SilentBlobnodes) ?? [])
                 .Where(idc => idc.Usable < idc.LargestHost)
-                .Select(idc => new Condition(
+                .Select(idc => new Finding(
+                    new(Idc: idc.Idc),
                     $"If the largest host in {idc.Idc} failed, its data would not fit on the others. Add disks before one "
                         + "breaks."
-                )
-                {
-                    Idc = idc.Idc,
-                })
+                ))
         );
 }

@@ -13,10 +13,10 @@ internal static class MemberConditions
             // An exporter that was cut off from a member which hung does not see that it answers again.
             .. snapshot
                 .Members.Where(member => snapshot.Settings.Sidecar && member.Up)
-                .Select(member => new Condition("member_hangs", ConditionState.No) { Member = member.Name }),
+                .Select(member => ConditionKind.MemberHangs.No with { Subject = new(Member: member.Name) }),
             .. FindMembers(
                 snapshot,
-                "member_forwarding",
+                ConditionKind.MemberForwarding,
                 member =>
                     member.Outcome == Outcome.Forwarded
                     && MemberIdentity.FindSameMember(snapshot, member, member.Forwarded) is null,
@@ -24,13 +24,13 @@ internal static class MemberConditions
             ),
             .. FindMembers(
                 snapshot,
-                "member_auth_refused",
+                ConditionKind.MemberAuthRefused,
                 member => member.Outcome == Outcome.Auth,
                 _ => "answers 403: its secret differs from the exporter's"
             ),
             .. FindMembers(
                 snapshot,
-                "member_isolated",
+                ConditionKind.MemberIsolated,
                 member =>
                     member is { Up: true, Reading.Raft.Leader: 0 }
                     // Beside the member it is not known whether the others have a leader: the rule asks for that.
@@ -42,7 +42,7 @@ internal static class MemberConditions
             ),
             .. FindMembers(
                 snapshot,
-                "apply_stalled",
+                ConditionKind.ApplyStalled,
                 Leadership.IsApplyStalled,
                 _ =>
                     "does not apply entries that are committed. Its answers are outdated; if it leads, the whole cluster "
@@ -50,7 +50,7 @@ internal static class MemberConditions
             ),
             .. FindMembers(
                 snapshot,
-                "read_only_member",
+                ConditionKind.ReadOnlyMember,
                 member => member is { Up: true, Reading.ReadOnly: true },
                 member =>
                     "has readonly true in its configuration file. Clients that ask it stop choosing this cluster for new "
@@ -58,7 +58,7 @@ internal static class MemberConditions
             ),
             .. FindMembers(
                 snapshot,
-                "member_differs",
+                ConditionKind.MemberDiffers,
                 member => Leadership.CountsOtherVolumes(snapshot, analysis.Leader, member),
                 member =>
                     $"knows {member.Reading!.Volumes!.Total} volumes, and the leader "
@@ -67,7 +67,7 @@ internal static class MemberConditions
             ),
             .. FindMembers(
                 snapshot,
-                "transfer_stuck",
+                ConditionKind.TransferStuck,
                 member => member is { Up: true, Reading.Raft.Transferee: > 0 },
                 member =>
                     $"has been handing leadership to node {member.Reading!.Raft.Transferee} for longer than an election "
@@ -75,7 +75,7 @@ internal static class MemberConditions
             ),
             .. FindPeers(
                 analysis,
-                "peer_not_replicating",
+                ConditionKind.PeerNotReplicating,
                 peer => peer.IsVoter && (peer.Active is false || peer.Row.State == PeerState.Probe),
                 peer =>
                     DescribeWrongId(analysis, peer)
@@ -83,14 +83,14 @@ internal static class MemberConditions
             ),
             .. FindPeers(
                 analysis,
-                "peer_snapshot",
+                ConditionKind.PeerSnapshot,
                 peer => peer.Row.State == PeerState.Snapshot,
                 _ =>
                     "the leader sends it a snapshot, which should take seconds. The member may crash repeatedly over it"
             ),
             .. FindPeers(
                 analysis,
-                "learner_stuck",
+                ConditionKind.LearnerStuck,
                 peer => peer.Row is { Learner: true, State: PeerState.Probe or PeerState.Unknown },
                 peer =>
                     DescribeWrongId(analysis, peer)
@@ -103,8 +103,7 @@ internal static class MemberConditions
     /// <summary>A member that answers for another one, or refuses the secret, is not down. One that was removed is
     /// meant to be.</summary>
     private static Condition FindDown(ClusterSnapshot snapshot, MemberRecord member) =>
-        Condition.Create(
-            "member_down",
+        ConditionKind.MemberDown.Decide(
             member.Outcome is Outcome.Forwarded or Outcome.Auth
                 ? null
                 : !member.Up && !ClusterFacts.IsRetired(snapshot, member),
@@ -128,7 +127,7 @@ internal static class MemberConditions
                 + "."
         ) with
         {
-            Member = member.Name,
+            Subject = new(Member: member.Name),
         };
 
     /// <summary>Null unless a member on the machine of a peer answers with an id that does not belong there.</summary>
@@ -161,62 +160,56 @@ internal static class MemberConditions
     {
         var snapshot = analysis.Snapshot;
         var silent = snapshot.Members.Zip(analysis.Silences).ToList();
-        return Condition
-            .CreateEach(
-                "member_hangs",
-                isKnown: !Conditions.IsBlind(snapshot),
+        return ConditionKind
+            .MemberHangs.DecideEach(
+                isKnown: !snapshot.IsBlind,
                 silent
                     .Where(member => member.Second == Silence.Hangs)
-                    .Select(member => new Condition(
+                    .Select(member => new Finding(
+                        new(Member: member.First.Name),
                         $"{member.First.Name} accepts connections and answers none. Heartbeats that were sent to it wait, and "
                             + "live hosts fall silent one after the other."
-                    )
-                    {
-                        Member = member.First.Name,
-                    })
+                    ))
             )
             .Concat(
                 // Never 0: the rules ask only whether it is there.
                 silent.Exists(member => SilentMembers.DelaysHeartbeats(snapshot, member.First, member.Second))
-                    ? [new("heartbeats_wait", ConditionState.Yes)]
+                    ? [ConditionKind.HeartbeatsWait.Yes()]
                     : []
             );
     }
 
     private static IEnumerable<Condition> FindMembers(
         ClusterSnapshot snapshot,
-        string name,
+        ConditionKind kind,
         Func<MemberRecord, bool?> holds,
         Func<MemberRecord, string> text
     ) =>
-        Condition.CreateEach(
-            name,
-            isKnown: !Conditions.IsBlind(snapshot) && snapshot.Members.All(member => holds(member) is not null),
+        kind.DecideEach(
+            isKnown: !snapshot.IsBlind && snapshot.Members.All(member => holds(member) is not null),
             snapshot
                 .Members.Where(member => holds(member) is true)
-                .Select(member => new Condition($"{member.Name} {text(member)}.") { Member = member.Name })
+                .Select(member => new Finding(new(Member: member.Name), $"{member.Name} {text(member)}."))
         );
 
     private static IEnumerable<Condition> FindPeers(
         ClusterAnalysis analysis,
-        string name,
+        ConditionKind kind,
         Func<PeerView, bool> holds,
         Func<PeerView, string> text
     )
     {
         var isKnown = analysis.Leader is { Up: true };
-        return Condition.CreateEach(
-            name,
+        return kind.DecideEach(
             isKnown,
             analysis
                 .Peers.Where(peer =>
                     isKnown && !peer.IsLeader && holds(peer) && !IsAway(analysis.Snapshot, peer.Row.Id)
                 )
-                .Select(peer => new Condition($"Node {peer.Row.Id} ({peer.Row.Host}): {text(peer)}.")
-                {
-                    Peer = $"{peer.Row.Id}",
-                    Host = peer.Row.Host,
-                })
+                .Select(peer => new Finding(
+                    new(Peer: $"{peer.Row.Id}", Host: peer.Row.Host),
+                    $"Node {peer.Row.Id} ({peer.Row.Host}): {text(peer)}."
+                ))
         );
     }
 
@@ -227,7 +220,7 @@ internal static class MemberConditions
             .Peers.Select(peer => peer.Row.Id)
             .Union(analysis.Snapshot.Members.Select(member => member.NodeId).OfType<ulong>())
             .Where(peer => IsAway(analysis.Snapshot, peer))
-            .Select(peer => new Condition("peer_away", ConditionState.Yes) { Peer = $"{peer}" });
+            .Select(peer => ConditionKind.PeerAway.Yes() with { Subject = new(Peer: $"{peer}") });
 
     /// <summary>Beside one member it is not known whether the others have a leader.</summary>
     private static bool IsAway(ClusterSnapshot snapshot, ulong peer) =>

@@ -23,9 +23,8 @@ internal static class QuorumConditions
     }
 
     private static Condition FindBlind(ClusterSnapshot snapshot) =>
-        Condition.Create(
-            "cluster_blind",
-            !Conditions.IsBlind(snapshot) ? false
+        ConditionKind.ClusterBlind.Decide(
+            !snapshot.IsBlind ? false
                 : snapshot.Settings.Sidecar && snapshot.LastVoters is not { Voters.Length: 1 } ? null
                 : true,
             () =>
@@ -36,11 +35,10 @@ internal static class QuorumConditions
 
     private static Condition FindQuorumLost(ClusterAnalysis analysis)
     {
-        const string Name = "quorum_lost";
         var snapshot = analysis.Snapshot;
-        if (Conditions.IsBlind(snapshot) || snapshot.LinearizableReadUp is true)
+        if (snapshot.IsBlind || snapshot.LinearizableReadUp is true)
         {
-            return new(Name, Conditions.IsBlind(snapshot) ? ConditionState.Unknown : ConditionState.No);
+            return snapshot.IsBlind ? ConditionKind.QuorumLost.Unknown : ConditionKind.QuorumLost.No;
         }
         var (following, voters) = CountVoters(snapshot, NewLeaderIsSilent);
         // A member that rejects our secret is alive and can vote.
@@ -57,14 +55,11 @@ internal static class QuorumConditions
             && !(snapshot.LinearizableReadAt - (leader.TermSince ?? leader.Since) < TimeSpan.FromSeconds(10))
         )
         {
-            return new(
-                Name,
-                ConditionState.Yes,
+            return ConditionKind.QuorumLost.Yes(
                 $"{leader.Name} leads, and reads that need a quorum fail. {DescribeImpact(analysis)}".TrimEnd()
             );
         }
-        return Condition.Create(
-            Name,
+        return ConditionKind.QuorumLost.Decide(
             areTooFew ? true
                 // After a restart without a leader it is not known who votes.
                 : snapshot.Settings.Sidecar || following is null || snapshot.LastVoters is null ? null
@@ -81,9 +76,8 @@ internal static class QuorumConditions
     private static Condition FindNoLeader(ClusterAnalysis analysis, bool isQuorumLost)
     {
         var snapshot = analysis.Snapshot;
-        return Condition.Create(
-            "no_leader",
-            Conditions.IsBlind(snapshot) ? null
+        return ConditionKind.NoLeader.Decide(
+            snapshot.IsBlind ? null
                 : analysis.Leader is { Up: true } || isQuorumLost ? false
                 : snapshot.Settings.Sidecar ? IsAloneWithoutLeader(analysis)
                 // A leader that is named and not watched may be well.
@@ -136,8 +130,7 @@ internal static class QuorumConditions
         var isReduced = areTwo && snapshot.Members.Length > voters;
         return
         [
-            Condition.Create(
-                "no_quorum_margin",
+            ConditionKind.NoQuorumMargin.Decide(
                 isKnown ? isBare && (following < voters || isReduced) : null,
                 () =>
                     isReduced
@@ -147,8 +140,7 @@ internal static class QuorumConditions
                             + DescribeMissing(analysis, analysis.Peers)
                         ).TrimEnd()
             ),
-            Condition.Create(
-                "two_voters",
+            ConditionKind.TwoVoters.Decide(
                 isKnown ? areTwo && !isReduced : null,
                 () => "Only two members vote, and both are needed: two fail more often than one. Add a third one."
             ),
@@ -161,9 +153,8 @@ internal static class QuorumConditions
             .Members.Where(member => member is { Up: true, Reading.Raft.State: RaftState.Leader })
             .GroupBy(member => member.Reading!.Raft.Term)
             .FirstOrDefault(term => term.Select(member => member.NodeId).Distinct().Count() > 1);
-        return Condition.Create(
-            "two_leaders_in_one_term",
-            snapshot.Settings.Sidecar || Conditions.IsBlind(snapshot) ? null : rivals is not null,
+        return ConditionKind.TwoLeadersInOneTerm.Decide(
+            snapshot.Settings.Sidecar || snapshot.IsBlind ? null : rivals is not null,
             () =>
                 $"{string.Join(" and ", rivals!.Select(member => member.Name))} lead in term {rivals!.Key}. Raft allows one "
                 + "leader a term: their metadata may diverge."
@@ -174,8 +165,7 @@ internal static class QuorumConditions
     {
         var snapshot = analysis.Snapshot;
         var term = Leadership.HighestTerm(snapshot);
-        return Condition.Create(
-            "leader_disagreement",
+        return ConditionKind.LeaderDisagreement.Decide(
             snapshot.Settings.Sidecar || analysis.Leaders is null ? null : analysis.Leaders > 1,
             () =>
                 $"Members name different leaders in term {term}. "
@@ -193,19 +183,16 @@ internal static class QuorumConditions
 
     private static Condition FindVoterMismatch(ClusterSnapshot snapshot)
     {
-        const string Name = "voter_mismatch";
         if (snapshot.Settings is { Sidecar: true, UnfoundMembers: not "" and var unfound })
         {
-            return new(
-                Name,
-                ConditionState.Yes,
+            return ConditionKind.VoterMismatch.Yes(
                 $"The exporter beside {snapshot.Members[0].Name} watches this member alone: it does not find {unfound}. "
                     + "Configure all members there, or let them answer on the same port."
             );
         }
-        if (snapshot.Settings.Sidecar || snapshot.LastVoters is not { } list || Conditions.IsBlind(snapshot))
+        if (snapshot.Settings.Sidecar || snapshot.LastVoters is not { } list || snapshot.IsBlind)
         {
-            return new(Name, ConditionState.Unknown);
+            return ConditionKind.VoterMismatch.Unknown;
         }
         // A member that is listed twice has an alert of its own.
         var isListedTwice = snapshot.Members.Any(member =>
@@ -219,8 +206,7 @@ internal static class QuorumConditions
                 ? !list.Voters.Contains(node) && !list.Learners.Contains(node)
                 : ClusterFacts.IsRetired(snapshot, member)
         );
-        return Condition.Create(
-            Name,
+        return ConditionKind.VoterMismatch.Decide(
             !isListedTwice
                 && (
                     stranger is not null
@@ -240,7 +226,7 @@ internal static class QuorumConditions
         snapshot.LastVoters is { } list
             ? (Quorum.CountAnswering(snapshot, list, grace), list.Voters.Length)
             : (
-                snapshot.Members.Count(member => member.Up && !Leadership.IsCutOff(snapshot, member)),
+                snapshot.Members.Count(member => member.Up && !Leadership.HasLostLeader(snapshot, member)),
                 snapshot.Members.Length
             );
 
@@ -267,17 +253,17 @@ internal static class QuorumConditions
         var unwatched = peers.Where(peer =>
             peer is { IsVoter: true, IsHeard: false, Member: null } && silent.All(member => member.NodeId is not null)
         );
-        return Conditions.Each(hanging.Select(member => member.Name), "hangs")
-            + Conditions.Each(
+        return ConditionText.Each(hanging.Select(member => member.Name), "hangs")
+            + ConditionText.Each(
                 silent
                     .Except(hanging)
                     .Select(member => member.Name)
                     .Concat(unwatched.Select(peer => $"Node {peer.Row.Id} ({peer.Row.Host})")),
                 "is silent"
             )
-            + Conditions.Each(
+            + ConditionText.Each(
                 snapshot
-                    .Members.Where(member => member.Up && Leadership.IsCutOff(snapshot, member))
+                    .Members.Where(member => member.Up && Leadership.HasLostLeader(snapshot, member))
                     .Select(member => member.Name),
                 "is cut off from the leader"
             );

@@ -8,8 +8,8 @@ internal static class StorageConditions
         var figures = analysis.Snapshot.GetLeaderFigures();
         return
         [
-            FindFailing(analysis, "canary_cannot_write", canary => canary.Put, analysis.Writes, "Writes"),
-            FindFailing(analysis, "clients_cannot_read", canary => canary.Get, analysis.Reads, "Reads"),
+            FindFailing(analysis, ConditionKind.CanaryCannotWrite, canary => canary.Put, analysis.Writes, "Writes"),
+            FindFailing(analysis, ConditionKind.ClientsCannotRead, canary => canary.Get, analysis.Reads, "Reads"),
             FindMisledCanaries(analysis.Snapshot),
             FindRefusedPaths(analysis.Snapshot),
             FindModesNotLoaded(analysis.Snapshot),
@@ -21,8 +21,8 @@ internal static class StorageConditions
             FindVolumesUnlocking(analysis.Snapshot, figures),
             FindHostsShortOfChunks(analysis.Snapshot.HostChunks),
             .. FindStaleData(analysis),
-            FindVolumesNearLoss(analysis.Snapshot, "volume_at_risk", left => left <= 0),
-            FindVolumesNearLoss(analysis.Snapshot, "volume_one_loss_left", left => left == 1),
+            FindVolumesNearLoss(analysis.Snapshot, ConditionKind.VolumeAtRisk, left => left <= 0),
+            FindVolumesNearLoss(analysis.Snapshot, ConditionKind.VolumeOneLossLeft, left => left == 1),
         ];
     }
 
@@ -37,8 +37,7 @@ internal static class StorageConditions
             return
             [
                 .. members.Select(member =>
-                    Condition.Create(
-                        "client_turned_away",
+                    ConditionKind.ClientTurnedAway.Decide(
                         writes?.Obstacle == WriteObstacle.CodeModes ? true
                             : member.Second is { } asked ? asked.IsLasting
                             : member.First.Up && analysis.Leader is { Up: true } ? false
@@ -46,16 +45,18 @@ internal static class StorageConditions
                         () => ""
                     ) with
                     {
-                        Member = member.First.Name,
+                        Subject = new(Member: member.First.Name),
                     }
                 ),
                 // If all members do, it does not matter for how long each of them would.
                 .. members
                     .Where(member => member.Second is { CanWrite: false, IsFault: true })
-                    .Select(member => new Condition("client_refused", ConditionState.Yes)
-                    {
-                        Member = member.First.Name,
-                    }),
+                    .Select(member =>
+                        ConditionKind.ClientRefused.Yes() with
+                        {
+                            Subject = new(Member: member.First.Name),
+                        }
+                    ),
             ];
         }
         // Without a leader nobody knows whether volumes are left.
@@ -66,8 +67,7 @@ internal static class StorageConditions
             : writes.IsLasting;
         return
         [
-            Condition.Create(
-                "clients_cannot_write",
+            ConditionKind.ClientsCannotWrite.Decide(
                 isLasting is false && MayFailAgain(analysis) ? null : isLasting,
                 () =>
                     (
@@ -90,13 +90,12 @@ internal static class StorageConditions
     /// <summary>Whether a canary fails; unknown before four tries.</summary>
     private static Condition FindFailing(
         ClusterAnalysis analysis,
-        string name,
+        ConditionKind kind,
         Func<CanaryTries, CanaryHistory> get,
         ClientAnswer? answer,
         string what
     ) =>
-        Condition.Create(
-            name,
+        kind.Decide(
             answer is { Failing.IsEmpty: false } ? true
                 : analysis.Snapshot.CanaryTries.Any(canary => get(canary).IsFailing is null) ? null
                 : false,
@@ -109,8 +108,7 @@ internal static class StorageConditions
     private static Condition FindMisledCanaries(ClusterSnapshot snapshot)
     {
         var misled = snapshot.Canaries.Where(canary => canary.Flaw.Length > 0).ToList();
-        return Condition.Create(
-            "canary_proves_nothing",
+        return ConditionKind.CanaryProvesNothing.Decide(
             misled.Count > 0 ? true
                 : snapshot.Canaries.Any(canary => canary.Tries.IsEmpty) ? null
                 : false,
@@ -123,11 +121,10 @@ internal static class StorageConditions
     private static Condition FindRefusedPaths(ClusterSnapshot snapshot)
     {
         var refused = snapshot.Canaries.Where(canary => canary.RefusedPath.Length > 0).ToList();
-        return Condition.Create(
-            "canary_path_refused",
+        return ConditionKind.CanaryPathRefused.Decide(
             refused.Count > 0,
             () =>
-                Conditions
+                ConditionText
                     .Each(
                         refused.Select(canary => canary.Access),
                         "refuses a path to the canary: allow /alloc, /putat and /access/status on the way there, beside /put, /get "
@@ -140,8 +137,7 @@ internal static class StorageConditions
     private static Condition FindModesNotLoaded(ClusterSnapshot snapshot)
     {
         var old = snapshot.CanaryTries.Where(tries => tries.Substitute is not null).ToList();
-        return Condition.Create(
-            "code_mode_not_loaded",
+        return ConditionKind.CodeModeNotLoaded.Decide(
             old.Count > 0,
             () =>
                 string.Concat(
@@ -154,8 +150,7 @@ internal static class StorageConditions
 
     /// <summary>clustermgr does not know it, and no other alert would tell.</summary>
     private static Condition FindFailedDeletions(ClusterSnapshot snapshot) =>
-        Condition.Create(
-            "deletions_fail",
+        ConditionKind.DeletionsFail.Decide(
             snapshot.Canaries.IsEmpty ? false : snapshot.IsKafkaAway,
             () =>
                 "Deletions fail: the proxies reach no Kafka. Nothing is deleted, and shards that a write missed are not repaired."
@@ -166,33 +161,30 @@ internal static class StorageConditions
         writes.Obstacle
             is not (WriteObstacle.Hangs or WriteObstacle.Vanished or WriteObstacle.CutOff or WriteObstacle.Removed)
         && ClusterFacts.GetExpiredBlobnodes(snapshot).Select(host => host.Host).ToList()
-            is { Count: > 0 and <= Conditions.MaxNames } hosts
-            ? Conditions.Each(hosts.Order(StringComparer.Ordinal), "is silent")
+            is { Count: > 0 and <= ConditionText.MaxNames } hosts
+            ? ConditionText.Each(hosts.Order(StringComparer.Ordinal), "is silent")
             : "";
 
     private static IEnumerable<Condition> FindProxiesDown(ClusterSnapshot snapshot)
     {
-        var isBlind = Conditions.IsBlind(snapshot); // the exporter's own network may be down
-        return Condition.CreateEach(
-            "proxies_down",
+        var isBlind = snapshot.IsBlind; // the exporter's own network may be down
+        return ConditionKind.ProxiesDown.DecideEach(
             isKnown: !isBlind
                 && !(snapshot.Proxies.IsEmpty && snapshot.Services.Services.IsEmpty)
                 && !ProxyRecord.IsAnyIdcInDoubt(snapshot),
-            (isBlind ? [] : ProxyRecord.FindIdcsWithout(snapshot)).Select(idc => new Condition(
+            (isBlind ? [] : ProxyRecord.FindIdcsWithout(snapshot)).Select(idc => new Finding(
+                new(Idc: idc),
                 $"All proxies in {idc} are offline: clients there can neither write nor read. "
-                    + Conditions
+                    + ConditionText
                         .Each(
                             snapshot
                                 .Proxies.Where(proxy => proxy.Idc == idc)
                                 .Select(proxy => proxy.Host)
-                                .Take(Conditions.MaxNames),
+                                .Take(ConditionText.MaxNames),
                             "is silent"
                         )
                         .TrimEnd()
-            )
-            {
-                Idc = idc,
-            })
+            ))
         );
     }
 
@@ -200,18 +192,16 @@ internal static class StorageConditions
     private static IEnumerable<Condition> FindServicesOffline(ClusterSnapshot snapshot)
     {
         var services = snapshot.Services;
-        return Condition.CreateEach(
-            "service_offline",
+        return ConditionKind.ServiceOffline.DecideEach(
             isKnown: !services.Services.IsEmpty,
             services
                 .Counts.Where(row => row is { Service: ServiceRecord.Proxy or ServiceRecord.Scheduler, Offline: > 0 })
-                .Select(row => new Condition(
-                    Conditions.Each(services.GetOfflineHosts(row).Take(Conditions.MaxNames), "is silent").TrimEnd()
-                )
-                {
-                    Idc = row.Idc,
-                    Task = row.Service,
-                })
+                .Select(row => new Finding(
+                    new(Idc: row.Idc, Task: row.Service),
+                    ConditionText
+                        .Each(services.GetOfflineHosts(row).Take(ConditionText.MaxNames), "is silent")
+                        .TrimEnd()
+                ))
         );
     }
 
@@ -228,8 +218,7 @@ internal static class StorageConditions
             && snapshot.VolumeStock is { IsWhole: true, WasNoneLeft: false, Allocatable: var allocatable }
             && !snapshot.CodeModes.Known.Any(mode => allocatable.Contains(mode.Number));
         bool? isNoneLeft = volumes is { Allocatable: { } left, Total: { } total } ? left == 0 && total > 0 : null;
-        return Condition.Create(
-            "no_allocatable_volumes",
+        return ConditionKind.NoAllocatableVolumes.Decide(
             isNoneEnabled ? true : isNoneLeft,
             () =>
                 (
@@ -246,8 +235,7 @@ internal static class StorageConditions
     private static Condition FindNoVolumes(StatReading? figures)
     {
         var disks = figures?.Blobnodes?.Idcs.Sum(idc => (double)(idc.Available ?? 0));
-        return Condition.Create(
-            "no_volumes",
+        return ConditionKind.NoVolumes.Decide(
             figures?.Volumes?.Total is { } volumes ? volumes == 0 && disks > 0 : null,
             () =>
                 $"{disks} blobnode disks are available, but there is no volume: nothing can be stored. Creating volumes "
@@ -256,14 +244,13 @@ internal static class StorageConditions
     }
 
     private static Condition FindVolumesUnlocking(ClusterSnapshot snapshot, StatReading? figures) =>
-        Condition.Create(
-            "volumes_stuck_unlocking",
+        ConditionKind.VolumesStuckUnlocking.Decide(
             figures?.Volumes?.Unlocking is { } unlocking ? unlocking > 0 : null,
             () =>
                 "Volumes stay in unlocking. "
-                + Conditions
+                + ConditionText
                     .Each(
-                        snapshot.UnlockingVolumes.Take(Conditions.MaxNames).Select(volume => $"Volume {volume}"),
+                        snapshot.UnlockingVolumes.Take(ConditionText.MaxNames).Select(volume => $"Volume {volume}"),
                         "may be freed as the runbook says, if all its disks are healthy and none is being repaired"
                     )
                     .TrimEnd()
@@ -276,38 +263,36 @@ internal static class StorageConditions
         var snapshot = analysis.Snapshot;
         (Endpoint Endpoint, bool IsMissing)[] lists =
         [
-            (Endpoint.Disks, snapshot.DisksAttempted && !Enum.GetValues<DiskListKind>().All(snapshot.Disks.Has)),
+            (Endpoint.Disks, snapshot.DisksAttempted && !DiskStates.Listed.All(snapshot.Disks.Has)),
             (
                 Endpoint.Services,
                 snapshot is { ServicesAttempted: true, Services: { Services.IsEmpty: true, IsNoneRegistered: false } }
             ),
         ];
-        return Condition.CreateEach(
-            "stale_data",
+        return ConditionKind.StaleData.DecideEach(
             isKnown: true,
             lists
                 .Where(list => list.IsMissing && snapshot.LinearizableReadUp is true && analysis.Leader is { Up: true })
-                .Select(list => new Condition("") { Task = LabelNames.ToLabel(list.Endpoint) })
+                .Select(list => new Finding(new(Task: LabelNames.ToLabel(list.Endpoint)), ""))
         );
     }
 
     private static Condition FindHostsShortOfChunks(HostChunks? chunks) =>
-        Condition.Create(
-            "host_short_of_chunks",
+        ConditionKind.HostShortOfChunks.Decide(
             chunks?.Median is null ? null : !chunks.Sparse.IsEmpty,
             () =>
                 "These hosts have less than a tenth of the free chunks of the median host: "
                 + string.Join(
                     ", ",
-                    chunks!.Sparse.Take(Conditions.MaxNames).Select(host => $"{host.Host} in {host.Idc}")
+                    chunks!.Sparse.Take(ConditionText.MaxNames).Select(host => $"{host.Host} in {host.Idc}")
                 )
-                + (chunks.Sparse.Length > Conditions.MaxNames ? ", …" : "")
+                + (chunks.Sparse.Length > ConditionText.MaxNames ? ", …" : "")
                 + ". New volumes are placed only on the others; if too few are left, none can be created."
         );
 
     /// <summary>By the last scan of all volumes, which is off unless volume_scan_interval is set.</summary>
     /// <param name="isNear">Whether it is about volumes that can lose this many units more.</param>
-    private static Condition FindVolumesNearLoss(ClusterSnapshot snapshot, string name, Func<int, bool> isNear)
+    private static Condition FindVolumesNearLoss(ClusterSnapshot snapshot, ConditionKind kind, Func<int, bool> isNear)
     {
         var near = (snapshot.VolumeScan?.Counts.AsEnumerable() ?? [])
             .Select(count => (Mode: CodeMode.Find(count.Key.CodeMode), count.Key.Missing, Volumes: count.Value))
@@ -316,8 +301,7 @@ internal static class StorageConditions
             .OrderBy(mode => mode.Key.Left)
             .Select(mode => (Mode: mode.Key.Name, mode.Key.Left, Volumes: mode.Sum()))
             .ToList();
-        return Condition.Create(
-            name,
+        return kind.Decide(
             snapshot.VolumeScan is null && snapshot.Settings.VolumeScanInterval > TimeSpan.Zero ? null : near.Count > 0,
             () =>
                 string.Concat(

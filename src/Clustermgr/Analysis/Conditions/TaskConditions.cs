@@ -15,18 +15,17 @@ internal static class TaskConditions
         return
         [
             FindSchedulerDown(snapshot),
-            Condition.Create(
-                "scheduler_auth_refused",
+            ConditionKind.SchedulerAuthRefused.Decide(
                 snapshot.Scheduler.Outcome == Outcome.Auth,
                 () =>
                     "The schedulers answer 403: the exporter lacks their secret. It cannot tell whether their "
                     + "tasks work."
             ),
-            FindStalled(analysis, "repair_stalled", TaskReading.DiskRepair),
-            FindStalled(analysis, "drop_stalled", TaskReading.DiskDrop),
+            FindStalled(analysis, ConditionKind.RepairStalled, TaskReading.DiskRepair),
+            FindStalled(analysis, ConditionKind.DropStalled, TaskReading.DiskDrop),
             .. FindSwitches(
                 snapshot,
-                "repair_off_with_broken_disks",
+                ConditionKind.RepairOffWithBrokenDisks,
                 (entry, state) => state is not SwitchState.Enabled && GetUnrepaired(snapshot, entry.Key).Any(),
                 (entry, state) =>
                     "Disks wait for repair: "
@@ -35,7 +34,7 @@ internal static class TaskConditions
             ),
             .. FindSwitches(
                 snapshot,
-                "task_switch_ineffective",
+                ConditionKind.TaskSwitchIneffective,
                 (entry, state) => state == SwitchState.Ineffective || IsUnreadByScheduler(snapshot, entry, state),
                 (entry, state) =>
                     entry.Key == TaskSwitches.Misspelled
@@ -47,7 +46,7 @@ internal static class TaskConditions
             ),
             .. FindSwitches(
                 snapshot,
-                "task_switch_unexpected",
+                ConditionKind.TaskSwitchUnexpected,
                 (entry, state) =>
                     entry.Expected is { } isOn
                     && state is SwitchState.Enabled or SwitchState.Disabled or SwitchState.Unset
@@ -57,7 +56,7 @@ internal static class TaskConditions
             ),
             .. FindSwitches(
                 snapshot,
-                "task_switch_off",
+                ConditionKind.TaskSwitchOff,
                 (entry, state) =>
                     Silent.Contains(entry.Key)
                     && entry.Expected is null
@@ -81,8 +80,7 @@ internal static class TaskConditions
     {
         var service = snapshot.Services.Services.GetValueOrDefault(ServiceRecord.Scheduler);
         var hosts = service?.Offline.Select(instance => instance.Host) ?? [];
-        return Condition.Create(
-            "scheduler_leader_down",
+        return ConditionKind.SchedulerLeaderDown.Decide(
             snapshot.Scheduler.LeaderAnswers is { } answers ? !answers
                 : service is { Offline.IsEmpty: true } ? false
                 // Then clustermgr hears of live ones nothing either.
@@ -94,12 +92,12 @@ internal static class TaskConditions
             () =>
                 "The leading scheduler does not answer, and no other takes over: repair, drop, balance and inspection stop "
                 + "until it runs again. "
-                + Conditions.Each(hosts, "is offline").TrimEnd()
+                + ConditionText.Each(hosts, "is offline").TrimEnd()
         );
     }
 
     /// <summary>The rule asks how long it has lasted; this says which disks and jobs it is about.</summary>
-    private static Condition FindStalled(ClusterAnalysis analysis, string name, string task)
+    private static Condition FindStalled(ClusterAnalysis analysis, ConditionKind kind, string task)
     {
         var progress = analysis.Snapshot.Disks.Progress;
         var stalled = analysis
@@ -110,13 +108,12 @@ internal static class TaskConditions
                 && ProgressFacts.IsStalled(analysis, units)
             )
             .ToList();
-        return Condition.Create(
-            name,
+        return kind.Decide(
             analysis.Snapshot.Disks.ReadAt is null ? null : stalled.Count > 0,
             () =>
                 string.Concat(
                         stalled.Select(disk =>
-                            $"Disk {disk.Disk.Id} ({disk.Disk.Path} on {disk.Disk.Host}) is {disk.State} and has "
+                            $"Disk {disk.Disk.Id} ({disk.Disk.Path} on {disk.Disk.Host}) is {disk.State.Name} and has "
                             + $"{progress[disk.Disk.Id].Left} units left. "
                             + string.Concat(
                                 progress[disk.Disk.Id]
@@ -138,18 +135,17 @@ internal static class TaskConditions
     /// <param name="text">With the state in words.</param>
     private static IEnumerable<Condition> FindSwitches(
         ClusterSnapshot snapshot,
-        string name,
+        ConditionKind kind,
         Func<SwitchRecord, SwitchState, bool> holds,
         Func<SwitchRecord, string, string> text
     )
     {
         var read = TaskSwitches.GetPresent(snapshot).Where(entry => entry.Reading is not null).ToList();
-        return Condition.CreateEach(
-            name,
+        return kind.DecideEach(
             isKnown: read.Count > 0,
             read.Select(entry => (Entry: entry, State: TaskSwitches.GetState(entry.Key, entry.Reading)))
                 .Where(one => holds(one.Entry, one.State))
-                .Select(one => new Condition(text(one.Entry, LabelNames.ToLabel(one.State))) { Task = one.Entry.Key })
+                .Select(one => new Finding(new(Task: one.Entry.Key), text(one.Entry, LabelNames.ToLabel(one.State))))
         );
     }
 

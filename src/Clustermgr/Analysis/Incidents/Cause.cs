@@ -3,14 +3,13 @@ namespace Clustermgr.Analysis;
 /// <summary>A row of <see cref="Causes"/>: what can be broken, and which conditions follow from it.</summary>
 /// <param name="Name">As in the series and the API.</param>
 /// <param name="Find">What is broken in this way.</param>
-/// <param name="Explains">Names of conditions, and of alerts that only rules decide, with _ between words.</param>
-internal sealed record Cause(string Name, Func<ClusterAnalysis, IEnumerable<Fault>> Find, params string[] Explains)
+/// <param name="Explains">The conditions that can follow from it.</param>
+internal sealed record Cause(
+    string Name,
+    Func<ClusterAnalysis, IEnumerable<Fault>> Find,
+    ImmutableArray<ConditionKind> Explains
+)
 {
-    private readonly ImmutableHashSet<string> _explained =
-    [
-        .. Explains.SelectMany(names => names.Split(' ', StringSplitOptions.RemoveEmptyEntries)),
-    ];
-
     /// <summary>While clients feel nothing of it.</summary>
     public required Harm Harm { get; init; }
 
@@ -41,10 +40,17 @@ internal sealed record Cause(string Name, Func<ClusterAnalysis, IEnumerable<Faul
     /// so.</summary>
     public bool OnlySeems { get; init; }
 
+    /// <summary>Whether it is the aftermath of an earlier incident.</summary>
+    public bool IsRecovery { get; init; }
+
     public bool IsExplained(Fault fault, Condition condition) =>
-        _explained.Contains(condition.Name)
-        && (condition.Member.Length == 0 || fault.Members.IsEmpty || fault.Members.Contains(condition.Member))
-        && (condition.Idc.Length == 0 || fault.Idcs.IsEmpty || fault.Idcs.Contains(condition.Idc))
+        Explains.Contains(condition.Kind)
+        && (
+            condition.Subject.Member.Length == 0
+            || fault.Members.IsEmpty
+            || fault.Members.Contains(condition.Subject.Member)
+        )
+        && (condition.Subject.Idc.Length == 0 || fault.Idcs.IsEmpty || fault.Idcs.Contains(condition.Subject.Idc))
         && fault.CanCause(condition);
 }
 

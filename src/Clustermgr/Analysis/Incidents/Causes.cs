@@ -1,33 +1,68 @@
+using static Clustermgr.Analysis.ConditionKind;
+
 namespace Clustermgr.Analysis;
 
 /// <summary>What can be broken, in the order in which it is looked for: the first cause that explains a condition takes
 /// it.</summary>
 internal static class Causes
 {
-    private const string OfClients = "clients_cannot_write canary_cannot_write clients_cannot_read",
+    private static readonly ImmutableArray<ConditionKind> OfClients =
+        [ClientsCannotWrite, CanaryCannotWrite, ClientsCannotRead],
         OfRaft =
-            "no_leader no_quorum_margin member_down member_isolated member_forwarding peer_lagging peer_not_replicating "
-            + "peer_snapshot apply_stalled leader_disagreement leader_flapping term_churn member_unwatched",
+
+        [
+            NoLeader,
+            NoQuorumMargin,
+            MemberDown,
+            MemberIsolated,
+            MemberForwarding,
+            PeerLagging,
+            PeerNotReplicating,
+            PeerSnapshot,
+            ApplyStalled,
+            LeaderDisagreement,
+            LeaderFlapping,
+            TermChurn,
+            MemberUnwatched,
+        ],
         OfHosts =
-            "disks_silent expired_surge broken_in_two_idcs no_allocatable_volumes no_volumes writable_space_critical "
-            + "no_spare_host repair_reserve_low repair_lacks_host repair_has_no_target idc_bottleneck "
-            + "host_short_of_chunks volume_at_risk volume_one_loss_left",
-        OfHeartbeats = $"{OfHosts} service_offline",
-        OfRepair = "disk_broken another_disk_broken broken_in_two_idcs volume_at_risk volume_one_loss_left";
+
+        [
+            DisksSilent,
+            ExpiredSurge,
+            BrokenInTwoIdcs,
+            NoAllocatableVolumes,
+            NoVolumes,
+            WritableSpaceCritical,
+            NoSpareHost,
+            RepairReserveLow,
+            RepairLacksHost,
+            RepairHasNoTarget,
+            IdcBottleneck,
+            HostShortOfChunks,
+            VolumeAtRisk,
+            VolumeOneLossLeft,
+        ],
+        OfHeartbeats = [.. OfHosts, ServiceOffline],
+        OfRepair = [DiskBroken, AnotherDiskBroken, BrokenInTwoIdcs, VolumeAtRisk, VolumeOneLossLeft];
 
     private const string ServicesStay = "restart a blobnode, proxy, scheduler or access service: none would start",
         ClientsWrite = "clients write again, and two members follow one leader";
 
     public static readonly ImmutableArray<Cause> All =
     [
-        new("exporter_cut_off", MemberCauses.FindCutOffExporter, "cluster_blind", OfClients, OfRaft, OfHeartbeats)
+        new(
+            "exporter_cut_off",
+            MemberCauses.FindCutOffExporter,
+            [ClusterBlind, .. OfClients, .. OfRaft, .. OfHeartbeats]
+        )
         {
             Harm = Harm.None,
             Whom = "The exporter is blind",
             OnlySeems = true,
             FixedWhen = "the clusters answer",
         },
-        new("cluster_silent", MemberCauses.FindRejectedSecret, "cluster_blind member_auth_refused")
+        new("cluster_silent", MemberCauses.FindRejectedSecret, [ClusterBlind, MemberAuthRefused])
         {
             Harm = Harm.None,
             Whom = "Only monitoring is affected",
@@ -36,10 +71,7 @@ internal static class Causes
         new(
             "cluster_silent",
             MemberCauses.FindSilentCluster,
-            "cluster_blind member_auth_refused quorum_lost",
-            OfClients,
-            OfRaft,
-            OfHeartbeats
+            [ClusterBlind, MemberAuthRefused, QuorumLost, .. OfClients, .. OfRaft, .. OfHeartbeats]
         )
         {
             Harm = Harm.ClientsSoon,
@@ -58,10 +90,16 @@ internal static class Causes
         new(
             "quorum_lost",
             MemberCauses.FindLostQuorum,
-            "quorum_lost member_hangs heartbeats_wait scheduler_leader_down stale_data",
-            OfClients,
-            OfRaft,
-            OfHeartbeats
+            [
+                QuorumLost,
+                MemberHangs,
+                HeartbeatsWait,
+                SchedulerLeaderDown,
+                StaleData,
+                .. OfClients,
+                .. OfRaft,
+                .. OfHeartbeats,
+            ]
         )
         {
             Harm = Harm.ClientsSoon,
@@ -72,10 +110,7 @@ internal static class Causes
         new(
             "member_hangs",
             MemberCauses.FindHanging,
-            "member_hangs heartbeats_wait proxies_down",
-            OfClients,
-            OfRaft,
-            OfHeartbeats
+            [MemberHangs, HeartbeatsWait, ProxiesDown, .. OfClients, .. OfRaft, .. OfHeartbeats]
         )
         {
             Harm = Harm.ClientsSoon,
@@ -87,10 +122,7 @@ internal static class Causes
         new(
             "member_vanished",
             analysis => MemberCauses.FindVanished(analysis, blocksHeartbeats: true),
-            "heartbeats_wait",
-            OfClients,
-            OfRaft,
-            OfHeartbeats
+            [HeartbeatsWait, .. OfClients, .. OfRaft, .. OfHeartbeats]
         )
         {
             Harm = Harm.LessRedundancy,
@@ -99,7 +131,7 @@ internal static class Causes
             Never = "restart a blobnode, or set a disk broken: they are back within 15 minutes by themselves",
             FixedWhen = ClientsWrite,
         },
-        new("member_cut_off", MemberCauses.FindCutOff, OfClients, OfRaft, OfHeartbeats)
+        new("member_cut_off", MemberCauses.FindCutOff, [.. OfClients, .. OfRaft, .. OfHeartbeats])
         {
             Harm = Harm.ClientsSoon,
             Obstacles = [WriteObstacle.CutOff, WriteObstacle.Canary],
@@ -107,26 +139,27 @@ internal static class Causes
             Never = "restart another member, or a blobnode",
             FixedWhen = ClientsWrite,
         },
-        new("member_removed", MemberCauses.FindRemoved, "voter_mismatch", OfClients, OfRaft)
+        new("member_removed", MemberCauses.FindRemoved, [VoterMismatch, .. OfClients, .. OfRaft])
         {
             Harm = Harm.ClientsSoon,
             Obstacles = [WriteObstacle.Removed, WriteObstacle.Canary],
             FixedWhen = "it does not answer any more; then take it out of all configurations",
         },
-        new("member_read_only", MemberCauses.FindReadOnly, "read_only_member", OfClients)
+        new("member_read_only", MemberCauses.FindReadOnly, [ReadOnlyMember, .. OfClients])
         {
             Harm = Harm.None,
             Obstacles = [WriteObstacle.ReadOnly],
             FixedWhen = "no member is read-only",
         },
-        new("hosts_return", StorageCauses.FindReturningHosts, "scheduler_leader_down", OfClients, OfHeartbeats)
+        new("hosts_return", StorageCauses.FindReturningHosts, [SchedulerLeaderDown, .. OfClients, .. OfHeartbeats])
         {
             Harm = Harm.LessRedundancy,
             Obstacles = [WriteObstacle.Returning, WriteObstacle.Hosts, WriteObstacle.Volumes],
+            IsRecovery = true,
             OnlySeems = true,
             FixedWhen = "clients write again",
         },
-        new("idc_down", StorageCauses.FindDeadIdcs, "proxies_down scheduler_leader_down", OfClients, OfHeartbeats)
+        new("idc_down", StorageCauses.FindDeadIdcs, [ProxiesDown, SchedulerLeaderDown, .. OfClients, .. OfHeartbeats])
         {
             Harm = Harm.LessRedundancy,
             Obstacles =
@@ -140,19 +173,19 @@ internal static class Causes
             Never = "set a disk broken while its host can come back: that cannot be undone",
             FixedWhen = "its hosts send heartbeats; clients write within 6 minutes",
         },
-        new("proxies_down", StorageCauses.FindIdcsWithoutProxy, "proxies_down service_offline", OfClients)
+        new("proxies_down", StorageCauses.FindIdcsWithoutProxy, [ProxiesDown, ServiceOffline, .. OfClients])
         {
             Harm = Harm.SomeClients,
             Obstacles = [WriteObstacle.Proxies, WriteObstacle.Canary],
             FixedWhen = "a proxy there answers",
         },
-        new("kafka_away", StorageCauses.FindKafkaAway, "deletions_fail")
+        new("kafka_away", StorageCauses.FindKafkaAway, [DeletionsFail])
         {
             Harm = Harm.LessRedundancy,
             Never = "restart a proxy or a scheduler: none starts without Kafka",
             FixedWhen = "deletions work",
         },
-        new("hosts_down", StorageCauses.FindSilentHosts, OfClients, OfHosts)
+        new("hosts_down", StorageCauses.FindSilentHosts, [.. OfClients, .. OfHosts])
         {
             Harm = Harm.LessRedundancy,
             Obstacles = [WriteObstacle.Hosts, WriteObstacle.Volumes, WriteObstacle.CodeModes, WriteObstacle.Canary],
@@ -162,9 +195,7 @@ internal static class Causes
         new(
             "too_few_disks",
             RepairCauses.FindTooFewDisks,
-            "no_spare_disk no_allocatable_volumes repair_stalled repair_reserve_low",
-            OfClients,
-            OfRepair
+            [NoSpareDisk, NoAllocatableVolumes, RepairStalled, RepairReserveLow, .. OfClients, .. OfRepair]
         )
         {
             Harm = Harm.ClientsSoon,
@@ -175,10 +206,20 @@ internal static class Causes
         new(
             "disks_full",
             StorageCauses.FindFullDisks,
-            "no_allocatable_volumes writable_space_critical writable_space_runway host_short_of_chunks idc_bottleneck "
-                + "repair_has_no_target repair_lacks_host repair_reserve_low repair_stalled no_spare_host",
-            OfClients,
-            OfRepair
+            [
+                NoAllocatableVolumes,
+                WritableSpaceCritical,
+                WritableSpaceRunway,
+                HostShortOfChunks,
+                IdcBottleneck,
+                RepairHasNoTarget,
+                RepairLacksHost,
+                RepairReserveLow,
+                RepairStalled,
+                NoSpareHost,
+                .. OfClients,
+                .. OfRepair,
+            ]
         )
         {
             Harm = Harm.ClientsSoon,
@@ -201,8 +242,7 @@ internal static class Causes
         new(
             "repair_off",
             RepairCauses.FindSwitchedOff,
-            "repair_off_with_broken_disks repair_stalled task_switch_unexpected",
-            OfRepair
+            [RepairOffWithBrokenDisks, RepairStalled, TaskSwitchUnexpected, .. OfRepair]
         )
         {
             Harm = Harm.LessRedundancy,
@@ -211,8 +251,7 @@ internal static class Causes
         new(
             "repair_without_target",
             RepairCauses.FindWithoutTarget,
-            "repair_has_no_target repair_lacks_host repair_stalled",
-            OfRepair
+            [RepairHasNoTarget, RepairLacksHost, RepairStalled, .. OfRepair]
         )
         {
             Harm = Harm.LessRedundancy,
@@ -222,27 +261,26 @@ internal static class Causes
         new(
             "scheduler_down",
             RepairCauses.FindDeadScheduler,
-            "scheduler_leader_down service_offline repair_stalled drop_stalled",
-            OfRepair
+            [SchedulerLeaderDown, ServiceOffline, RepairStalled, DropStalled, .. OfRepair]
         )
         {
             Harm = Harm.LessRedundancy,
             FixedWhen = "the scheduler answers",
         },
-        new("drop_without_target", RepairCauses.FindDropsWithoutTarget, "drop_stalled")
+        new("drop_without_target", RepairCauses.FindDropsWithoutTarget, [DropStalled])
         {
             Harm = Harm.ClientsSoon,
             Whom = "Volumes may get locked",
             FixedWhen = "disk_drop is enabled again, and units leave the disk",
         },
-        new("drop_waiting", RepairCauses.FindWaitingDrops, "drop_stalled")
+        new("drop_waiting", RepairCauses.FindWaitingDrops, [DropStalled])
         {
             Harm = Harm.None,
             Whom = "No client impact",
             Never = "pull a disk before it is empty",
             FixedWhen = "units leave the disk",
         },
-        new("repair_stalled", RepairCauses.FindStalled, "repair_stalled drop_stalled", OfRepair)
+        new("repair_stalled", RepairCauses.FindStalled, [RepairStalled, DropStalled, .. OfRepair])
         {
             Harm = Harm.LessRedundancy,
             Never = "pull a disk that is broken or repairing",
@@ -254,7 +292,7 @@ internal static class Causes
             Never = "pull a disk before its repair has ended",
             FixedWhen = "they are repaired",
         },
-        new("service_down", StorageCauses.FindOfflineServices, "service_offline")
+        new("service_down", StorageCauses.FindOfflineServices, [ServiceOffline])
         {
             Harm = Harm.LessRedundancy,
             FixedWhen = "it is live",

@@ -45,6 +45,9 @@ public sealed record Incident(
     /// <summary>The cause alone: "cm-1 hangs"; "" if the title is a condition's own text.</summary>
     public string What { get; init; } = "";
 
+    /// <inheritdoc cref="Analysis.Cause.IsRecovery"/>
+    public bool IsRecovery { get; init; }
+
     /// <summary>Whether a condition follows from it.</summary>
     public Func<Condition, bool> Explains { get; init; } = _ => false;
 

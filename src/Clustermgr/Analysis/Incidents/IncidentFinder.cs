@@ -3,42 +3,13 @@ namespace Clustermgr.Analysis;
 /// <summary>Finds what is broken, and what follows from it.</summary>
 internal static partial class IncidentFinder
 {
-    /// <summary>Conditions that only help rules to decide, or that say the same as another one.</summary>
-    private static readonly ImmutableHashSet<string> Auxiliary =
-    [
-        "client_turned_away",
-        "client_refused",
-        "peer_away",
-        "heartbeats_wait",
-        "canary_cannot_write",
-    ];
-
-    /// <summary>What hurts nobody: an alert is enough.</summary>
-    private static readonly ImmutableHashSet<string> Harmless =
-    [
-        "disk_not_replaced",
-        "task_switch_ineffective",
-        "task_switch_unexpected",
-        "task_switch_off",
-        "voter_mismatch",
-        "canary_proves_nothing",
-        "canary_path_refused",
-        "learner_stuck",
-        "member_auth_refused",
-        "member_forwarding",
-        "scheduler_auth_refused",
-        "code_mode_not_loaded",
-        "no_spare_disk",
-        "stale_data",
-    ];
-
     /// <summary>What no cause explains may pass by itself.</summary>
     private static readonly TimeSpan PassesWithin = TimeSpan.FromSeconds(30);
 
     /// <summary>Worst first. A condition that no cause explains is an incident of its own, if it hurts.</summary>
     public static ImmutableArray<Incident> Find(ClusterAnalysis analysis)
     {
-        var left = analysis.Conditions.Where(one => one.State == ConditionState.Yes).ToList();
+        var left = analysis.Holding.ToList();
         if (left.Count == 0 && analysis.Writes?.Obstacle is null && analysis.Reads?.Obstacle is null)
         {
             return [];
@@ -51,7 +22,7 @@ internal static partial class IncidentFinder
             {
                 var explained = left.FindAll(one => cause.IsExplained(fault, one));
                 var isFelt = IsFelt(writes, cause) || IsFelt(reads, cause);
-                if (explained.TrueForAll(one => Auxiliary.Contains(one.Name)) && !isFelt)
+                if (explained.TrueForAll(one => one.Kind.Role == ConditionRole.Auxiliary) && !isFelt)
                 {
                     continue;
                 }
@@ -66,12 +37,10 @@ internal static partial class IncidentFinder
         found.AddRange(
             left.Where(one =>
                     one.Text.Length > 0
-                    && !Auxiliary.Contains(one.Name)
-                    && !Harmless.Contains(one.Name)
-                    && one.Name is not ("clients_cannot_write" or "clients_cannot_read")
+                    && one.Kind.Role == ConditionRole.Symptom
                     && analysis.Snapshot.At - analysis.GetBegin(one) >= PassesWithin
                 )
-                .GroupBy(one => one.Name, StringComparer.Ordinal)
+                .GroupBy(one => one.Kind)
                 .Select(same => CreateOwn(analysis, [.. same]))
         );
         if ((writes?.Obstacle ?? reads?.Obstacle) is not (null or WriteObstacle.Canary))
@@ -93,7 +62,7 @@ internal static partial class IncidentFinder
     )
     {
         var (harm, whom) = DescribeHarm(clients.Writes, clients.Reads);
-        if (explained.Exists(one => one.Name == "volume_at_risk"))
+        if (explained.Exists(one => one.Kind == ConditionKind.VolumeAtRisk))
         {
             (harm, whom) = (Harm.DataAtRisk, cause.OnlySeems ? "Data may be at risk" : "The next lost unit loses data");
         }
@@ -101,7 +70,7 @@ internal static partial class IncidentFinder
         {
             // An earlier cause may have been blamed for all clients. Those without a proxy are hurt by this one too.
             (harm, whom) =
-                !cause.OnlySeems && explained.Exists(one => one.Name == "proxies_down")
+                !cause.OnlySeems && explained.Exists(one => one.Kind == ConditionKind.ProxiesDown)
                     ? DescribeHarm(analysis.Reads, analysis.Reads)
                     : (cause.Harm, cause.Whom);
         }
@@ -117,6 +86,7 @@ internal static partial class IncidentFinder
         )
         {
             What = fault.What,
+            IsRecovery = cause.IsRecovery,
             Explains = one => cause.IsExplained(fault, one),
         };
     }
@@ -124,12 +94,12 @@ internal static partial class IncidentFinder
     /// <summary>Its title is the first sentence.</summary>
     private static Incident CreateOwn(ClusterAnalysis analysis, List<Condition> same)
     {
-        var name = same[0].Name;
+        var kind = same[0].Kind;
         var others = same.Count == 1 ? "" : $", and {same.Count - 1} more";
         return new(
-            name,
-            [.. same.Select(one => $"{one.Member}{one.Idc}").Where(subject => subject.Length > 0)],
-            name == "volume_at_risk" ? Harm.DataAtRisk : Harm.LessRedundancy,
+            kind.Name,
+            [.. same.Select(one => one.Subject.Member + one.Subject.Idc).Where(subject => subject.Length > 0)],
+            kind == ConditionKind.VolumeAtRisk ? Harm.DataAtRisk : Harm.LessRedundancy,
             Cut(GetFirst(same[0].Text), end: others),
             [],
             "",
@@ -137,7 +107,7 @@ internal static partial class IncidentFinder
             GetBegin(analysis, same)
         )
         {
-            Explains = one => same.Exists(one.IsAboutSame),
+            Explains = one => same.Exists(one.IsSameAs),
         };
     }
 
@@ -154,11 +124,11 @@ internal static partial class IncidentFinder
             [],
             "",
             "clients write and read again",
-            analysis.GetBegin("clients_cannot_write")
+            analysis.GetBegin(ConditionKind.ClientsCannotWrite)
         )
         {
             What = why,
-            Explains = one => one.Name is "clients_cannot_write" or "clients_cannot_read",
+            Explains = one => one.Kind.Role == ConditionRole.ClientImpact,
         };
     }
 
@@ -185,7 +155,7 @@ internal static partial class IncidentFinder
     /// <summary>When clients first felt it, or else when the first of it was seen.</summary>
     private static DateTimeOffset GetBegin(ClusterAnalysis analysis, List<Condition> explained)
     {
-        var felt = explained.FindAll(one => one.Name.Contains("client", StringComparison.Ordinal));
+        var felt = explained.FindAll(one => one.Kind.Role == ConditionRole.ClientImpact);
         return (felt.Count > 0 ? felt : explained).Select(analysis.GetBegin).DefaultIfEmpty(analysis.Snapshot.At).Min();
     }
 

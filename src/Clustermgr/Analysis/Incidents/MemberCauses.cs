@@ -7,20 +7,20 @@ internal static class MemberCauses
     private static readonly TimeSpan ElectionLasts = TimeSpan.FromSeconds(40);
 
     public static IEnumerable<Fault> FindCutOffExporter(ClusterAnalysis analysis) =>
-        analysis.IsExporterCutOff && Conditions.IsBlind(analysis.Snapshot)
+        analysis.IsExporterCutOff && analysis.Snapshot.IsBlind
             ? [new("most clusters fell silent together", new Advice(Deed.ConnectExporter))]
             : [];
 
     /// <summary>Members that answer 403 are running.</summary>
     public static IEnumerable<Fault> FindRejectedSecret(ClusterAnalysis analysis) =>
         Names(analysis, member => member.Outcome == Outcome.Auth) is var rejecting
-        && analysis.Holds("cluster_blind")
+        && analysis.Holds(ConditionKind.ClusterBlind)
         && rejecting.Length * 2 > analysis.Snapshot.Members.Length
             ? [new("the members reject the exporter's secret", new Advice(Deed.GiveSecret, rejecting))]
             : [];
 
     public static IEnumerable<Fault> FindSilentCluster(ClusterAnalysis analysis) =>
-        analysis.Holds("cluster_blind") && !FindRejectedSecret(analysis).Any()
+        analysis.Holds(ConditionKind.ClusterBlind) && !FindRejectedSecret(analysis).Any()
             ? [new("no member answers", Revive(analysis, _ => true))]
             : [];
 
@@ -33,7 +33,7 @@ internal static class MemberCauses
         {
             return [new($"{snapshot.Members[0].Name} finds no majority", Rejoin(analysis))];
         }
-        if (analysis.Holds("quorum_lost") || (analysis.Holds("no_leader") && !CanElect(analysis)))
+        if (analysis.Holds(ConditionKind.QuorumLost) || (analysis.Holds(ConditionKind.NoLeader) && !CanElect(analysis)))
         {
             return
             [
@@ -42,13 +42,13 @@ internal static class MemberCauses
                     : new(DescribeAnswering(up, snapshot.Members.Length), missing),
             ];
         }
-        return analysis.Holds("no_leader") && !IsElecting(analysis)
+        return analysis.Holds(ConditionKind.NoLeader) && !IsElecting(analysis)
             ? [new("no member leads", [new(Deed.ConnectMember, Names(analysis, member => member.Up)), .. missing])]
             : [];
     }
 
     public static IEnumerable<Fault> FindElection(ClusterAnalysis analysis) =>
-        analysis.Holds("no_leader") && IsElecting(analysis)
+        analysis.Holds(ConditionKind.NoLeader) && IsElecting(analysis)
             ?
             [
                 new(
@@ -60,7 +60,7 @@ internal static class MemberCauses
 
     /// <summary>Whether the only member that is known here has no leader: the others may be down, or cut off.</summary>
     private static bool IsAlone(ClusterAnalysis analysis) =>
-        analysis.Snapshot.Settings.Sidecar && analysis.Holds("no_leader");
+        analysis.Snapshot.Settings.Sidecar && analysis.Holds(ConditionKind.NoLeader);
 
     private static ImmutableArray<Advice> Rejoin(ClusterAnalysis analysis) =>
         [new(Deed.StartMember), new(Deed.ConnectMember, Names(analysis))];
@@ -70,7 +70,7 @@ internal static class MemberCauses
 
     private static bool IsElecting(ClusterAnalysis analysis) =>
         CanElect(analysis)
-        && analysis.Snapshot.At - analysis.GetBegin("no_leader") < ElectionLasts
+        && analysis.Snapshot.At - analysis.GetBegin(ConditionKind.NoLeader) < ElectionLasts
         // A member that takes all disks for silent has been without a leader for minutes.
         && !(IsAlone(analysis) && analysis.WritesByMember[0]?.Obstacle == WriteObstacle.CutOff);
 
@@ -161,7 +161,7 @@ internal static class MemberCauses
 
     public static IEnumerable<Fault> FindDown(ClusterAnalysis analysis) =>
         analysis
-            .Snapshot.Members.Where(member => analysis.Holds("member_down", member.Name))
+            .Snapshot.Members.Where(member => analysis.Holds(ConditionKind.MemberDown, new(Member: member.Name)))
             .Select(member =>
                 Of(analysis, member, $"{member.Name} is down", Revive(analysis, other => other == member))
             );
@@ -176,11 +176,11 @@ internal static class MemberCauses
         {
             Members = [member.Name],
             CanCause = condition =>
-                condition.Peer.Length > 0
+                condition.Subject.Peer.Length > 0
                     // One that never answered may be any peer that no other member is.
                     ? member.NodeId is { } id
-                        ? condition.Peer == $"{id}"
-                        : !analysis.Snapshot.Members.Any(other => condition.Peer == $"{other.NodeId}")
+                        ? condition.Subject.Peer == $"{id}"
+                        : !analysis.Snapshot.Members.Any(other => condition.Subject.Peer == $"{other.NodeId}")
                     : StorageCauses.CanFollowFromHeartbeats(analysis, condition),
         };
 

@@ -7,28 +7,29 @@ internal static class RepairCauses
 {
     public static IEnumerable<Fault> FindSwitchedOff(ClusterAnalysis analysis) =>
         analysis
-            .FindHolding("repair_off_with_broken_disks")
+            .FindHolding(ConditionKind.RepairOffWithBrokenDisks)
             .Select(found => new Fault(
-                $"disks are broken, and {found.Task} is off",
-                new Advice(Deed.EnableSwitch, found.Task)
+                $"disks are broken, and {found.Subject.Task} is off",
+                new Advice(Deed.EnableSwitch, found.Subject.Task)
             )
             {
-                CanCause = condition => condition.Task.Length == 0 || condition.Task == found.Task,
+                CanCause = condition =>
+                    condition.Subject.Task.Length == 0 || condition.Subject.Task == found.Subject.Task,
             });
 
     public static IEnumerable<Fault> FindWithoutTarget(ClusterAnalysis analysis) =>
         analysis
-            .FindHolding("repair_has_no_target")
+            .FindHolding(ConditionKind.RepairHasNoTarget)
             .Select(found =>
-                Of(analysis.Snapshot, found.Idc, "no free chunk for the units of broken disks", Deed.AddDisks)
+                Of(analysis.Snapshot, found.Subject.Idc, "no free chunk for the units of broken disks", Deed.AddDisks)
             )
             .Concat(
                 analysis
-                    .FindHolding("repair_lacks_host")
+                    .FindHolding(ConditionKind.RepairLacksHost)
                     .Select(found =>
                         Of(
                             analysis.Snapshot,
-                            found.Idc,
+                            found.Subject.Idc,
                             "no host that can take the units of broken disks",
                             Deed.AddHost
                         )
@@ -42,7 +43,9 @@ internal static class RepairCauses
         var snapshot = analysis.Snapshot;
         var mode = snapshot.WidestCodeMode;
         return (snapshot.GetLeaderFigures()?.Blobnodes?.Idcs ?? [])
-            .Where(idc => idc.Available < mode?.HostsPerIdc && analysis.Holds("no_spare_disk", idc: idc.Idc))
+            .Where(idc =>
+                idc.Available < mode?.HostsPerIdc && analysis.Holds(ConditionKind.NoSpareDisk, new(Idc: idc.Idc))
+            )
             .Select(idc =>
                 Of(
                     snapshot,
@@ -76,7 +79,7 @@ internal static class RepairCauses
         );
         return full.Union(crowded)
             .Where(idc =>
-                analysis.Holds("drop_stalled")
+                analysis.Holds(ConditionKind.DropStalled)
                 && snapshot.Disks.Disks.Any(disk => disk.IsDropping && disk.Disk.Idc == idc)
             )
             .Select(idc => new Fault(
@@ -89,7 +92,7 @@ internal static class RepairCauses
     }
 
     public static IEnumerable<Fault> FindDeadScheduler(ClusterAnalysis analysis) =>
-        analysis.Holds("scheduler_leader_down")
+        analysis.Holds(ConditionKind.SchedulerLeaderDown)
             ?
             [
                 new(
@@ -100,7 +103,7 @@ internal static class RepairCauses
                     ]
                 )
                 {
-                    CanCause = condition => condition.Task is "" or ServiceRecord.Scheduler,
+                    CanCause = condition => condition.Subject.Task is "" or ServiceRecord.Scheduler,
                 },
             ]
             : [];
@@ -117,7 +120,7 @@ internal static class RepairCauses
 
     /// <summary>No scheduler starts without a quorum.</summary>
     public static IEnumerable<Fault> FindStalled(ClusterAnalysis analysis) =>
-        (analysis.Holds("repair_stalled") || analysis.Holds("drop_stalled"))
+        (analysis.Holds(ConditionKind.RepairStalled) || analysis.Holds(ConditionKind.DropStalled))
         && analysis.Snapshot.LinearizableReadUp is true
             ?
             [
@@ -130,11 +133,11 @@ internal static class RepairCauses
 
     public static IEnumerable<Fault> FindBroken(ClusterAnalysis analysis)
     {
-        if (!analysis.Holds("disk_broken"))
+        if (!analysis.Holds(ConditionKind.DiskBroken))
         {
             return [];
         }
-        var broken = analysis.Snapshot.Disks.Disks.Where(disk => disk.State == "broken").ToList();
+        var broken = analysis.Snapshot.Disks.Disks.Where(disk => disk.State == DiskState.Broken).ToList();
         return
         [
             new(
@@ -172,7 +175,9 @@ internal static class RepairCauses
                 .. closed.IsEmpty ? [] : (Advice[])[new(Deed.OpenDisks, closed)],
                 new(deed, idc),
                 .. Follow(
-                    snapshot.Disks.Disks.Where(disk => disk.State is "broken" or "repairing" && disk.Disk.Idc == idc)
+                    snapshot.Disks.Disks.Where(disk =>
+                        disk.State is DiskState.Broken or DiskState.Repairing && disk.Disk.Idc == idc
+                    )
                 ),
             ]
         )

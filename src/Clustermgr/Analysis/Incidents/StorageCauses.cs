@@ -5,8 +5,8 @@ internal static class StorageCauses
 {
     /// <summary>Volumes lack units for other reasons too, such as broken disks.</summary>
     public static bool CanFollowFromHeartbeats(ClusterAnalysis analysis, Condition condition) =>
-        condition.Name is not ("volume_at_risk" or "volume_one_loss_left")
-        || analysis.Holds("disks_silent")
+        (condition.Kind != ConditionKind.VolumeAtRisk && condition.Kind != ConditionKind.VolumeOneLossLeft)
+        || analysis.Holds(ConditionKind.DisksSilent)
         || ClusterFacts.GetExpiredBlobnodes(analysis.Snapshot).Any();
 
     public static IEnumerable<Fault> FindDeadIdcs(ClusterAnalysis analysis)
@@ -14,7 +14,10 @@ internal static class StorageCauses
         var snapshot = analysis.Snapshot;
         // While heartbeats wait for a member, all hosts of a live IDC may seem silent. Its proxies still answer.
         var dead = GetDeadIdcs(snapshot)
-            .RemoveAll(idc => analysis.Holds("heartbeats_wait") && !analysis.Holds("proxies_down", idc: idc));
+            .RemoveAll(idc =>
+                analysis.Holds(ConditionKind.HeartbeatsWait)
+                && !analysis.Holds(ConditionKind.ProxiesDown, new(Idc: idc))
+            );
         if (dead.IsEmpty)
         {
             return [];
@@ -36,7 +39,7 @@ internal static class StorageCauses
             {
                 Idcs = dead,
                 CanCause = condition =>
-                    condition.Name != "scheduler_leader_down" || suspects.All(one => dead.Contains(one.Idc)),
+                    condition.Kind != ConditionKind.SchedulerLeaderDown || suspects.All(one => dead.Contains(one.Idc)),
             },
         ];
     }
@@ -57,7 +60,7 @@ internal static class StorageCauses
     public static IEnumerable<Fault> FindIdcsWithoutProxy(ClusterAnalysis analysis) =>
         ProxyRecord
             .FindIdcsWithout(analysis.Snapshot)
-            .Where(idc => analysis.Holds("proxies_down", idc: idc))
+            .Where(idc => analysis.Holds(ConditionKind.ProxiesDown, new(Idc: idc)))
             .Select(idc =>
                 Of(
                     idc,
@@ -75,7 +78,7 @@ internal static class StorageCauses
                     ]
                 ) with
                 {
-                    CanCause = condition => condition.Task is "" or ServiceRecord.Proxy,
+                    CanCause = condition => condition.Subject.Task is "" or ServiceRecord.Proxy,
                 }
             );
 
@@ -108,7 +111,7 @@ internal static class StorageCauses
         analysis.Snapshot.IsKafkaAway is true ? [new(Deed.StartKafka)] : [];
 
     public static IEnumerable<Fault> FindKafkaAway(ClusterAnalysis analysis) =>
-        analysis.Holds("deletions_fail")
+        analysis.Holds(ConditionKind.DeletionsFail)
             ? [new("the proxies reach no Kafka, so nothing is deleted", new Advice(Deed.StartKafka))]
             : [];
 
@@ -132,7 +135,7 @@ internal static class StorageCauses
                 )
                 {
                     Idcs = [.. silent.Select(host => host.Idc).Distinct(StringComparer.Ordinal)],
-                    CanCause = condition => condition.Task is "" or ServiceRecord.Blobnode,
+                    CanCause = condition => condition.Subject.Task is "" or ServiceRecord.Blobnode,
                 },
             ];
     }
@@ -141,7 +144,7 @@ internal static class StorageCauses
     /// as silent.</summary>
     public static IEnumerable<Fault> FindReturningHosts(ClusterAnalysis analysis) =>
         analysis.Writes?.Obstacle == WriteObstacle.Returning
-        || (analysis.AreHostsBack && analysis.Holds("disks_silent"))
+        || (analysis.AreHostsBack && analysis.Holds(ConditionKind.DisksSilent))
             ? [new("hosts are back, and not counted yet", new Advice(Deed.Wait, "members count them within 5 minutes"))]
             : [];
 

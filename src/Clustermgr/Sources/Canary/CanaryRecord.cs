@@ -219,7 +219,7 @@ public static class CanaryUpdates
         );
 
     public static bool IsLeaderless(ClusterAnalysis analysis) =>
-        analysis.Conditions.Any(one => one is { Name: "quorum_lost" or "no_leader", State: ConditionState.Yes });
+        analysis.Holds(ConditionKind.QuorumLost) || analysis.Holds(ConditionKind.NoLeader);
 
     private static ClusterSnapshot Update(
         this ClusterSnapshot before,

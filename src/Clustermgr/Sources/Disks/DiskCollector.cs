@@ -14,9 +14,9 @@ public sealed class DiskCollector(ClusterCollector cluster)
     /// <returns>True when every list was read.</returns>
     public async Task<bool> CollectAsync(CancellationToken ct)
     {
-        var lists = new Dictionary<DiskListKind, DiskList>();
+        var lists = new Dictionary<DiskState, DiskList>();
         var round = new ReadRound();
-        var kinds = Enum.GetValues<DiskListKind>();
+        var kinds = DiskStates.Listed;
         foreach (var kind in kinds)
         {
             var (outcome, list) = await ReadDiskListAsync(
@@ -50,8 +50,8 @@ public sealed class DiskCollector(ClusterCollector cluster)
     }
 
     /// <summary>If there are more disks than the limit, those that were replaced are left out first.</summary>
-    private static Dictionary<DiskListKind, DiskList> CutLists(
-        Dictionary<DiskListKind, DiskList> lists,
+    private static Dictionary<DiskState, DiskList> CutLists(
+        Dictionary<DiskState, DiskList> lists,
         HostChunks? normal
     ) =>
         lists.Values.Sum(list => list.Rows.Length) <= Thresholds.MaxDiskRows
@@ -94,7 +94,7 @@ public sealed class DiskCollector(ClusterCollector cluster)
             await cluster.AskAsync(
                 Endpoint.Disks,
                 round,
-                client => client.ListShardnodeDisksAsync(DiskListKind.Broken, 0, ct),
+                client => client.ListShardnodeDisksAsync(DiskState.Broken, 0, ct),
                 (before, batch, _) => before with { BrokenShardnodeDisks = batch.Disks }
             );
         }
@@ -162,9 +162,7 @@ public sealed class DiskCollector(ClusterCollector cluster)
     {
         var disks = new List<ListedDisk>();
         var round = new ReadRound();
-        foreach (
-            var kind in (DiskListKind?[])[null, DiskListKind.Broken, DiskListKind.Repairing, DiskListKind.Repaired]
-        )
+        foreach (var kind in (DiskState[])[DiskState.Normal, DiskState.Broken, DiskState.Repairing, DiskState.Repaired])
         {
             var (_, list) = await ReadDiskListAsync(
                 kind,
@@ -175,8 +173,8 @@ public sealed class DiskCollector(ClusterCollector cluster)
             {
                 return null;
             }
-            var state = kind is { } known ? LabelNames.ToLabel(known) : "normal";
-            disks.AddRange(list.Rows.Select(disk => new ListedDisk(disk, state, IsSilent: false)));
+
+            disks.AddRange(list.Rows.Select(disk => new ListedDisk(disk, kind, IsSilent: false)));
         }
         return [.. disks];
     }
@@ -189,7 +187,7 @@ public sealed class DiskCollector(ClusterCollector cluster)
         var dropping = await cluster.AskAsync(
             Endpoint.Disks,
             round,
-            client => client.ListDisksAsync(DiskListKind.Dropping, 0, ct)
+            client => client.ListDisksAsync(DiskState.Dropping, 0, ct)
         );
         var normal = await cluster.AskAsync(Endpoint.Disks, round, client => client.ListNormalDisksAsync(host, ct));
         if (dropping?.Value is not { } dropped || normal?.Value is not { } all)
@@ -200,9 +198,9 @@ public sealed class DiskCollector(ClusterCollector cluster)
         [
             .. all.Disks.Select(disk => new ListedDisk(
                 disk,
-                dropped.Disks.Any(one => one.Id == disk.Id) ? "dropping"
-                    : disk.Readonly ? "readonly"
-                    : "normal",
+                dropped.Disks.Any(one => one.Id == disk.Id) ? DiskState.Dropping
+                    : disk.Readonly ? DiskState.Readonly
+                    : DiskState.Normal,
                 IsSilent: false
             )),
         ];
@@ -251,7 +249,7 @@ public sealed class DiskCollector(ClusterCollector cluster)
     }
 
     private async Task<(Outcome?, DiskList?)> ReadDiskListAsync(
-        DiskListKind? kind,
+        DiskState kind,
         ReadRound round,
         Func<ClustermgrClient, ulong, Task<Answer<DiskBatch>>> readBatch
     )
@@ -272,8 +270,8 @@ public sealed class DiskCollector(ClusterCollector cluster)
             cuts += batch.Cuts;
             // The last batch still has a marker: only an empty batch ends the list. A marker that comes again would
             // return the same batches forever, and the rest of the list cannot be read.
-            var ended = kind == DiskListKind.Dropping || batch.Disks.IsEmpty;
-            var limit = kind is null or >= DiskListKind.Repaired ? MaxRowsOfOldDisks : Thresholds.MaxDiskRows;
+            var ended = kind == DiskState.Dropping || batch.Disks.IsEmpty;
+            var limit = kind >= DiskState.Repaired ? MaxRowsOfOldDisks : Thresholds.MaxDiskRows;
             if (ended || rows.Count > limit || !markers.Add(batch.Marker))
             {
                 return (Outcome.Ok, new DiskList(at, rows.DrainToImmutable(), !ended) { Cuts = cuts });

@@ -49,9 +49,9 @@ public static class DiskFigures
 
     private static IdcReading AddOmitted(IdcReading idc, DiskRecords disks)
     {
-        var dropping = CountOmitted(DiskListKind.Dropping, idc.Dropping);
-        var repaired = CountOmitted(DiskListKind.Repaired, idc.Repaired);
-        var dropped = CountOmitted(DiskListKind.Dropped, idc.Dropped);
+        var dropping = CountOmitted(DiskState.Dropping, idc.Dropping);
+        var repaired = CountOmitted(DiskState.Repaired, idc.Repaired);
+        var dropped = CountOmitted(DiskState.Dropped, idc.Dropped);
         return idc with
         {
             Total = idc.Total + dropping + repaired + dropped,
@@ -61,12 +61,11 @@ public static class DiskFigures
             Dropped = idc.Dropped + dropped,
         };
 
-        long CountOmitted(DiskListKind kind, long? counted)
+        long CountOmitted(DiskState kind, long? counted)
         {
-            var state = LabelNames.ToLabel(kind);
             return Math.Max(
                 0,
-                disks.Disks.Count(disk => disk.State == state && disk.Disk.Idc == idc.Idc) - (counted ?? 0)
+                disks.Disks.Count(disk => disk.State == kind && disk.Disk.Idc == idc.Idc) - (counted ?? 0)
             );
         }
     }

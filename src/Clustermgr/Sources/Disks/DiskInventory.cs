@@ -3,13 +3,13 @@ namespace Clustermgr.Analysis;
 /// <summary>One registered disk of a blobnode.</summary>
 /// <param name="State">normal, readonly, or that of <see cref="DiskRecord"/>.</param>
 /// <param name="IsSilent">Its host is registered and not live.</param>
-public sealed record ListedDisk(DiskReading Disk, string State, bool IsSilent)
+public sealed record ListedDisk(DiskReading Disk, DiskState State, bool IsSilent)
 {
     /// <summary>Whether it holds units that nobody moves.</summary>
-    public bool IsInUse => State is "normal" or "readonly";
+    public bool IsInUse => State is DiskState.Normal or DiskState.Readonly;
 
     /// <summary>Free chunks that a repair can use; null if it does not tell.</summary>
-    public long? UsableChunks => State == "normal" && !IsSilent ? Disk.UsableChunks : 0;
+    public long? UsableChunks => State == DiskState.Normal && !IsSilent ? Disk.UsableChunks : 0;
 }
 
 /// <summary>All disks of a cluster.</summary>
@@ -19,7 +19,7 @@ public sealed record DiskInventory(ImmutableArray<ListedDisk> Disks, HostChunks 
     /// <summary>False if there may be more disks that are broken, repaired or dropped.</summary>
     public bool IsComplete { get; init; } = true;
 
-    /// <param name="normal">Disks that are in no list of the snapshot, except for those that are being dropped.</param>
+    /// <param name=DiskState.Normal>Disks that are in no list of the snapshot, except for those that are being dropped.</param>
     public static DiskInventory Create(ClusterSnapshot snapshot, IEnumerable<DiskReading> normal, HostChunks hosts)
     {
         var others = snapshot.Disks.Disks.ToDictionary(record => record.Disk.Id);
@@ -32,8 +32,8 @@ public sealed record DiskInventory(ImmutableArray<ListedDisk> Disks, HostChunks 
                     .Select(disk => new ListedDisk(
                         disk,
                         others.TryGetValue(disk.Id, out var record) ? record.State
-                            : disk.Readonly ? "readonly"
-                            : "normal",
+                            : disk.Readonly ? DiskState.Readonly
+                            : DiskState.Normal,
                         silent.Contains(disk.Host)
                     )),
             ],

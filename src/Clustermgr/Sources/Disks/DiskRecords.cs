@@ -1,16 +1,5 @@
 namespace Clustermgr.Analysis;
 
-/// <summary>The lists that together contain the disks that are not normal, worst first, because the row limit cuts from
-/// the end.</summary>
-public enum DiskListKind
-{
-    Broken,
-    Repairing,
-    Dropping,
-    Repaired,
-    Dropped,
-}
-
 /// <summary>One list as one member answered it.</summary>
 public sealed record DiskList(DateTimeOffset ReadAt, ImmutableArray<DiskReading> Rows, bool Truncated)
 {
@@ -23,22 +12,22 @@ public sealed record DiskRecords
 {
     public static readonly DiskRecords None = new();
 
-    public ImmutableSortedDictionary<DiskListKind, DiskList> Lists { get; init; } =
-        ImmutableSortedDictionary<DiskListKind, DiskList>.Empty;
+    public ImmutableSortedDictionary<DiskState, DiskList> Lists { get; init; } =
+        ImmutableSortedDictionary<DiskState, DiskList>.Empty;
 
     /// <summary>By ascending id, one row a disk, at most <see cref="Thresholds.MaxDiskRows"/>.</summary>
     public ImmutableArray<DiskRecord> Disks { get; init; } = [];
 
     /// <summary>The first list of which disks may be missing: there were more than the limit, or it did not end. Null
     /// if none are missing.</summary>
-    public DiskListKind? FirstCut { get; init; }
+    public DiskState? FirstCut { get; init; }
 
     public bool Truncated => FirstCut is not null;
 
     /// <summary>When this exporter first saw a disk in a state. Kept while lists are stale, so that an outage does not
     /// reset it; removed when a list was read that does not contain the disk.</summary>
-    public ImmutableDictionary<(ulong Id, string State), DateTimeOffset> FirstSeen { get; init; } =
-        ImmutableDictionary<(ulong Id, string State), DateTimeOffset>.Empty;
+    public ImmutableDictionary<(ulong Id, DiskState State), DateTimeOffset> FirstSeen { get; init; } =
+        ImmutableDictionary<(ulong Id, DiskState State), DateTimeOffset>.Empty;
 
     /// <summary>For repaired disks, by id: whether a newer disk is registered at the same path of the same host. Disks
     /// of which that is not known are absent.</summary>
@@ -51,9 +40,9 @@ public sealed record DiskRecords
     /// <summary>When the newest list was read; null unless both the broken and the repairing disks are known, since an
     /// empty table would otherwise say that nothing is wrong.</summary>
     public DateTimeOffset? ReadAt =>
-        Has(DiskListKind.Broken) && Has(DiskListKind.Repairing) ? Lists.Values.Max(list => list.ReadAt) : null;
+        Has(DiskState.Broken) && Has(DiskState.Repairing) ? Lists.Values.Max(list => list.ReadAt) : null;
 
-    public bool Has(DiskListKind kind) => Lists.ContainsKey(kind);
+    public bool Has(DiskState kind) => Lists.ContainsKey(kind);
 
     /// <summary>Whether the units on a disk are to be read again: a volume that was being created when the disk was
     /// repaired or dropped can have one there afterwards.</summary>
@@ -66,24 +55,22 @@ public sealed record DiskRecords
     public string Describe(DiskRecord record) =>
         // The progress of the others has a table of its own.
         record.IsUnderWay
-            ? record.State
-        : Replaced.GetValueOrDefault(record.Disk.Id) ? $"{record.State}, replaced"
+            ? record.State.Name
+        : Replaced.GetValueOrDefault(record.Disk.Id) ? $"{record.State.Name}, replaced"
         : Progress.GetValueOrDefault(record.Disk.Id) is { } progress
-            ? $"{record.State}, {(progress.IsDone ? "empty" : $"{Pluralizer.Count(progress.Left, "unit")} left")}"
-        : record.IsRepaired ? $"{record.State}, not replaced"
-        : record.State;
+            ? $"{record.State.Name}, {(progress.IsDone ? "empty" : $"{Pluralizer.Count(progress.Left, "unit")} left")}"
+        : record.IsRepaired ? $"{record.State.Name}, not replaced"
+        : record.State.Name;
 
     /// <summary>
     /// Applies the lists of one round. Broken and repairing disks are applied together or not at all, so that a disk
     /// that moves between the two lists does not disappear.
     /// </summary>
-    public DiskRecords Apply(IReadOnlyDictionary<DiskListKind, DiskList> round, DateTimeOffset at)
+    public DiskRecords Apply(IReadOnlyDictionary<DiskState, DiskList> round, DateTimeOffset at)
     {
-        var both = round.ContainsKey(DiskListKind.Broken) && round.ContainsKey(DiskListKind.Repairing);
+        var both = round.ContainsKey(DiskState.Broken) && round.ContainsKey(DiskState.Repairing);
         return WithLists(
-            Lists.SetItems(
-                round.Where(list => both || list.Key is not (DiskListKind.Broken or DiskListKind.Repairing))
-            ),
+            Lists.SetItems(round.Where(list => both || list.Key is not (DiskState.Broken or DiskState.Repairing))),
             at
         );
     }
@@ -119,21 +106,21 @@ public sealed record DiskRecords
 
     /// <summary>Merges the lists. A disk in several lists (it moved between two requests, or is also dropping) gets the
     /// state that was read last; dropping is a flag, so any status takes precedence.</summary>
-    public DiskRecords WithLists(ImmutableSortedDictionary<DiskListKind, DiskList> lists, DateTimeOffset at)
+    public DiskRecords WithLists(ImmutableSortedDictionary<DiskState, DiskList> lists, DateTimeOffset at)
     {
-        var states = new SortedDictionary<ulong, (DiskReading Disk, DiskListKind Kind)>();
-        DiskListKind? cut = null;
+        var states = new SortedDictionary<ulong, (DiskReading Disk, DiskState Kind)>();
+        DiskState? cut = null;
         foreach (var (kind, list) in lists)
         {
             cut ??= list.Truncated ? kind : null;
             foreach (var disk in list.Rows)
             {
                 var seen = states.TryGetValue(disk.Id, out var other);
-                if (seen && kind == DiskListKind.Dropping)
+                if (seen && kind == DiskState.Dropping)
                 {
                     continue;
                 }
-                if (seen && other.Kind != DiskListKind.Dropping && lists[other.Kind].ReadAt > list.ReadAt)
+                if (seen && other.Kind != DiskState.Dropping && lists[other.Kind].ReadAt > list.ReadAt)
                 {
                     continue;
                 }
@@ -149,14 +136,11 @@ public sealed record DiskRecords
         [
             .. states.Values.Select(entry => new DiskRecord(
                 entry.Disk,
-                LabelNames.ToLabel(entry.Kind),
-                FirstSeen.TryGetValue((entry.Disk.Id, LabelNames.ToLabel(entry.Kind)), out var since) ? since : at
+                entry.Kind,
+                FirstSeen.TryGetValue((entry.Disk.Id, entry.Kind), out var since) ? since : at
             )),
         ];
-        var unread = Enum.GetValues<DiskListKind>()
-            .Where(kind => !lists.ContainsKey(kind))
-            .Select(LabelNames.ToLabel)
-            .ToHashSet();
+        var unread = DiskStates.Listed.Where(kind => !lists.ContainsKey(kind)).ToHashSet();
         var remembered = FirstSeen
             .Where(seen => unread.Contains(seen.Key.State))
             .Concat(disks.Select(disk => KeyValuePair.Create((disk.Disk.Id, disk.State), disk.Since)));
@@ -173,23 +157,23 @@ public sealed record DiskRecords
     }
 }
 
-/// <param name="State">broken, repairing, dropping, repaired or dropped.</param>
 /// <param name="Since">When this exporter first saw that state.</param>
-public sealed record DiskRecord(DiskReading Disk, string State, DateTimeOffset Since)
+public sealed record DiskRecord(DiskReading Disk, DiskState State, DateTimeOffset Since)
 {
-    public bool IsRepaired => State == LabelNames.ToLabel(DiskListKind.Repaired);
+    public bool IsRepaired => State == DiskState.Repaired;
 
-    public bool IsDropping => State == LabelNames.ToLabel(DiskListKind.Dropping);
+    public bool IsDropping => State == DiskState.Dropping;
 
     /// <summary>Whether its units are to move elsewhere: it waits for its repair or drop, or is in it.</summary>
-    public bool IsUnderWay => State is "broken" or "repairing" or "dropping";
+    public bool IsUnderWay => State is DiskState.Broken or DiskState.Repairing or DiskState.Dropping;
 
     /// <summary>When no volume can be under way any more that was to be placed there before its state
     /// changed.</summary>
     public DateTimeOffset SettledAt => Since + TimeSpan.FromMinutes(10);
 
     /// <summary>The task that empties it.</summary>
-    public string Task => State is "dropping" or "dropped" ? TaskReading.DiskDrop : TaskReading.DiskRepair;
+    public string Task =>
+        State is DiskState.Dropping or DiskState.Dropped ? TaskReading.DiskDrop : TaskReading.DiskRepair;
 }
 
 /// <summary>Number of disks that are not normal, from the leader's figures: a change means that the lists are to be

@@ -16,11 +16,11 @@ public static class DiskRequests
     /// <param name="marker">The marker of the previous batch; 0 for the first.</param>
     public static Task<Answer<DiskBatch>> ListDisksAsync(
         this ClustermgrClient client,
-        DiskListKind kind,
+        DiskState kind,
         ulong marker,
         CancellationToken ct
     ) =>
-        kind == DiskListKind.Dropping
+        kind == DiskState.Dropping
             ? client.AskAsync(Disks, client.Get<IDiskReads>().ListDroppingAsync, ct)
             : client.ListAsync(Disks, GetStatus(kind), marker, null, ct);
 
@@ -50,7 +50,7 @@ public static class DiskRequests
     /// <param name="kind">Null for the normal ones.</param>
     public static Task<Answer<DiskBatch>> ListShardnodeDisksAsync(
         this ClustermgrClient client,
-        DiskListKind? kind,
+        DiskState kind,
         ulong marker,
         CancellationToken ct
     ) =>
@@ -88,13 +88,13 @@ public static class DiskRequests
             ct
         );
 
-    private static int GetStatus(DiskListKind? kind) =>
+    private static int GetStatus(DiskState kind) =>
         kind switch
         {
-            DiskListKind.Broken => 2,
-            DiskListKind.Repairing => 3,
-            DiskListKind.Repaired => 4,
-            DiskListKind.Dropped => 5,
+            DiskState.Broken => 2,
+            DiskState.Repairing => 3,
+            DiskState.Repaired => 4,
+            DiskState.Dropped => 5,
             _ => Normal,
         };
 

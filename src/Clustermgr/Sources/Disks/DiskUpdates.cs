@@ -5,10 +5,7 @@ public static class DiskUpdates
 {
     /// <summary>Folds all lists of one round at once, so that a disk that moves between lists does not
     /// disappear.</summary>
-    public static ClusterSnapshot Apply(
-        this ClusterSnapshot before,
-        IReadOnlyDictionary<DiskListKind, DiskList> lists
-    ) =>
+    public static ClusterSnapshot Apply(this ClusterSnapshot before, IReadOnlyDictionary<DiskState, DiskList> lists) =>
         before with
         {
             Disks = before.Disks.Apply(lists, before.At).WithReplaced(before.HostChunks),

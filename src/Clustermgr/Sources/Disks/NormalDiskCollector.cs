@@ -73,7 +73,7 @@ public sealed class NormalDiskCollector(ClusterCollector cluster)
     /// they accept no writes either. Nothing is read before the dropping disks are known.</summary>
     private async Task<Answer<DiskBatch>> ListWritableDisksAsync(int member, ulong marker, CancellationToken ct)
     {
-        if (!cluster.State.Snapshot.Disks.Has(DiskListKind.Dropping))
+        if (!cluster.State.Snapshot.Disks.Has(DiskState.Dropping))
         {
             return default;
         }

@@ -24,9 +24,8 @@ internal sealed class ServiceSource : Source
     {
         var from = snapshot.At - (snapshot.Settings.StaleAfter * snapshot.Settings.ServiceInterval);
         var services = snapshot.Services.Services;
-        return snapshot.WithServices(
-            services.RemoveRange(services.Where(service => service.Value.ReadAt < from).Select(service => service.Key))
-        );
+        var stale = services.Where(service => service.Value.ReadAt < from).Select(service => service.Key).ToList();
+        return stale.Count == 0 ? snapshot : snapshot.WithServices(services.RemoveRange(stale));
     }
 
     /// <summary>The list of live blobnodes is older than the silence of disks, or than the end of a member that kept

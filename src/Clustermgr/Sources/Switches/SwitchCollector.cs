@@ -21,7 +21,9 @@ public sealed class SwitchCollector(ClusterCollector cluster)
     /// task be noticed some seconds later.</summary>
     private bool IsHealthy =>
         cluster.State.Snapshot.Members.All(member => member.Up)
-        && !cluster.State.Snapshot.Disks.Disks.Any(disk => disk.State is "broken" or "repairing" or "dropping");
+        && !cluster.State.Snapshot.Disks.Disks.Any(disk =>
+            disk.State is DiskState.Broken or DiskState.Repairing or DiskState.Dropping
+        );
 
     private bool CanSkip(SwitchRecord entry) =>
         cluster.State.Snapshot.LinearizableReadUp is true
@@ -44,9 +46,7 @@ public sealed class SwitchCollector(ClusterCollector cluster)
         var unset = snapshot
             .Switches.Where(entry =>
                 TaskSwitches.IsKnownUnset(entry, snapshot.Scheduler, cluster.Clock.Now)
-                && !cluster.State.Analysis.Conditions.Any(one =>
-                    one.State == ConditionState.Yes && one.Task == entry.Key
-                )
+                && !cluster.State.Analysis.Holding.Any(one => one.Subject.Task == entry.Key)
             )
             .Select(entry => entry.Key);
         IReadOnlyCollection<string> left = [.. TaskSwitches.Keys.Except(_skipped).Except(unset)];

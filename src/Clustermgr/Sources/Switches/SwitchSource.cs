@@ -19,6 +19,10 @@ internal sealed class SwitchSource : Source
     internal override ClusterSnapshot DropStale(ClusterSnapshot snapshot)
     {
         var from = snapshot.At - (snapshot.Settings.StaleAfter * snapshot.Settings.TaskInterval);
+        if (!snapshot.Switches.Any(entry => entry.ReadAt < from))
+        {
+            return snapshot;
+        }
         return snapshot with
         {
             Switches =

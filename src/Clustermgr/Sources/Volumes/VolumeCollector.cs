@@ -82,7 +82,9 @@ public sealed class VolumeCollector(ClusterCollector cluster)
                         Value = batch.CountMissing(
                             cluster.State.Snapshot.Services.SilentBlobnodes,
                             cluster
-                                .State.Snapshot.Disks.Disks.Where(disk => disk.State is "broken" or "repairing")
+                                .State.Snapshot.Disks.Disks.Where(disk =>
+                                    disk.State is DiskState.Broken or DiskState.Repairing
+                                )
                                 .Select(disk => disk.Disk.Id)
                                 .ToHashSet()
                         ),

@@ -18,7 +18,9 @@ internal sealed record DiskListOptions(
                 (Idcs.IsEmpty || Idcs.Contains(one.Disk.Idc))
                 && (Hosts.IsEmpty || Hosts.Any(host => RemovalImpact.IsHost(one.Disk.Host, host)))
                 && (
-                    States.IsEmpty || States.Contains(one.IsSilent ? "silent" : one.State) || States.Contains(one.State)
+                    States.IsEmpty
+                    || States.Contains(one.IsSilent ? "silent" : one.State.Name)
+                    || States.Contains(one.State.Name)
                 )
             ),
         ];

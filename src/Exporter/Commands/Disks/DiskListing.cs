@@ -47,7 +47,7 @@ internal sealed class DiskListing(string cluster, DiskInventory inventory, DiskL
                     yield return Row(
                         $"      {disk.Disk.Id} {disk.Disk.Path}",
                         "",
-                        disk.State,
+                        disk.State.Name,
                         DiskUse.Of([disk]),
                         average
                     );
@@ -100,7 +100,7 @@ internal sealed class DiskListing(string cluster, DiskInventory inventory, DiskL
     private static string DescribeStates(List<ListedDisk> disks)
     {
         var silent = disks.Where(one => one.IsSilent).Select(one => one.Disk.Host).Distinct().Count();
-        var states = disks.GroupBy(one => one.State).OrderByDescending(state => state.Count()).ToList();
+        var states = disks.GroupBy(one => one.State.Name).OrderByDescending(state => state.Count()).ToList();
         var words = states is [var only]
             ? only.Key
             : string.Join(", ", states.Select(state => $"{state.Count()} {state.Key}"));
@@ -151,7 +151,7 @@ internal sealed class ListedDiskDocument(ListedDisk listed)
     public string Rack => Disk.Rack;
     public string Host => Disk.Host;
     public string Path => Disk.Path;
-    public string State => listed.State;
+    public string State => listed.State.Name;
     public bool Silent => listed.IsSilent;
     public long? SizeBytes => Disk.Size;
     public long? UsedBytes => Disk.Used;

@@ -40,20 +40,26 @@ internal sealed record DiskReport(
                 $"replaced by disk {newer.Disk.Id}, which is there now: do not pull it"
             ),
             (_, null) => (null, "its units cannot be counted now"),
-            ("repaired", 0) => (
+            (DiskState.Repaired, 0) => (
                 true,
                 $"no unit of any volume is on it, and none will be; {beforeStart}, or put a new disk there"
             ),
-            ("dropped", 0) => (true, $"no unit of any volume is on it, and none will be; {beforeStart}"),
-            ("repaired" or "dropped", _) => (false, "volumes still have units on it, and nobody moves them"),
-            ("normal", 0) => (false, "no unit of any volume is on it, and new ones may be placed there: drop it first"),
-            ("broken" or "repairing", 0) => (
+            (DiskState.Dropped, 0) => (true, $"no unit of any volume is on it, and none will be; {beforeStart}"),
+            (DiskState.Repaired or DiskState.Dropped, _) => (
+                false,
+                "volumes still have units on it, and nobody moves them"
+            ),
+            (DiskState.Normal, 0) => (
+                false,
+                "no unit of any volume is on it, and new ones may be placed there: drop it first"
+            ),
+            (DiskState.Broken or DiskState.Repairing, 0) => (
                 true,
                 $"no unit of any volume is on it; {beforeStart}, or put a new disk there once it is repaired"
             ),
             (_, 0) => (true, $"no unit of any volume is on it; {beforeStart}"),
-            ("broken" or "repairing", _) => (false, "its repair has not ended"),
-            ("dropping", _) => (false, "its units are still being moved"),
+            (DiskState.Broken or DiskState.Repairing, _) => (false, "its repair has not ended"),
+            (DiskState.Dropping, _) => (false, "its units are still being moved"),
             _ => await JudgeRemovalAsync(),
         };
         return new(
@@ -64,7 +70,7 @@ internal sealed record DiskReport(
                 snapshot.ToWallClock(snapshot.Disks.Disks.FirstOrDefault(record => record.Disk.Id == id)?.Since)
             ),
             units,
-            progress is null || listed.State is "repaired" or "dropped"
+            progress is null || listed.State is DiskState.Repaired or DiskState.Dropped
                 ? ""
                 : ProgressFacts.DescribeOutlook(analysis, progress),
             mayBePulled,

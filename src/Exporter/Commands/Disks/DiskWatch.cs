@@ -61,7 +61,7 @@ internal sealed class DiskWatch(AdminSession session, ClusterView view, ulong di
         }
         if (progress is null)
         {
-            return $"disk {disk}: {record.State}; its units are not counted yet";
+            return $"disk {disk}: {record.State.Name}; its units are not counted yet";
         }
         var end = ProgressFacts.EstimateRemaining(analysis, progress) is { TotalDays: < 1 } left
             ? string.Create(CultureInfo.InvariantCulture, $", done at {analysis.Snapshot.WallClockAt + left:HH:mm} UTC")

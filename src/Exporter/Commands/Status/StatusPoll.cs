@@ -94,7 +94,7 @@ internal sealed class StatusPoll(
             var look = 1;
             look < MaxLooks
                 && (
-                    !Conditions.CanFind(collector.State.Analysis)
+                    !ConditionFinder.CanFind(collector.State.Analysis)
                     || Leadership.IsAnyInTransition(collector.State.Analysis)
                     || (look == 1 && ForeignMembers.DescribeDoubt(collector.State.Snapshot) is not null)
                 );

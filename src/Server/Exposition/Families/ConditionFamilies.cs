@@ -15,12 +15,9 @@ internal static class ConditionFamilies
                 + "All are absent before every member was polled.",
             analysis =>
                 analysis.Conditions.Where(one =>
-                    one.State != ConditionState.No
-                    || one.Member.Length > 0
-                    || Conditions.DeniedByName.Contains(one.Name)
+                    one.State != ConditionState.No || one.Subject.Member.Length > 0 || one.Kind.IsAlwaysExported
                 ),
-            (lines, one) =>
-                lines.Add((long)one.State, one.Name, one.Member, one.Peer, one.Host, one.Idc, one.Task, one.Disk)
+            (lines, one) => lines.Add((long)one.State, GetLabels(one))
         ),
         new(
             // A gauge: as an info, OpenMetrics would take it for a part of the family before.
@@ -34,27 +31,15 @@ internal static class ConditionFamilies
             (lines, seen) =>
             {
                 var analysis = seen.Whole ?? seen;
-                foreach (
-                    var one in analysis.Conditions.Where(one => one is { State: ConditionState.Yes, Text: not "" })
-                )
+                foreach (var one in analysis.Holding.Where(one => one.Text.Length > 0))
                 {
-                    lines.Add(
-                        true,
-                        one.Name,
-                        one.Member,
-                        one.Peer,
-                        one.Host,
-                        one.Idc,
-                        one.Task,
-                        one.Disk,
-                        analysis.Describe(one)
-                    );
+                    lines.Add(true, [.. GetLabels(one), analysis.Describe(one)]);
                 }
-                foreach (var (one, _, at) in analysis.NotKnownAnyMore.Where(past => past.Condition.Text.Length > 0))
+                foreach (var (one, _, at) in analysis.NoLongerKnown.Where(past => past.Condition.Text.Length > 0))
                 {
                     var time = analysis.Snapshot.ToWallClock(at).ToString("HH:mm", CultureInfo.InvariantCulture);
                     var text = $"{one.Text.TrimEnd()} This was so at {time} UTC; it may be over.";
-                    lines.Add(true, one.Name, one.Member, one.Peer, one.Host, one.Idc, one.Task, one.Disk, text);
+                    lines.Add(true, [.. GetLabels(one), text]);
                 }
             }
         ),
@@ -69,15 +54,14 @@ internal static class ConditionFamilies
             (lines, seen) =>
             {
                 var analysis = seen.Whole ?? seen;
-                var holding = analysis.Conditions.Where(one => one.State == ConditionState.Yes);
-                foreach (var one in holding.DistinctBy(one => (one.Name, one.Idc)))
+                foreach (var one in analysis.Holding.DistinctBy(one => (one.Kind.Name, one.Subject.Idc)))
                 {
                     var verbs = analysis
                         .FindIncident(one)
-                        ?.Advice.Select(step => CommandText.GetVerb(step, analysis.Snapshot, one.Idc));
+                        ?.Advice.Select(step => CommandText.GetVerb(step, analysis.Snapshot, one.Subject.Idc));
                     if (verbs?.OfType<string>().FirstOrDefault() is { } verb)
                     {
-                        lines.Add(true, one.Name, one.Idc, verb);
+                        lines.Add(true, one.Kind.Name, one.Subject.Idc, verb);
                     }
                 }
             }
@@ -110,4 +94,10 @@ internal static class ConditionFamilies
             }
         ),
     ];
+
+    private static string[] GetLabels(Condition condition)
+    {
+        var (member, peer, host, idc, task, disk) = condition.Subject;
+        return [condition.Kind.Name, member, peer, host, idc, task, disk];
+    }
 }

@@ -17,7 +17,7 @@ internal static class DiskFamilies
             (lines, record) =>
             {
                 var disk = record.Disk;
-                lines.Add(true, $"{disk.Id}", disk.Host, disk.Path, disk.Idc, disk.Rack, record.State);
+                lines.Add(true, $"{disk.Id}", disk.Host, disk.Path, disk.Idc, disk.Rack, record.State.Name);
             }
         ),
         Each(
@@ -58,7 +58,7 @@ internal static class DiskFamilies
                     analysis.Snapshot.Disks.Progress.GetValueOrDefault(disk.Id)?.Left,
                     $"{disk.Id}",
                     disk.Idc,
-                    state
+                    state.Name
                 );
             }
         ),

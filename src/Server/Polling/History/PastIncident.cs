@@ -24,8 +24,8 @@ internal sealed class IncidentMemory
             return;
         }
         var isSame = _last is { } last && now - last.To < ReturnsWithin;
-        // That hosts return is an effect of the incident before.
-        var isWorst = !isSame || (incident.Harm < _worst && incident.Cause != "hosts_return");
+
+        var isWorst = !isSame || (incident.Harm < _worst && !incident.IsRecovery);
         _worst = isWorst ? incident.Harm : _worst;
         _last = new(isWorst ? incident.Title : _last!.Title, isSame ? _last!.From : incident.Since, now);
     }

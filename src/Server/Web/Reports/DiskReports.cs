@@ -21,13 +21,13 @@ internal static class DiskReports
                 {
                     var state = snapshot.Disks.Describe(record);
                     return new ReportRow(
-                        $"{record.Disk.Id} {record.State}",
+                        $"{record.Disk.Id} {record.State.Name}",
                         [
                             ReportCell.Id(record.Disk.Id),
                             new(state)
                             {
                                 Html =
-                                    record.State == "broken"
+                                    record.State == DiskState.Broken
                                         ? Markup.From($"""<span class="bad">{state}</span>""")
                                         : null,
                             },

@@ -86,17 +86,16 @@ internal static class SummaryRows
     private static string Disks(ClusterAnalysis analysis)
     {
         var disks = analysis.Snapshot.Disks;
-        var kinds = Enum.GetValues<DiskListKind>();
+        var kinds = DiskStates.Listed;
         var unread = kinds.Where(kind => !disks.Has(kind)).Select(LabelNames.ToLabel).ToList();
         if (unread.Count == kinds.Length)
         {
             return NotKnown;
         }
         var states = kinds
-            .Select(LabelNames.ToLabel)
             .Select(state => (State: state, Disks: disks.Disks.Count(disk => disk.State == state)))
             .Where(entry => entry.Disks > 0)
-            .Select(entry => $"{Number(entry.Disks)} {entry.State}");
+            .Select(entry => $"{Number(entry.Disks)} {entry.State.Name}");
         var more = disks.Truncated ? " or more" : "";
         var silent = ClusterFacts.Disks(analysis, idc => idc.Silent) is > 0 and { } count
             ? $"{count} without heartbeat; "

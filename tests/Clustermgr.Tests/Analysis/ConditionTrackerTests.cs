@@ -1,14 +1,14 @@
 namespace Clustermgr.Tests.Analysis;
 
 /// <summary>Since when a condition holds, although it is not decided with every answer.</summary>
-public sealed class ConditionMemoryTests
+public sealed class ConditionTrackerTests
 {
-    private static readonly Condition Down = new("member_down", ConditionState.Yes) { Member = "c" };
+    private static readonly Condition Down = new(ConditionKind.MemberDown, new(Member: "c"), ConditionState.Yes);
 
     [Fact]
-    public void WhatHoldsAfterAPollIsRememberedWithoutAnybodyLooking()
+    public void WhatHoldsAfterAPollIsRememberedWithoutAReader()
     {
-        var analysis = Play(look: false, (5.1, Outcome.Refused), (10.1, Outcome.Refused), (15.1, Outcome.Refused));
+        var analysis = Play(isRead: false, (5.1, Outcome.Refused), (10.1, Outcome.Refused), (15.1, Outcome.Refused));
 
         Assert.Equal(Cluster.Start.AddSeconds(5.1), analysis.GetBegin(Down));
     }
@@ -17,7 +17,7 @@ public sealed class ConditionMemoryTests
     public void ItBeginsAgainAfterAPollInWhichItDidNotHold()
     {
         var analysis = Play(
-            look: false,
+            isRead: false,
             (5, Outcome.Refused),
             (10, Outcome.Ok),
             (15, Outcome.Refused),
@@ -28,26 +28,28 @@ public sealed class ConditionMemoryTests
     }
 
     [Theory]
-    [InlineData(true, 5.1)]
-    [InlineData(false, 5.2)]
-    public void WithinASecondOnlyWhatWasShownIsRemembered(bool look, double began)
+    [InlineData(true)]
+    [InlineData(false)]
+    public void WhenItBeganDoesNotDependOnReaders(bool isRead)
     {
-        var analysis = Play(look, (5.1, Outcome.Refused), (5.2, Outcome.Refused), (10, Outcome.Refused));
+        var analysis = Play(isRead, (5.1, Outcome.Refused), (5.2, Outcome.Refused), (10, Outcome.Refused));
 
-        Assert.Equal(Cluster.Start.AddSeconds(began), analysis.GetBegin(Down));
+        Assert.Equal(Cluster.Start.AddSeconds(5.2), analysis.GetBegin(Down));
     }
 
-    private static ClusterAnalysis Play(bool look, params (double At, Outcome Outcome)[] answers)
+    private static ClusterAnalysis Play(bool isRead, params (double At, Outcome Outcome)[] answers)
     {
+        var tracker = new ConditionTracker();
         var analysis = ClusterAnalysis.FromSnapshot(Cluster.Healthy());
         foreach (var (at, outcome) in answers)
         {
-            analysis = analysis.Continue(
+            analysis = tracker.Advance(
+                analysis,
                 outcome == Outcome.Ok
                     ? analysis.Snapshot.Says(2, Cluster.Follower(3, 5, 1), at)
                     : analysis.Snapshot.Fails(2, outcome, at)
             );
-            if (look)
+            if (isRead)
             {
                 Assert.Equal(ConditionState.Yes, analysis.GetState(Down));
             }

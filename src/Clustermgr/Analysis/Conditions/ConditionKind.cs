@@ -1,0 +1,186 @@
+using System.Runtime.CompilerServices;
+using Role = Clustermgr.Analysis.ConditionRole;
+using Scope = Clustermgr.Analysis.ConditionScope;
+
+namespace Clustermgr.Analysis;
+
+/// <summary>Which part of a <see cref="Subject"/> a condition fills.</summary>
+public enum ConditionScope
+{
+    Cluster,
+    Member,
+    Peer,
+    Idc,
+    Disk,
+
+    /// <summary>A task switch, or an endpoint that is polled.</summary>
+    Task,
+
+    /// <summary>A service or node type in one IDC.</summary>
+    Service,
+}
+
+/// <summary>What a condition becomes when no cause explains it.</summary>
+public enum ConditionRole
+{
+    /// <summary>An incident of its own.</summary>
+    Symptom,
+
+    /// <summary>Part of the incident about clients.</summary>
+    ClientImpact,
+
+    /// <summary>Only an alert: it has no impact.</summary>
+    Informational,
+
+    /// <summary>Nothing: it is an input of rules.</summary>
+    Auxiliary,
+}
+
+/// <summary>The catalog of conditions. Each field has the name of its alert.</summary>
+public sealed class ConditionKind
+{
+    private static readonly Dictionary<string, ConditionKind> ByName = new(StringComparer.Ordinal);
+
+    // Quorum
+    public static readonly ConditionKind ClusterBlind = new(Scope.Cluster) { IsAlwaysExported = true };
+    public static readonly ConditionKind QuorumLost = new(Scope.Cluster) { IsAlwaysExported = true };
+    public static readonly ConditionKind NoLeader = new(Scope.Cluster) { IsAlwaysExported = true };
+    public static readonly ConditionKind NoQuorumMargin = new(Scope.Cluster) { IsAlwaysExported = true };
+    public static readonly ConditionKind TwoVoters = new(Scope.Cluster);
+    public static readonly ConditionKind TwoLeadersInOneTerm = new(Scope.Cluster) { IsAlwaysExported = true };
+    public static readonly ConditionKind LeaderDisagreement = new(Scope.Cluster) { IsAlwaysExported = true };
+    public static readonly ConditionKind VoterMismatch = new(Scope.Cluster, Role.Informational)
+    {
+        IsAlwaysExported = true,
+    };
+    public static readonly ConditionKind LeaderFlapping = new(Scope.Cluster) { IsDecidedByRule = true };
+    public static readonly ConditionKind TermChurn = new(Scope.Cluster) { IsDecidedByRule = true };
+
+    // Members and peers
+    public static readonly ConditionKind MemberDown = new(Scope.Member) { IsAlwaysExported = true };
+    public static readonly ConditionKind MemberHangs = new(Scope.Member);
+    public static readonly ConditionKind MemberForwarding = new(Scope.Member, Role.Informational);
+    public static readonly ConditionKind MemberAuthRefused = new(Scope.Member, Role.Informational);
+    public static readonly ConditionKind MemberIsolated = new(Scope.Member);
+    public static readonly ConditionKind ApplyStalled = new(Scope.Member);
+    public static readonly ConditionKind ReadOnlyMember = new(Scope.Member);
+    public static readonly ConditionKind MemberDiffers = new(Scope.Member);
+    public static readonly ConditionKind TransferStuck = new(Scope.Member);
+    public static readonly ConditionKind MemberUnwatched = new(Scope.Member) { IsDecidedByRule = true };
+    public static readonly ConditionKind CommitWentBack = new(Scope.Member) { IsDecidedByRule = true };
+    public static readonly ConditionKind HeartbeatsWait = new(Scope.Cluster, Role.Auxiliary);
+    public static readonly ConditionKind PeerNotReplicating = new(Scope.Peer);
+    public static readonly ConditionKind PeerSnapshot = new(Scope.Peer);
+    public static readonly ConditionKind LearnerStuck = new(Scope.Peer, Role.Informational);
+    public static readonly ConditionKind PeerAway = new(Scope.Peer, Role.Auxiliary);
+    public static readonly ConditionKind PeerLagging = new(Scope.Peer) { IsDecidedByRule = true };
+
+    // Clients and services
+    public static readonly ConditionKind ClientsCannotWrite = new(Scope.Cluster, Role.ClientImpact)
+    {
+        IsAlwaysExported = true,
+    };
+    public static readonly ConditionKind ClientsCannotRead = new(Scope.Cluster, Role.ClientImpact);
+    public static readonly ConditionKind ClientTurnedAway = new(Scope.Member, Role.Auxiliary)
+    {
+        IsAlwaysExported = true,
+    };
+    public static readonly ConditionKind ClientRefused = new(Scope.Member, Role.Auxiliary);
+    public static readonly ConditionKind CanaryCannotWrite = new(Scope.Cluster, Role.Auxiliary);
+    public static readonly ConditionKind CanaryProvesNothing = new(Scope.Cluster, Role.Informational);
+    public static readonly ConditionKind CanaryPathRefused = new(Scope.Cluster, Role.Informational);
+    public static readonly ConditionKind CodeModeNotLoaded = new(Scope.Cluster, Role.Informational);
+    public static readonly ConditionKind DeletionsFail = new(Scope.Cluster);
+    public static readonly ConditionKind ProxiesDown = new(Scope.Idc);
+    public static readonly ConditionKind ServiceOffline = new(Scope.Service);
+    public static readonly ConditionKind StaleData = new(Scope.Task, Role.Informational);
+
+    // Volumes and space
+    public static readonly ConditionKind NoAllocatableVolumes = new(Scope.Cluster);
+    public static readonly ConditionKind NoVolumes = new(Scope.Cluster);
+    public static readonly ConditionKind VolumesStuckUnlocking = new(Scope.Cluster);
+    public static readonly ConditionKind VolumeAtRisk = new(Scope.Cluster);
+    public static readonly ConditionKind VolumeOneLossLeft = new(Scope.Cluster);
+    public static readonly ConditionKind HostShortOfChunks = new(Scope.Cluster);
+    public static readonly ConditionKind WritableSpaceCritical = new(Scope.Cluster) { IsDecidedByRule = true };
+    public static readonly ConditionKind WritableSpaceRunway = new(Scope.Cluster) { IsDecidedByRule = true };
+    public static readonly ConditionKind IdcBottleneck = new(Scope.Idc) { IsDecidedByRule = true };
+    public static readonly ConditionKind NoSpareHost = new(Scope.Idc) { IsDecidedByRule = true };
+
+    // Disks
+    public static readonly ConditionKind DiskBroken = new(Scope.Cluster);
+    public static readonly ConditionKind DisksSilent = new(Scope.Service);
+    public static readonly ConditionKind DiskNotReplaced = new(Scope.Disk, Role.Informational);
+    public static readonly ConditionKind UnitsLeftBehind = new(Scope.Disk);
+    public static readonly ConditionKind NoSpareDisk = new(Scope.Idc, Role.Informational);
+    public static readonly ConditionKind RepairHasNoTarget = new(Scope.Idc);
+    public static readonly ConditionKind RepairLacksHost = new(Scope.Idc);
+    public static readonly ConditionKind RepairReserveLow = new(Scope.Idc);
+    public static readonly ConditionKind AnotherDiskBroken = new(Scope.Cluster) { IsDecidedByRule = true };
+    public static readonly ConditionKind BrokenInTwoIdcs = new(Scope.Cluster) { IsDecidedByRule = true };
+    public static readonly ConditionKind ExpiredSurge = new(Scope.Cluster) { IsDecidedByRule = true };
+
+    // Tasks
+    public static readonly ConditionKind SchedulerLeaderDown = new(Scope.Cluster);
+    public static readonly ConditionKind SchedulerAuthRefused = new(Scope.Cluster, Role.Informational);
+    public static readonly ConditionKind RepairStalled = new(Scope.Cluster);
+    public static readonly ConditionKind DropStalled = new(Scope.Cluster);
+    public static readonly ConditionKind RepairOffWithBrokenDisks = new(Scope.Task);
+    public static readonly ConditionKind TaskSwitchIneffective = new(Scope.Task, Role.Informational);
+    public static readonly ConditionKind TaskSwitchUnexpected = new(Scope.Task, Role.Informational);
+    public static readonly ConditionKind TaskSwitchOff = new(Scope.Task, Role.Informational);
+
+    private ConditionKind(Scope scope, Role role = Role.Symptom, [CallerMemberName] string alert = "")
+    {
+        (Name, Scope, Role) = (LabelNames.ToSnakeCase(alert), scope, role);
+        No = new(this, Subject.Cluster, ConditionState.No);
+        Unknown = new(this, Subject.Cluster, ConditionState.Unknown);
+        ByName.Add(Name, this);
+    }
+
+    public static IEnumerable<ConditionKind> All => ByName.Values;
+
+    /// <summary>As in series and the API: quorum_lost.</summary>
+    public string Name { get; }
+
+    public Scope Scope { get; }
+
+    public Role Role { get; }
+
+    /// <summary>Whether it is exported while it does not hold, so that an exporter with the better view overrules the
+    /// others. All other kinds are absent then.</summary>
+    public bool IsAlwaysExported { get; private init; }
+
+    /// <summary>Whether only an alerting rule decides it. Causes explain such alerts too.</summary>
+    public bool IsDecidedByRule { get; private init; }
+
+    internal Condition No { get; }
+
+    internal Condition Unknown { get; }
+
+    /// <returns>Null for a name that is not in the catalog, such as that of a site's own alert.</returns>
+    public static ConditionKind? Find(string name) => ByName.GetValueOrDefault(name);
+
+    internal Condition Yes(string text = "") => new(this, Subject.Cluster, ConditionState.Yes, text);
+
+    /// <param name="holds">Null if this exporter cannot tell.</param>
+    internal Condition Decide(bool? holds, Func<string> text) =>
+        holds switch
+        {
+            true => Yes(text()),
+            false => No,
+            null => Unknown,
+        };
+
+    /// <summary>One condition for each finding; without any, one about the cluster says so.</summary>
+    /// <param name="isKnown">False if there may be more findings.</param>
+    internal IEnumerable<Condition> DecideEach(bool isKnown, IEnumerable<Finding> findings) =>
+        findings
+            .Select(one => new Condition(this, one.Subject, ConditionState.Yes, one.Text))
+            .DefaultIfEmpty(isKnown ? No : Unknown);
+
+    public override string ToString() => Name;
+}
+
+/// <summary>A subject for which a condition holds.</summary>
+internal sealed record Finding(Subject Subject, string Text);
