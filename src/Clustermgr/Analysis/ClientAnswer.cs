@@ -53,16 +53,18 @@ public sealed record ClientAnswer(ClientCan Answer, WriteObstacle? Obstacle, Imm
         : this;
 
     /// <summary>yes, soon not, on and off, not in an IDC, not with a code mode, or no.</summary>
-    public string Word =>
+    public Message Word =>
         Answer switch
         {
-            ClientCan.Yes when Obstacle is not null => "soon not",
-            ClientCan.Sometimes when Obstacle == WriteObstacle.Proxies => $"not in {JoinedWhere}",
-            ClientCan.Sometimes when Obstacle == WriteObstacle.CodeModes => $"not with {JoinedWhere}",
-            ClientCan.Sometimes when Obstacle == WriteObstacle.Canary && !Where.IsEmpty => $"not through {JoinedWhere}",
-            ClientCan.Yes => "yes",
-            ClientCan.Sometimes => "on and off",
-            ClientCan.No => "no",
+            ClientCan.Yes when Obstacle is not null => Messages.SoonNot,
+            ClientCan.Sometimes when Obstacle == WriteObstacle.Proxies => Messages.NotIn(JoinedWhere),
+            ClientCan.Sometimes when Obstacle == WriteObstacle.CodeModes => Messages.NotWith(JoinedWhere),
+            ClientCan.Sometimes when Obstacle == WriteObstacle.Canary && !Where.IsEmpty => Messages.NotThrough(
+                JoinedWhere
+            ),
+            ClientCan.Yes => Messages.Yes,
+            ClientCan.Sometimes => Messages.OnAndOff,
+            ClientCan.No => Messages.No,
             _ => throw new ArgumentOutOfRangeException(nameof(Answer), Answer, null),
         };
 
@@ -71,29 +73,29 @@ public sealed record ClientAnswer(ClientCan Answer, WriteObstacle? Obstacle, Imm
 
     /// <summary>In words: the obstacle, or what a canary was answered if none is known. Empty while clients can write,
     /// and will.</summary>
-    public string Reason => Conclusion.Length > 0 ? Conclusion : Errors;
+    public Message Reason => Conclusion ?? Message.Verbatim(Errors);
 
     /// <summary>What follows from the members' answers.</summary>
-    internal string Conclusion =>
+    internal Message? Conclusion =>
         Obstacle switch
         {
-            null or WriteObstacle.Canary => "",
-            WriteObstacle.NoQuorum => "no leader reaches a quorum",
-            WriteObstacle.Hangs => $"{JoinedWhere} hangs, and keeps the heartbeats of live hosts",
-            WriteObstacle.Vanished => $"{JoinedWhere} has vanished, and the heartbeats of live hosts wait for it",
-            WriteObstacle.CutOff => $"{JoinedWhere} is cut off from the other members",
-            WriteObstacle.Removed => $"{JoinedWhere} was removed, and its process still runs",
-            WriteObstacle.Hosts => Where.IsEmpty
-                ? "too few hosts have free chunks"
-                : $"too few live hosts in {JoinedWhere}",
-            WriteObstacle.Returning => "the hosts are back, and counted within 5 minutes",
-            WriteObstacle.Space => "the disks are full",
-            WriteObstacle.ReadOnlyDisks => "every disk is read-only",
-            WriteObstacle.NoVolume => "there is no volume that can be written",
-            WriteObstacle.Volumes => $"no volume can be allocated without the silent disks in {JoinedWhere}",
-            WriteObstacle.CodeModes => "the proxies have no volume to write to",
-            WriteObstacle.Proxies => "all proxies are offline",
-            WriteObstacle.ReadOnly => $"{JoinedWhere} {(Where.Length == 1 ? "is" : "are")} read-only",
+            null or WriteObstacle.Canary => null,
+            WriteObstacle.NoQuorum => Messages.NoQuorum,
+            WriteObstacle.Hangs => Messages.HungMemberBlocks(JoinedWhere),
+            WriteObstacle.Vanished => Messages.UnreachableMemberBlocks(JoinedWhere),
+            WriteObstacle.CutOff => Messages.PartitionedFromMembers(JoinedWhere),
+            WriteObstacle.Removed => Messages.RemovedProcessRuns(JoinedWhere),
+            WriteObstacle.Hosts => Where.IsEmpty ? Messages.TooFewFreeHosts : Messages.TooFewLiveHosts(JoinedWhere),
+            WriteObstacle.Returning => Messages.HostsCountedSoon,
+            WriteObstacle.Space => Messages.DisksFull,
+            WriteObstacle.ReadOnlyDisks => Messages.AllDisksReadOnly,
+            WriteObstacle.NoVolume => Messages.NoWritableVolume,
+            WriteObstacle.Volumes => Messages.NoVolumeWithout(JoinedWhere),
+            WriteObstacle.CodeModes => Messages.ProxiesHaveNoVolume,
+            WriteObstacle.Proxies => Messages.AllProxiesOffline,
+            WriteObstacle.ReadOnly => Where.Length == 1
+                ? Messages.IsReadOnly(JoinedWhere)
+                : Messages.AreReadOnly(JoinedWhere),
             _ => throw new ArgumentOutOfRangeException(nameof(Obstacle), Obstacle, null),
         };
 
@@ -101,7 +103,7 @@ public sealed record ClientAnswer(ClientCan Answer, WriteObstacle? Obstacle, Imm
 
     /// <summary>All of it: "no: too few live hosts in z1; access:9500 answers: HTTP 500: Unexpected Error".</summary>
     public string Describe() =>
-        Obstacle is null ? Word
-        : Conclusion.Length == 0 || Errors.Length == 0 ? $"{Word}: {Reason}"
+        Obstacle is null ? $"{Word}"
+        : Conclusion is null || Errors.Length == 0 ? $"{Word}: {Reason}"
         : $"{Word}: {Conclusion}; {Errors}";
 }

@@ -124,8 +124,8 @@ internal sealed class IncidentDocument(Incident incident, ClusterAnalysis analys
             CommandText.GetCommand(advice, analysis.Snapshot)
         ));
 
-    public string Never => incident.Never;
-    public string FixedWhen => incident.FixedWhen;
+    public string Never => $"{incident.Never}";
+    public string FixedWhen => $"{incident.FixedWhen}";
     public string Since => JsonText.FormatTime(analysis.Snapshot.ToWallClock(incident.Since));
 
     /// <summary>Names of the conditions that follow from it.</summary>

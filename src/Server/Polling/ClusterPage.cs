@@ -26,7 +26,12 @@ internal sealed record ClusterPage(ClusterAnalysis Analysis, RenderFault? Fault 
     public ClusterVerdict Verdict => ClusterVerdict.FromPage(this);
 
     /// <summary>The verdict for people; before the first one it says so.</summary>
-    public string VerdictText => IsJudged ? Verdict.Text : "not polled yet";
+    public string VerdictText => IsJudged ? Verdict.Text : $"{Messages.NotPolledYet}";
+
+    public Message VerdictMessage =>
+        !IsJudged ? Messages.NotPolledYet
+        : Verdict.Text == $"{Messages.Healthy}" ? Messages.Healthy
+        : Message.Verbatim(Verdict.Text);
 
     /// <summary>How many alerts wake somebody, now or soon.</summary>
     public int Pages => Alerts.Count(alert => alert.Severity == Severity.Page);

@@ -35,7 +35,7 @@ internal sealed record ClusterVerdict(VerdictKind Kind, string Text)
                 rules.Alerts is { IsEmpty: false, Length: var distant }
                         ? $"nothing wrong now, {Pluralizer.Count(distant, "alert")} may follow"
                     : sidecar ? FormatNoFinding(analysis.Snapshot.Members.Length)
-                    : "healthy"
+                    : $"{Messages.Healthy}"
             );
         }
         if (worst is not null)

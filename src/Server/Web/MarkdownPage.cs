@@ -23,7 +23,7 @@ internal sealed partial class MarkdownPage(string file, string telemetryPath, Cl
     public Task ServeAsync(HttpContext context)
     {
         var query = context.Request.Query;
-        var isChinese = ChineseText.IsWanted(context) && file == PagePaths.RunbooksFile;
+        var isChinese = Language.Negotiate(context) == Language.Chinese && file == PagePaths.RunbooksFile;
         var wanted = query["cluster"].ToString();
         return Page(isChinese, wanted, query["member"].ToString()).WriteAsync(context);
     }
@@ -44,7 +44,7 @@ internal sealed partial class MarkdownPage(string file, string telemetryPath, Cl
                 "alerting.md" => "Alerting",
                 _ => "Metrics reference",
             },
-            Language = isChinese ? ChineseText.Language : "en",
+            Language = isChinese ? Language.Chinese : Language.English,
             Main = Markup.From($"{Links(isChinese, wanted, member)}{note}{Markup.FromHtml(html)}"),
             Class = file == PagePaths.RunbooksFile ? "runbooks entries" : "runbooks",
             Script = "runbooks.js",
@@ -65,7 +65,7 @@ internal sealed partial class MarkdownPage(string file, string telemetryPath, Cl
         }
         var (language, name, whole) = isChinese
             ? ("en", "English", "全部条目")
-            : (ChineseText.Language, "中文", "All entries");
+            : (Language.Chinese.Code, "中文", "All entries");
         var other = $"runbooks.md?lang={language}&{query}&member={Uri.EscapeDataString(member)}";
         return Markup.From(
             $"""

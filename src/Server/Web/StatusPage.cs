@@ -141,7 +141,7 @@ internal sealed class StatusPage(
             Links = LinkList.Render(registry.Links, peers, null),
             Main = Markup.From(
                 $"""
-                <p class="up"><a href="./">All clusters</a></p>
+                <p class="up"><a href="./">{Messages.AllClusters}</a></p>
                 <h1 tabindex="-1">No cluster {Quoted.From(wanted)} is configured</h1>
                 {hint}
                 {(peers.IsEmpty ? null : Elsewhere(wanted))}

@@ -18,7 +18,7 @@ public sealed class AdviceTests
         var analysis = Play("30:00", "0:30 vanish 3; 25:00 host 1 off", "hosts=12 refresh=300");
 
         Assert.Equal("StartBlobnodes 10.1.0.1:8889", GetSteps(analysis, "hosts_down")[0]);
-        Assert.DoesNotContain("blobnode", Find(analysis, "member_vanished").Never, StringComparison.Ordinal);
+        Assert.DoesNotContain("blobnode", $"{Find(analysis, "member_vanished").Never}", StringComparison.Ordinal);
     }
 
     [Fact]

@@ -59,6 +59,9 @@ internal sealed record AlertIncident(string Name, string Lasts, string[] Raises,
     /// <summary>True if one step stands for several scrapes, so that their small number means nothing.</summary>
     public bool Condensed => StepSeconds > 30 && !Raises.Contains("ScrapeTooSlow");
 
+    /// <summary>The cause of which it is the example; "" for none.</summary>
+    public string Cause { get; init; } = "";
+
     public TimeSpan Length => IncidentRun.Time(Lasts);
 
     /// <summary>Figures of disks are computed every 10 s instead of every 300 s, so that incidents need not wait for

@@ -129,6 +129,7 @@ internal static class IncidentTable
             "step" => incident with { StepSeconds = Number() },
             "poll" => incident with { PollSeconds = Number() },
             "scan" => incident with { VolumeScan = TimeSpan.FromMinutes(1) },
+            "cause" => incident with { Cause = value },
             "canary" => incident with { Canary = true },
             "simulated" => incident with { Simulated = true },
             _ => throw new FormatException($"{incident.Name}: {setting}"),

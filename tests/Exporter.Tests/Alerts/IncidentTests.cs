@@ -3,45 +3,22 @@ namespace ClustermgrExporter.Tests.Alerts;
 /// <summary>What the program says of an incident: whom it hurts, what is broken and what to do.</summary>
 public sealed class IncidentTests
 {
-    /// <summary>For each cause an incident of which it is the cause.</summary>
-    public static TheoryData<string, string> Causes =>
-        new()
-        {
-            { "cluster_silent", "all-members-killed" },
-            { "election", "scenario-leader-lost" },
-            { "quorum_lost", "scenario-quorum-lost" },
-            { "member_hangs", "a-leader-hangs" },
-            { "member_vanished", "the-machine-of-a-member-vanishes-and-clients-cannot-write" },
-            { "member_cut_off", "a-follower-cut-off" },
-            { "member_removed", "a-removed-member-goes-on" },
-            { "member_read_only", "a-read-only-cluster-with-a-canary" },
-            { "hosts_return", "a-follower-hangs" },
-            { "idc_down", "the-blobnodes-of-two-idcs-are-dead-beside-a-canary" },
-            { "proxies_down", "a-client-has-no-proxy" },
-            { "kafka_away", "the-proxies-cannot-store-deletions" },
-            { "hosts_down", "scenario-host-lost" },
-            { "too_few_disks", "one-of-too-few-disks-breaks" },
-            { "drop_without_target", "a-drop-lacks-a-host" },
-            { "drop_waiting", "a-drop-waits-for-active-volumes" },
-            { "disks_full", "disks-are-full-soon-after-a-lost-quorum-here-and-not-elsewhere" },
-            { "access_fails", "the-access-service-is-dead" },
-            { "repair_off", "a-disk-breaks-and-repair-is-off" },
-            { "repair_without_target", "a-repair-lacks-a-host" },
-            { "scheduler_down", "the-scheduler-that-leads-is-down" },
-            { "repair_stalled", "repair-stands-still-by-its-jobs" },
-            { "disks_broken", "disks-break-in-two-idcs" },
-            { "member_down", "one-of-five-killed" },
-        };
+    /// <summary>The cause exporter_cut_off needs several clusters: <see cref="ClusterRegistryTests"/> plays it.</summary>
+    public static TheoryData<string> CauseNames =>
+        [.. Causes.All.Select(cause => cause.Name).Except(["exporter_cut_off"])];
 
     [Theory]
-    [MemberData(nameof(Causes))]
-    public void EachCauseHasATitleAndAdvice(string cause, string name)
+    [MemberData(nameof(CauseNames))]
+    public void EachCauseHasATitleAndAdvice(string cause)
     {
+        var example = Incidents.All.SingleOrDefault(incident => incident.Cause == cause);
+        Assert.True(example is not null, $"Add an incident with the setting cause={cause} to incidents.txt.");
+
         var story = new StringBuilder();
         var before = "";
         var found = new HashSet<string>();
         IncidentRun.Play(
-            Incidents.Named(name),
+            example,
             watch: (at, analysis) =>
             {
                 found.UnionWith(analysis.Incidents.Select(incident => incident.Cause));
@@ -49,10 +26,7 @@ public sealed class IncidentTests
                     analysis.Incidents,
                     incident => Assert.InRange(incident.Title.Length, 10, Incident.MaxTitle)
                 );
-                Assert.All(
-                    analysis.Incidents.Where(incident => incident.What.Length > 0).SelectMany(ListWords),
-                    AssertTranslated
-                );
+
                 var now = string.Concat(analysis.Incidents.Select(incident => Describe(incident, analysis)));
                 if (now != before)
                 {
@@ -151,22 +125,6 @@ public sealed class IncidentTests
         );
         return causes;
     }
-
-    /// <summary>A title that was shortened is translated up to its colon.</summary>
-    private static IEnumerable<string> ListWords(Incident incident) =>
-        [
-            incident.Title.Split(": ")[0],
-            incident.What,
-            incident.Never,
-            incident.FixedWhen,
-            .. incident.Advice.Select(step => $"{step}"),
-        ];
-
-    private static void AssertTranslated(string words) =>
-        Assert.True(
-            words.Length == 0 || !Ascii.IsValid(ClustermgrExporter.Web.Html.ChineseText.Translate($"<p>{words}</p>")),
-            $"zh.txt lacks: {words}"
-        );
 
     private static string Describe(Incident incident, ClusterAnalysis analysis)
     {

@@ -172,6 +172,13 @@ internal static class Incidents
         {
             Shape = options => scenario.Configure(options with { FirstLeader = null }),
             PollSeconds = scenario.RepeatEvery is null ? 15 : 5, // what comes once lasts for minutes
+            Cause = $"{scenario.Name}{often}" switch
+            {
+                "leader-lost" => "election",
+                "quorum-lost" => "quorum_lost",
+                "host-lost" => "hosts_down",
+                _ => "",
+            },
             VolumeScan = scenario.Name == "volume-at-risk" ? TimeSpan.FromMinutes(1) : TimeSpan.Zero,
         };
 

@@ -72,7 +72,7 @@ internal static class StorageConditions
                 () =>
                     (
                         DescribeFailing(writes!, "Writes")
-                        + (writes!.Conclusion.Length > 0 ? $"The members say: {writes.Conclusion}. " : "")
+                        + (writes!.Conclusion is not null ? $"The members say: {writes.Conclusion}. " : "")
                         + DescribeSilentHosts(snapshot, writes)
                     ).TrimEnd()
             ),

@@ -73,44 +73,53 @@ public sealed record Advice(Deed Deed, params ImmutableArray<string> Targets)
     /// out.</summary>
     public bool CanWait => Deed is Deed.FollowRepair or Deed.GiveUpHost;
 
-    private string Names =>
-        string.Join(", ", Targets.Take(MaxNames))
-        + (Targets.Length > MaxNames ? $" and {Targets.Length - MaxNames} more" : "");
+    /// <summary>What <see cref="Deed.Wait"/> waits for.</summary>
+    private Message? Reason { get; init; }
 
-    /// <summary>As a sentence: "Stop the process of cm-1."</summary>
-    public override string ToString() =>
+    private Message Names =>
+        Targets.Length > MaxNames
+            ? Messages.AndMore(string.Join(", ", Targets.Take(MaxNames)), Targets.Length - MaxNames)
+            : Reason ?? Message.Verbatim(string.Join(", ", Targets));
+
+    public static Advice Wait(Message reason) => new(Deed.Wait, $"{reason}") { Reason = reason };
+
+    public override string ToString() => $"{Sentence}";
+
+    // Without a default arm, an action that has no sentence fails the build.
+#pragma warning disable CS8524
+    /// <summary>"Stop the process of cm-1."</summary>
+    public Message Sentence =>
         Deed switch
         {
-            Deed.StopMember => $"Stop the process of {Names}.",
-            Deed.StartMember when Targets.IsEmpty => "If other members are down, start them.",
-            Deed.StartMember => $"Start {Names}.",
-            Deed.PowerMember => $"Bring back the machine of {Names}.",
-            Deed.ConnectMember =>
-                $"Mend the network between {Names}{(Targets.Length == 1 ? " and the other members" : "")}.",
-            Deed.ReachMember => $"Mend what keeps the exporter from {Names}.",
-            Deed.OpenMember when Targets.Length > 1 =>
-                $"Set readonly to false in the files of {Names}, and restart one after the other.",
-            Deed.OpenMember => $"Set readonly to false in the file of {Names}, and restart it.",
-            Deed.ConnectExporter => "Mend the exporter's own network.",
-            Deed.GiveSecret => $"Give the exporter the secret of {Names}.",
-            Deed.RestoreIdc => $"Check power and network in {Names}.",
-            Deed.StartBlobnodes when Targets.Length == 1 => $"Start blobnode {Names}, with all its disks mounted.",
-            Deed.StartBlobnodes => $"Start the blobnodes {Names}, with all their disks mounted.",
-            Deed.StartProxy => $"Start a proxy: {Names}. It needs Kafka.",
-            Deed.StartScheduler when Targets.IsEmpty => "Start the leading scheduler. It needs Kafka.",
-            Deed.StartScheduler => $"Start the scheduler {Names}. It needs Kafka.",
-            Deed.RestartScheduler => "Check that Kafka answers, and restart the leading scheduler.",
-            Deed.StartKafka => "Start the brokers of Kafka.",
-            Deed.EnableSwitch => $"Enable {Names}.",
-            Deed.DisableSwitch => $"Disable {Names}.",
-            Deed.AddDisks => $"Add disks in {Names}.",
-            Deed.AddHost => $"Add a blobnode in {Names}.",
-            Deed.FreeSpace => "Add disks, or delete data.",
-            Deed.RestartAccess => $"Restart the access service {Names}.",
-            Deed.Wait => $"Wait: {Names}.",
-            Deed.OpenDisks => $"Make read-only disks writable again, if they are healthy and shall stay: {Names}.",
-            Deed.FollowRepair => $"Follow the repair of disk {Targets[0]}, and replace it when it may be pulled.",
-            Deed.GiveUpHost => "Only if a host is lost for good: set its disks broken, so that they are repaired.",
-            _ => throw new ArgumentOutOfRangeException(nameof(Deed), Deed, null),
+            Deed.StopMember => Messages.StopMember(Names),
+            Deed.StartMember when Targets.IsEmpty => Messages.StartOtherMembers,
+            Deed.StartMember => Messages.StartMember(Names),
+            Deed.PowerMember => Messages.PowerMember(Names),
+            Deed.ConnectMember when Targets.Length == 1 => Messages.ConnectMember(Names),
+            Deed.ConnectMember => Messages.ConnectMembers(Names),
+            Deed.ReachMember => Messages.ReachMember(Names),
+            Deed.OpenMember when Targets.Length > 1 => Messages.OpenMembers(Names),
+            Deed.OpenMember => Messages.OpenMember(Names),
+            Deed.ConnectExporter => Messages.ConnectExporter,
+            Deed.GiveSecret => Messages.GiveSecret(Names),
+            Deed.RestoreIdc => Messages.RestoreIdc(Names),
+            Deed.StartBlobnodes when Targets.Length == 1 => Messages.StartBlobnode(Names),
+            Deed.StartBlobnodes => Messages.StartBlobnodes(Names),
+            Deed.StartProxy => Messages.StartProxy(Names),
+            Deed.StartScheduler when Targets.IsEmpty => Messages.StartLeadingScheduler,
+            Deed.StartScheduler => Messages.StartScheduler(Names),
+            Deed.RestartScheduler => Messages.RestartLeadingScheduler,
+            Deed.StartKafka => Messages.StartKafka,
+            Deed.EnableSwitch => Messages.Enable(Names),
+            Deed.DisableSwitch => Messages.Disable(Names),
+            Deed.AddDisks => Messages.AddDisks(Names),
+            Deed.AddHost => Messages.AddHost(Names),
+            Deed.FreeSpace => Messages.AddDisksOrDelete,
+            Deed.RestartAccess => Messages.RestartAccess(Names),
+            Deed.Wait => Messages.Wait(Names),
+            Deed.OpenDisks => Messages.OpenDisks(Names),
+            Deed.FollowRepair => Messages.FollowRepair(Names),
+            Deed.GiveUpHost => Messages.GiveUpHost,
         };
+#pragma warning restore CS8524
 }

@@ -14,16 +14,16 @@ internal sealed record Cause(
     public required Harm Harm { get; init; }
 
     /// <summary>The same in words.</summary>
-    public string Whom
+    public Message Whom
     {
         get =>
             field
             ?? Harm switch
             {
-                Harm.SomeClients => "Some clients are cut off",
-                Harm.ClientsSoon => "Writes fail soon",
-                Harm.LessRedundancy => "Less redundancy",
-                _ => "No harm yet",
+                Harm.SomeClients => Messages.SomeClientsAffected,
+                Harm.ClientsSoon => Messages.WritesAtRisk,
+                Harm.LessRedundancy => Messages.Degraded,
+                _ => Messages.NoImpactYet,
             };
         init;
     }
@@ -31,10 +31,10 @@ internal sealed record Cause(
     /// <summary>Why writes fail because of it.</summary>
     public ImmutableArray<WriteObstacle> Obstacles { get; init; } = [];
 
-    /// <summary>What would make it worse, after the word never; "" for nothing.</summary>
-    public string Never { get; init; } = "";
+    /// <summary>What would make it worse, after the word never; null for nothing.</summary>
+    public Message? Never { get; init; }
 
-    public required string FixedWhen { get; init; }
+    public required Message FixedWhen { get; init; }
 
     /// <summary>Whether disks and hosts only seem to be missing: data may not be at risk although volumes look
     /// so.</summary>
@@ -57,7 +57,7 @@ internal sealed record Cause(
 /// <summary>Something that is broken.</summary>
 /// <param name="What">A clause that follows a colon: "cm-1 hangs".</param>
 /// <param name="Advice">What to do, one after the other.</param>
-internal sealed record Fault(string What, params ImmutableArray<Advice> Advice)
+internal sealed record Fault(Message What, params ImmutableArray<Advice> Advice)
 {
     /// <summary>The members that it is about: conditions of others do not follow from it. Empty for all.</summary>
     public ImmutableArray<string> Members { get; init; } = [];

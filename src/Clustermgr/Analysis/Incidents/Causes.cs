@@ -46,8 +46,8 @@ internal static class Causes
         OfHeartbeats = [.. OfHosts, ServiceOffline],
         OfRepair = [DiskBroken, AnotherDiskBroken, BrokenInTwoIdcs, VolumeAtRisk, VolumeOneLossLeft];
 
-    private const string ServicesStay = "restart a blobnode, proxy, scheduler or access service: none would start",
-        ClientsWrite = "clients write again, and two members follow one leader";
+    private static readonly Message ServicesStay = Messages.NeverRestartServices,
+        ClientsWrite = Messages.FixedWritesAndQuorum;
 
     public static readonly ImmutableArray<Cause> All =
     [
@@ -58,15 +58,15 @@ internal static class Causes
         )
         {
             Harm = Harm.None,
-            Whom = "The exporter is blind",
+            Whom = Messages.TheExporterIsBlind,
             OnlySeems = true,
-            FixedWhen = "the clusters answer",
+            FixedWhen = Messages.FixedClustersAnswer,
         },
         new("cluster_silent", MemberCauses.FindRejectedSecret, [ClusterBlind, MemberAuthRefused])
         {
             Harm = Harm.None,
-            Whom = "Only monitoring is affected",
-            FixedWhen = "members answer, and follow one leader",
+            Whom = Messages.OnlyMonitoringIsAffected,
+            FixedWhen = Messages.FixedMembersAnswer,
         },
         new(
             "cluster_silent",
@@ -75,17 +75,17 @@ internal static class Causes
         )
         {
             Harm = Harm.ClientsSoon,
-            Whom = "Writes may fail soon",
+            Whom = Messages.WritesMayBeAtRisk,
             Obstacles = [WriteObstacle.NoQuorum, WriteObstacle.Canary],
             Never = ServicesStay,
-            FixedWhen = "members answer, and follow one leader",
+            FixedWhen = Messages.FixedMembersAnswer,
         },
         new("election", MemberCauses.FindElection, OfRaft)
         {
             Harm = Harm.None,
             Obstacles = [WriteObstacle.NoQuorum],
-            Never = "restart a member meanwhile",
-            FixedWhen = "a member leads",
+            Never = Messages.NeverRestartMember,
+            FixedWhen = Messages.FixedLeaderElected,
         },
         new(
             "quorum_lost",
@@ -105,7 +105,7 @@ internal static class Causes
             Harm = Harm.ClientsSoon,
             Obstacles = [WriteObstacle.NoQuorum, WriteObstacle.CutOff, WriteObstacle.Canary],
             Never = ServicesStay,
-            FixedWhen = "a majority of the members follows one leader",
+            FixedWhen = Messages.FixedQuorum,
         },
         new(
             "member_hangs",
@@ -116,7 +116,7 @@ internal static class Causes
             Harm = Harm.ClientsSoon,
             Obstacles = [WriteObstacle.Hangs, WriteObstacle.Canary],
             OnlySeems = true,
-            Never = "restart a blobnode, or set a disk broken: they are well",
+            Never = Messages.NeverTouchHealthyBlobnodes,
             FixedWhen = ClientsWrite,
         },
         new(
@@ -128,7 +128,7 @@ internal static class Causes
             Harm = Harm.LessRedundancy,
             Obstacles = [WriteObstacle.Vanished, WriteObstacle.Canary],
             OnlySeems = true,
-            Never = "restart a blobnode, or set a disk broken: they are back within 15 minutes by themselves",
+            Never = Messages.NeverTouchWaitingBlobnodes,
             FixedWhen = ClientsWrite,
         },
         new("member_cut_off", MemberCauses.FindCutOff, [.. OfClients, .. OfRaft, .. OfHeartbeats])
@@ -136,20 +136,20 @@ internal static class Causes
             Harm = Harm.ClientsSoon,
             Obstacles = [WriteObstacle.CutOff, WriteObstacle.Canary],
             OnlySeems = true,
-            Never = "restart another member, or a blobnode",
+            Never = Messages.NeverRestartMemberOrBlobnode,
             FixedWhen = ClientsWrite,
         },
         new("member_removed", MemberCauses.FindRemoved, [VoterMismatch, .. OfClients, .. OfRaft])
         {
             Harm = Harm.ClientsSoon,
             Obstacles = [WriteObstacle.Removed, WriteObstacle.Canary],
-            FixedWhen = "it does not answer any more; then take it out of all configurations",
+            FixedWhen = Messages.FixedMemberStopped,
         },
         new("member_read_only", MemberCauses.FindReadOnly, [ReadOnlyMember, .. OfClients])
         {
             Harm = Harm.None,
             Obstacles = [WriteObstacle.ReadOnly],
-            FixedWhen = "no member is read-only",
+            FixedWhen = Messages.FixedNoneReadOnly,
         },
         new("hosts_return", StorageCauses.FindReturningHosts, [SchedulerLeaderDown, .. OfClients, .. OfHeartbeats])
         {
@@ -157,7 +157,7 @@ internal static class Causes
             Obstacles = [WriteObstacle.Returning, WriteObstacle.Hosts, WriteObstacle.Volumes],
             IsRecovery = true,
             OnlySeems = true,
-            FixedWhen = "clients write again",
+            FixedWhen = Messages.FixedWrites,
         },
         new("idc_down", StorageCauses.FindDeadIdcs, [ProxiesDown, SchedulerLeaderDown, .. OfClients, .. OfHeartbeats])
         {
@@ -170,27 +170,27 @@ internal static class Causes
                 WriteObstacle.Proxies,
                 WriteObstacle.Canary,
             ],
-            Never = "set a disk broken while its host can come back: that cannot be undone",
-            FixedWhen = "its hosts send heartbeats; clients write within 6 minutes",
+            Never = Messages.NeverSetBrokenEarly,
+            FixedWhen = Messages.FixedIdcHeartbeats,
         },
         new("proxies_down", StorageCauses.FindIdcsWithoutProxy, [ProxiesDown, ServiceOffline, .. OfClients])
         {
             Harm = Harm.SomeClients,
             Obstacles = [WriteObstacle.Proxies, WriteObstacle.Canary],
-            FixedWhen = "a proxy there answers",
+            FixedWhen = Messages.FixedProxyAnswers,
         },
         new("kafka_away", StorageCauses.FindKafkaAway, [DeletionsFail])
         {
             Harm = Harm.LessRedundancy,
-            Never = "restart a proxy or a scheduler: none starts without Kafka",
-            FixedWhen = "deletions work",
+            Never = Messages.NeverRestartWithoutKafka,
+            FixedWhen = Messages.FixedDeletions,
         },
         new("hosts_down", StorageCauses.FindSilentHosts, [.. OfClients, .. OfHosts])
         {
             Harm = Harm.LessRedundancy,
             Obstacles = [WriteObstacle.Hosts, WriteObstacle.Volumes, WriteObstacle.CodeModes, WriteObstacle.Canary],
-            Never = "set a disk broken while its host can come back: that cannot be undone",
-            FixedWhen = "they send heartbeats; clients write within 6 minutes",
+            Never = Messages.NeverSetBrokenEarly,
+            FixedWhen = Messages.FixedHeartbeats,
         },
         new(
             "too_few_disks",
@@ -200,8 +200,8 @@ internal static class Causes
         {
             Harm = Harm.ClientsSoon,
             Obstacles = [WriteObstacle.Hosts, WriteObstacle.Volumes, WriteObstacle.CodeModes, WriteObstacle.Canary],
-            Never = "pull a disk that is broken or repairing",
-            FixedWhen = "clients write again",
+            Never = Messages.NeverPullBrokenDisk,
+            FixedWhen = Messages.FixedWrites,
         },
         new(
             "disks_full",
@@ -231,13 +231,13 @@ internal static class Causes
                 WriteObstacle.CodeModes,
                 WriteObstacle.Canary,
             ],
-            FixedWhen = "clients write again",
+            FixedWhen = Messages.FixedWrites,
         },
         new("access_fails", StorageCauses.FindFailingAccess, OfClients)
         {
             Harm = Harm.SomeClients,
             Obstacles = [WriteObstacle.Canary],
-            FixedWhen = "four writes and reads in a row work",
+            FixedWhen = Messages.FixedCanary,
         },
         new(
             "repair_off",
@@ -246,7 +246,7 @@ internal static class Causes
         )
         {
             Harm = Harm.LessRedundancy,
-            FixedWhen = "the disks are repaired",
+            FixedWhen = Messages.FixedDisksRepaired,
         },
         new(
             "repair_without_target",
@@ -255,8 +255,8 @@ internal static class Causes
         )
         {
             Harm = Harm.LessRedundancy,
-            Never = "pull a disk that is broken or repairing",
-            FixedWhen = "units leave the broken disks",
+            Never = Messages.NeverPullBrokenDisk,
+            FixedWhen = Messages.FixedRepairMoves,
         },
         new(
             "scheduler_down",
@@ -265,49 +265,49 @@ internal static class Causes
         )
         {
             Harm = Harm.LessRedundancy,
-            FixedWhen = "the scheduler answers",
+            FixedWhen = Messages.FixedSchedulerAnswers,
         },
         new("drop_without_target", RepairCauses.FindDropsWithoutTarget, [DropStalled])
         {
             Harm = Harm.ClientsSoon,
-            Whom = "Volumes may get locked",
-            FixedWhen = "disk_drop is enabled again, and units leave the disk",
+            Whom = Messages.VolumesMayGetLocked,
+            FixedWhen = Messages.FixedDropMoves,
         },
         new("drop_waiting", RepairCauses.FindWaitingDrops, [DropStalled])
         {
             Harm = Harm.None,
-            Whom = "No client impact",
-            Never = "pull a disk before it is empty",
-            FixedWhen = "units leave the disk",
+            Whom = Messages.NoClientImpact,
+            Never = Messages.NeverPullBeforeEmpty,
+            FixedWhen = Messages.FixedUnitsMove,
         },
         new("repair_stalled", RepairCauses.FindStalled, [RepairStalled, DropStalled, .. OfRepair])
         {
             Harm = Harm.LessRedundancy,
-            Never = "pull a disk that is broken or repairing",
-            FixedWhen = "units leave the disk",
+            Never = Messages.NeverPullBrokenDisk,
+            FixedWhen = Messages.FixedUnitsMove,
         },
         new("disks_broken", RepairCauses.FindBroken, OfRepair)
         {
             Harm = Harm.LessRedundancy,
-            Never = "pull a disk before its repair has ended",
-            FixedWhen = "they are repaired",
+            Never = Messages.NeverPullBeforeRepaired,
+            FixedWhen = Messages.FixedRepaired,
         },
         new("service_down", StorageCauses.FindOfflineServices, [ServiceOffline])
         {
             Harm = Harm.LessRedundancy,
-            FixedWhen = "it is live",
+            FixedWhen = Messages.FixedLive,
         },
         new("member_vanished", analysis => MemberCauses.FindVanished(analysis, blocksHeartbeats: false), OfRaft)
         {
             Harm = Harm.LessRedundancy,
-            Never = "restart another member meanwhile",
-            FixedWhen = "it answers, and follows the leader",
+            Never = Messages.NeverRestartAnotherMember,
+            FixedWhen = Messages.FixedMemberFollows,
         },
         new("member_down", MemberCauses.FindDown, OfRaft)
         {
             Harm = Harm.LessRedundancy,
-            Never = "restart another member meanwhile",
-            FixedWhen = "it answers, and follows the leader",
+            Never = Messages.NeverRestartAnotherMember,
+            FixedWhen = Messages.FixedMemberFollows,
         },
     ];
 }

@@ -23,24 +23,27 @@ public enum Harm
 /// <summary>One thing that is broken, with all that follows from it: what pages, commands and alerts say.</summary>
 /// <param name="Cause">As in the series and the API: member_hangs.</param>
 /// <param name="Subjects">What is broken: members, IDCs, disks; empty for the whole cluster.</param>
-/// <param name="Title">Whom it hurts, and why, in at most <see cref="MaxTitle"/> characters: "No client can write: cm-1
+/// <param name="Headline">Whom it hurts, and why, in at most <see cref="MaxTitle"/> characters: "No client can write: cm-1
 /// hangs".</param>
 /// <param name="Advice">What to do, one after the other.</param>
-/// <param name="Never">What would make it worse, after the word never; "" for nothing.</param>
+/// <param name="Never">What would make it worse, after the word never; null for nothing.</param>
 /// <param name="FixedWhen">How to see that it is over.</param>
 /// <param name="Since">When clients first felt it, or else when it was first seen.</param>
 public sealed record Incident(
     string Cause,
     ImmutableArray<string> Subjects,
     Harm Harm,
-    string Title,
+    Message Headline,
     ImmutableArray<Advice> Advice,
-    string Never,
-    string FixedWhen,
+    Message? Never,
+    Message? FixedWhen,
     DateTimeOffset Since
 )
 {
     public const int MaxTitle = 80;
+
+    /// <summary>The headline in English.</summary>
+    public string Title { get; } = $"{Headline}";
 
     /// <summary>The cause alone: "cm-1 hangs"; "" if the title is a condition's own text.</summary>
     public string What { get; init; } = "";

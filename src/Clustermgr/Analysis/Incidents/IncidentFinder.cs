@@ -64,7 +64,7 @@ internal static partial class IncidentFinder
         var (harm, whom) = DescribeHarm(clients.Writes, clients.Reads);
         if (explained.Exists(one => one.Kind == ConditionKind.VolumeAtRisk))
         {
-            (harm, whom) = (Harm.DataAtRisk, cause.OnlySeems ? "Data may be at risk" : "The next lost unit loses data");
+            (harm, whom) = (Harm.DataAtRisk, cause.OnlySeems ? Messages.DataMayBeAtRisk : Messages.NextLossLosesData);
         }
         if (harm >= Harm.ClientsSoon)
         {
@@ -78,14 +78,14 @@ internal static partial class IncidentFinder
             cause.Name,
             fault.Members.IsEmpty ? fault.Idcs : fault.Members,
             harm,
-            Cut(fault.What, $"{whom}: "),
+            CreateHeadline(whom, fault.What),
             fault.Advice,
             cause.Never,
             cause.FixedWhen,
             GetBegin(analysis, explained)
         )
         {
-            What = fault.What,
+            What = $"{fault.What}",
             IsRecovery = cause.IsRecovery,
             Explains = one => cause.IsExplained(fault, one),
         };
@@ -100,10 +100,10 @@ internal static partial class IncidentFinder
             kind.Name,
             [.. same.Select(one => one.Subject.Member + one.Subject.Idc).Where(subject => subject.Length > 0)],
             kind == ConditionKind.VolumeAtRisk ? Harm.DataAtRisk : Harm.LessRedundancy,
-            Cut(GetFirst(same[0].Text), end: others),
+            Message.Verbatim(Cut(GetFirst(same[0].Text), end: others)),
             [],
-            "",
-            "",
+            null,
+            null,
             GetBegin(analysis, same)
         )
         {
@@ -120,36 +120,36 @@ internal static partial class IncidentFinder
             "clients_hurt",
             [],
             harm,
-            Cut(why, $"{whom}: "),
+            CreateHeadline(whom, why),
             [],
-            "",
-            "clients write and read again",
+            null,
+            Messages.FixedWritesAndReads,
             analysis.GetBegin(ConditionKind.ClientsCannotWrite)
         )
         {
-            What = why,
+            What = $"{why}",
             Explains = one => one.Kind.Role == ConditionRole.ClientImpact,
         };
     }
 
     private static string GetFirst(string text) => text.Split(". ")[0].TrimEnd('.');
 
-    private static (Harm Harm, string Whom) DescribeHarm(ClientAnswer? writes, ClientAnswer? reads) =>
+    private static (Harm Harm, Message Whom) DescribeHarm(ClientAnswer? writes, ClientAnswer? reads) =>
         (writes?.Answer, reads?.Answer) switch
         {
-            (ClientCan.No, ClientCan.No) => (Harm.AllClients, "No client can write or read"),
-            (ClientCan.No, _) => (Harm.AllClients, "No client can write"),
-            (_, ClientCan.No) => (Harm.AllClients, "No client can read"),
+            (ClientCan.No, ClientCan.No) => (Harm.AllClients, Messages.NoClientCanWriteOrRead),
+            (ClientCan.No, _) => (Harm.AllClients, Messages.NoClientCanWrite),
+            (_, ClientCan.No) => (Harm.AllClients, Messages.NoClientCanRead),
             (ClientCan.Sometimes, ClientCan.Sometimes) => (
                 Harm.SomeClients,
                 writes!.Obstacle == WriteObstacle.Proxies
-                    ? $"No client in {string.Join(", ", writes.Where)} can write or read"
-                    : "Some clients can neither write nor read"
+                    ? Messages.NoClientIn(string.Join(", ", writes.Where))
+                    : Messages.SomeClientsCannotWriteOrRead
             ),
-            (ClientCan.Sometimes, _) => (Harm.SomeClients, "Some clients cannot write"),
-            (_, ClientCan.Sometimes) => (Harm.SomeClients, "Some clients cannot read"),
-            _ when writes?.Obstacle is not null => (Harm.ClientsSoon, "Writes fail soon"),
-            _ => (Harm.None, ""),
+            (ClientCan.Sometimes, _) => (Harm.SomeClients, Messages.SomeClientsCannotWrite),
+            (_, ClientCan.Sometimes) => (Harm.SomeClients, Messages.SomeClientsCannotRead),
+            _ when writes?.Obstacle is not null => (Harm.ClientsSoon, Messages.WritesAtRisk),
+            _ => (Harm.None, Messages.NoImpactYet),
         };
 
     /// <summary>When clients first felt it, or else when the first of it was seen.</summary>
@@ -158,6 +158,9 @@ internal static partial class IncidentFinder
         var felt = explained.FindAll(one => one.Kind.Role == ConditionRole.ClientImpact);
         return (felt.Count > 0 ? felt : explained).Select(analysis.GetBegin).DefaultIfEmpty(analysis.Snapshot.At).Min();
     }
+
+    private static Message CreateHeadline(Message impact, Message cause) =>
+        Messages.Headline(impact, cause).WithEnglish(Cut($"{cause}", $"{impact}: "));
 
     /// <summary>Shortens a title by clauses, and keeps what stands before and after them.</summary>
     private static string Cut(string clauses, string start = "", string end = "")

@@ -8,7 +8,7 @@ internal static class MemberCauses
 
     public static IEnumerable<Fault> FindCutOffExporter(ClusterAnalysis analysis) =>
         analysis.IsExporterCutOff && analysis.Snapshot.IsBlind
-            ? [new("most clusters fell silent together", new Advice(Deed.ConnectExporter))]
+            ? [new(Messages.MostClustersUnreachable, new Advice(Deed.ConnectExporter))]
             : [];
 
     /// <summary>Members that answer 403 are running.</summary>
@@ -16,12 +16,12 @@ internal static class MemberCauses
         Names(analysis, member => member.Outcome == Outcome.Auth) is var rejecting
         && analysis.Holds(ConditionKind.ClusterBlind)
         && rejecting.Length * 2 > analysis.Snapshot.Members.Length
-            ? [new("the members reject the exporter's secret", new Advice(Deed.GiveSecret, rejecting))]
+            ? [new(Messages.SecretRejected, new Advice(Deed.GiveSecret, rejecting))]
             : [];
 
     public static IEnumerable<Fault> FindSilentCluster(ClusterAnalysis analysis) =>
         analysis.Holds(ConditionKind.ClusterBlind) && !FindRejectedSecret(analysis).Any()
-            ? [new("no member answers", Revive(analysis, _ => true))]
+            ? [new(Messages.NoMemberAnswers, Revive(analysis, _ => true))]
             : [];
 
     public static IEnumerable<Fault> FindLostQuorum(ClusterAnalysis analysis)
@@ -31,19 +31,19 @@ internal static class MemberCauses
         var missing = Revive(analysis, member => !member.Up);
         if (IsAlone(analysis) && !IsElecting(analysis))
         {
-            return [new($"{snapshot.Members[0].Name} finds no majority", Rejoin(analysis))];
+            return [new(Messages.FindsNoMajority(snapshot.Members[0].Name), Rejoin(analysis))];
         }
         if (analysis.Holds(ConditionKind.QuorumLost) || (analysis.Holds(ConditionKind.NoLeader) && !CanElect(analysis)))
         {
             return
             [
                 missing.IsEmpty
-                    ? new("reads reach no quorum", new Advice(Deed.ConnectMember, Names(analysis)))
+                    ? new(Messages.ReadsReachNoQuorum, new Advice(Deed.ConnectMember, Names(analysis)))
                     : new(DescribeAnswering(up, snapshot.Members.Length), missing),
             ];
         }
         return analysis.Holds(ConditionKind.NoLeader) && !IsElecting(analysis)
-            ? [new("no member leads", [new(Deed.ConnectMember, Names(analysis, member => member.Up)), .. missing])]
+            ? [new(Messages.NoMemberLeads, [new(Deed.ConnectMember, Names(analysis, member => member.Up)), .. missing])]
             : [];
     }
 
@@ -52,8 +52,8 @@ internal static class MemberCauses
             ?
             [
                 new(
-                    "no member leads",
-                    [new(Deed.Wait, "an election takes up to 40 s"), .. IsAlone(analysis) ? Rejoin(analysis) : []]
+                    Messages.NoMemberLeads,
+                    [Advice.Wait(Messages.WaitForElection), .. IsAlone(analysis) ? Rejoin(analysis) : []]
                 ),
             ]
             : [];
@@ -74,17 +74,19 @@ internal static class MemberCauses
         // A member that takes all disks for silent has been without a leader for minutes.
         && !(IsAlone(analysis) && analysis.WritesByMember[0]?.Obstacle == WriteObstacle.CutOff);
 
-    private static string DescribeAnswering(int up, int all) =>
+    private static Message DescribeAnswering(int up, int all) =>
         up switch
         {
-            0 => "no member answers",
-            1 => $"only 1 of {all} members answers",
-            _ => $"only {up} of {all} members answer",
+            0 => Messages.NoMemberAnswers,
+            1 => Messages.OneMemberAnswers(all),
+            _ => Messages.FewMembersAnswer(up, all),
         };
 
     public static IEnumerable<Fault> FindHanging(ClusterAnalysis analysis) =>
         FindSilent(analysis, Silence.Hangs)
-            .Select(member => Of(analysis, member, $"{member.Name} hangs", Revive(analysis, other => other == member)));
+            .Select(member =>
+                Of(analysis, member, Messages.Hangs(member.Name), Revive(analysis, other => other == member))
+            );
 
     public static IEnumerable<Fault> FindVanished(ClusterAnalysis analysis, bool blocksHeartbeats) =>
         FindSilent(analysis, Silence.Vanished)
@@ -96,7 +98,7 @@ internal static class MemberCauses
                 Of(
                     analysis,
                     member,
-                    $"the machine of {member.Name} has vanished",
+                    Messages.MemberHostUnreachable(member.Name),
                     Revive(analysis, other => other == member)
                 )
             );
@@ -112,7 +114,7 @@ internal static class MemberCauses
                 Of(
                     analysis,
                     member.First,
-                    $"{member.Name} is cut off from the others",
+                    Messages.Partitioned(member.Name),
                     // Without the others, stopping it would cost the quorum.
                     analysis is { Leader.Up: true, QuorumMargin: >= 0 }
                         ?
@@ -129,12 +131,7 @@ internal static class MemberCauses
         analysis
             .Snapshot.Members.Where(member => ClusterFacts.IsRemoved(analysis.Leader, member))
             .Select(member =>
-                Of(
-                    analysis,
-                    member,
-                    $"{member.Name} was removed, and still runs",
-                    new Advice(Deed.StopMember, member.Name)
-                )
+                Of(analysis, member, Messages.RemovedAndRuns(member.Name), new Advice(Deed.StopMember, member.Name))
             );
 
     public static IEnumerable<Fault> FindReadOnly(ClusterAnalysis analysis) =>
@@ -142,16 +139,14 @@ internal static class MemberCauses
             ?
             [
                 new(
-                    $"{string.Join(", ", members)} {(members.Length == 1 ? "is" : "are")} read-only",
+                    members.Length == 1
+                        ? Messages.IsReadOnly(members[0])
+                        : Messages.AreReadOnly(string.Join(", ", members)),
                     analysis
                         .Snapshot.Members.Zip(analysis.SafeToRestart)
                         .All(one => one.Second is true || !members.Contains(one.First.Name))
                         ? [new(Deed.OpenMember, members)]
-                        :
-                        [
-                            .. Revive(analysis, member => !member.Up),
-                            new(Deed.Wait, "clearing readonly takes a restart, which is not safe yet"),
-                        ]
+                        : [.. Revive(analysis, member => !member.Up), Advice.Wait(Messages.WaitForSafeRestart)]
                 )
                 {
                     Members = members,
@@ -163,13 +158,13 @@ internal static class MemberCauses
         analysis
             .Snapshot.Members.Where(member => analysis.Holds(ConditionKind.MemberDown, new(Member: member.Name)))
             .Select(member =>
-                Of(analysis, member, $"{member.Name} is down", Revive(analysis, other => other == member))
+                Of(analysis, member, Messages.IsDown(member.Name), Revive(analysis, other => other == member))
             );
 
     private static Fault Of(
         ClusterAnalysis analysis,
         MemberRecord member,
-        string what,
+        Message what,
         params ImmutableArray<Advice> advice
     ) =>
         new(what, advice)

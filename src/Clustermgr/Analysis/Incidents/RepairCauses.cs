@@ -1,5 +1,3 @@
-using Clustermgr.Formatting;
-
 namespace Clustermgr.Analysis;
 
 /// <summary>What is broken about disks and their repair.</summary>
@@ -9,7 +7,7 @@ internal static class RepairCauses
         analysis
             .FindHolding(ConditionKind.RepairOffWithBrokenDisks)
             .Select(found => new Fault(
-                $"disks are broken, and {found.Subject.Task} is off",
+                Messages.RepairOff(found.Subject.Task),
                 new Advice(Deed.EnableSwitch, found.Subject.Task)
             )
             {
@@ -21,7 +19,7 @@ internal static class RepairCauses
         analysis
             .FindHolding(ConditionKind.RepairHasNoTarget)
             .Select(found =>
-                Of(analysis.Snapshot, found.Subject.Idc, "no free chunk for the units of broken disks", Deed.AddDisks)
+                Of(analysis.Snapshot, found.Subject.Idc, Messages.NoChunkForRepair(found.Subject.Idc), Deed.AddDisks)
             )
             .Concat(
                 analysis
@@ -30,7 +28,7 @@ internal static class RepairCauses
                         Of(
                             analysis.Snapshot,
                             found.Subject.Idc,
-                            "no host that can take the units of broken disks",
+                            Messages.NoHostForRepair(found.Subject.Idc),
                             Deed.AddHost
                         )
                     )
@@ -50,14 +48,14 @@ internal static class RepairCauses
                 Of(
                     snapshot,
                     idc.Idc,
-                    $"{idc.Available} of the {mode!.HostsPerIdc} disks that {mode.Name} needs",
+                    Messages.TooFewDisks(idc.Idc, idc.Available, mode!.HostsPerIdc, mode.Name),
                     Deed.AddDisks
                 )
                     is var fault
                 && snapshot.Disks.Disks.FirstOrDefault(disk => disk.IsUnderWay && disk.Disk.Idc == idc.Idc) is { } lost
                     ? fault with
                     {
-                        What = $"without disk {lost.Disk.Id}, {fault.What}",
+                        What = Messages.WithoutDisk(lost.Disk.Id, fault.What),
                     }
                     : fault
             );
@@ -83,7 +81,7 @@ internal static class RepairCauses
                 && snapshot.Disks.Disks.Any(disk => disk.IsDropping && disk.Disk.Idc == idc)
             )
             .Select(idc => new Fault(
-                $"{idc} has no room for the units of a disk that is dropped",
+                Messages.NoRoomForDrop(idc),
                 [
                     .. isOn ? (Advice[])[new(Deed.DisableSwitch, TaskReading.DiskDrop)] : [],
                     new(full.Contains(idc) ? Deed.AddDisks : Deed.AddHost, idc),
@@ -96,7 +94,7 @@ internal static class RepairCauses
             ?
             [
                 new(
-                    "the scheduler that leads is down, and nothing is repaired",
+                    Messages.SchedulerDown,
                     [
                         .. StorageCauses.StartKafkaFirst(analysis),
                         new(Deed.StartScheduler, [.. FindSchedulers(analysis.Snapshot)]),
@@ -114,21 +112,15 @@ internal static class RepairCauses
             .Where(disk => disk.WaitsForActiveVolumes)
             .Take(1)
             .Select(disk => new Fault(
-                $"the drop of disk {disk.Disk} waits for {Pluralizer.Count(disk.Left, "active volume")}",
-                new Advice(Deed.Wait, "units move once the proxies release their volumes")
+                disk.Left == 1 ? Messages.DropWaitsForOne(disk.Disk) : Messages.DropWaits(disk.Disk, disk.Left),
+                Advice.Wait(Messages.WaitForVolumeRelease)
             ));
 
     /// <summary>No scheduler starts without a quorum.</summary>
     public static IEnumerable<Fault> FindStalled(ClusterAnalysis analysis) =>
         (analysis.Holds(ConditionKind.RepairStalled) || analysis.Holds(ConditionKind.DropStalled))
         && analysis.Snapshot.LinearizableReadUp is true
-            ?
-            [
-                new(
-                    "a repair or drop stands still",
-                    [.. StorageCauses.StartKafkaFirst(analysis), new(Deed.RestartScheduler)]
-                ),
-            ]
+            ? [new(Messages.RepairStalled, [.. StorageCauses.StartKafkaFirst(analysis), new(Deed.RestartScheduler)])]
             : [];
 
     public static IEnumerable<Fault> FindBroken(ClusterAnalysis analysis)
@@ -141,10 +133,10 @@ internal static class RepairCauses
         return
         [
             new(
-                broken.Count == 1 ? $"disk {broken[0].Disk.Id} of {broken[0].Disk.Host.Split("://")[^1]} is broken"
-                    : broken.Count == 0 ? "disks are broken"
-                    : $"{broken.Count} disks are broken",
-                [new(Deed.Wait, "the scheduler repairs one disk at a time"), .. Follow(broken)]
+                broken.Count == 1 ? Messages.DiskBroken(broken[0].Disk.Id, broken[0].Disk.Host.Split("://")[^1])
+                    : broken.Count == 0 ? Messages.SomeDisksBroken
+                    : Messages.DisksBroken(broken.Count),
+                [Advice.Wait(Messages.WaitForRepair), .. Follow(broken)]
             ),
         ];
     }
@@ -155,7 +147,7 @@ internal static class RepairCauses
             ?.Offline.Select(instance => instance.Host.Split("://")[^1])
         ?? [];
 
-    private static Fault Of(ClusterSnapshot snapshot, string idc, string what, Deed deed)
+    private static Fault Of(ClusterSnapshot snapshot, string idc, Message what, Deed deed)
     {
         // Disks that are being dropped count as read-only too.
         ImmutableArray<string> closed =
@@ -170,7 +162,7 @@ internal static class RepairCauses
                 .Select(disk => $"{disk.Id}"),
         ];
         return new(
-            $"{idc} has {what}",
+            what,
             [
                 .. closed.IsEmpty ? [] : (Advice[])[new(Deed.OpenDisks, closed)],
                 new(deed, idc),

@@ -32,7 +32,7 @@ internal static class StorageCauses
         return
         [
             new(
-                $"all blobnodes in {string.Join(" and ", dead)} are silent",
+                Messages.IdcExpired(string.Join(" and ", dead)),
                 new Advice(Deed.RestoreIdc, dead),
                 new Advice(Deed.StartBlobnodes, [.. hosts.Select(host => GetName(host.Host))])
             )
@@ -64,7 +64,7 @@ internal static class StorageCauses
             .Select(idc =>
                 Of(
                     idc,
-                    $"all proxies in {idc} are down",
+                    Messages.ProxiesDown(idc),
                     [
                         .. StartKafkaFirst(analysis),
                         new(
@@ -93,8 +93,10 @@ internal static class StorageCauses
             .Select(idc =>
                 Of(
                     idc.Key,
-                    string.Join(", ", idc.Select(one => $"{one.Service} {GetName(one.Host)}"))
-                        + (idc.Count() == 1 ? " is down" : " are down"),
+                    string.Join(", ", idc.Select(one => $"{one.Service} {GetName(one.Host)}")) is var names
+                    && idc.Count() == 1
+                        ? Messages.IsDown(names)
+                        : Messages.AreDown(names),
                     [
                         .. StartKafkaFirst(analysis),
                         .. idc.Select(one => new Advice(
@@ -112,7 +114,7 @@ internal static class StorageCauses
 
     public static IEnumerable<Fault> FindKafkaAway(ClusterAnalysis analysis) =>
         analysis.Holds(ConditionKind.DeletionsFail)
-            ? [new("the proxies reach no Kafka, so nothing is deleted", new Advice(Deed.StartKafka))]
+            ? [new(Messages.KafkaUnreachable, new Advice(Deed.StartKafka))]
             : [];
 
     public static IEnumerable<Fault> FindSilentHosts(ClusterAnalysis analysis)
@@ -128,8 +130,8 @@ internal static class StorageCauses
             [
                 new(
                     silent.Count == 1
-                        ? $"blobnode {GetName(silent[0].Host)} is silent"
-                        : $"{silent.Count} blobnodes are silent",
+                        ? Messages.BlobnodeExpired(GetName(silent[0].Host))
+                        : Messages.BlobnodesExpired(silent.Count),
                     new Advice(Deed.StartBlobnodes, [.. silent.Select(host => GetName(host.Host))]),
                     new Advice(Deed.GiveUpHost, [.. silent.Select(host => GetName(host.Host))])
                 )
@@ -145,7 +147,7 @@ internal static class StorageCauses
     public static IEnumerable<Fault> FindReturningHosts(ClusterAnalysis analysis) =>
         analysis.Writes?.Obstacle == WriteObstacle.Returning
         || (analysis.AreHostsBack && analysis.Holds(ConditionKind.DisksSilent))
-            ? [new("hosts are back, and not counted yet", new Advice(Deed.Wait, "members count them within 5 minutes"))]
+            ? [new(Messages.HostsRecovering, Advice.Wait(Messages.WaitForRefresh))]
             : [];
 
     public static IEnumerable<Fault> FindFullDisks(ClusterAnalysis analysis) =>
@@ -168,7 +170,7 @@ internal static class StorageCauses
             :
             [
                 new(
-                    $"{failing[0].Access} answers with errors",
+                    Messages.AccessFails(failing[0].Access),
                     new Advice(
                         Deed.RestartAccess,
                         [.. failing.Select(canary => canary.Access).Distinct(StringComparer.Ordinal)]
@@ -177,7 +179,7 @@ internal static class StorageCauses
             ];
     }
 
-    private static Fault Of(string idc, string what, params ImmutableArray<Advice> advice) =>
+    private static Fault Of(string idc, Message what, params ImmutableArray<Advice> advice) =>
         new(what, advice) { Idcs = [idc] };
 
     /// <summary>host:port of a URL.</summary>

@@ -12,7 +12,11 @@ internal static class AlertItems
         foreach (var alert in alerts)
         {
             var severity = LabelNames.ToLabel(alert.Severity);
-            var label = alert.SeverityLabel.Length > 0 ? alert.SeverityLabel : severity;
+            var label =
+                alert.SeverityLabel.Length > 0 && alert.SeverityLabel != severity
+                    ? Message.Verbatim(alert.SeverityLabel)
+                : alert.Severity == Severity.Page ? Messages.Page
+                : Messages.Ticket;
             var style = alert.FiresAt is null ? severity : $"{severity} pending";
             var seen = alert.MayBeOlder ? "seen " : "";
             html.Add(
@@ -27,7 +31,7 @@ internal static class AlertItems
                         : null
                 )}
                 {(alert.FiresAt is { } at ? RenderPending(alert, at, page.Snapshot.WallClockAt) : null)}
-                <a class="runbook" href="{Runbook(page.Snapshot, alert)}">runbook<span
+                <a class="runbook" href="{Runbook(page.Snapshot, alert)}">{Messages.Runbook}<span
                 class="spoken"> of {alert.Name}</span></a>{(
                     CommandText.HasOwnFix(alert, page) ? RenderNextStep(alert, page.Snapshot) : null
                 )}
@@ -42,28 +46,25 @@ internal static class AlertItems
     /// <summary>Says when a pending alert begins to fire: "will page in 9 min".</summary>
     public static Markup RenderPending(Alert alert, DateTimeOffset at, DateTimeOffset now)
     {
-        if (alert.MayBeOlder)
-        {
-            // Prometheus may have watched it for longer.
-            return Markup.From(
-                $"""<span class="quiet">· may have {(alert.Severity == Severity.Page ? "paged" : "fired")} already</span>"""
-            );
-        }
+        var isPage = alert.Severity == Severity.Page;
         var left = at - now;
         var time =
-            left < TimeSpan.FromMinutes(1) ? "within a minute"
-            : left < TimeSpan.FromHours(2) ? $"in {Math.Round(left.TotalMinutes)} min"
-            : $"in {Math.Round(left.TotalHours)} h";
-        return Markup.From(
-            $"""<span class="quiet">· {(alert.Severity == Severity.Page ? "will page" : "will fire")} {time}</span>"""
-        );
+            left < TimeSpan.FromHours(2) ? $"{Math.Round(left.TotalMinutes)} min" : $"{Math.Round(left.TotalHours)} h";
+        var text =
+            // Prometheus may have watched it for longer.
+            alert.MayBeOlder
+                ? (isPage ? Messages.MayHavePaged : Messages.MayHaveFired)
+            : left < TimeSpan.FromMinutes(1) ? (isPage ? Messages.WillPageSoon : Messages.WillFireSoon)
+            : isPage ? Messages.WillPageIn(time)
+            : Messages.WillFireIn(time);
+        return Markup.From($"""<span class="quiet">{text}</span>""");
     }
 
     private static Markup RenderNextStep(Alert alert, ClusterSnapshot snapshot) =>
         Markup.From(
             $"""
             <span class="next"><code>{CommandText.GetNextStep(alert, snapshot)}</code>
-            <button type="button" class="hint copy-command">Copy</button></span>
+            <button type="button" class="hint copy-command">{Messages.Copy}</button></span>
             """
         );
 

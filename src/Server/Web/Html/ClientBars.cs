@@ -11,9 +11,9 @@ internal static class ClientBars
             ? Markup.From(
                 $"""
                 <dl class="clients panel" data-key="clients" aria-label="The last six hours">
-                {Row("Writes", samples, now, sample => sample.Writes)}{(
+                {Row(Messages.RecentWrites, samples, now, sample => sample.Writes)}{(
                     samples.Any(sample => sample.Reads is not null)
-                        ? Row("Reads", samples, now, sample => sample.Reads)
+                        ? Row(Messages.RecentReads, samples, now, sample => sample.Reads)
                         : null
                 )}</dl>
                 """
@@ -21,7 +21,7 @@ internal static class ClientBars
             : null;
 
     private static Markup Row(
-        string name,
+        Message name,
         ImmutableArray<Sample> samples,
         DateTimeOffset now,
         Func<Sample, ClientCan?> get
@@ -46,7 +46,7 @@ internal static class ClientBars
                 : $"failed in up to {DurationText.FormatRough(failed)} of the last six hours";
         return Markup.From(
             $"""
-            <div><dt>{name}, last 6 h</dt><dd>{Bar.Render(
+            <div><dt>{name}</dt><dd>{Bar.Render(
                 "bar",
                 [.. parts]
             )}<span class="spoken">{words}</span></dd></div>

@@ -14,7 +14,7 @@ internal static class DetailView
         return Markup.From(
             $"""
             <div class="detail" data-key="{name}" data-verdict="{GetVerdict(page)}">
-            {(alone ? null : Markup.From($"""<p class="up"><a href="./">All clusters</a></p>"""))}
+            {(alone ? null : Markup.From($"""<p class="up"><a href="./">{Messages.AllClusters}</a></p>"""))}
             <h1 tabindex="-1">{name}</h1>{ListRow.RenderLabels(analysis.Snapshot)}
             {Tools}
             {RenderAge(analysis.Snapshot)}
@@ -28,8 +28,8 @@ internal static class DetailView
     }
 
     /// <summary>Buttons that need the script.</summary>
-    private static readonly Markup Tools = Markup.FromHtml(
-        """<p class="tools hint"><button type="button" class="ticket-text">Copy as text</button></p>"""
+    private static readonly Markup Tools = Markup.From(
+        $"""<p class="tools hint"><button type="button" class="ticket-text">{Messages.CopyAsText}</button></p>"""
     );
 
     /// <summary>Shows the age of the page where scripts do not run; where they do, the header shows it.</summary>
@@ -48,31 +48,31 @@ internal static class DetailView
             $"""
             <div class="sections" data-key="sections">
             {Column("wide", Section(
-                    "Members",
+                    Messages.Members,
                     Table.Render(
-                        "What each member reports; lag in log entries, as the leader reports it",
+                        Messages.MembersCaption,
                         MemberReports.Members(analysis)
                     )
                 ))}
             {Column(
                 "major",
                 Section(
-                    "Disks",
+                    Messages.Disks,
                     DiskTables.ByIdc(analysis),
                     DiskTables.Progress(analysis),
                     DiskTables.NotNormal(analysis.Snapshot)
                 ),
-                Section("Task switches", TaskTables.Switches(analysis.Snapshot)),
-                Section("Events", Timeline.Render(history.Events(), history.Began)),
-                Section("Hosts", HostTable.Render(analysis.Snapshot, host))
+                Section(Messages.TaskSwitches, TaskTables.Switches(analysis.Snapshot)),
+                Section(Messages.Events, Timeline.Render(history.Events(), history.Began)),
+                Section(Messages.Hosts, HostTable.Render(analysis.Snapshot, host))
             )}
             {Column(
                 "minor",
                 range.Choice(analysis.Snapshot.Cluster),
-                Section("Space", SpacePlots.Gauges(analysis), SpacePlots.Render(samples)),
-                Section("Raft", RaftPlots.Render(samples)),
+                Section(Messages.Space, SpacePlots.Gauges(analysis), SpacePlots.Render(samples)),
+                Section(Message.Verbatim("Raft"), RaftPlots.Render(samples)),
                 Section(
-                    "Services and volumes",
+                    Messages.ServicesAndVolumes,
                     TaskTables.Services(analysis.Snapshot),
                     TaskTables.Volumes(analysis.Leader?.Reading?.Volumes),
                     VolumeScanTable.Render(analysis.Snapshot)
@@ -82,9 +82,9 @@ internal static class DetailView
                 analysis.Peers.IsEmpty
                     ? null
                     : Column("wide peers", Section(
-                            "Raft peers, as the leader sees them",
+                            Messages.RaftPeers,
                             Table.Render(
-                                "All members of the cluster, and their replication",
+                                Messages.PeersCaption,
                                 MemberReports.Peers(analysis)
                             )
                         ))
@@ -97,9 +97,12 @@ internal static class DetailView
     private static Markup Column(string size, params Markup[] sections) =>
         Markup.From($"""<div class="{size}" data-key="{size}">{sections}</div>""");
 
-    private static Markup Section(string title, params Markup?[] content)
+    private static Markup Section(Message title, params Markup?[] content)
     {
-        var id = string.Join('-', title.ToLowerInvariant().Split([' ', ','], StringSplitOptions.RemoveEmptyEntries));
+        var id = string.Join(
+            '-',
+            $"{title}".ToLowerInvariant().Split([' ', ','], StringSplitOptions.RemoveEmptyEntries)
+        );
         return Markup.From(
             $"""
 

@@ -29,7 +29,7 @@ internal static class DiskTables
     /// <summary>Null if there is nothing to show.</summary>
     public static Markup? Progress(ClusterAnalysis analysis) =>
         DiskReports.Progress(analysis) is { Rows.IsEmpty: false } table
-            ? Markup.From($"""<div data-key="progress">{Table.Render("Disks to repair or drop", table)}</div>""")
+            ? Markup.From($"""<div data-key="progress">{Table.Render(Messages.DisksToRepairOrDrop, table)}</div>""")
             : null;
 
     public static Markup NotNormal(ClusterSnapshot snapshot)
@@ -50,14 +50,16 @@ internal static class DiskTables
             );
         }
         var caption = disks.Truncated
-            ? $"The first {HtmlText.Count(disks.Disks.Length)} disks that are not normal; there are more"
-            : "Disks that are not normal";
+            ? Message.Verbatim(
+                $"The first {HtmlText.Count(disks.Disks.Length)} disks that are not normal; there are more"
+            )
+            : Messages.DisksThatAreNotNormal;
         return Markup.From(
             $"""
             <div data-key="list">{Table.Render(
                 caption,
                 DiskReports.NotNormal(snapshot)
-            )}<p class="none">Updated {TimeText.Ago(read)}.</p></div>
+            )}<p class="none">{Messages.Updated(TimeText.Ago(read))}</p></div>
             """
         );
     }
@@ -79,7 +81,7 @@ internal static class DiskTables
         return Markup.From(
             $"""
             <table class="idcs" data-key="{type}"><caption>{title}, by IDC</caption>
-            <thead class="spoken"><tr><th scope="col">IDC</th><th scope="col">Disks</th></tr></thead>
+            <thead class="spoken"><tr><th scope="col">IDC</th><th scope="col">{Messages.Disks}</th></tr></thead>
             <tbody>{space.Idcs.Select(idc =>
                 Markup.From(
                     $"""

@@ -16,8 +16,10 @@ internal static class HostTable
         var hosts = chunks.Hosts.Values.OrderByDescending(GetShare).ThenBy(host => host.Host, StringComparer.Ordinal);
         var caption =
             chunks.Hosts.Count > MaxHosts
-                ? $"The {MaxHosts} fullest of {HtmlText.Count(chunks.Hosts.Count)} hosts; disk list shows all"
-                : "The fullest first; a link shows its disks";
+                ? Message.Verbatim(
+                    $"The {MaxHosts} fullest of {HtmlText.Count(chunks.Hosts.Count)} hosts; disk list shows all"
+                )
+                : Messages.HostsCaption;
         var disks = chunks.Hosts.TryGetValue(chosen, out var one) ? Disks(one) : null;
         return Markup.From(
             $"""
@@ -25,18 +27,20 @@ internal static class HostTable
                 caption,
                 new(
                     "hosts",
-                    [new("Host"), new("IDC"), .. Columns, new("Writable disks", IsNumeric: true)],
+                    [ReportColumn.From(Messages.Host), new("IDC"), .. Columns, ReportColumn.From(Messages.WritableDisks, isNumeric: true)],
                     [.. hosts.Take(MaxHosts).Select(host => Row(snapshot, host))]
                 )
-            )}{disks}<p class="none">Updated {TimeText.Ago(
-                snapshot.ToWallClock(chunks.At)
-            )}.</p></div>
+            )}{disks}<p class="none">{Messages.Updated(TimeText.Ago(snapshot.ToWallClock(chunks.At)))}</p></div>
             """
         );
     }
 
     private static ImmutableArray<ReportColumn> Columns =>
-        [new("Chunks used", IsNumeric: true), new("Used", IsNumeric: true), new("Free", IsNumeric: true)];
+        [
+            ReportColumn.From(Messages.ChunksUsed, isNumeric: true),
+            ReportColumn.From(Messages.Used, isNumeric: true),
+            ReportColumn.From(Messages.Free, isNumeric: true),
+        ];
 
     private static ReportRow Row(ClusterSnapshot snapshot, HostSpace host) =>
         new(
@@ -59,10 +63,10 @@ internal static class HostTable
 
     private static Markup Disks(HostSpace host) =>
         Table.Render(
-            $"Disks of {host.Host}, the fullest first",
+            Message.Verbatim($"Disks of {host.Host}, the fullest first"),
             new(
                 "disks",
-                [new("Disk"), new("Path"), .. Columns],
+                [ReportColumn.From(Messages.Disk), ReportColumn.From(Messages.Path), .. Columns],
                 [
                     .. host
                         .Listed.OrderByDescending(disk => (double)disk.Used / Math.Max(1, disk.Used + disk.Free))

@@ -15,7 +15,8 @@ internal sealed class HtmlPage(string telemetryPath)
 
     public required Markup Main { get; init; }
 
-    public string Language { get; init; } = "en";
+    /// <summary>That of a document; null for the one that the request prefers.</summary>
+    public Language? Language { get; init; }
 
     /// <summary>Class of the main element.</summary>
     public string Class { get; init; } = "";
@@ -38,9 +39,9 @@ internal sealed class HtmlPage(string telemetryPath)
     {
         context.Response.Headers.ContentSecurityPolicy = Policy;
         context.Response.Headers["Referrer-Policy"] = "no-referrer";
-        // A document keeps its own language.
-        var isChinese = ChineseText.IsWanted(context) && (Refresh is not null || Language == ChineseText.Language);
-        var html = isChinese ? ChineseText.Translate($"{Render(ChineseText.Language)}") : $"{Render(Language)}";
+        var language = Language ?? Language.Negotiate(context);
+        var html = Render(language.Code).Render(language);
+
         return new StaticResponse("text/html; charset=utf-8", Encoding.UTF8.GetBytes(html))
         {
             Status = Status,
@@ -64,14 +65,14 @@ internal sealed class HtmlPage(string telemetryPath)
             {(Refresh is null ? null : PageRefresh.WithoutScript)}</head>
             <body>
             <header>
-            <a class="skip" href="#status">Skip to the content</a>
+            <a class="skip" href="#status">{Messages.SkipToTheContent}</a>
             <p><a href="./">clustermgr-exporter</a> {BuildVersion.Current.Version}</p>
             <nav aria-label="Pages"><ul>
-            <li><a href="./">Clusters</a></li>
-            <li><a href="runbooks">Runbooks</a></li>
-            <li><a href="alerting.md">Alerting</a></li>
-            <li><a href="metrics.md">Reference</a></li>
-            <li><a href=".{telemetryPath}">Metrics</a></li>
+            <li><a href="./">{Messages.Clusters}</a></li>
+            <li><a href="runbooks">{Messages.Runbooks}</a></li>
+            <li><a href="alerting.md">{Messages.Alerting}</a></li>
+            <li><a href="metrics.md">{Messages.Reference}</a></li>
+            <li><a href=".{telemetryPath}">{Messages.Metrics}</a></li>
             <li><a href="api/v1/openapi.yaml">API</a></li>
             {Links}</ul></nav>
             {(Refresh is null ? null : PageRefresh.Freshness)}

@@ -4,8 +4,8 @@ namespace ClustermgrExporter.Web.Html;
 /// blank.</summary>
 internal static class HtmlText
 {
-    public static readonly Markup Unknown = Markup.FromHtml(
-        """<span class="unknown"><span aria-hidden="true">–</span><span class="spoken">not known</span></span>"""
+    public static readonly Markup Unknown = Markup.From(
+        $"""<span class="unknown"><span aria-hidden="true">–</span><span class="spoken">{Messages.NotKnown}</span></span>"""
     );
 
     /// <summary>1,234; a minus as wide as a digit.</summary>
@@ -40,7 +40,7 @@ internal static class HtmlText
     public static Markup OrUnknown<T>(T? value, Func<T, Markup> shown)
         where T : struct => value is { } known ? shown(known) : Unknown;
 
-    public static Markup OrUnknown(string? text) => text is null ? Unknown : Markup.FromText(text);
+    public static Markup OrUnknown(Message? text) => text is null ? Unknown : Markup.FromText(text);
 
     /// <summary>A narrow screen breaks it before the port, not inside.</summary>
     public static Markup Address(string name) =>
@@ -53,6 +53,8 @@ internal static class HtmlText
         highlight ? Markup.From($"""<span class="odd">{value}</span>""") : value;
 
     public static Markup Highlight(string text) => Highlight(true, Markup.FromText(text));
+
+    public static Markup Highlight(Message text) => Highlight(true, Markup.FromText(text));
 
     public static Markup Quiet(string text) => Markup.From($"""<span class="quiet">{text}</span>""");
 }

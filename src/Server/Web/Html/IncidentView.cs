@@ -57,7 +57,7 @@ internal static class IncidentView
                 ' ',
                 incident.Subjects
             )}">
-            {Markup.FromHtml($"<{title}>")}{StateIcon.GetIcon(level)}<span>{incident.Title}</span>{Markup.FromHtml(
+            {Markup.FromHtml($"<{title}>")}{StateIcon.GetIcon(level)}<span>{incident.Headline}</span>{Markup.FromHtml(
                 $"</{title}>"
             )}
             <p class="since quiet">{TimeText.For(page.Snapshot.ToWallClock(incident.Since))}{DescribePage(
@@ -75,11 +75,11 @@ internal static class IncidentView
     private static Markup RenderAdvice(ClusterPage page, Incident incident) =>
         Markup.From(
             $"""
-            <div class="now"><h3>Do now</h3>
+            <div class="now"><h3>{Messages.DoNow}</h3>
             <ol>{incident.Advice.Select(advice =>
-                Markup.From($"<li>{advice.ToString()}{RenderCommand(page, advice)}</li>")
+                Markup.From($"<li>{advice.Sentence}{RenderCommand(page, advice)}</li>")
             )}</ol>
-            <dl>{Term("Never", incident.Never)}{Term("Fixed when", incident.FixedWhen)}</dl></div>
+            <dl>{Term(Messages.Never, incident.Never)}{Term(Messages.FixedWhen, incident.FixedWhen)}</dl></div>
             """
         );
 
@@ -87,21 +87,20 @@ internal static class IncidentView
         CommandText.GetCommand(advice, page.Snapshot) is { Length: > 0 } command
             ? Markup.From(
                 $"""
-                 <span class="next"><code>{command}</code> <button type="button" class="hint copy-command">Copy</button></span>
+                 <span class="next"><code>{command}</code> <button type="button" class="hint copy-command">{Messages.Copy}</button></span>
                 """
             )
             : null;
 
-    private static Markup? Term(string name, string text) =>
-        text.Length == 0 ? null : Markup.From($"<div><dt>{name}</dt><dd>{text}</dd></div>");
+    private static Markup? Term(Message name, Message? text) =>
+        text is null ? null : Markup.From($"<div><dt>{name}</dt><dd>{text}</dd></div>");
 
     private static Markup RenderExplained(ClusterPage page, ImmutableArray<Alert> explained) =>
         Markup.From(
             $"""
-            <details data-key="explained"><summary>{HtmlText.Count(
-                explained.Length,
-                "alert"
-            )} of it, with runbooks</summary>
+            <details data-key="explained"><summary>{(
+                explained.Length == 1 ? Messages.OneAlertOfIt : Messages.AlertsOfIt(HtmlText.Count(explained.Length))
+            )}</summary>
             <ul class="findings">{AlertItems.Render(page, explained)}</ul></details>
             """
         );

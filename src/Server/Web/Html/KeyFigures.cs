@@ -19,21 +19,18 @@ internal static class KeyFigures
         return Markup.From(
             $"""
             <dl class="essentials" data-key="essentials">
-            {Clients("Clients can write", analysis, analysis.Writes)}{(
-                analysis.Reads is { } answer ? Clients("Clients can read", analysis, answer) : null
+            {Clients(Messages.ClientsCanWrite, analysis, analysis.Writes)}{(
+                analysis.Reads is { } answer ? Clients(Messages.ClientsCanRead, analysis, answer) : null
             )}
             {Leader(ClusterFacts.Leader(analysis))}
-            {Tile("Members up", Markup.FromText($"{up} of {members}"), "", up < members)}
+            {Tile(Messages.MembersUp, Markup.FromText($"{up} of {members}"), null, up < members)}
             {Margin(analysis)}
-            {Tile("Quorum reads", HtmlText.OrUnknown(reads, up => up ? "ok" : "failing"), "", reads == false)}
+            {Tile(Messages.QuorumReads, HtmlText.OrUnknown(reads, up => up ? Markup.FromText("ok") : Markup.FromText(Messages.Failing)), null, reads == false)}
             {Tile(
-                "Broken disks",
+                Messages.BrokenDisks,
                 HtmlText.Count(broken),
-                silent is null
-                    ? null
-                    : HtmlText.Highlight(silent > 0, Markup.From($"{HtmlText.Count(silent)} silent (no heartbeat)")),
-                broken > 0
-            )}
+                silent is null ? null : Messages.ExpiredDisks(HtmlText.Count(silent)),
+                broken > 0, isDetailOdd: silent > 0)}
             {Switches(analysis.Snapshot)}
             {Writable(analysis, samples)}
             </dl>
@@ -44,20 +41,18 @@ internal static class KeyFigures
     /// <summary>Whether the margin is a problem. A margin of 0 is normal for a single member.</summary>
     public static bool IsMarginLow(int? margin, int members) => margin <= 0 && members > 1;
 
-    private static Markup Clients(string label, ClusterAnalysis analysis, ClientAnswer? answer) =>
+    private static Markup Clients(Message label, ClusterAnalysis analysis, ClientAnswer? answer) =>
         Tile(
             label,
             HtmlText.OrUnknown(answer?.Word),
             answer is { Obstacle: null, Tried: { } tried }
-                    ? Markup.From(
-                        $"tried {TimeText.Ago(analysis.Snapshot.ToWallClock(tried.At))} in {HtmlText.Count((long)tried.Took.TotalMilliseconds)} ms"
+                    ? Messages.Tried(
+                        TimeText.Ago(analysis.Snapshot.ToWallClock(tried.At)),
+                        HtmlText.Count((long)tried.Took.TotalMilliseconds)
                     )
                 : answer is { Failing.IsEmpty: false, LastWorkedAt: { } worked }
-                    ? Markup.From(
-                        $"{answer.Reason}; the last one worked {TimeText.Ago(analysis.Snapshot.ToWallClock(worked))}"
-                    )
-                : answer?.Reason is { Length: > 0 } reason ? Markup.FromText(reason)
-                : null,
+                    ? Messages.LastWorked(answer.Reason, TimeText.Ago(analysis.Snapshot.ToWallClock(worked)))
+                : answer?.Reason,
             answer?.Obstacle is not null
         );
 
@@ -65,25 +60,26 @@ internal static class KeyFigures
     {
         if (leader is null)
         {
-            return Tile("Leader", Markup.FromText("none known"), "", highlight: true);
+            return Tile(Message.Verbatim("Leader"), Markup.FromText(Messages.NoneKnown), null, highlight: true);
         }
-        var where = $"node {leader.NodeId}, term {leader.Term}";
+        var where = Messages.NodeAndTerm(leader.NodeId, leader.Term);
         var silent = leader.Answers == false;
         return Tile(
-            "Leader",
+            Message.Verbatim("Leader"),
             leader.Member is { } member ? HtmlText.Address(member) : Markup.FromText($"node {leader.NodeId}"),
-            silent ? $"{where}, does not answer" : where,
+            silent ? Messages.DoesNotAnswer(where) : where,
             silent
         );
     }
 
     private static Markup Margin(ClusterAnalysis analysis)
     {
-        var needed = analysis.Quorum is { } quorum ? $"{quorum} needed" : "quorum not known";
         return Tile(
-            "Spare members",
+            Messages.SpareMembers,
             HtmlText.Count(analysis.QuorumMargin),
-            analysis.Voters is { } voters ? $"{HtmlText.Count(voters, "voter")}, {needed}" : "",
+            analysis is not { Voters: { } voters, Quorum: { } quorum } ? null
+                : voters == 1 ? Messages.OneVoter(quorum)
+                : Messages.Voters(voters, quorum),
             IsMarginLow(analysis.QuorumMargin, analysis.Snapshot.Members.Length)
         );
     }
@@ -96,15 +92,15 @@ internal static class KeyFigures
             .ToList();
         if (states.TrueForAll(state => state == SwitchState.Unknown))
         {
-            return Tile("Switches on", HtmlText.Unknown, "", highlight: false);
+            return Tile(Messages.SwitchesOn, HtmlText.Unknown, null, highlight: false);
         }
         var rest = Enum.GetValues<SwitchState>()
             .Where(state => state != SwitchState.Enabled && states.Contains(state))
             .Select(state => $"{states.Count(other => other == state)} {LabelNames.ToLabel(state)}");
         return Tile(
-            "Switches on",
+            Messages.SwitchesOn,
             Markup.FromText($"{states.Count(state => state == SwitchState.Enabled)} of {states.Count}"),
-            string.Join(", ", rest),
+            Message.Verbatim(string.Join(", ", rest)),
             states.Contains(SwitchState.Ineffective)
         );
     }
@@ -113,16 +109,15 @@ internal static class KeyFigures
     {
         var space = analysis.Leader?.Reading?.Blobnodes;
         var share =
-            space is { Total: 0 } ? "no disk yet"
+            space is { Total: 0 } ? Message.Verbatim("no disk yet")
             : ClusterFacts.GetCapacity(analysis) is { } capacity && space?.Writable is { } writable
-                ? $"{HtmlText.Percent(writable, capacity)} of the {ByteSizeText.Format(capacity)} "
-                    + "that user data can fill"
-            : "";
+                ? Messages.WritableShare(HtmlText.Percent(writable, capacity), ByteSizeText.Format(capacity))
+            : Message.Verbatim("");
         var left = GetTimeLeft(analysis, samples);
         return Tile(
-            "Writable",
+            Messages.Writable,
             HtmlText.Bytes(space?.Writable),
-            left is { } time ? $"{share}; full in {FormatTimeLeft(time)} at the last hour's rate" : share,
+            left is { } time ? Messages.FullIn(share, FormatTimeLeft(time)) : share,
             space is { Writable: 0, Total: > 0 } || left < ShortTime
         );
     }
@@ -154,14 +149,11 @@ internal static class KeyFigures
         : left.TotalHours < 48 ? $"{(int)left.TotalHours} h"
         : $"{(int)left.TotalDays} days";
 
-    private static Markup Tile(string label, Markup value, string more, bool highlight) =>
-        Tile(label, value, more.Length > 0 ? Markup.FromText(more) : null, highlight);
-
-    private static Markup Tile(string label, Markup value, Markup? more, bool highlight) =>
+    private static Markup Tile(Message label, Markup value, Message? more, bool highlight, bool isDetailOdd = false) =>
         Markup.From(
             $"""
-            <div class="tile{(highlight ? " ill" : "")}" data-key="{label}"><dt>{label}</dt><dd><b>{value}</b>{(
-                more is null ? null : Markup.From($"<small>{more}</small>")
+            <div class="tile{(highlight ? " ill" : "")}" data-key="{label.ToString()}"><dt>{label}</dt><dd><b>{value}</b>{(
+                $"{more}".Length == 0 ? null : Markup.From($"<small>{HtmlText.Highlight(isDetailOdd, Markup.FromText(more!))}</small>")
             )}</dd></div>
             """
         );

@@ -28,25 +28,25 @@ internal static class ListRow
 
     public static readonly ListColumn Verdict = new(
         "verdict",
-        new("What is wrong"),
+        ReportColumn.From(Messages.WhatIsWrong),
         Descending: true,
         page => SortValue.From(page.Urgency)
     );
 
     public static readonly ImmutableArray<ListColumn> Columns =
     [
-        new("cluster", new("Cluster"), false, page => SortValue.From(page.Snapshot.Cluster)),
+        new("cluster", ReportColumn.From(Messages.Cluster), false, page => SortValue.From(page.Snapshot.Cluster)),
         Verdict,
         new(
             "writes",
-            new("Clients can write"),
+            ReportColumn.From(Messages.ClientsCanWrite),
             Descending: true,
             page => SortValue.From((int?)page.Analysis.Writes?.Answer)
         ),
         new("leader", new("Leader"), false, page => SortValue.From(GetLeaderName(ClusterFacts.Leader(page.Analysis)))),
         new(
             "members",
-            new("Members up", IsNumeric: true),
+            ReportColumn.From(Messages.MembersUp, isNumeric: true),
             Descending: false,
             page =>
             {
@@ -54,14 +54,24 @@ internal static class ListRow
                 return SortValue.From((double)up / members);
             }
         ),
-        new("margin", new("Spare members", IsNumeric: true), false, page => SortValue.From(page.Analysis.QuorumMargin)),
+        new(
+            "margin",
+            ReportColumn.From(Messages.SpareMembers, isNumeric: true),
+            false,
+            page => SortValue.From(page.Analysis.QuorumMargin)
+        ),
         new(
             "broken",
-            new("Broken disks", IsNumeric: true),
+            ReportColumn.From(Messages.BrokenDisks, isNumeric: true),
             Descending: true,
             page => SortValue.From(ClusterFacts.CountBroken(page.Analysis))
         ),
-        new("space", new("Writable space"), Descending: false, page => SortValue.From(WritableShare(page.Analysis))),
+        new(
+            "space",
+            ReportColumn.From(Messages.WritableSpace),
+            Descending: false,
+            page => SortValue.From(WritableShare(page.Analysis))
+        ),
     ];
 
     private static readonly ImmutableArray<ReportColumn> TableColumns = [.. Columns.Select(column => column.Column)];
@@ -108,7 +118,7 @@ internal static class ListRow
                 ? null
                 : Markup.From(
                     $"""
-                    <ul class="findings">{more.Select(incident => Markup.From($"<li>{incident.Title}</li>"))}{(
+                    <ul class="findings">{more.Select(incident => Markup.From($"<li>{incident.Headline}</li>"))}{(
                         page.Incidents.Length - 1 - more.Length is > 0 and var rest
                             ? Markup.From($"<li>and {rest} more</li>")
                             : null
@@ -174,7 +184,7 @@ internal static class ListRow
     {
         if (GetLeaderName(leader) is not { } name)
         {
-            return HtmlText.Highlight("none known");
+            return HtmlText.Highlight(Messages.NoneKnown);
         }
         return leader!.Answers == false
             ? Markup.From($"{HtmlText.Address(name)}{HtmlText.Highlight(", does not answer")}")

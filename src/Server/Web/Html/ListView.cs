@@ -3,12 +3,12 @@ namespace ClustermgrExporter.Web.Html;
 /// <summary>The list of clusters, of any length; a hundred per page unless all are requested.</summary>
 internal static class ListView
 {
-    private static readonly (StatusLevel Level, string Words)[] LevelTexts =
+    private static readonly (StatusLevel Level, Message Words)[] LevelTexts =
     [
-        (StatusLevel.Page, "urgent"),
-        (StatusLevel.Ticket, "to look at"),
-        (StatusLevel.Unknown, "not known"),
-        (StatusLevel.Good, "healthy"),
+        (StatusLevel.Page, Messages.Urgent),
+        (StatusLevel.Ticket, Messages.ToLookAt),
+        (StatusLevel.Unknown, Messages.NotKnown),
+        (StatusLevel.Good, Messages.Healthy),
     ];
 
     private const string NoCluster = "No cluster is configured yet";
@@ -38,9 +38,9 @@ internal static class ListView
         return Markup.From(
             $"""
             <div class="list" data-key="list">
-            <div class="head"><h1 tabindex="-1">Clusters</h1>{Summary(clusters)}</div>
+            <div class="head"><h1 tabindex="-1">{Messages.Clusters}</h1>{Summary(clusters)}</div>
             {Search(query, FormatCount(first, last, found.Length, clusters.Length))}
-            <table class="cards clusters" role="table"><caption class="spoken">Clusters</caption>
+            <table class="cards clusters" role="table"><caption class="spoken">{Messages.Clusters}</caption>
             <thead role="rowgroup"><tr role="row">{ListRow.Columns.Select(column => Head(query, column))}</tr></thead>
             <tbody role="rowgroup">{rows}</tbody></table>
             {(found.IsEmpty ? None(clusters, query) : null)}
@@ -63,7 +63,7 @@ internal static class ListView
             $"""
             <th scope="col" role="columnheader"{Table.Class(column.Column)}{sorted}><a href="{query.Address(
                 column
-            )}">{column.Column.Title}</a></th>
+            )}">{column.Column.Label}</a></th>
             """
         );
     }
@@ -72,9 +72,10 @@ internal static class ListView
     private static Markup None(ImmutableArray<ClusterPage> clusters, ListQuery query)
     {
         var reason =
-            clusters.IsEmpty ? $"{NoCluster}."
-            : query is { OnlyFindings: true, Text.Length: 0 } ? $"{Everyone(clusters.Length)} healthy."
-            : "No cluster matches.";
+            clusters.IsEmpty ? Message.Verbatim($"{NoCluster}.")
+            : query is { OnlyFindings: true, Text.Length: 0 }
+                ? Message.Verbatim($"{Everyone(clusters.Length)} healthy.")
+            : Messages.NoClusterMatches;
         return Markup.From($"""<p class="none">{reason}</p>""");
     }
 
@@ -123,14 +124,14 @@ internal static class ListView
         return Markup.From(
             $"""
             <form role="search" class="search" method="get" action="./">
-            <label for="q">Search clusters</label>
+            <label for="q">{Messages.SearchClusters}</label>
             <input id="q" name="q" type="search" value="{query.Text}" autocomplete="off" spellcheck="false"
             aria-describedby="shown" aria-keyshortcuts="/"><kbd class="hint" aria-hidden="true"
             title="press / to search">/</kbd>
             <span class="only"><input id="findings" name="findings" type="checkbox" value="1"{isChecked}><label
-            for="findings">Only those with findings</label></span>
+            for="findings">{Messages.OnlyThoseWithFindings}</label></span>
             {(query.Sort is { } sort ? Markup.From($"""<input type="hidden" name="sort" value="{sort}">""") : null)}
-            <button class="plain" type="submit">Show</button>
+            <button class="plain" type="submit">{Messages.Show}</button>
             <p id="shown" class="shown">{shown}</p>
             </form>
             """
@@ -140,12 +141,19 @@ internal static class ListView
     private static Markup Pages(ListQuery query, int page, int pages)
     {
         var previous =
-            page > 1 ? Markup.From($"""<a rel="prev" href="{query.Address(page - 1)}">Previous</a> """) : null;
-        var next = page < pages ? Markup.From($""" <a rel="next" href="{query.Address(page + 1)}">Next</a>""") : null;
+            page > 1
+                ? Markup.From($"""<a rel="prev" href="{query.Address(page - 1)}">{Messages.Previous}</a> """)
+                : null;
+        var next =
+            page < pages
+                ? Markup.From($""" <a rel="next" href="{query.Address(page + 1)}">{Messages.Next}</a>""")
+                : null;
         return Markup.From(
             $"""
             <nav class="pages" aria-label="Pages of the list">
-            <p>{previous}Page {page} of {pages}{next}, <a href="{query.Address(ListQuery.All)}">all on one page</a></p>
+            <p>{previous}Page {page} of {pages}{next}, <a href="{query.Address(
+                ListQuery.All
+            )}">{Messages.AllOnOnePage}</a></p>
             </nav>
             """
         );

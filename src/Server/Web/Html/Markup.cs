@@ -1,13 +1,18 @@
 using System.Runtime.CompilerServices;
 using System.Text.Encodings.Web;
+using System.Text.Unicode;
 
 namespace ClustermgrExporter.Web.Html;
 
 /// <summary>HTML from interpolated strings: their literal parts are markup; interpolated values are escaped, in content
-/// as well as in quoted attributes, unless they are markup themselves.</summary>
+/// as well as in quoted attributes, unless they are markup themselves. Messages are kept until the
+/// language is known.</summary>
 internal sealed class Markup
 {
+    private static readonly HtmlEncoder FormatEncoder = HtmlEncoder.Create(UnicodeRanges.All);
+
     private readonly StringBuilder _html = new();
+    private readonly List<(int Position, Message Message)> _messages = [];
 
     public static Markup From(AppendInterpolatedStringHandler html) => html.Markup;
 
@@ -22,6 +27,8 @@ internal sealed class Markup
     /// <summary>A text, escaped.</summary>
     public static Markup FromText(string text) => From($"{text}");
 
+    public static Markup FromText(Message text) => From($"{text}");
+
     /// <summary>The parts that are not null, one after the other.</summary>
     public static Markup Join(IEnumerable<Markup?> parts, string separator = "")
     {
@@ -32,7 +39,7 @@ internal sealed class Markup
             {
                 continue;
             }
-            if (markup._html.Length > 0)
+            if (markup._html.Length + markup._messages.Count > 0)
             {
                 markup._html.Append(HtmlEncoder.Default.Encode(separator));
             }
@@ -47,9 +54,39 @@ internal sealed class Markup
     // the handler has already written to this
     public Markup Add([InterpolatedStringHandlerArgument("")] AppendInterpolatedStringHandler _) => this;
 
-    public void Add(Markup? part) => _html.Append(part?._html);
+    public void Add(Markup? part)
+    {
+        if (part is not null)
+        {
+            _messages.AddRange(part._messages.Select(one => (_html.Length + one.Position, one.Message)));
+            _html.Append(part._html);
+        }
+    }
 
-    public override string ToString() => _html.ToString();
+    public string Render(Language language)
+    {
+        var (html, page, from) = (_html.ToString(), new StringBuilder(), 0);
+        foreach (var (position, message) in _messages)
+        {
+            page.Append(html, from, position - from).Append(Render(message, language));
+            from = position;
+        }
+        return page.Append(html, from, html.Length - from).ToString();
+    }
+
+    public override string ToString() => Render(Language.English);
+
+    private static string Render(object? value, Language language) =>
+        value switch
+        {
+            Markup markup => markup.Render(language),
+            Message message => string.Format(
+                CultureInfo.InvariantCulture,
+                FormatEncoder.Encode(language.GetFormat(message)),
+                [.. message.Arguments.Select(argument => (object)Render(argument, language))]
+            ),
+            _ => HtmlEncoder.Default.Encode(string.Create(CultureInfo.InvariantCulture, $"{value}")),
+        };
 
     /// <summary>Handles interpolated strings: writes to new markup, or to that of
     /// <see cref="Add(AppendInterpolatedStringHandler)"/>.</summary>
@@ -71,6 +108,8 @@ internal sealed class Markup
         public void AppendFormatted(IEnumerable<Markup?> parts) => Markup.Add(Join(parts));
 
         public void AppendFormatted(Markup?[] parts) => Markup.Add(Join(parts));
+
+        public void AppendFormatted(Message text) => Markup._messages.Add((Markup._html.Length, text));
 
         public void AppendFormatted(string? text) => Markup._html.Append(HtmlEncoder.Default.Encode(text ?? ""));
 

@@ -2,11 +2,11 @@ namespace ClustermgrExporter.Web.Html;
 
 /// <summary>One line of a plot.</summary>
 /// <param name="Value">Null if unknown.</param>
-internal sealed record PlotLine(string Name, string Class, Func<Sample, double?> Value);
+internal sealed record PlotLine(Message Name, string Class, Func<Sample, double?> Value);
 
 /// <summary>A small plot over time. An unknown value leaves a gap: the points around it are not connected.</summary>
 /// <param name="samples">Oldest first; the last one is from the last poll.</param>
-internal sealed class Plot(string title, ImmutableArray<Sample> samples, params PlotLine[] lines)
+internal sealed class Plot(Message title, ImmutableArray<Sample> samples, params PlotLine[] lines)
 {
     private const double Width = 1000,
         Height = 100;
@@ -30,15 +30,15 @@ internal sealed class Plot(string title, ImmutableArray<Sample> samples, params 
         var caption = lines.Select(line =>
             Markup.From(
                 $"""
-                <span class="latest {line.Class}" data-key="{line.Name}">{(
-                    lines.Length > 1 ? $"{line.Name} " : ""
+                <span class="latest {line.Class}" data-key="{line.Name.ToString()}">{(
+                    lines.Length > 1 ? Markup.From($"{line.Name} ") : null
                 )}<b>{FormatLatest(line)}</b></span>
                 """
             )
         );
         return Markup.From(
             $"""
-            <figure class="plot" data-key="{title}"><figcaption><span>{title}</span>{caption}</figcaption>{(
+            <figure class="plot" data-key="{title.ToString()}"><figcaption><span>{title}</span>{caption}</figcaption>{(
                 values.Count == 0 ? Markup.From($"""<p class="none">Not known lately.</p>""") : Frame(values)
             )}</figure>
 

@@ -22,7 +22,7 @@ internal sealed record PlotRange(string Key, string Words, TimeSpan Span)
     public Markup Choice(string cluster) =>
         Markup.From(
             $"""
-            <nav class="ranges" aria-label="Range of the plots" data-key="ranges"><ul><li>Plots</li>
+            <nav class="ranges" aria-label="Range of the plots" data-key="ranges"><ul><li>{Messages.Plots}</li>
             {All.Select(range =>
                 Markup.From($"<li>{Link(range, cluster)}</li>")
             )}</ul></nav>

@@ -6,15 +6,19 @@ internal static class RaftPlots
     {
         // Terms have 64 bits: the plot draws the difference to the smallest term, and its text has the term itself.
         var least = samples.Min(sample => sample.Term) ?? 0;
-        var term = new Plot("Term", samples, new PlotLine("term", "data", sample => sample.Term - least))
+        var term = new Plot(
+            Messages.Term,
+            samples,
+            new PlotLine(Message.Verbatim("term"), "data", sample => sample.Term - least)
+        )
         {
             Stairs = true,
             Format = height => $"{least + (ulong)height}",
         };
         var lag = new Plot(
-            "Largest lag of a voter, in entries",
+            Messages.LagPlot,
             samples,
-            new PlotLine("lag", "data", sample => sample.LagEntries)
+            new PlotLine(Message.Verbatim("lag"), "data", sample => sample.LagEntries)
         )
         {
             FromZero = true,

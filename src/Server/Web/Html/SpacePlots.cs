@@ -26,10 +26,10 @@ internal static class SpacePlots
 
     public static Markup Render(ImmutableArray<Sample> samples) =>
         new Plot(
-            "Blobnodes: total and writable",
+            Messages.SpacePlot,
             samples,
-            new PlotLine("total", "calm", sample => sample.TotalBytes),
-            new PlotLine("writable", "data", sample => sample.WritableBytes)
+            new PlotLine(Messages.TotalSpace, "calm", sample => sample.TotalBytes),
+            new PlotLine(Messages.WritableBytes, "data", sample => sample.WritableBytes)
         )
         {
             FromZero = true,
@@ -42,30 +42,30 @@ internal static class SpacePlots
     {
         // User data cannot fill what parity takes.
         var fillable = type == "blobnode" ? ClusterFacts.GetCapacity(analysis) : space.Total;
-        (string Name, long? Bytes, string Class, bool Always)[] figures =
+        (Message Name, long? Bytes, string Class, bool Always)[] figures =
         [
-            ("used", space.Used, "strong", true),
-            ("free", space.Free, "calm", true),
-            ("writable", space.Writable, "data", true),
-            ("read-only", space.Readonly, "calm", false),
-            ("reserved", space.Reserved, "calm", false),
+            (Messages.UsedSpace, space.Used, "strong", true),
+            (Messages.FreeSpace, space.Free, "calm", true),
+            (Messages.WritableBytes, space.Writable, "data", true),
+            (Message.Verbatim("read-only"), space.Readonly, "calm", false),
+            (Message.Verbatim("reserved"), space.Reserved, "calm", false),
         ];
         var total = space.Total!.Value;
         return Markup.From(
             $"""
             <dl class="gauge" data-key="{type}"><div><dt>{(
-                named ? $"{type}s, total" : "total"
+                named ? Message.Verbatim($"{type}s, total") : Messages.TotalSpace
             )}</dt><dd><span class="num">{HtmlText.Bytes(total)}</span></dd></div>{figures
                 .Where(figure => figure.Always || figure.Bytes > 0)
                 .Select(figure =>
-                    Figure(figure.Name, figure.Bytes, figure.Name == "writable" ? fillable ?? 0 : total, figure.Class)
+                    Figure(figure.Name, figure.Bytes, figure.Name.Key == nameof(Messages.WritableBytes) ? fillable ?? 0 : total, figure.Class)
                 )}</dl>
 
             """
         );
     }
 
-    private static Markup Figure(string name, long? bytes, long total, string className)
+    private static Markup Figure(Message name, long? bytes, long total, string className)
     {
         var (bar, share) =
             bytes is { } known && total > 0
@@ -76,7 +76,7 @@ internal static class SpacePlots
                 : (null, null);
         return Markup.From(
             $"""
-            <div data-key="{name}"><dt>{name}</dt>
+            <div data-key="{name.ToString()}"><dt>{name}</dt>
             <dd>{bar}<span class="num">{HtmlText.Bytes(bytes)}</span>{share}</dd></div>
             """
         );

@@ -82,7 +82,7 @@ internal static class VerdictText
         return Markup.From(
             $"""
             <span class="verdict {GetCssClass(level)}">{StateIcon.GetIcon(level)}<span>{(
-                page.Incidents is [var worst, ..] ? worst.Title : page.VerdictText
+                page.Incidents is [var worst, ..] ? worst.Headline : page.VerdictMessage
             )}</span></span>
             """
         );

@@ -4,12 +4,12 @@ namespace ClustermgrExporter.Web.Html;
 /// other than those of tables remove the table semantics for screen readers; roles restore them.</summary>
 internal static class Table
 {
-    public static Markup Render(string caption, ReportTable table) =>
+    public static Markup Render(Message caption, ReportTable table) =>
         Markup.From(
             $"""
             <table class="cards" role="table"><caption>{caption}</caption>
             <thead role="rowgroup"><tr role="row">{table.Columns.Select(column =>
-                Markup.From($"""<th scope="col" role="columnheader"{Class(column)}>{column.Title}</th>""")
+                Markup.From($"""<th scope="col" role="columnheader"{Class(column)}>{column.Label}</th>""")
             )}</tr></thead>
             <tbody role="rowgroup">{table.Rows.Select(row =>
                 Markup.From(
@@ -38,7 +38,7 @@ internal static class Table
             }
             else
             {
-                html.Add($"""<td role="cell"{Class(column)} data-of="{column.Title}">{value}</td>""");
+                html.Add($"""<td role="cell"{Class(column)} data-of="{column.Label}">{value}</td>""");
             }
         }
         return html;

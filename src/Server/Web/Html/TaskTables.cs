@@ -26,7 +26,7 @@ internal static class TaskTables
             : Markup.From(
                 $"""
                 {Table.Render(
-                    "Switches of the scheduler; only the exact value true enables a task",
+                    Messages.SwitchesCaption,
                     TaskReports.Switches(snapshot, switches.Except(unknown))
                 )}{rest}
                 """
@@ -41,7 +41,7 @@ internal static class TaskTables
             : Markup.From(
                 $"""
                 {Table.Render(
-                    "Services by IDC, as clustermgr reports them",
+                    Messages.ServicesCaption,
                     services
                 )}{Scheduler(snapshot)}
                 """
@@ -74,21 +74,21 @@ internal static class TaskTables
                 $"""<p class="none" data-key="volumes">Volumes are not known: no member answers as leader.</p>"""
             );
         }
-        (string Name, long? Count)[] figures =
+        (Message Name, long? Count)[] figures =
         [
-            ("registered", volumes.Total),
-            ("allocatable", volumes.Allocatable),
-            ("idle", volumes.Idle),
-            ("active", volumes.Active),
-            ("locked", volumes.Locked),
-            ("unlocking", volumes.Unlocking),
+            (Messages.VolumesRegistered, volumes.Total),
+            (Messages.VolumesAllocatable, volumes.Allocatable),
+            (Messages.VolumesIdle, volumes.Idle),
+            (Messages.VolumesActive, volumes.Active),
+            (Messages.VolumesLocked, volumes.Locked),
+            (Messages.VolumesUnlocking, volumes.Unlocking),
         ];
         return Markup.From(
             $"""
             <dl class="figures" data-key="volumes">{figures.Select(figure =>
                 Markup.From(
                     $"""
-                    <div><dt>Volumes {figure.Name}</dt><dd class="num">{HtmlText.Count(figure.Count)}</dd></div>
+                    <div><dt>{figure.Name}</dt><dd class="num">{HtmlText.Count(figure.Count)}</dd></div>
                     """
                 )
             )}</dl>

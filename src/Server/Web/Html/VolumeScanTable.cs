@@ -25,7 +25,7 @@ internal static class VolumeScanTable
         return Markup.From(
             $"""
             <div data-key="scan">{Table.Render(
-                "How many more units each volume can lose",
+                Message.Verbatim("How many more units each volume can lose"),
                 DiskReports.Volumes(scan)
             )}<p class="none">{HtmlText.Count(scan.Degraded)} of {HtmlText.Count(
                 scan.Volumes,

@@ -8,13 +8,13 @@ internal static class DiskReports
         new(
             "disks that are not normal",
             [
-                new("Disk"),
-                new("State"),
-                new("Since", IsForPageOnly: true),
-                new("Host"),
-                new("Path"),
+                ReportColumn.From(Messages.Disk),
+                ReportColumn.From(Messages.State),
+                ReportColumn.From(Messages.Since, isForPageOnly: true),
+                ReportColumn.From(Messages.Host),
+                ReportColumn.From(Messages.Path),
                 new("IDC", DropOrder: 1),
-                new("Rack", DropOrder: 2),
+                ReportColumn.From(Messages.Rack, dropOrder: 2),
             ],
             [
                 .. snapshot.Disks.Disks.Select(record =>
@@ -47,12 +47,12 @@ internal static class DiskReports
         new(
             "repairs and drops",
             [
-                new("Disk"),
-                new("Task"),
-                new("Units moved"),
-                new("Per minute", IsNumeric: true, DropOrder: 1, IsVolatile: true),
-                new("Outlook"),
-                new("Last change", IsNumeric: true, IsForPageOnly: true),
+                ReportColumn.From(Messages.Disk),
+                ReportColumn.From(Messages.Task),
+                ReportColumn.From(Messages.UnitsMoved),
+                ReportColumn.From(Messages.PerMinute, isNumeric: true, dropOrder: 1, isVolatile: true),
+                ReportColumn.From(Messages.Outlook),
+                ReportColumn.From(Messages.LastChange, isNumeric: true, isForPageOnly: true),
             ],
             [.. ProgressFacts.GetDisksInProgress(analysis).Select(disk => Progress(analysis, disk))]
         );

@@ -8,17 +8,17 @@ internal static class MemberReports
         new(
             "members",
             [
-                new("Member"),
-                new("Role"),
-                new("Node", IsNumeric: true, DropOrder: 2),
-                new("Follows", IsNumeric: true, DropOrder: 3),
-                new("Term", IsNumeric: true, DropOrder: 4),
-                new("Commit", IsNumeric: true, DropOrder: 6, IsVolatile: true),
-                new("Applied", IsNumeric: true, DropOrder: 5, IsVolatile: true),
-                new("Lag", IsNumeric: true, DropOrder: 1, IsVolatile: true),
-                new("Last answer", IsNumeric: true, IsForPageOnly: true),
-                new("Last poll"),
-                new("Safe to restart"),
+                ReportColumn.From(Messages.Member),
+                ReportColumn.From(Messages.Role),
+                ReportColumn.From(Messages.Node, isNumeric: true, dropOrder: 2),
+                ReportColumn.From(Messages.Follows, isNumeric: true, dropOrder: 3),
+                ReportColumn.From(Messages.Term, isNumeric: true, dropOrder: 4),
+                ReportColumn.From(Messages.Commit, isNumeric: true, dropOrder: 6, isVolatile: true),
+                ReportColumn.From(Messages.Applied, isNumeric: true, dropOrder: 5, isVolatile: true),
+                ReportColumn.From(Messages.Lag, isNumeric: true, dropOrder: 1, isVolatile: true),
+                ReportColumn.From(Messages.LastAnswer, isNumeric: true, isForPageOnly: true),
+                ReportColumn.From(Messages.LastPoll),
+                ReportColumn.From(Messages.SafeToRestart),
             ],
             [.. analysis.Snapshot.Members.Select((member, i) => Member(analysis, member, analysis.SafeToRestart[i]))]
         );
@@ -28,13 +28,13 @@ internal static class MemberReports
         new(
             "peers",
             [
-                new("Raft address"),
-                new("Node", IsNumeric: true),
-                new("Role", DropOrder: 1),
-                new("State"),
+                ReportColumn.From(Messages.RaftAddress),
+                ReportColumn.From(Messages.Node, isNumeric: true),
+                ReportColumn.From(Messages.Role, dropOrder: 1),
+                ReportColumn.From(Messages.State),
                 new("Match", IsNumeric: true, DropOrder: 2, IsVolatile: true),
-                new("Lag", IsNumeric: true),
-                new("Active"),
+                ReportColumn.From(Messages.Lag, isNumeric: true),
+                ReportColumn.From(Messages.Active),
             ],
             [.. analysis.Peers.Select(Peer)]
         );
@@ -67,8 +67,8 @@ internal static class MemberReports
                 ReportCell.Count(ClusterFacts.Lag(analysis, member)),
                 ReportCell.Ago(analysis.Snapshot.ToWallClock(ClusterFacts.LastAnswer(member))),
                 Outcome(analysis.Snapshot, member),
-                isRemoved ? new ReportCell("removed: stop it") { Html = HtmlText.Highlight("removed: stop it") }
-                : safe == false && ClusterFacts.NeedsStart(member) ? "start it"
+                isRemoved ? ReportCell.From(Messages.RemovedStopIt, isOdd: true)
+                : safe == false && ClusterFacts.NeedsStart(member) ? ReportCell.From(Messages.StartIt)
                 : ReportCell.YesNo(safe),
             ]
         )

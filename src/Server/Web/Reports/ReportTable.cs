@@ -31,6 +31,9 @@ internal readonly record struct ReportCell(string Text, TextStyle Style = TextSt
 
     public static ReportCell From(string? text) => string.IsNullOrEmpty(text) ? Unknown : text;
 
+    public static ReportCell From(Message text, bool isOdd = false) =>
+        new($"{text}") { Html = HtmlText.Highlight(isOdd, Markup.FromText(text)) };
+
     public static ReportCell FromAddress(string? address) =>
         string.IsNullOrEmpty(address) ? Unknown : new ReportCell(address) { Html = HtmlText.Address(address) };
 
@@ -54,8 +57,8 @@ internal readonly record struct ReportCell(string Text, TextStyle Style = TextSt
         flag switch
         {
             null => Unknown,
-            true => "yes",
-            false => new ReportCell("no") { Html = HtmlText.Highlight("no") },
+            true => From(Messages.Yes),
+            false => From(Messages.No, isOdd: true),
         };
 
     /// <summary>A time, which the status page alone shows.</summary>
@@ -82,7 +85,24 @@ internal sealed record ReportColumn(
     int DropOrder = 0,
     bool IsVolatile = false,
     [property: JsonIgnore] bool IsForPageOnly = false
-);
+)
+{
+    /// <summary>A column whose title is translated on the status page.</summary>
+    public static ReportColumn From(
+        Message title,
+        bool isNumeric = false,
+        int dropOrder = 0,
+        bool isVolatile = false,
+        bool isForPageOnly = false
+    ) => new($"{title}", isNumeric, dropOrder, isVolatile, isForPageOnly) { Label = title };
+
+    [JsonIgnore]
+    public Message Label
+    {
+        get => field ?? Message.Verbatim(Title);
+        private init;
+    }
+}
 
 /// <summary>A table, for the status page and for status.</summary>
 /// <param name="Name">What the rows are, in the plural: members.</param>

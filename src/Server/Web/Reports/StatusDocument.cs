@@ -99,11 +99,11 @@ internal static class StatusDocument
                     rows.Add(("", command));
                 }
             }
-            if (i == 0 && incident.Never.Length > 0)
+            if (i == 0 && incident.Never is not null)
             {
-                rows.Add(("never", incident.Never));
+                rows.Add(("never", $"{incident.Never}"));
             }
-            if (i == 0 && incident.FixedWhen.Length > 0)
+            if (i == 0 && incident.FixedWhen is not null)
             {
                 rows.Add(("fixed when", $"{incident.FixedWhen}."));
             }

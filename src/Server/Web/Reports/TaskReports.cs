@@ -9,11 +9,11 @@ internal static class TaskReports
         new(
             "switches",
             [
-                new("Switch"),
-                new("State"),
-                new("Value"),
-                new("Expected"),
-                new("Read", IsNumeric: true, IsForPageOnly: true),
+                ReportColumn.From(Messages.Switch),
+                ReportColumn.From(Messages.State),
+                ReportColumn.From(Messages.Value),
+                ReportColumn.From(Messages.Expected),
+                ReportColumn.From(Messages.Read, isNumeric: true, isForPageOnly: true),
             ],
             [.. switches.Select(entry => Switch(snapshot, entry))]
         );
@@ -22,7 +22,12 @@ internal static class TaskReports
     public static ReportTable Services(ClusterSnapshot snapshot) =>
         new(
             "services",
-            ReportTable.CreateColumns("Service", "Online", "Offline", "Hosts offline"),
+            [
+                ReportColumn.From(Messages.Service),
+                ReportColumn.From(Messages.Online),
+                ReportColumn.From(Messages.Offline),
+                ReportColumn.From(Messages.HostsOffline),
+            ],
             [
                 .. snapshot
                     .Services.Counts.GroupBy(count => count.Service)

@@ -1,0 +1,34 @@
+using System.Reflection;
+using Clustermgr.Formatting;
+using ClustermgrExporter.Web.Html;
+
+namespace ClustermgrExporter.Tests.Web;
+
+public sealed class MessageTests
+{
+    [Fact]
+    public void EachMessageHasAChineseTextWithTheSameArguments()
+    {
+        var table = Language.Chinese.Table;
+        var messages = typeof(Messages)
+            .GetMethods(BindingFlags.Public | BindingFlags.Static)
+            .Select(method => (Message)method.Invoke(null, new object?[method.GetParameters().Length])!)
+            .ToList();
+
+        Assert.All(messages, message => Assert.True(table.ContainsKey(message.Key), $"Add {message.Key} to zh.txt."));
+        Assert.All(messages, message => Assert.Equal(GetArguments(message.English), GetArguments(table[message.Key])));
+        Assert.Empty(table.Keys.Except(messages.Select(message => message.Key)));
+    }
+
+    [Fact]
+    public void NamesAreEscapedAndMarkupIsKeptInEveryLanguage()
+    {
+        var html = Markup.From($"<p>{Messages.LastWorked(Messages.Hangs("<{0}>"), Markup.From($"<i>1</i>"))}</p>");
+
+        Assert.Equal("<p>&lt;{0}&gt; hangs; the last one worked <i>1</i></p>", html.Render(Language.English));
+        Assert.Equal("<p>&lt;{0}&gt; 卡死；上次成功：<i>1</i></p>", html.Render(Language.Chinese));
+    }
+
+    private static IEnumerable<string> GetArguments(string format) =>
+        Regex.Matches(format, @"\{\d+\}").Select(found => found.Value).Order();
+}
