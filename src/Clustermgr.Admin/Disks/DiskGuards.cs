@@ -1,4 +1,4 @@
-namespace Clustermgr.Admin;
+namespace Clustermgr.Admin.Disks;
 
 /// <summary>Checks whether disks may be taken out of use. clustermgr itself sets a healthy disk broken, and does not
 /// ask whether its units fit elsewhere.</summary>

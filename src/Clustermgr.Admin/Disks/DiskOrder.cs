@@ -1,4 +1,4 @@
-namespace Clustermgr.Admin;
+namespace Clustermgr.Admin.Disks;
 
 public enum DiskChange
 {

@@ -1,4 +1,4 @@
-namespace Clustermgr.Admin;
+namespace Clustermgr.Admin.Disks;
 
 /// <summary>Plans an order: one request for each disk.</summary>
 /// <param name="call">Returns a command line of this program for the same cluster, given a verb.</param>

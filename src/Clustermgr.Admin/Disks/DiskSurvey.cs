@@ -1,4 +1,4 @@
-namespace Clustermgr.Admin;
+namespace Clustermgr.Admin.Disks;
 
 /// <summary>The disks of a cluster, as they were read for an order.</summary>
 /// <param name="Analysis">With the services and the code modes.</param>

@@ -1,6 +1,6 @@
 using Clustermgr.Collection;
 
-namespace Clustermgr.Admin;
+namespace Clustermgr.Admin.Disks;
 
 /// <summary>What becomes of the units of volumes that are on disks which go out of use.</summary>
 public sealed class UnitOutlook

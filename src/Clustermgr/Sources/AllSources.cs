@@ -1,6 +1,6 @@
 using Clustermgr.Collection;
 
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Sources;
 
 /// <summary>All sources, and the rules between them: what an answer of one says of the others.</summary>
 public static class AllSources

@@ -1,4 +1,4 @@
-namespace Clustermgr.Collection;
+namespace Clustermgr.Sources;
 
 /// <summary>Decides whether to read before the interval is over.</summary>
 /// <param name="hasSucceeded">Whether the last read did.</param>

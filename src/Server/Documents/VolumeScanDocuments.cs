@@ -42,7 +42,11 @@ internal sealed record VolumeCountDocument(string CodeMode, int Missing, long Vo
 internal sealed record WorstVolumeDocument(string Id, string CodeMode, int Missing)
 {
     public static WorstVolumeDocument Create(VolumeRow volume) =>
-        new(JsonText.FormatId(volume.Id), Clustermgr.Analysis.CodeMode.GetName(volume.CodeMode), volume.Missing);
+        new(
+            JsonText.FormatId(volume.Id),
+            Clustermgr.Sources.Services.CodeMode.GetName(volume.CodeMode),
+            volume.Missing
+        );
 }
 
 /// <summary>Free chunks by host, from the last listing of the normal disks.</summary>

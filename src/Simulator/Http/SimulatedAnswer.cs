@@ -1,7 +1,7 @@
 using System.Text.Encodings.Web;
 using System.Text.Json.Nodes;
 
-namespace ClustermgrSimulator;
+namespace ClustermgrSimulator.Http;
 
 /// <summary>How an answer is delivered.</summary>
 public enum Delivery

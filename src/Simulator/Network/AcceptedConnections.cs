@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace ClustermgrSimulator;
+namespace ClustermgrSimulator.Network;
 
 /// <summary>
 /// Kestrel's listener. It listens on nothing itself: a member's port must be able to refuse without being given up,

@@ -1,4 +1,4 @@
-namespace ClustermgrSimulator;
+namespace ClustermgrSimulator.Network;
 
 /// <summary>A body that is cut in half or that trickles.</summary>
 internal sealed class FaultyStream(SimulatedAnswer answer, TimeProvider clock)

@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Http.Features;
 
-namespace ClustermgrSimulator;
+namespace ClustermgrSimulator.Network;
 
 /// <summary>Answers Kestrel's requests as the member that accepted the connection.</summary>
 internal sealed class MemberApplication(TimeProvider clock) : IHttpApplication<IFeatureCollection>

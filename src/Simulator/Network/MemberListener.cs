@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Connections;
 
-namespace ClustermgrSimulator;
+namespace ClustermgrSimulator.Network;
 
 /// <summary>One member's port. While it refuses, the port stays bound without listening, so that no other process takes
 /// it.</summary>

@@ -1,6 +1,6 @@
 using System.Net.Http.Headers;
 
-namespace ClustermgrSimulator;
+namespace ClustermgrSimulator.Network;
 
 /// <summary>
 /// Answers an HttpClient as the members would, without a network. Answers complete inline on the timers of the

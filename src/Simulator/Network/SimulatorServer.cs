@@ -3,7 +3,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 
-namespace ClustermgrSimulator;
+namespace ClustermgrSimulator.Network;
 
 /// <summary>
 /// The members of clusters on real sockets, one port each, behind one Kestrel, since a thousand Kestrels would have a

@@ -1,4 +1,4 @@
-namespace ClustermgrSimulator;
+namespace ClustermgrSimulator.Scenarios;
 
 /// <summary>Finds the name that was probably meant.</summary>
 internal static class NameSuggestion

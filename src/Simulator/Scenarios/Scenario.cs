@@ -1,4 +1,4 @@
-namespace ClustermgrSimulator;
+namespace ClustermgrSimulator.Scenarios;
 
 /// <summary>One step of a scenario.</summary>
 /// <param name="At">After the start of the simulation.</param>

@@ -1,4 +1,4 @@
-namespace ClustermgrSimulator;
+namespace ClustermgrSimulator.Scheduling;
 
 /// <summary>What is wrong with the schedulers of a cluster.</summary>
 public enum SchedulerFault

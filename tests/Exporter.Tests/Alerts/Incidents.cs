@@ -132,6 +132,7 @@ internal static class Incidents
     private static AlertIncident OneProxyOfTwo =>
         new("one-proxy-of-two-is-dead", "15:00", ["ServiceOffline"], _ => { })
         {
+            Cause = "service_down",
             JustBelow = "ProxiesDown",
             Shape = options =>
                 AlertIncident.Quick(options) with

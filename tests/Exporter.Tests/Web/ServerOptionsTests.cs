@@ -148,7 +148,7 @@ public sealed class ServerOptionsTests
         Assert.Equal("kept", await File.ReadAllTextAsync(path, Ct));
         Assert.StartsWith(
             $"cannot listen at unix:{path}: ",
-            ClustermgrExporter.Commands.BindFailure.Describe(failure, [socket]),
+            ClustermgrExporter.Commands.Serve.BindFailure.Describe(failure, [socket]),
             StringComparison.Ordinal
         );
     }

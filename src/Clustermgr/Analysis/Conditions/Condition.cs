@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Analysis.Conditions;
 
 /// <summary>Whether a condition holds, as far as one exporter sees. The least value of several exporters is the best
 /// view: an exporter that knows that it does not hold is right, and one that cannot tell does not count.</summary>

@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Analysis.Conditions;
 
 /// <summary>Decides each condition once: for alerts, pages, API and command line.</summary>
 public static class ConditionFinder

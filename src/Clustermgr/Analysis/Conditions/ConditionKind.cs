@@ -1,8 +1,8 @@
 using System.Runtime.CompilerServices;
-using Role = Clustermgr.Analysis.ConditionRole;
-using Scope = Clustermgr.Analysis.ConditionScope;
+using Role = Clustermgr.Analysis.Conditions.ConditionRole;
+using Scope = Clustermgr.Analysis.Conditions.ConditionScope;
 
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Analysis.Conditions;
 
 /// <summary>Which part of a <see cref="Subject"/> a condition fills.</summary>
 public enum ConditionScope

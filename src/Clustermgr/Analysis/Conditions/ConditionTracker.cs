@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Analysis.Conditions;
 
 /// <summary>A condition that held in an earlier round of polls.</summary>
 /// <param name="Began">When it was first seen, without a break since.</param>

@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Analysis.Conditions;
 
 /// <summary>Disks that are broken, silent or not replaced, and whether their data has a place to go.</summary>
 internal static class DiskConditions

@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Analysis.Conditions;
 
 /// <summary>What is wrong with one member, or with a peer as the leader sees it.</summary>
 internal static class MemberConditions

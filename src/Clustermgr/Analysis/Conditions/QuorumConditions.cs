@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Analysis.Conditions;
 
 /// <summary>Who leads, and whether a majority works together. Beside one member an exporter knows little of this; rules
 /// add up what several such exporters say.</summary>

@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Analysis.Conditions;
 
 /// <summary>Whether clients can write, and whether volumes are safe.</summary>
 internal static class StorageConditions

@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Analysis.Incidents;
 
 /// <summary>What a person can do.</summary>
 public enum Deed

@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Analysis.Incidents;
 
 /// <summary>A row of <see cref="Causes"/>: what can be broken, and which conditions follow from it.</summary>
 /// <param name="Name">As in the series and the API.</param>

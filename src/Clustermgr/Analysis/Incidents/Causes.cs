@@ -1,6 +1,6 @@
-using static Clustermgr.Analysis.ConditionKind;
+using static Clustermgr.Analysis.Conditions.ConditionKind;
 
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Analysis.Incidents;
 
 /// <summary>What can be broken, in the order in which it is looked for: the first cause that explains a condition takes
 /// it.</summary>

@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Analysis.Incidents;
 
 /// <summary>Whom something hurts, worst first.</summary>
 public enum Harm
@@ -48,7 +48,7 @@ public sealed record Incident(
     /// <summary>The cause alone: "cm-1 hangs"; "" if the title is a condition's own text.</summary>
     public string What { get; init; } = "";
 
-    /// <inheritdoc cref="Analysis.Cause.IsRecovery"/>
+    /// <inheritdoc cref="Incidents.Cause.IsRecovery"/>
     public bool IsRecovery { get; init; }
 
     /// <summary>Whether a condition follows from it.</summary>

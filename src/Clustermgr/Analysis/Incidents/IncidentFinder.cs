@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Analysis.Incidents;
 
 /// <summary>Finds what is broken, and what follows from it.</summary>
 internal static partial class IncidentFinder

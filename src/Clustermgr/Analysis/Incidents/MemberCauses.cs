@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Analysis.Incidents;
 
 /// <summary>What is broken about members, and about the exporter's view of them.</summary>
 internal static class MemberCauses

@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Analysis.Incidents;
 
 /// <summary>What is broken about disks and their repair.</summary>
 internal static class RepairCauses

@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Analysis.Incidents;
 
 /// <summary>What is broken between clients and disks: hosts, proxies, Kafka, space.</summary>
 internal static class StorageCauses

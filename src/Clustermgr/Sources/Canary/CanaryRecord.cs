@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Sources.Canary;
 
 /// <summary>What a canary does with an access service.</summary>
 public enum CanaryStep

@@ -1,4 +1,4 @@
-namespace Clustermgr.Collection;
+namespace Clustermgr.Sources.Canary;
 
 /// <summary>What canaries have tried. They write, so their requests are in the project Access.</summary>
 internal sealed class CanarySource : Source

@@ -1,4 +1,4 @@
-namespace Clustermgr.Parsing;
+namespace Clustermgr.Sources.Disks;
 
 /// <summary>{disks:[…], marker} of /disk/list and /disk/droppinglist.</summary>
 internal static class DiskBatchParser

@@ -1,4 +1,4 @@
-namespace Clustermgr.Collection;
+namespace Clustermgr.Sources.Disks;
 
 public sealed class DiskCollector(ClusterCollector cluster)
 {

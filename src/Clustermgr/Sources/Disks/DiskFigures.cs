@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Sources.Disks;
 
 /// <summary>Completes the disk figures of /stat, which lack disks in two cases.</summary>
 public static class DiskFigures

@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Sources.Disks;
 
 /// <summary>One registered disk of a blobnode.</summary>
 /// <param name="State">normal, readonly, or that of <see cref="DiskRecord"/>.</param>

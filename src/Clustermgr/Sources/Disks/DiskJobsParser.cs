@@ -1,4 +1,4 @@
-namespace Clustermgr.Parsing;
+namespace Clustermgr.Sources.Disks;
 
 /// <summary>{kvs:[{key, value}]} of /kv/list: the jobs that the scheduler stores for a disk. A value is base64 of a
 /// job; on master of an object whose data is base64 of it.</summary>

@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Sources.Disks;
 
 /// <summary>The units of volumes that are still on a disk that is not normal: the exact progress of its repair or drop,
 /// as this program observed it.</summary>

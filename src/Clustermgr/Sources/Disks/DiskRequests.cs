@@ -1,6 +1,6 @@
 using Refit;
 
-namespace Clustermgr.Client;
+namespace Clustermgr.Sources.Disks;
 
 public static class DiskRequests
 {

@@ -1,4 +1,4 @@
-namespace Clustermgr.Collection;
+namespace Clustermgr.Sources.Disks;
 
 /// <summary>The disks that are not normal, with their units, and the chunks of all others.</summary>
 internal sealed class DiskSource : Source

@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Sources.Disks;
 
 /// <summary>Those that are not normal come worst first, because the row limit cuts from the end.</summary>
 public enum DiskState

@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Sources.Disks;
 
 /// <summary>Folds the lists of disks, and the progress of their repairs, into the snapshot.</summary>
 public static class DiskUpdates

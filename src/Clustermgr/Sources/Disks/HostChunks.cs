@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Sources.Disks;
 
 /// <summary>The normal disks of one blobnode.</summary>
 /// <param name="Host">Its URL.</param>

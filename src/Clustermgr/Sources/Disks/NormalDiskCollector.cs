@@ -1,4 +1,4 @@
-namespace Clustermgr.Collection;
+namespace Clustermgr.Sources.Disks;
 
 /// <summary>Scans the normal disks of a cluster, batch by batch.</summary>
 public sealed class NormalDiskCollector(ClusterCollector cluster)

@@ -1,6 +1,6 @@
 using Refit;
 
-namespace Clustermgr.Client;
+namespace Clustermgr.Sources.Scheduler;
 
 /// <summary>The client of one scheduler, which never sends clustermgr's token. Every failure is returned as an answer
 /// with an outcome and a sentence; only cancellation by the caller throws.</summary>

@@ -1,4 +1,4 @@
-namespace Clustermgr.Collection;
+namespace Clustermgr.Sources.Scheduler;
 
 /// <summary>
 /// Reads the background tasks from the scheduler that leads and folds them into the state of the cluster. The

@@ -1,4 +1,4 @@
-namespace Clustermgr.Parsing;
+namespace Clustermgr.Sources.Scheduler;
 
 /// <summary>
 /// Parses /stats and /stats/leader. Releases differ in their fields, and the figures per minute are texts for people:

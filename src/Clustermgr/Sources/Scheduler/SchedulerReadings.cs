@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Sources.Scheduler;
 
 /// <summary>/stats of a scheduler: the background tasks that it runs, by name.</summary>
 public sealed record SchedulerReading(ImmutableArray<TaskReading> Tasks)

@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Sources.Scheduler;
 
 /// <summary>The schedulers' answers about the background tasks; empty when no scheduler is asked.</summary>
 public sealed record SchedulerRecord

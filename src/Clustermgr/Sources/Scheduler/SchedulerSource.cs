@@ -1,4 +1,4 @@
-namespace Clustermgr.Collection;
+namespace Clustermgr.Sources.Scheduler;
 
 /// <summary>What the schedulers say of the background tasks.</summary>
 internal sealed class SchedulerSource : Source

@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Sources.Scheduler;
 
 /// <summary>Folds what the scheduler says of background tasks into the snapshot.</summary>
 public static class SchedulerUpdates

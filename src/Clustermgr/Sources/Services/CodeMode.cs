@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Sources.Services;
 
 /// <summary>The erasure code of a volume and the losses it survives. The numbers are those of CubeFS; numbers from 240
 /// are site-specific and unknown here.</summary>

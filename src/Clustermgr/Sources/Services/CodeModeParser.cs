@@ -1,4 +1,4 @@
-namespace Clustermgr.Parsing;
+namespace Clustermgr.Sources.Services;
 
 /// <summary>The value of the key code_mode: the code modes of a cluster, disabled ones included, as JSON in a JSON
 /// string.</summary>

@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Sources.Services;
 
 /// <summary>A code mode that is enabled, and the sizes for which clients choose it.</summary>
 /// <param name="Mode">Null for one that is a site's own.</param>

@@ -1,6 +1,6 @@
 using Refit;
 
-namespace Clustermgr.Client;
+namespace Clustermgr.Sources.Services;
 
 /// <summary>Asks a proxy whether it lives.</summary>
 /// <param name="transport">The caller disposes it.</param>

@@ -1,4 +1,4 @@
-namespace Clustermgr.Collection;
+namespace Clustermgr.Sources.Services;
 
 /// <summary>Asks the registered proxies whether they live.</summary>
 public sealed class ProxyCollector(ClusterConfig cluster, ProxyClient client, ClusterState state, SteadyClock clock)

@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Sources.Services;
 
 /// <summary>A registered proxy. clustermgr calls a dead one live for up to three minutes, so that exporters ask it
 /// themselves: any HTTP answer is a sign of life.</summary>

@@ -1,4 +1,4 @@
-namespace Clustermgr.Collection;
+namespace Clustermgr.Sources.Services;
 
 public sealed class ServiceCollector(ClusterCollector cluster)
 {

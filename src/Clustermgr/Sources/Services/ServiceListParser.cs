@@ -1,4 +1,4 @@
-namespace Clustermgr.Parsing;
+namespace Clustermgr.Sources.Services;
 
 /// <summary>{nodes:[…]} of /service/list and /service/get.</summary>
 internal static class ServiceListParser

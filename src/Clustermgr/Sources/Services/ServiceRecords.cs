@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Sources.Services;
 
 /// <summary>The registered and the live instances of each service, by service name in lower case.</summary>
 public sealed record ServiceRecords

@@ -1,4 +1,4 @@
-namespace Clustermgr.Collection;
+namespace Clustermgr.Sources.Services;
 
 /// <summary>The registered services, and the code modes.</summary>
 internal sealed class ServiceSource : Source

@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Sources.Services;
 
 /// <summary>Folds the registered services, and what proxies answer themselves, into the snapshot.</summary>
 public static class ServiceUpdates

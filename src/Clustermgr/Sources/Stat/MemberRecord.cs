@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Sources.Stat;
 
 public sealed record MemberRecord
 {

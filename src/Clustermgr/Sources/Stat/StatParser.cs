@@ -1,4 +1,4 @@
-namespace Clustermgr.Parsing;
+namespace Clustermgr.Sources.Stat;
 
 /// <summary>
 /// Parses /stat in both spellings, and in any mixture of them: that of master, and that of every released tag from v3.2

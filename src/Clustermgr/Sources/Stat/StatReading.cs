@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Sources.Stat;
 
 /// <summary>How a member spells its raft fields.</summary>
 public enum Dialect

@@ -1,6 +1,6 @@
 using Refit;
 
-namespace Clustermgr.Client;
+namespace Clustermgr.Sources.Stat;
 
 public static class StatRequests
 {

@@ -1,4 +1,4 @@
-namespace Clustermgr.Collection;
+namespace Clustermgr.Sources.Stat;
 
 /// <summary>Each member's own view. It is read before all other sources, which it tells whom to ask.</summary>
 internal sealed class StatSource : Source

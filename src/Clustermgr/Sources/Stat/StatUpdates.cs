@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Sources.Stat;
 
 /// <summary>Folds one member's answer to /stat into the snapshot.</summary>
 public static class StatUpdates

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 
-namespace Clustermgr.Collection;
+namespace Clustermgr.Sources.Switches;
 
 public sealed class SwitchCollector(ClusterCollector cluster)
 {

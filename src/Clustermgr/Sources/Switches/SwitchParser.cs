@@ -1,4 +1,4 @@
-namespace Clustermgr.Parsing;
+namespace Clustermgr.Sources.Switches;
 
 /// <summary>The value of /config/get: a JSON string, whatever was stored.</summary>
 internal static class SwitchParser

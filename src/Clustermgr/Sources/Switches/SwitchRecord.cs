@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Sources.Switches;
 
 /// <summary>One task switch.</summary>
 /// <param name="Reading">The newest answer; null before the first and once it is stale.</param>

@@ -1,6 +1,6 @@
 using Refit;
 
-namespace Clustermgr.Client;
+namespace Clustermgr.Sources.Switches;
 
 public static class SwitchRequests
 {

@@ -1,4 +1,4 @@
-namespace Clustermgr.Collection;
+namespace Clustermgr.Sources.Switches;
 
 /// <summary>The switches of the background tasks. Their reads are the probe of the quorum: while it is in doubt they
 /// run at every tick.</summary>

@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Sources.Switches;
 
 /// <summary>Folds the switches of background tasks into the snapshot.</summary>
 public static class SwitchUpdates

@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Sources.Switches;
 
 /// <summary>The effect of a switch's stored string.</summary>
 public enum SwitchState

@@ -1,4 +1,4 @@
-namespace Clustermgr.Parsing;
+namespace Clustermgr.Sources.Volumes;
 
 /// <summary>{volumes:[…], marker} of /volume/list: the health of each volume, and where its units are.</summary>
 internal static class VolumeBatchParser

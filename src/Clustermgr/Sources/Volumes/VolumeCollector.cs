@@ -1,4 +1,4 @@
-namespace Clustermgr.Collection;
+namespace Clustermgr.Sources.Volumes;
 
 /// <summary>Scans all volumes of a cluster, batch by batch.</summary>
 public sealed class VolumeCollector(ClusterCollector cluster)

@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Sources.Volumes;
 
 /// <summary>One row of /volume/list, as far as it is read.</summary>
 /// <param name="Missing">Units that cannot be written: −health_score.</param>

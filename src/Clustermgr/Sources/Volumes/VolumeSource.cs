@@ -1,4 +1,4 @@
-namespace Clustermgr.Collection;
+namespace Clustermgr.Sources.Volumes;
 
 /// <summary>Whether volumes are left for clients, and how many units all of them lack.</summary>
 internal sealed class VolumeSource : Source

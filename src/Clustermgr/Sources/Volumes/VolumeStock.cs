@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis;
+namespace Clustermgr.Sources.Volumes;
 
 /// <summary>Whether volumes of the enabled code modes are left for clients, by the list of volumes: /stat counts those
 /// of disabled code modes too. Known only while that matters.</summary>

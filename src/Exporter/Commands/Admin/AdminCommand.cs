@@ -1,6 +1,6 @@
 using System.CommandLine.Parsing;
 
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Admin;
 
 /// <param name="Probe">The switch whose linearizable read checks the quorum before anything is sent.</param>
 /// <param name="NeedsList">True when the leader's list of peers is needed for the checks.</param>

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Admin;
 
 internal static class MemberListing
 {

@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Admin;
 
 /// <summary>The result of one change, as -o json prints it.</summary>
 /// <param name="Version">Incremented when a field is removed or changes its meaning.</param>

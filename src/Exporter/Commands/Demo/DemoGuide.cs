@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Demo;
 
 /// <summary>What demo and simulate print at their start: where everything is, what will happen, what to try.</summary>
 internal static class DemoGuide

@@ -1,6 +1,6 @@
 using Serilog.Events;
 
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Demo;
 
 internal static class SimulateVerb
 {

@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Demo;
 
 /// <summary>Simulated clusters on loopback, playing their scenarios.</summary>
 internal sealed class Simulation(

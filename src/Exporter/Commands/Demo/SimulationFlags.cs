@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Demo;
 
 internal sealed class SimulationFlags
 {

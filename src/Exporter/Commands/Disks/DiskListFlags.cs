@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Disks;
 
 /// <summary>Which disks are listed, and in which order.</summary>
 /// <param name="Order">A value of --sort; null for by name.</param>

@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Disks;
 
 /// <summary>The disks of a cluster that fit the options, as a tree.</summary>
 internal sealed class DiskListing(string cluster, DiskInventory inventory, DiskListOptions options)

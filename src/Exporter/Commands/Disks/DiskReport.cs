@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Disks;
 
 /// <summary>What disk show prints; its fields are those of the JSON.</summary>
 /// <param name="Since">When this run first saw the state.</param>

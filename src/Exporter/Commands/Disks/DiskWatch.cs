@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Disks;
 
 /// <summary>Shows the progress of a repair or drop on stderr: on a terminal in one line, else in a line for each
 /// change.</summary>

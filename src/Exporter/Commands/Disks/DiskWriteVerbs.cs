@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Disks;
 
 /// <summary>The verbs that take disks out of use.</summary>
 internal static class DiskWriteVerbs

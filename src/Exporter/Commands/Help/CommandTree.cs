@@ -1,6 +1,6 @@
 using System.CommandLine.Completions;
 
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Help;
 
 /// <summary>The verbs of the command line as completion scripts and the manual page need them.</summary>
 internal static class CommandTree

@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Help;
 
 /// <summary>completion line: prints what may stand at the cursor, each with a summary behind a tab; or :files, for
 /// which a shell has its own function.</summary>

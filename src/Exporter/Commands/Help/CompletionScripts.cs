@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Help;
 
 /// <summary>What the shells load. Each script asks the program what may stand at the cursor
 /// (<see cref="CompletionLine"/>), and only knows how its shell splits words.</summary>

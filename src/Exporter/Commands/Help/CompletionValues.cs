@@ -1,6 +1,6 @@
 using System.CommandLine.Parsing;
 
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Help;
 
 /// <summary>
 /// completion values: prints the values of a flag that only a configuration or a cluster knows, one per line. The

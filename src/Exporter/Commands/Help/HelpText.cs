@@ -1,7 +1,7 @@
 using System.CommandLine.Help;
 using System.CommandLine.Invocation;
 
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Help;
 
 /// <summary>--help: prints verbs and flags in groups, each flag with its example, wrapped to the width of the terminal.
 /// Without a terminal each flag is one line, which grep finds.</summary>

@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Help;
 
 /// <summary>The manual page, in roff with the man macros.</summary>
 internal static class ManPage

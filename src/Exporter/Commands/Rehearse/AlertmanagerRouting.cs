@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Rehearse;
 
 /// <summary>group_wait and group_interval of a route of Alertmanager.</summary>
 internal sealed record GroupTiming(TimeSpan Wait, TimeSpan Interval)

@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Rehearse;
 
 /// <summary>An expected alert of a rehearsal, with times from the start.</summary>
 /// <param name="FiresAt">When it first fires, if several members have it.</param>

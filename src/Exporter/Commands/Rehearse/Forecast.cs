@@ -1,6 +1,6 @@
 using Serilog.Core;
 
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Rehearse;
 
 /// <summary>Predicts which alerts a scenario raises and when: runs the same simulation, polled by the same collectors,
 /// on a fast-forwarded clock.</summary>

@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Rehearse;
 
 /// <summary>The course of an alert, with times from the start.</summary>
 /// <param name="Message">As it was sent last.</param>

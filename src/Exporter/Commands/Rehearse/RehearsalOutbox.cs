@@ -1,7 +1,7 @@
 using Serilog.Core;
 using Serilog.Events;
 
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Rehearse;
 
 /// <summary>Sends the alerts of a rehearsal as an exporter sends its own, and prints what goes wrong.</summary>
 internal sealed class RehearsalOutbox : IAsyncDisposable

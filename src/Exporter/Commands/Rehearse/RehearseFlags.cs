@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Rehearse;
 
 /// <param name="Alertmanager">Null when a Prometheus scrapes the exporter.</param>
 /// <param name="Duration">Null to run until every page has fired.</param>

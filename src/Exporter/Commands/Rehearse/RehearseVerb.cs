@@ -1,7 +1,7 @@
 using Serilog.Core;
 using Serilog.Events;
 
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Rehearse;
 
 internal static class RehearseVerb
 {

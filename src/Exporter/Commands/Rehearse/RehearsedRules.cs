@@ -1,6 +1,6 @@
 using ClustermgrExporter.Alerting.PromQl;
 
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Rehearse;
 
 /// <summary>The alerts of a simulated cluster, by the rules of a site, as an exporter sends them.</summary>
 /// <param name="page">URL of the exporter's pages, for links; null for none.</param>

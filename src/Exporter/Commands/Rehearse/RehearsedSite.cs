@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Rehearse;
 
 /// <summary>Whose alerts are rehearsed: its rules, its labels and its links.</summary>
 /// <param name="Exporter">URL of its exporter; null for one on this machine.</param>

@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.RulesAndDashboards;
 
 /// <summary>Wraps shipped files in objects of Kubernetes, as text: their content stays as it is, comments
 /// included.</summary>

@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.RulesAndDashboards;
 
 /// <summary>A file of alert rules as text, changed line by line: what is not changed stays as it is, comments
 /// included.</summary>

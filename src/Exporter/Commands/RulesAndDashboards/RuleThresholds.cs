@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.RulesAndDashboards;
 
 /// <summary>A number in the expression of a shipped alert that a site may change.</summary>
 /// <param name="Alert">Without the prefix that all share.</param>

@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.RulesAndDashboards;
 
 internal static class RulesVerb
 {

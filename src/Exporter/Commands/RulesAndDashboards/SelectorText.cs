@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.RulesAndDashboards;
 
 /// <summary>Matchers that a site adds to every selector of the exporter's series, so that rules and dashboards see the
 /// series of one job alone.</summary>

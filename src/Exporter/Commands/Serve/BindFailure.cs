@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Connections;
 
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Serve;
 
 /// <summary>Explains why the server cannot listen at an address, and what to do about it.</summary>
 internal static class BindFailure

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Serve;
 
 /// <summary>By default glibc keeps, for each thread, the buffers with which it has compressed a page: 8 MiB.</summary>
 internal static partial class CompressionBuffers

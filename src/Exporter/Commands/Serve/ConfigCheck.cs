@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Serve;
 
 internal static class ConfigCheck
 {

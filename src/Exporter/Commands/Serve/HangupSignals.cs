@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Serve;
 
 /// <summary>Handles SIGHUP from the first line of the program on. A signal that arrives before there is anything to
 /// reload is kept until there is: the file may have been read already.</summary>

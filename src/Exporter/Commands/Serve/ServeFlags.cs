@@ -1,6 +1,6 @@
 using Serilog.Events;
 
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Serve;
 
 internal sealed class ServeFlags
 {

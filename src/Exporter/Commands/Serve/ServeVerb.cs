@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Hosting.Systemd;
 using Serilog.Core;
 
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Serve;
 
 internal static class ServeVerb
 {

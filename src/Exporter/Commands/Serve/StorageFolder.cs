@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.Runtime.InteropServices;
 
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Serve;
 
 /// <summary>Reads --storage.path: a folder that this user can write to.</summary>
 internal static partial class StorageFolder

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Hosting.Systemd;
 
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Serve;
 
 /// <summary>Notifies systemd when the exporter serves, reloads and stops (sd_notify), and sends the watchdog's signal
 /// while it polls (WatchdogSec). Does nothing when systemd did not start the process.</summary>

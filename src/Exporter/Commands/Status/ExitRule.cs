@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Status;
 
 /// <summary>What status ends with.</summary>
 /// <param name="FailOn">The lowest severity that counts.</param>

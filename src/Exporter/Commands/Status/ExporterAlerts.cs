@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Status;
 
 /// <summary>What a running exporter says: the alerts of all its clusters, and its view of those that are asked
 /// for.</summary>

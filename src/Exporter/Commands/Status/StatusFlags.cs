@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Status;
 
 /// <summary>How status shows what it finds.</summary>
 /// <param name="Colour">Null to decide by the terminal.</param>

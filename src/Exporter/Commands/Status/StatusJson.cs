@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Status;
 
 /// <summary>The JSON of status, for scripts; docs/cli.md describes it.</summary>
 internal static class StatusJson

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Status;
 
 /// <summary>Polls clusters once, with the same collectors as serve.</summary>
 /// <param name="transport">The connections of one cluster, which are closed when it has answered.</param>

@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Status;
 
 /// <summary>What status tells of a cluster: by one look at its members, or as an exporter sees it.</summary>
 internal interface IClusterReport

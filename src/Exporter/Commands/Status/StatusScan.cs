@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Status;
 
 /// <summary>One scan of all volumes of a cluster, on demand.</summary>
 /// <param name="progress">Receives a line now and then; null for none.</param>

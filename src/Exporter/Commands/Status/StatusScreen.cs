@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Status;
 
 /// <summary>Renders the output of successive polls.</summary>
 /// <param name="terminal">Returns its columns and lines; null when stdout is not a terminal.</param>

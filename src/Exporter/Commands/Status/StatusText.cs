@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Status;
 
 /// <summary>Clusters one below the other, as status prints them.</summary>
 internal static class StatusText

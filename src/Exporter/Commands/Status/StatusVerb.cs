@@ -1,7 +1,7 @@
 using Serilog.Core;
 using Serilog.Events;
 
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Status;
 
 internal static class StatusVerb
 {

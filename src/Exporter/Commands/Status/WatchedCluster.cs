@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 
-namespace ClustermgrExporter.Commands;
+namespace ClustermgrExporter.Commands.Status;
 
 /// <summary>A cluster as a running exporter sees it, which polls it all the time.</summary>
 /// <param name="facts">The cluster as the API describes it.</param>

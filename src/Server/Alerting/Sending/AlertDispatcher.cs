@@ -1,6 +1,6 @@
 using ClustermgrExporter.Alerting.PromQl;
 
-namespace ClustermgrExporter.Alerting;
+namespace ClustermgrExporter.Alerting.Sending;
 
 /// <summary>Decides which alerts are sent, as Prometheus does; <see cref="ToldAlerts"/> decides when.</summary>
 internal sealed class AlertDispatcher

@@ -1,7 +1,7 @@
 using System.Net.Http.Headers;
 using System.Text.Json.Nodes;
 
-namespace ClustermgrExporter.Alerting;
+namespace ClustermgrExporter.Alerting.Sending;
 
 /// <summary>Who sends an alert.</summary>
 internal enum Sending

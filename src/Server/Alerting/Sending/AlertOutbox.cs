@@ -1,6 +1,6 @@
 using ClustermgrExporter.Alerting.PromQl;
 
-namespace ClustermgrExporter.Alerting;
+namespace ClustermgrExporter.Alerting.Sending;
 
 /// <summary>Sends alerts to each Alertmanager, always or while nobody scrapes, and the heartbeat.</summary>
 /// <param name="file">Keeps pending and firing alerts over restarts; null for none.</param>

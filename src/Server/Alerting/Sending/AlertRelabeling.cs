@@ -1,6 +1,6 @@
 using ClustermgrExporter.Alerting;
 
-namespace ClustermgrExporter.Alerting;
+namespace ClustermgrExporter.Alerting.Sending;
 
 /// <summary>One of alert_relabel_configs, with the meaning that it has in Prometheus.</summary>
 /// <param name="Sources">Labels whose values are joined by the separator, and matched.</param>

@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Alerting;
+namespace ClustermgrExporter.Alerting.Sending;
 
 /// <summary>Keeps pending and firing alerts in a file, so that a restart during an incident neither resolves alerts nor
 /// restarts their waiting time.</summary>

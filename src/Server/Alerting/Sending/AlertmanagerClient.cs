@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Alerting;
+namespace ClustermgrExporter.Alerting.Sending;
 
 /// <summary>What became of a request with alerts.</summary>
 /// <param name="Detail">What went wrong; "" when they were accepted.</param>

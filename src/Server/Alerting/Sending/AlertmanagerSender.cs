@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Alerting;
+namespace ClustermgrExporter.Alerting.Sending;
 
 /// <summary>Sends alerts to a configured Alertmanager in the background, with at most one request at a time to each of
 /// its addresses. A name with several addresses, such as a headless service of Kubernetes, stands for several: each

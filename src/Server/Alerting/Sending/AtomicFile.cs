@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Alerting;
+namespace ClustermgrExporter.Alerting.Sending;
 
 internal static class AtomicFile
 {

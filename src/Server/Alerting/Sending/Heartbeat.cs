@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Alerting;
+namespace ClustermgrExporter.Alerting.Sending;
 
 /// <summary>Requests a URL every minute (dead man's switch): its receiver raises an alarm when the requests stop. GET;
 /// any 2xx is a success.</summary>

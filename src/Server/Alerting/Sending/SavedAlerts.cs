@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using ClustermgrExporter.Alerting.PromQl;
 
-namespace ClustermgrExporter.Alerting;
+namespace ClustermgrExporter.Alerting.Sending;
 
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Alerting;
+namespace ClustermgrExporter.Alerting.Sending;
 
 /// <summary>What fires at an instant, by its final labels.</summary>
 /// <param name="Now">Steady seconds.</param>
