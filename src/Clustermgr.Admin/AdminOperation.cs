@@ -270,7 +270,7 @@ internal static class ChangeWatcher
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(0.5);
 
-    private static readonly TimeSpan MinLook = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MinPollTime = TimeSpan.FromSeconds(1);
 
     /// <returns>The last observation.</returns>
     public static async Task<Observation> WaitForChangeAsync(
@@ -283,7 +283,7 @@ internal static class ChangeWatcher
         var started = time.GetTimestamp();
         var observed = new Observation(false, "no member has answered");
         // One look asks several members, one after another.
-        using var timeout = new CancellationTokenSource(atMost > MinLook ? atMost : MinLook, time);
+        using var timeout = new CancellationTokenSource(atMost > MinPollTime ? atMost : MinPollTime, time);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(ct, timeout.Token);
         try
         {

@@ -74,7 +74,7 @@ public sealed class ClusterView(
                 + $"{string.Join("; ", Analysis.Snapshot.Members.Select(member => $"{member.Name} {member.Detail}"))}";
 
     /// <summary>Reads /stat of every member that is known.</summary>
-    public async Task<ClusterAnalysis> LookAsync(CancellationToken ct)
+    public async Task<ClusterAnalysis> PollAsync(CancellationToken ct)
     {
         await ReadStatAsync(Collector, ct);
         return Analysis;
@@ -84,7 +84,7 @@ public sealed class ClusterView(
     /// says which members belong to the cluster.</summary>
     public async Task<ClusterAnalysis> RefreshAsync(CancellationToken ct)
     {
-        await LookAsync(ct);
+        await PollAsync(ct);
         WriteRefusal = null;
         // A leader that was found at an earlier look may have lost its place to another member or process since.
         if (!LeadsStill() && !LeaderLocator.IsStillProven(_configured, Cluster, Analysis.Snapshot))
@@ -108,7 +108,7 @@ public sealed class ClusterView(
         {
             // The members may only spell the leader's address differently: a second look compares their commits.
             await Task.Delay(Flicker, time, ct);
-            await LookAsync(ct);
+            await PollAsync(ct);
         }
         WriteRefusal ??= QuorumGuard.DetectTwoClusters(Analysis);
         return Analysis;
@@ -186,7 +186,7 @@ public sealed class ClusterView(
     /// <summary>Looks again if the leader does not hear a voter that answers here, or if a member is in a state that
     /// healthy ones pass through: both may be so for a moment only.</summary>
     /// <param name="peer">A node that it should hear all the same.</param>
-    public async Task<ClusterAnalysis> LookTwiceAsync(CancellationToken ct, ulong? peer = null)
+    public async Task<ClusterAnalysis> PollTwiceAsync(CancellationToken ct, ulong? peer = null)
     {
         if (
             !Analysis.Peers.Any(voter =>
@@ -201,9 +201,9 @@ public sealed class ClusterView(
     }
 
     /// <summary>Waits until the leader has noticed which voters are dead, if a removal depends on that.</summary>
-    public async Task<ClusterAnalysis> LookBeforeRemovalAsync(ulong peer, CancellationToken ct)
+    public async Task<ClusterAnalysis> PollBeforeRemovalAsync(ulong peer, CancellationToken ct)
     {
-        var analysis = await LookTwiceAsync(ct);
+        var analysis = await PollTwiceAsync(ct);
         if (time.GetUtcNow() - _deathsNoticedAt < NoticesWithin || !MemberGuards.DependsOnUnseen(analysis, peer))
         {
             return analysis;
@@ -215,7 +215,7 @@ public sealed class ClusterView(
         await Task.Delay(NoticesWithin, time, ct);
         await RefreshAsync(ct);
         _deathsNoticedAt = time.GetUtcNow();
-        return await LookTwiceAsync(ct);
+        return await PollTwiceAsync(ct);
     }
 
     /// <summary>

@@ -36,7 +36,7 @@ try
 }
 catch (OutputLostException e)
 {
-    ProgramConsole.Error.WriteLine(e.Advice);
+    ProgramConsole.Error.WriteLine(e.Hint);
     return Fail(ExitCodes.CannotTell);
 }
 catch (OperationCanceledException)

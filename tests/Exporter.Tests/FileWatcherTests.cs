@@ -30,11 +30,11 @@ public sealed class FileWatcherTests : IDisposable
     {
         await using var running = await StartAsync();
         Assert.Equal("first", Secret(running));
-        await LookAgainAsync();
+        await PollAgainAsync();
         Assert.DoesNotContain(_log.Lines, line => line.Contains("read again: ", StringComparison.Ordinal));
 
         Mount("second");
-        await LookAsync(() => Renewals() == 1); // logged last
+        await PollAsync(() => Renewals() == 1); // logged last
         Assert.Equal("second", Secret(running));
         Assert.Contains(
             "Information: files that the configuration names read again: 0 added, 0 removed, 1 changed (prod), 0 unchanged",
@@ -42,7 +42,7 @@ public sealed class FileWatcherTests : IDisposable
         );
 
         Mount("");
-        await LookAsync(() => _log.Lines.Any(line => line.Contains("cannot be used", StringComparison.Ordinal)));
+        await PollAsync(() => _log.Lines.Any(line => line.Contains("cannot be used", StringComparison.Ordinal)));
         Assert.Equal("second", Secret(running));
         Assert.Contains(
             _log.Lines,
@@ -55,11 +55,11 @@ public sealed class FileWatcherTests : IDisposable
             await PageAsync(running),
             StringComparison.Ordinal
         );
-        await LookAgainAsync();
+        await PollAgainAsync();
         Assert.Single(_log.Lines, line => line.Contains("cannot be used", StringComparison.Ordinal)); // logged once
 
         Mount("third");
-        await LookAsync(() => Renewals() == 2);
+        await PollAsync(() => Renewals() == 2);
         Assert.Equal("third", Secret(running));
         Assert.Contains(
             "clustermgr_exporter_config_last_reload_successful 1\n",
@@ -83,7 +83,7 @@ public sealed class FileWatcherTests : IDisposable
             "clusters: [{ name: other, members: [http://127.0.0.1:1], auth: { secret_file: secret } }]\n"
         );
         Mount("second");
-        await LookAsync(() => Secret(running) == "second");
+        await PollAsync(() => Secret(running) == "second");
         Assert.Equal("prod", running.Registry.Clusters.Single().Cluster.Name);
     }
 
@@ -93,7 +93,7 @@ public sealed class FileWatcherTests : IDisposable
         await using var running = await StartAsync();
         await running.ReloadAsync(() => new ConfigResult(null, ["bad"], [])).WaitAsync(TimeSpan.FromSeconds(30), Ct);
         Mount("second");
-        await LookAsync(() => Secret(running) == "second");
+        await PollAsync(() => Secret(running) == "second");
         Assert.Contains(
             "clustermgr_exporter_config_last_reload_successful 0\n",
             await PageAsync(running),
@@ -112,9 +112,9 @@ public sealed class FileWatcherTests : IDisposable
             file,
             rules[..rules.LastIndexOf("    - alert: ClustermgrWatchdog", StringComparison.Ordinal)]
         );
-        await LookAsync(() => _log.Lines.Any(line => line.Contains("may be cut off", StringComparison.Ordinal)));
+        await PollAsync(() => _log.Lines.Any(line => line.Contains("may be cut off", StringComparison.Ordinal)));
         File.WriteAllText(file, rules + "# mended\n");
-        await LookAsync(() => _log.Lines.Any(line => line.EndsWith("; other rules apply", StringComparison.Ordinal)));
+        await PollAsync(() => _log.Lines.Any(line => line.EndsWith("; other rules apply", StringComparison.Ordinal)));
     }
 
     /// <summary>A file that changes while it is read is read again, such as a key that is written after its
@@ -136,7 +136,7 @@ public sealed class FileWatcherTests : IDisposable
             _time
         );
         Mount("second");
-        await LookAgainAsync();
+        await PollAgainAsync();
         Assert.Equal(2, reads);
     }
 
@@ -155,13 +155,13 @@ public sealed class FileWatcherTests : IDisposable
             _time
         );
         File.Delete(path);
-        await LookAgainAsync();
+        await PollAgainAsync();
         Assert.Equal(1, reads);
         File.CreateSymbolicLink(path, path);
-        await LookAgainAsync(); // the same as a missing file
+        await PollAgainAsync(); // the same as a missing file
         File.Delete(path);
         File.WriteAllText(path, "back");
-        await LookAgainAsync();
+        await PollAgainAsync();
         Assert.Equal(2, reads);
     }
 
@@ -192,7 +192,7 @@ public sealed class FileWatcherTests : IDisposable
 
     /// <summary>Three checks, which are 30 s, must be enough; how long a check really takes depends on the
     /// machine.</summary>
-    private async Task LookAsync(Func<bool> until)
+    private async Task PollAsync(Func<bool> until)
     {
         for (var look = 0; look < 3 && !until(); look++)
         {
@@ -207,7 +207,7 @@ public sealed class FileWatcherTests : IDisposable
     }
 
     /// <summary>Checks three times; nothing must happen.</summary>
-    private async Task LookAgainAsync()
+    private async Task PollAgainAsync()
     {
         for (var look = 0; look < 3; look++)
         {

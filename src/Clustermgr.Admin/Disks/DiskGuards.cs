@@ -50,7 +50,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
         string?[] forcible =
         [
             _order.Change == DiskChange.Broken ? FindSignOfLife() : null,
-            _order.Change == DiskChange.Drop && _targets[0].IsSilent
+            _order.Change == DiskChange.Drop && _targets[0].IsExpired
                 ? $"{First.Host} is silent: start it, or set its disks broken if it is lost for good"
                 : null,
             FindStoppedWrites(),
@@ -122,7 +122,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
                     + $"shardnodes in {First.Idc}, every five minutes";
             }
         }
-        else if (!_targets[0].IsSilent)
+        else if (!_targets[0].IsExpired)
         {
             return $"{First.Host} answers: only a disk that is silent or fails is set broken, and a healthy one "
                 + "is dropped";

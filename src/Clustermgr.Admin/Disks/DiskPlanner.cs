@@ -50,7 +50,7 @@ public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Acti
             : null;
         var host = RemovalImpact.NormalizeHost(targets[0].Disk.Host);
         var (downtime, warning) =
-            order.Change == DiskChange.Broken && targets[0].IsSilent
+            order.Change == DiskChange.Broken && targets[0].IsExpired
                 ? DescribeDowntime(targets[0].Disk.Host, await (_exporter ??= view.AskExporterAsync(view.Cluster, ct)))
                 : ([], "");
         return plan with
@@ -82,7 +82,7 @@ public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Acti
     private string Describe(ListedDisk one) =>
         $"disk {one.Disk.Id}: {one.Disk.Path} on {(order.IsOfShardnode is true ? "shardnode" : "blobnode")} "
         + $"{one.Disk.Host} in {one.Disk.Idc}, "
-        + $"{one.State.Name}{(one.IsSilent ? ", silent" : "")}";
+        + $"{one.State.Name}{(one.IsExpired ? ", silent" : "")}";
 
     private string DescribeNextStep(ImmutableArray<ListedDisk> targets) =>
         order switch

@@ -116,12 +116,12 @@ public sealed class UnitOutlook
             0,
             volume.Missing
                 - volume.Units.Count(unit =>
-                    _disks.GetValueOrDefault(unit.DiskId) is not { IsSilent: false, State: DiskState.Normal }
+                    _disks.GetValueOrDefault(unit.DiskId) is not { IsExpired: false, State: DiskState.Normal }
                 )
         );
 
     private bool IsLost(VolumeUnit unit) =>
         _leaving.Contains(unit.DiskId)
         || _disks.GetValueOrDefault(unit.DiskId)
-            is not { IsSilent: false, State: DiskState.Normal or DiskState.Readonly or DiskState.Dropping };
+            is not { IsExpired: false, State: DiskState.Normal or DiskState.Readonly or DiskState.Dropping };
 }

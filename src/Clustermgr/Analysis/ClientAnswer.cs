@@ -32,18 +32,27 @@ public sealed record ClientAnswer(ClientCan Answer, WriteObstacle? Obstacle, Imm
 
     /// <summary>Says why hosts or volumes only seem to be missing: heartbeats of live hosts wait for members that hang
     /// or have vanished, or are lost at one that is cut off, or all hosts are back and not counted yet.</summary>
-    public ClientAnswer BecauseOf(ILookup<Silence, string> deaf, ImmutableArray<string> cutOff, bool areHostsBack) =>
+    public ClientAnswer BecauseOf(
+        ILookup<Unresponsiveness, string> blocking,
+        ImmutableArray<string> partitioned,
+        bool areHostsBack
+    ) =>
         Obstacle
             is not (WriteObstacle.Hosts or WriteObstacle.Volumes or WriteObstacle.CodeModes or WriteObstacle.Canary)
             ? this
-        : deaf.Contains(Silence.Hangs) ? this with { Obstacle = WriteObstacle.Hangs, Where = [.. deaf[Silence.Hangs]] }
-        : deaf.Contains(Silence.Vanished)
+        : blocking.Contains(Unresponsiveness.Hangs)
+            ? this with
+            {
+                Obstacle = WriteObstacle.Hangs,
+                Where = [.. blocking[Unresponsiveness.Hangs]],
+            }
+        : blocking.Contains(Unresponsiveness.Unreachable)
             ? this with
             {
                 Obstacle = WriteObstacle.Vanished,
-                Where = [.. deaf[Silence.Vanished]],
+                Where = [.. blocking[Unresponsiveness.Unreachable]],
             }
-        : !cutOff.IsEmpty ? this with { Obstacle = WriteObstacle.CutOff, Where = cutOff }
+        : !partitioned.IsEmpty ? this with { Obstacle = WriteObstacle.CutOff, Where = partitioned }
         : areHostsBack && Obstacle != WriteObstacle.Canary
             ? this with
             {

@@ -35,7 +35,7 @@ public sealed record ClusterAnalysis
 
     /// <summary>Members that hang or have vanished: one value per configured member, in configured order; null for all
     /// others.</summary>
-    public ImmutableArray<Silence?> Silences { get; init; } = [];
+    public ImmutableArray<Unresponsiveness?> Unresponsive { get; init; } = [];
 
     /// <summary>What a client would do that asks a member: one value per configured member, in configured order; null
     /// when unknown.</summary>
@@ -88,7 +88,7 @@ public sealed record ClusterAnalysis
         Conditions.Where(one => one.Holds && one.Kind == kind);
 
     /// <summary>Names of the members that run apart from a leader that answers.</summary>
-    internal ImmutableArray<string> CutOff { get; private init; } = [];
+    internal ImmutableArray<string> Partitioned { get; private init; } = [];
 
     /// <summary>Whether members count live disks as silent, because they have not computed their figures
     /// since.</summary>
@@ -102,7 +102,7 @@ public sealed record ClusterAnalysis
             .Any(condition => blobnodes.ReadAt < GetBegin(condition));
 
     /// <summary>Whether most clusters of this exporter fell silent together with this one.</summary>
-    public bool IsExporterCutOff
+    public bool IsExporterPartitioned
     {
         get;
         init => (field, _incidents) = (value, default);
@@ -136,14 +136,15 @@ public sealed record ClusterAnalysis
                     Settings = Snapshot.Settings with { Sidecar = true, Beside = null },
                 },
                 [],
-                MayBeCutOff ? null : this
+                MayBePartitioned ? null : this
             )
             : this;
 
     /// <summary>Whether the exporter's own machine may be cut off from the cluster: no packet comes from so many
     /// members that the others are no majority.</summary>
-    private bool MayBeCutOff =>
-        Snapshot.Members.Count(member => member.Silence != Silence.Vanished) * 2 <= Snapshot.Members.Length;
+    private bool MayBePartitioned =>
+        Snapshot.Members.Count(member => member.Unresponsiveness != Unresponsiveness.Unreachable) * 2
+        <= Snapshot.Members.Length;
 
     /// <summary>Analyses a snapshot. Pure: the same snapshot and history give the same facts.</summary>
     public static ClusterAnalysis FromSnapshot(
@@ -168,15 +169,15 @@ public sealed record ClusterAnalysis
         [
             .. snapshot.Members.Select(member => ClientWrites.FromMember(snapshot, member, answering)),
         ];
-        ImmutableArray<Silence?> silences =
+        ImmutableArray<Unresponsiveness?> silences =
         [
-            .. snapshot.Members.Select(member => SilentMembers.Judge(snapshot, leader, member)),
+            .. snapshot.Members.Select(member => UnresponsiveMembers.Judge(snapshot, leader, member)),
         ];
-        var deaf = snapshot
+        var blocking = snapshot
             .Members.Zip(silences)
-            .Where(one => SilentMembers.DelaysHeartbeats(snapshot, one.First, one.Second))
+            .Where(one => UnresponsiveMembers.BlocksHeartbeats(snapshot, one.First, one.Second))
             .ToLookup(one => one.Second!.Value, one => one.First.Name);
-        ImmutableArray<string> cutOff =
+        ImmutableArray<string> partitioned =
         [
             .. snapshot
                 .Members.Where(member => PeerView.IsPartitioned(snapshot, peers, member))
@@ -188,7 +189,7 @@ public sealed record ClusterAnalysis
                 !ClusterFacts.GetExpiredBlobnodes(snapshot).Any()
                 && snapshot.Services.GetReturnedBlobnodes(snapshot.At).Count > 0
             );
-        var concluded = ClientAnswers.FromMembers(snapshot, writes)?.BecauseOf(deaf, cutOff, areHostsBack);
+        var concluded = ClientAnswers.FromMembers(snapshot, writes)?.BecauseOf(blocking, partitioned, areHostsBack);
         return new ClusterAnalysis
         {
             Snapshot = snapshot,
@@ -210,12 +211,12 @@ public sealed record ClusterAnalysis
                         : whole.SafeToRestart[whole.Snapshot.Members.IndexOf(member)]
                 ),
             ],
-            Silences = silences,
+            Unresponsive = silences,
             WritesByMember = writes,
-            CutOff = cutOff,
+            Partitioned = partitioned,
             AreHostsBack = areHostsBack,
             ConcludedWrites = concluded,
-            Writes = ClientAnswers.Write(snapshot, concluded)?.BecauseOf(deaf, cutOff, areHostsBack),
+            Writes = ClientAnswers.Write(snapshot, concluded)?.BecauseOf(blocking, partitioned, areHostsBack),
             Reads = ClientAnswers.Read(snapshot),
         };
     }

@@ -139,7 +139,7 @@ public static class ClusterFacts
             return [];
         }
         var spare = chunks
-            .GetReserves(snapshot.Services.SilentBlobnodes)
+            .GetReserves(snapshot.Services.ExpiredBlobnodes)
             .Select(idc => (idc.Idc, Hosts: idc.Hosts - mode.HostsPerIdc))
             .ToList();
         return
@@ -164,7 +164,7 @@ public static class ClusterFacts
         {
             return [];
         }
-        var silent = snapshot.Services.SilentBlobnodes;
+        var silent = snapshot.Services.ExpiredBlobnodes;
         var open = chunks.Hosts.Values.Where(host => host.Free > 0 && !silent.Contains(host.Host)).ToList();
         return snapshot
             .Disks.Disks.Where(disk => disk.IsUnderWay && disk.Task == task)

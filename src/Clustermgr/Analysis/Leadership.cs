@@ -73,7 +73,7 @@ public static class Leadership
         }
         return snapshot.HighestTermSeen is not { Since: { } since } heard
             || member.RequestedAt > since
-            || heard.CutOffBefore.Contains(member.Name);
+            || heard.PartitionedBefore.Contains(member.Name);
     }
 
     /// <summary>Remembers a new highest term.</summary>
@@ -83,10 +83,10 @@ public static class Leadership
         {
             return next;
         }
-        var cutOff = before.Members.Where(member => HasLostLeader(before, member)).Select(member => member.Name);
+        var partitioned = before.Members.Where(member => HasLostLeader(before, member)).Select(member => member.Name);
         return next with
         {
-            HighestTermSeen = new TermObservation(term, before.PolledOnce ? next.At : null, [.. cutOff]),
+            HighestTermSeen = new TermObservation(term, before.PolledOnce ? next.At : null, [.. partitioned]),
         };
     }
 

@@ -44,13 +44,13 @@ public enum Outcome
 }
 
 /// <summary>What a request without an answer shows of the other side.</summary>
-public enum Silence
+public enum Unresponsiveness
 {
     /// <summary>It accepted a new connection: its process hangs, and goes on receiving.</summary>
     Hangs,
 
     /// <summary>No packet came back, not even a refusal: the machine is off, or the network drops packets.</summary>
-    Vanished,
+    Unreachable,
 }
 
 /// <summary>What is polled, each on its own schedule.</summary>
@@ -116,7 +116,7 @@ public readonly record struct Answer<T>(Outcome Outcome, T? Value, string Detail
     where T : class
 {
     /// <summary>Null if it was answered or refused, and where a used connection or a proxy tells nothing.</summary>
-    public Silence? Silence { get; init; }
+    public Unresponsiveness? Unresponsiveness { get; init; }
 
     /// <summary><see cref="Detail"/> without the server's own words, which may hold the number of a request; null or ""
     /// if it has none.</summary>

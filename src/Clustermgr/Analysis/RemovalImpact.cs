@@ -72,7 +72,7 @@ public sealed class RemovalImpact(
             lost > 0 ? $"{Pluralizer.Count(lost, "volume")} would lose data" : "",
             stopped > 0 ? $"{Pluralizer.Count(stopped, "volume")} would accept no writes" : "",
         ];
-        return IsHarmful ? string.Join(" and ", harms.Where(harm => harm.Length > 0))
+        return IsHarmful ? string.Join(" and ", harms.Where(impact => impact.Length > 0))
             : _modes.Values.Sum(mode => mode.Affected) is > 0 and var affected
                 ? $"{Pluralizer.Count(affected, "volume")} would lack a unit, and none would lose data or writes"
             : "no volume would lack anything";
@@ -100,7 +100,7 @@ public sealed class RemovalImpact(
         var gone = snapshot.HostChunks!.Hosts.Keys.Where(host => _hosts.Contains(NormalizeHost(host)));
         var needed = snapshot.WidestCodeMode!.HostsPerIdc;
         var missing = snapshot
-            .HostChunks.GetReserves(snapshot.Services.SilentBlobnodes.Union(gone))
+            .HostChunks.GetReserves(snapshot.Services.ExpiredBlobnodes.Union(gone))
             .Where(idc => idc.Hosts < needed)
             .Select(idc => (idc.Idc, idc.Hosts))
             .ToList();

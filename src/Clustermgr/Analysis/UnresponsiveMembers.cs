@@ -2,26 +2,26 @@ namespace Clustermgr.Analysis;
 
 /// <summary>Members that neither answer here nor take part in raft. One that only answers slowly goes on doing its
 /// work.</summary>
-internal static class SilentMembers
+internal static class UnresponsiveMembers
 {
     /// <summary>A leader says of healthy peers too, for about a second, that it does not hear them.</summary>
     private const int ReadingsOfSilence = 2;
 
     /// <summary>Whether heartbeats may wait for a member, so that clustermgr takes live hosts and services for dead.
     /// </summary>
-    public static bool DelayHeartbeats(ClusterSnapshot snapshot) =>
-        snapshot.Members.Any(member => DelaysHeartbeats(snapshot, member, member.Silence));
+    public static bool BlockHeartbeats(ClusterSnapshot snapshot) =>
+        snapshot.Members.Any(member => BlocksHeartbeats(snapshot, member, member.Unresponsiveness));
 
-    public static bool DelaysHeartbeats(ClusterSnapshot snapshot, MemberRecord member, Silence? silence) =>
-        silence == Silence.Hangs
+    public static bool BlocksHeartbeats(ClusterSnapshot snapshot, MemberRecord member, Unresponsiveness? silence) =>
+        silence == Unresponsiveness.Hangs
         || (
-            silence == Silence.Vanished
+            silence == Unresponsiveness.Unreachable
             && snapshot.At - (member.RanAt > member.Since ? member.RanAt : member.Since) < Thresholds.HeartbeatsWaitFor
         );
 
     /// <returns>Null for a member that is not silent, that others hear, or of which that is not known.</returns>
-    public static Silence? Judge(ClusterSnapshot snapshot, MemberRecord? leader, MemberRecord member) =>
-        member.Silence is { } silence && IsUnheard(snapshot, leader, member) ? silence : null;
+    public static Unresponsiveness? Judge(ClusterSnapshot snapshot, MemberRecord? leader, MemberRecord member) =>
+        member.Unresponsiveness is { } silence && IsUnheard(snapshot, leader, member) ? silence : null;
 
     private static bool IsUnheard(ClusterSnapshot snapshot, MemberRecord? leader, MemberRecord member)
     {

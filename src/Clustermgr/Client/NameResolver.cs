@@ -17,7 +17,7 @@ public sealed class NameResolver(Func<string, Task<IPAddress[]>> lookup)
     private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(500);
 
     /// <summary>What the DNS servers that a configuration names have answered: the system may not know it.</summary>
-    private static readonly ConcurrentDictionary<string, IPAddress[]> Told = new(StringComparer.OrdinalIgnoreCase);
+    private static readonly ConcurrentDictionary<string, IPAddress[]> Known = new(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>The last addresses of each name.</summary>
     private readonly ConcurrentDictionary<string, IPAddress[]> _known = new(StringComparer.OrdinalIgnoreCase);
@@ -30,10 +30,10 @@ public sealed class NameResolver(Func<string, Task<IPAddress[]>> lookup)
         : this(static host => Dns.GetHostAddressesAsync(host)) { }
 
     /// <summary>From now on the host has these addresses, for all clusters of the process.</summary>
-    public static void Tell(string host, IPAddress[] addresses) => Told[host] = addresses;
+    public static void Tell(string host, IPAddress[] addresses) => Known[host] = addresses;
 
     /// <summary>From now on the system is asked for the host again.</summary>
-    public static void Forget(string host) => Told.TryRemove(host, out _);
+    public static void Forget(string host) => Known.TryRemove(host, out _);
 
     /// <summary>Returns an IP address at once, without a lookup.</summary>
     /// <exception cref="SocketException">The name does not resolve.</exception>
@@ -43,7 +43,7 @@ public sealed class NameResolver(Func<string, Task<IPAddress[]>> lookup)
         {
             return [address];
         }
-        if (Told.TryGetValue(host, out var told))
+        if (Known.TryGetValue(host, out var told))
         {
             return told;
         }

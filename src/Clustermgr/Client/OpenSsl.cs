@@ -7,7 +7,7 @@ namespace Clustermgr.Client;
 public static class OpenSsl
 {
     /// <summary>Follows the name of a setting that needs it.</summary>
-    public const string Advice =
+    public const string Hint =
         "needs OpenSSL, which is not installed; install the package libssl3 (Debian, Ubuntu) or openssl-libs (Fedora, "
         + "Red Hat)";
 

@@ -141,7 +141,7 @@ public sealed record MemberUrl(Uri Url, string Label, string Address)
                     + "http://10.0.0.1:9998"
             : ParseIp(host) is { } ip && (ip.Equals(IPAddress.Any) || ip.Equals(IPAddress.IPv6Any))
                 ? $"{written} is an address to listen on, not one to ask; write the member's own"
-            : scheme == "https" && OpenSsl.IsMissing ? $"{written} {OpenSsl.Advice}"
+            : scheme == "https" && OpenSsl.IsMissing ? $"{written} {OpenSsl.Hint}"
             : "";
         return error.Length > 0 ? null : new MemberUrl(url!, $"{host}:{port}{path}", FormatAddress(url!));
     }

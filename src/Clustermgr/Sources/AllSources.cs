@@ -94,7 +94,7 @@ public static class AllSources
 
     /// <summary>The snapshot when nothing more will be read. What the leader has said of a peer in every look is no
     /// flicker, and a round that was cut off counts as ended, so that the judgement reports what is missing.</summary>
-    public static ClusterSnapshot EndOneLook(ClusterSnapshot before)
+    public static ClusterSnapshot EndOneOffCheck(ClusterSnapshot before)
     {
         var ended = before with
         {

@@ -23,7 +23,7 @@ internal sealed record ExporterAddress(Uri Url, string? Socket, Login? Login = n
         }
         if (url.Scheme == Uri.UriSchemeHttps && OpenSsl.IsMissing)
         {
-            error = $"{Quoted.From(text)} {OpenSsl.Advice}";
+            error = $"{Quoted.From(text)} {OpenSsl.Hint}";
             return null;
         }
         return new(url, socket);

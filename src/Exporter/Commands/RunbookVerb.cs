@@ -93,7 +93,7 @@ internal static partial class RunbookVerb
             return entry;
         }
         using var view = new ClusterView(cluster, config, session);
-        var filler = new RunbookFiller(await view.LookAsync(ct), cluster, "");
+        var filler = new RunbookFiller(await view.PollAsync(ct), cluster, "");
         return filler.IsPlain ? filler.Fill(entry) : entry;
     }
 

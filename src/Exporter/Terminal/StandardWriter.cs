@@ -9,7 +9,7 @@ internal sealed class OutputLostException(string reason) : IOException(reason)
     public bool IsClosed { get; init; }
 
     /// <summary>What happened and what to do, in one line.</summary>
-    public string Advice =>
+    public string Hint =>
         $"cannot write to stdout: {Message}{(IsClosed ? "; redirect it, for example with > FILE or | less" : "")}";
 }
 

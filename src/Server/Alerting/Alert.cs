@@ -75,5 +75,5 @@ internal sealed record AlertList(ImmutableArray<Alert> Alerts, string Failure)
 
     /// <summary>Whether all was looked at only once: then an alert that waits for days may be due at any
     /// time.</summary>
-    public bool IsOneLook { get; init; }
+    public bool IsOneOffCheck { get; init; }
 }

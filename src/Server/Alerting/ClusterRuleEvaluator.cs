@@ -20,10 +20,10 @@ internal sealed class ClusterRuleEvaluator
     private const int MaxPastRuns = 100;
 
     /// <summary>For how long one look is taken to have been so.</summary>
-    private const double OneLookSeconds = 40;
+    private const double OneOffCheckSeconds = 40;
 
     /// <summary>By then the rules know all that was there at the start, in seconds.</summary>
-    private const double FirstLook = 15;
+    private const double FirstEvaluation = 15;
 
     /// <summary>When the rules were first evaluated, in steady seconds.</summary>
     private double? _began;
@@ -94,13 +94,13 @@ internal sealed class ClusterRuleEvaluator
         // Beside one member the first look would be told without its reason.
         if (!analysis.Snapshot.Settings.Sidecar)
         {
-            evaluator.Look(analysis, times.Add(0, rules.MaxLookbackSeconds), wall.AddSeconds(-OneLookSeconds));
+            evaluator.Evaluate(analysis, times.Add(0, rules.MaxLookbackSeconds), wall.AddSeconds(-OneOffCheckSeconds));
         }
-        var alerts = evaluator.Look(analysis, times.Add(OneLookSeconds, rules.MaxLookbackSeconds), wall);
+        var alerts = evaluator.Evaluate(analysis, times.Add(OneOffCheckSeconds, rules.MaxLookbackSeconds), wall);
         // For how long a rule has held is unknown: only one that must hold for long is said to fire later.
         return alerts with
         {
-            IsOneLook = true,
+            IsOneOffCheck = true,
             Alerts =
             [
                 .. alerts.Alerts.Select(alert =>
@@ -162,7 +162,7 @@ internal sealed class ClusterRuleEvaluator
     /// alerts asks here: serve, status and rehearse.</summary>
     /// <param name="sample">Number of the instant.</param>
     /// <param name="isComplete">False until everything was read once.</param>
-    public AlertList Look(ClusterAnalysis analysis, int sample, DateTimeOffset wall, bool isComplete = true)
+    public AlertList Evaluate(ClusterAnalysis analysis, int sample, DateTimeOffset wall, bool isComplete = true)
     {
         AddSamples(analysis, sample);
         var at = CreateInstant(sample, wall);
@@ -326,7 +326,7 @@ internal sealed class ClusterRuleEvaluator
             Since = since,
             FiresAt = alert.State == AlertState.Pending ? since + alert.Rule.For : null,
             FiredAt = alert.FiredAt is { } fired ? wall - TimeSpan.FromSeconds(at.SteadySeconds - fired) : null,
-            MayBeOlder = alert.ActiveAt >= _began && alert.ActiveAt < _began + FirstLook,
+            MayBeOlder = alert.ActiveAt >= _began && alert.ActiveAt < _began + FirstEvaluation,
         };
     }
 

@@ -260,7 +260,7 @@ internal sealed class RuleMonitor : IAsyncDisposable
             var isComplete =
                 analysis.Snapshot is
                 { PolledOnce: true, SwitchesAttempted: true, DisksAttempted: true, ServicesAttempted: true };
-            publication.Publish(cluster.Look(analysis, sample, wall, isComplete), isPreview: false);
+            publication.Publish(cluster.Evaluate(analysis, sample, wall, isComplete), isPreview: false);
             if ((sample + watched.Count) % PruneInterval == 0)
             {
                 cluster.Prune();
@@ -319,7 +319,7 @@ internal sealed class RuleMonitor : IAsyncDisposable
         {
             foreach (var sender in senders)
             {
-                sender.Restore([.. saved.GetTold(sender.Name, config)]);
+                sender.Restore([.. saved.GetDelivered(sender.Name, config)]);
             }
             saved.Restore(
                 _rules.All,

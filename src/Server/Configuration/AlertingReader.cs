@@ -123,7 +123,7 @@ internal sealed partial class AlertingReader(ConfigContext place)
         var url = section.HttpUrl(key, example, secret);
         if (url?.Scheme == Uri.UriSchemeHttps && OpenSsl.IsMissing)
         {
-            section.Error(key, OpenSsl.Advice);
+            section.Error(key, OpenSsl.Hint);
         }
         return url;
     }

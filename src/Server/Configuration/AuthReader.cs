@@ -32,7 +32,7 @@ internal static class AuthReader
         }
         if (OpenSsl.IsMissing)
         {
-            auth.Error(hasFile ? "secret_file" : "secret_env", OpenSsl.Advice);
+            auth.Error(hasFile ? "secret_file" : "secret_env", OpenSsl.Hint);
             return null;
         }
         if (hasFile && hasVariable)

@@ -52,7 +52,7 @@ internal static class CanaryReader
         error =
             url is not { AbsolutePath: "/" }
                 ? $"{Quoted.From(text)} is not http(s)://host:port; write one such as {Example}"
-            : url.Scheme == Uri.UriSchemeHttps && OpenSsl.IsMissing ? OpenSsl.Advice
+            : url.Scheme == Uri.UriSchemeHttps && OpenSsl.IsMissing ? OpenSsl.Hint
             : "";
         return error.Length > 0 ? null : new(url!);
     }

@@ -92,8 +92,8 @@ internal static class ClusterFiles
                     : Expand(Path.Combine(Path.GetDirectoryName(pattern)!, "*.y*ml")).FirstOrDefault();
                 return ("", other is null ? "" : $"matches no file, and not {Quoted.From(Path.GetFileName(other))}");
             }
-            const string Advice = "which begins with a dot; rename it if its clusters are to be polled";
-            return ("", $"does not match {Quoted.From(hidden)}, {Advice}");
+            const string Hint = "which begins with a dot; rename it if its clusters are to be polled";
+            return ("", $"does not match {Quoted.From(hidden)}, {Hint}");
         }
         catch (DirectoryNotFoundException)
         {

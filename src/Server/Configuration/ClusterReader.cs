@@ -20,7 +20,7 @@ internal sealed class ClusterReader(ConfigContext place, NameRegistry taken)
             Name = name ?? "",
             Members = members,
             Sources = sources,
-            Sidecar = reader.IsBesideMember,
+            Sidecar = reader.IsSidecar,
             Secret = secret,
             Tls = tls,
             Labels = labels,

@@ -13,7 +13,7 @@ internal sealed class MembersReader(ConfigSection cluster, NameRegistry taken, s
     private readonly ImmutableArray<MemberSource>.Builder _sources = ImmutableArray.CreateBuilder<MemberSource>();
 
     /// <summary>Whether only one member is given, and the exporter finds the others.</summary>
-    public bool IsBesideMember => cluster.Has(Beside);
+    public bool IsSidecar => cluster.Has(Beside);
 
     /// <summary>The members that are given by URL, and the DNS names that resolve to further ones.</summary>
     public (ImmutableArray<MemberConfig> Members, ImmutableArray<MemberSource> Sources) Read()
@@ -99,7 +99,7 @@ internal sealed class MembersReader(ConfigSection cluster, NameRegistry taken, s
 
     /// <summary>Every exporter beside a member polls 127.0.0.1: the machine's name distinguishes them.</summary>
     private string GetLabel(MemberUrl url) =>
-        IsBesideMember && url.IsLoopback && ClusterReader.ValidateName(machineName).Length == 0
+        IsSidecar && url.IsLoopback && ClusterReader.ValidateName(machineName).Length == 0
             ? $"{machineName}:{url.Url.Port}"
             : url.Label;
 

@@ -51,7 +51,7 @@ internal static class WebConfigReader
         }
         if (OpenSsl.IsMissing)
         {
-            problems.Error(1, OpenSsl.Advice);
+            problems.Error(1, OpenSsl.Hint);
             return null;
         }
         if (ConfigSection.Open(root, "", problems) is not { } top)
@@ -110,8 +110,8 @@ internal static class WebConfigReader
             _ = section.Has("burst");
             return null;
         }
-        const string Advice = "is not a number from 1 to 1000000; with less than 1 nothing would be answered";
-        return new(interval, section.Number("burst", 1, 1_000_000, Advice) ?? 1);
+        const string Hint = "is not a number from 1 to 1000000; with less than 1 nothing would be answered";
+        return new(interval, section.Number("burst", 1, 1_000_000, Hint) ?? 1);
     }
 
     /// <summary>Parses 0, or a duration in the format of Go, such as 1.5s or 1m30s.</summary>

@@ -42,7 +42,7 @@ internal sealed class PeerDiscovery(
         if (_running is null)
         {
             _found = file?.Load(own);
-            _running = new PollScheduler(time, log).RunAsync(FirstInterval, FirstInterval, LookAsync, _stop.Token);
+            _running = new PollScheduler(time, log).RunAsync(FirstInterval, FirstInterval, PollAsync, _stop.Token);
         }
         var expanded =
             _found?.Own == $"{own.Url}"
@@ -76,7 +76,7 @@ internal sealed class PeerDiscovery(
         _stop.Dispose();
     }
 
-    private async Task LookAsync(CancellationToken ct)
+    private async Task PollAsync(CancellationToken ct)
     {
         if (
             _config is not { } config

@@ -110,18 +110,18 @@ internal sealed class IncidentDocument(Incident incident, ClusterAnalysis analys
     public string Cause => incident.Cause;
     public ImmutableArray<string> Subjects => incident.Subjects;
 
-    /// <summary>Whom it hurts.</summary>
-    public string Harm => LabelNames.ToLabel(incident.Harm);
+    /// <summary>The impact.</summary>
+    public string Harm => LabelNames.ToLabel(incident.Impact);
 
     public string Title => incident.Title;
 
     /// <summary>What to do, one after the other.</summary>
-    public IEnumerable<AdviceDocument> Advice =>
-        incident.Advice.Select(advice => new AdviceDocument(
-            LabelNames.ToLabel(advice.Deed),
-            advice.Targets,
-            advice.ToString(),
-            CommandText.GetCommand(advice, analysis.Snapshot)
+    public IEnumerable<RemediationDocument> Advice =>
+        incident.Remediation.Select(remedy => new RemediationDocument(
+            LabelNames.ToLabel(remedy.Action),
+            remedy.Targets,
+            remedy.ToString(),
+            CommandText.GetCommand(remedy, analysis.Snapshot)
         ));
 
     public string Never => $"{incident.Never}";
@@ -139,7 +139,7 @@ internal sealed class IncidentDocument(Incident incident, ClusterAnalysis analys
 /// <param name="Deed">stop_member, start_member, …</param>
 /// <param name="Text">As a sentence.</param>
 /// <param name="Command">A command of this program that does it; "" for none.</param>
-internal sealed record AdviceDocument(string Deed, ImmutableArray<string> Targets, string Text, string Command);
+internal sealed record RemediationDocument(string Deed, ImmutableArray<string> Targets, string Text, string Command);
 
 internal sealed record LeaderDocument(string? Member, string NodeId, string Term, bool? Answers);
 

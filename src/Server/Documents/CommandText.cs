@@ -19,28 +19,28 @@ internal static partial class CommandText
     }
 
     /// <summary>The command that carries out a step; "" if there is none.</summary>
-    public static string GetCommand(Advice advice, ClusterSnapshot snapshot)
+    public static string GetCommand(RemediationStep remedy, ClusterSnapshot snapshot)
     {
         var cluster =
             snapshot.Settings.CommandFlags.Length > 0
                 ? snapshot.Settings.CommandFlags
                 : $"--cluster={ShellText.Quote(snapshot.Cluster)}";
-        return GetVerb(advice, snapshot) is { } verb ? AddCall($"{Program} {verb} {cluster}") : "";
+        return GetVerb(remedy, snapshot) is { } verb ? AddCall($"{Program} {verb} {cluster}") : "";
     }
 
     /// <summary>The same without the program and the cluster; null if there is none. What cannot be undone is a dry
     /// run.</summary>
     /// <param name="idc">Where its target should be; "" for anywhere.</param>
-    public static string? GetVerb(Advice advice, ClusterSnapshot snapshot, string idc = "")
+    public static string? GetVerb(RemediationStep remedy, ClusterSnapshot snapshot, string idc = "")
     {
-        return advice.Deed switch
+        return remedy.Action switch
         {
-            Deed.EnableSwitch => $"task enable {advice.Targets[0]}",
-            Deed.DisableSwitch => $"task disable {advice.Targets[0]}",
-            Deed.OpenDisks => $"disk readonly off {advice.Targets[0]}",
-            Deed.FollowRepair => $"disk show {advice.Targets[0]} --watch",
-            Deed.GiveUpHost =>
-                $"disk broken --host={ShellText.Quote(advice.Targets.FirstOrDefault(IsThere, advice.Targets[0]))} "
+            RemediationAction.EnableSwitch => $"task enable {remedy.Targets[0]}",
+            RemediationAction.DisableSwitch => $"task disable {remedy.Targets[0]}",
+            RemediationAction.OpenDisks => $"disk readonly off {remedy.Targets[0]}",
+            RemediationAction.FollowRepair => $"disk show {remedy.Targets[0]} --watch",
+            RemediationAction.GiveUpHost =>
+                $"disk broken --host={ShellText.Quote(remedy.Targets.FirstOrDefault(IsThere, remedy.Targets[0]))} "
                     + "--dry-run",
             _ => null,
         };
@@ -56,8 +56,8 @@ internal static partial class CommandText
     public static bool HasOwnFix(Alert alert, ClusterPage page) =>
         alert.HasFix
         && !page
-            .Incidents.SelectMany(incident => incident.Advice)
-            .Any(advice => GetCommand(advice, page.Snapshot) == GetNextStep(alert, page.Snapshot));
+            .Incidents.SelectMany(incident => incident.Remediation)
+            .Any(remedy => GetCommand(remedy, page.Snapshot) == GetNextStep(alert, page.Snapshot));
 
     /// <summary>Calls the program as it is reached from outside, at the start of each line.</summary>
     public static string AddCall(string commands) => ProgramAtStart().Replace(commands, _ => Call);

@@ -186,7 +186,7 @@ internal sealed class ActiveConfig : IAsyncDisposable
                     Log(reading);
                     if (!isValid)
                     {
-                        _log.Error("{Advice:l}", source.Advice);
+                        _log.Error("{Advice:l}", source.Hint);
                     }
                 }
                 source.Errors = reading.Errors;
@@ -346,8 +346,8 @@ internal sealed class ActiveConfig : IAsyncDisposable
     }
 
     /// <param name="What">What is done when it is read, as the log says it.</param>
-    /// <param name="Advice">Follows its errors.</param>
-    private sealed record Source(string What, string Advice)
+    /// <param name="Hint">Follows its errors.</param>
+    private sealed record Source(string What, string Hint)
     {
         /// <summary>Whether its last content was applied.</summary>
         public bool IsValid { get; set; } = true;

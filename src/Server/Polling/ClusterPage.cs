@@ -58,21 +58,21 @@ internal sealed record ClusterPage(ClusterAnalysis Analysis, RenderFault? Fault 
             {
                 return 0;
             }
-            var harm =
-                Incidents is [var worst, ..] ? worst.Harm
-                : verdict == VerdictKind.Unknown ? Harm.ClientsSoon
-                : Harm.None;
-            if (harm == Harm.None && Pages > 0 && !IsOver)
+            var impact =
+                Incidents is [var worst, ..] ? worst.Impact
+                : verdict == VerdictKind.Unknown ? Impact.ClientsSoon
+                : Impact.None;
+            if (impact == Impact.None && Pages > 0 && !IsOver)
             {
-                harm = Harm.LessRedundancy;
+                impact = Impact.LessRedundancy;
             }
-            return GetUrgency(harm) + (10 * FiringPages) + Alerts.Length + Incidents.Length;
+            return GetUrgency(impact) + (10 * FiringPages) + Alerts.Length + Incidents.Length;
         }
     }
 
     private bool IsJudged => Snapshot.PolledOnce && Evaluated is not null;
 
-    public static int GetUrgency(Harm harm) => 1000 * (1 + (int)Harm.None - (int)harm);
+    public static int GetUrgency(Impact impact) => 1000 * (1 + (int)Impact.None - (int)impact);
 
     /// <summary>The text of an alert, where the title and the advice of its incident are shown too.</summary>
     public string GetDetail(Alert alert) =>

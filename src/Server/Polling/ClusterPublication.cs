@@ -29,7 +29,7 @@ internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory h
     }
 
     /// <summary>Whether most clusters of this exporter fell silent together.</summary>
-    public Func<bool> IsExporterCutOff { private get; init; } = () => false;
+    public Func<bool> IsExporterPartitioned { private get; init; } = () => false;
 
     public ClusterPage Page => _page;
 
@@ -45,8 +45,8 @@ internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory h
         var found = ClusterChanges.Between(before, after).ToList();
         lock (_publishing)
         {
-            var isCutOff = after.Snapshot.IsBlind && IsExporterCutOff();
-            _page = _page with { Analysis = isCutOff ? after with { IsExporterCutOff = true } : after };
+            var isPartitioned = after.Snapshot.IsBlind && IsExporterPartitioned();
+            _page = _page with { Analysis = isPartitioned ? after with { IsExporterPartitioned = true } : after };
             Record(found);
         }
         _hasChanged |= found.Count > 0 || before.Snapshot.PolledOnce != after.Snapshot.PolledOnce;

@@ -45,7 +45,7 @@ internal sealed class ClusterRegistry(
 
     /// <summary>Whether most clusters fell silent within the same minute, which points to the exporter's own network.
     /// Kept for a second, since each silent cluster asks after each poll.</summary>
-    public bool IsCutOff
+    public bool IsPartitioned
     {
         get
         {
@@ -203,7 +203,7 @@ internal sealed class ClusterRegistry(
         )
         {
             Previous = continues ? before!.Publication : null,
-            IsExporterCutOff = () => IsCutOff,
+            IsExporterPartitioned = () => IsPartitioned,
         };
         var collector = _collectors.CreateCollector(cluster, config, connections.Members, start, publication.Publish);
         var poller = new ClusterPoller(cluster, config, collector, publication, _scheduler, time);

@@ -21,7 +21,7 @@ internal sealed record ClusterVerdict(VerdictKind Kind, string Text)
         var sidecar = analysis.Snapshot.Settings.Sidecar;
         var rules = page.Evaluated ?? AlertList.None;
         var alerts = rules.Alerts.RemoveAll(alert =>
-            !rules.IsOneLook && alert.IsDistant(analysis.Snapshot.WallClockAt)
+            !rules.IsOneOffCheck && alert.IsDistant(analysis.Snapshot.WallClockAt)
         );
         var worst = analysis.Incidents.FirstOrDefault();
         if (FindDoubt(page, sidecar, alerts.IsEmpty) is { } doubt)

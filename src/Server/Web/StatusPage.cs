@@ -61,7 +61,7 @@ internal sealed class StatusPage(
     private Markup Notices()
     {
         var notices = new Markup();
-        if (registry.IsCutOff)
+        if (registry.IsPartitioned)
         {
             notices.Add(
                 $"""

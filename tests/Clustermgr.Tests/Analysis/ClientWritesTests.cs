@@ -23,12 +23,12 @@ public sealed class ClientWritesTests
     [Fact]
     public void AMemberThatIsCutOffTurnsClientsAwayOnceItsDisksExpire()
     {
-        var cutOff = Follower(3, 5, 0).WithSpace(Live);
+        var partitioned = Follower(3, 5, 0).WithSpace(Live);
 
-        Assert.Equal((ClientCan.Yes, "yes"), Judge(Leading(), Following(2), cutOff));
+        Assert.Equal((ClientCan.Yes, "yes"), Judge(Leading(), Following(2), partitioned));
         Assert.Equal(
             (ClientCan.Sometimes, "on and off: c is cut off from the other members"),
-            Judge(Leading(), Following(2), Full(cutOff))
+            Judge(Leading(), Following(2), Full(partitioned))
         );
     }
 

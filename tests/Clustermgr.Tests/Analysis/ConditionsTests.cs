@@ -268,7 +268,7 @@ public sealed class ConditionsTests
     {
         var vanished = new Answer<StatReading>(Outcome.Timeout, null, "", Start.AddSeconds(1205), TimeSpan.Zero)
         {
-            Silence = Silence.Vanished,
+            Unresponsiveness = Unresponsiveness.Unreachable,
         };
         var snapshot = Healthy()
             .Fails(2, before, at: 10)

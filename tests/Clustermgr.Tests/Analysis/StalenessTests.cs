@@ -133,8 +133,8 @@ public sealed class StalenessTests
 
         var dead = Of("a", "b", "c").Says(0, silent).Says(1, Follower(2, 5, 1)).Fails(2, Outcome.Refused);
         Assert.False(ClusterAnalysis.FromSnapshot(dead).Peers[2].Active);
-        var cutOff = snapshot.Says(2, Follower(3, 5, 0));
-        Assert.False(ClusterAnalysis.FromSnapshot(cutOff).Peers[2].Active);
+        var partitioned = snapshot.Says(2, Follower(3, 5, 0));
+        Assert.False(ClusterAnalysis.FromSnapshot(partitioned).Peers[2].Active);
     }
 
     [Fact]

@@ -27,7 +27,7 @@ public sealed class NetworkTests : AskingTests
         var asking = Client(server.Url).GetStatAsync(Ct);
         await Bounded(asked.Task);
         Clock.Advance(TimeSpan.FromSeconds(3));
-        Assert.Equal((Outcome.Timeout, Silence.Hangs), ToSilence(await Bounded(asking)));
+        Assert.Equal((Outcome.Timeout, Unresponsiveness.Hangs), ToSilence(await Bounded(asking)));
     }
 
     /// <summary>The kernel drops what comes to a port whose queue is full.</summary>
@@ -52,10 +52,11 @@ public sealed class NetworkTests : AskingTests
             await Task.Delay(10, Ct);
         }
         Clock.Advance(TimeSpan.FromSeconds(3));
-        Assert.Equal((Outcome.Timeout, Silence.Vanished), ToSilence(await Bounded(asking)));
+        Assert.Equal((Outcome.Timeout, Unresponsiveness.Unreachable), ToSilence(await Bounded(asking)));
     }
 
-    private static (Outcome, Silence?) ToSilence(Answer<StatReading> answer) => (answer.Outcome, answer.Silence);
+    private static (Outcome, Unresponsiveness?) ToSilence(Answer<StatReading> answer) =>
+        (answer.Outcome, answer.Unresponsiveness);
 
     [Theory]
     [InlineData("")]

@@ -217,7 +217,7 @@ public sealed class DiskVerbTests
     [InlineData("http://blobnode-71:8889", "blobnode-7", false)]
     public void AHostIsFoundByItsNameWithOrWithoutAPort(string url, string asked, bool found)
     {
-        var disk = new ListedDisk(new(1, url, "/data", "z0", "", Readonly: false), DiskState.Normal, IsSilent: false);
+        var disk = new ListedDisk(new(1, url, "/data", "z0", "", Readonly: false), DiskState.Normal, IsExpired: false);
         var options = new DiskListOptions([], [asked], [], null, ShowsDisks: false);
 
         Assert.Equal(found, options.Select(new([disk], new HostChunks(default, default))).Length == 1);

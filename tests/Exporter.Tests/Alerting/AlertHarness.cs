@@ -48,7 +48,7 @@ internal sealed class AlertHarness
         _file = AlertStateFile.Open(folder, told.Log)!;
         if (_file.Load(wall) is { } saved)
         {
-            told.Forget([.. saved.GetTold(Name, Config)]);
+            told.Forget([.. saved.GetDelivered(Name, Config)]);
             saved.Restore(_rules, _times, _ => _cluster, 10, -10, wall);
         }
     }
@@ -128,7 +128,7 @@ internal sealed class AlertHarness
 /// <summary>Records what an Alertmanager receives that always answers.</summary>
 internal sealed class ReceivedAlerts
 {
-    private ToldAlerts _told = new();
+    private DeliveredAlerts _told = new();
     private ImmutableArray<AlertMessage> _restored = [];
 
     public ILogger Log { get; init; } = new LoggerConfiguration().CreateLogger();

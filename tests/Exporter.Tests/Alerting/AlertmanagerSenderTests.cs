@@ -66,7 +66,7 @@ public sealed class AlertmanagerSenderTests
 
         Evaluate(sender, Message("a"));
 
-        Assert.Equal([Message("a").Key], sender.Told.Select(alert => alert.Key));
+        Assert.Equal([Message("a").Key], sender.Delivered.Select(alert => alert.Key));
     }
 
     [Fact]

@@ -35,7 +35,7 @@ public sealed class AdviceTests
     {
         var worst = Play(at, "0:10 volume 6 broken; 0:30 vanish 3", "scan hosts=12").Incidents[0];
 
-        Assert.Equal((Harm.DataAtRisk, cause), (worst.Harm, worst.Cause));
+        Assert.Equal((Impact.DataAtRisk, cause), (worst.Impact, worst.Cause));
     }
 
     [Fact]
@@ -81,7 +81,7 @@ public sealed class AdviceTests
         Assert.DoesNotContain(
             "10.0.0.3:9998",
             Play("4:00", $"0:30 remove 3; 0:40 kill 3{more}")
-                .Incidents.SelectMany(incident => incident.Advice)
+                .Incidents.SelectMany(incident => incident.Remediation)
                 .SelectMany(step => step.Targets)
         );
 
@@ -92,7 +92,7 @@ public sealed class AdviceTests
 
         var incident = Assert.Single(analysis.Incidents);
         Assert.Matches(@"the drop of disk 5 waits for \d+ active volumes$", incident.Title);
-        Assert.Equal(Deed.Wait, Assert.Single(incident.Advice).Deed);
+        Assert.Equal(RemediationAction.Wait, Assert.Single(incident.Remediation).Action);
         Assert.Matches(
             @"^waits for \d+ active volumes",
             ProgressFacts.DescribeOutlook(analysis, ProgressFacts.GetDisksInProgress(analysis).Single())
@@ -104,7 +104,7 @@ public sealed class AdviceTests
     {
         var incident = Assert.Single(Play("2:00", "0:10 fault 1 auth; 0:10 fault 2 auth; 0:10 fault 3 auth").Incidents);
 
-        Assert.Equal((Harm.None, Deed.GiveSecret), (incident.Harm, incident.Advice[0].Deed));
+        Assert.Equal((Impact.None, RemediationAction.GiveSecret), (incident.Impact, incident.Remediation[0].Action));
         Assert.StartsWith("Only monitoring is affected", incident.Title, StringComparison.Ordinal);
     }
 
@@ -132,8 +132,8 @@ public sealed class AdviceTests
     private static string[] GetSteps(ClusterAnalysis analysis, string cause) =>
         [
             .. Find(analysis, cause)
-                .Advice.Select(step =>
-                    step.Deed == Deed.Wait ? "Wait" : $"{step.Deed} {string.Join(' ', step.Targets)}"
+                .Remediation.Select(step =>
+                    step.Action == RemediationAction.Wait ? "Wait" : $"{step.Action} {string.Join(' ', step.Targets)}"
                 ),
         ];
 }

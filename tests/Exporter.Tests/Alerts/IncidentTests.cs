@@ -84,7 +84,7 @@ public sealed class IncidentTests
                 advised.UnionWith(
                     analysis
                         .Incidents.Where(one => one.Cause == "member_cut_off")
-                        .Select(one => string.Join(' ', one.Advice.Select(step => step.Deed)))
+                        .Select(one => string.Join(' ', one.Remediation.Select(step => step.Action)))
                 )
         );
 
@@ -133,8 +133,8 @@ public sealed class IncidentTests
             .Select(one => $"{one.Kind.Name} {one.Subject.Member}{one.Subject.Idc}".TrimEnd())
             .Distinct();
         return $"""
-              {incident.Harm}: {incident.Title}
-                do now: {string.Join(' ', incident.Advice)}
+              {incident.Impact}: {incident.Title}
+                do now: {string.Join(' ', incident.Remediation)}
                 never: {incident.Never}
                 fixed when: {incident.FixedWhen}
                 explains: {string.Join(", ", explained)}

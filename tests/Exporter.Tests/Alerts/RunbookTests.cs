@@ -93,8 +93,8 @@ public sealed partial class RunbookTests
     {
         var advising = Entries()
             .Select(entry => (entry.Title, Text: string.Join(' ', entry.Lines)))
-            .Select(entry => (entry.Title, Advice: RestartsService().Match(entry.Text), entry.Text))
-            .Where(entry => entry.Advice.Success)
+            .Select(entry => (entry.Title, Remediation: RestartsService().Match(entry.Text), entry.Text))
+            .Where(entry => entry.Remediation.Success)
             .ToList();
 
         Assert.InRange(advising.Count, 8, 20);
@@ -102,8 +102,9 @@ public sealed partial class RunbookTests
             advising,
             entry =>
                 Assert.True(
-                    Quorum().Match(entry.Text) is { Success: true, Index: var asked } && asked < entry.Advice.Index,
-                    $"{entry.Title}: {entry.Advice.Value}"
+                    Quorum().Match(entry.Text) is { Success: true, Index: var asked }
+                        && asked < entry.Remediation.Index,
+                    $"{entry.Title}: {entry.Remediation.Value}"
                 )
         );
     }
@@ -123,8 +124,8 @@ public sealed partial class RunbookTests
         var advising = Documents[..2]
             .SelectMany(document => Markdown.Sections(AlertFiles.Text(document)))
             .Select(entry => (entry.Title, Text: string.Join(' ', entry.Lines)))
-            .Select(entry => (entry.Title, Advice: StartsWithKafka().Match(entry.Text), entry.Text))
-            .Where(entry => entry.Advice.Success)
+            .Select(entry => (entry.Title, Remediation: StartsWithKafka().Match(entry.Text), entry.Text))
+            .Where(entry => entry.Remediation.Success)
             .ToList();
 
         Assert.InRange(advising.Count, 7, 20);
@@ -133,8 +134,8 @@ public sealed partial class RunbookTests
             entry =>
                 Assert.True(
                     entry.Text.IndexOf("Kafka", StringComparison.Ordinal) is >= 0 and var asked
-                        && asked < entry.Advice.Index,
-                    $"{entry.Title}: {entry.Advice.Value}"
+                        && asked < entry.Remediation.Index,
+                    $"{entry.Title}: {entry.Remediation.Value}"
                 )
         );
     }

@@ -35,7 +35,7 @@ internal sealed class SimulatedExporter
 
     public ClusterRegistry Registry => _running.Registry;
 
-    public bool IsBesideMember => _original.Clusters.Any(cluster => cluster.Sidecar);
+    public bool IsSidecar => _original.Clusters.Any(cluster => cluster.Sidecar);
 
     /// <summary>Whether its last attempt to load a configuration succeeded.</summary>
     public bool ConfigLoaded { get; set; } = true;

@@ -6,7 +6,7 @@ using ClustermgrExporter.Web.Html;
 namespace ClustermgrExporter.Tests.Cli;
 
 /// <summary>What is said of a cluster must be so at that moment.</summary>
-public sealed class OneLookTests
+public sealed class OneOffCheckTests
 {
     private readonly StatusCliFixture _asked = new();
 

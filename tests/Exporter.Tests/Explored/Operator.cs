@@ -1,8 +1,8 @@
 namespace ClustermgrExporter.Tests.Explored;
 
 /// <summary>Somebody on call who knows only the page, and follows its advice.</summary>
-/// <param name="harm">Called for advice that does harm.</param>
-internal sealed class Operator(ExploredCluster cluster, Action<string, string> harm)
+/// <param name="impact">Called for advice that does harm.</param>
+internal sealed class Operator(ExploredCluster cluster, Action<string, string> impact)
 {
     /// <summary>Seconds for which an incident must be shown before the first step.</summary>
     private const double ReadsFor = 120;
@@ -16,7 +16,7 @@ internal sealed class Operator(ExploredCluster cluster, Action<string, string> h
     private const double Outdated = 45;
 
     private readonly Durations _durations = new();
-    private readonly Queue<Advice> _toDo = [];
+    private readonly Queue<RemediationStep> _toDo = [];
     private readonly Dictionary<string, double> _done = [];
     private double _next;
 
@@ -48,14 +48,19 @@ internal sealed class Operator(ExploredCluster cluster, Action<string, string> h
                 return false;
             }
             _done[Name(worst)] = now;
-            worst.Advice.ToList().ForEach(_toDo.Enqueue);
+            worst.Remediation.ToList().ForEach(_toDo.Enqueue);
         }
         _next = now + BetweenActs;
-        if (!_toDo.TryDequeue(out var advice) || !Follow(advice, now))
+        if (!_toDo.TryDequeue(out var remedy) || !Follow(remedy, now))
         {
             return false;
         }
-        StoppedAt = advice.Deed is Deed.StopMember or Deed.RestartScheduler or Deed.RestartAccess ? now : StoppedAt;
+        StoppedAt = remedy.Action
+            is RemediationAction.StopMember
+                or RemediationAction.RestartScheduler
+                or RemediationAction.RestartAccess
+            ? now
+            : StoppedAt;
         return true;
     }
 
@@ -67,56 +72,60 @@ internal sealed class Operator(ExploredCluster cluster, Action<string, string> h
 
     private static string Name(Incident incident) => $"{incident.Cause} {string.Join(' ', incident.Subjects)}";
 
-    private bool Follow(Advice advice, double now)
+    private bool Follow(RemediationStep remedy, double now)
     {
         if (
-            advice.Targets.IsEmpty
-            && advice.Deed
+            remedy.Targets.IsEmpty
+            && remedy.Action
                 is not (
-                    Deed.ConnectExporter
-                    or Deed.StartKafka
-                    or Deed.FreeSpace
-                    or Deed.RestartScheduler
-                    or Deed.StartScheduler
+                    RemediationAction.ConnectExporter
+                    or RemediationAction.StartKafka
+                    or RemediationAction.FreeSpace
+                    or RemediationAction.RestartScheduler
+                    or RemediationAction.StartScheduler
                 )
         )
         {
-            harm($"{advice.Deed}", "is advised without a name");
+            impact($"{remedy.Action}", "is advised without a name");
         }
-        return advice.Deed switch
+        return remedy.Action switch
         {
-            Deed.StopMember => ForEach(advice, name => Stop(name, now)),
-            Deed.StartMember => ForEach(advice, name => Start(name, now)),
-            Deed.OpenMember => ForEach(advice, name => cluster.TryDo($"readonly {Find(name)?.Id} off")),
-            Deed.StartBlobnodes => ForEach(advice, name => cluster.TryDo($"host {GetNumber(name)} on")),
-            Deed.StartProxy => ForEach(advice, name => cluster.TryDo($"service PROXY on {cluster.GetIdc(name)}")),
-            Deed.StartScheduler when advice.Targets.IsEmpty => cluster.TryDo("service SCHEDULER on"),
-            Deed.StartScheduler => ForEach(
-                advice,
+            RemediationAction.StopMember => ForEach(remedy, name => Stop(name, now)),
+            RemediationAction.StartMember => ForEach(remedy, name => Start(name, now)),
+            RemediationAction.OpenMember => ForEach(remedy, name => cluster.TryDo($"readonly {Find(name)?.Id} off")),
+            RemediationAction.StartBlobnodes => ForEach(remedy, name => cluster.TryDo($"host {GetNumber(name)} on")),
+            RemediationAction.StartProxy => ForEach(
+                remedy,
+                name => cluster.TryDo($"service PROXY on {cluster.GetIdc(name)}")
+            ),
+            RemediationAction.StartScheduler when remedy.Targets.IsEmpty => cluster.TryDo("service SCHEDULER on"),
+            RemediationAction.StartScheduler => ForEach(
+                remedy,
                 name => cluster.TryDo($"service SCHEDULER on {cluster.GetIdc(name)}")
             ),
-            Deed.RestartScheduler => cluster.TryDo("service SCHEDULER off") && cluster.TryDo("service SCHEDULER on"),
-            Deed.RestartAccess => ForEach(
-                advice,
+            RemediationAction.RestartScheduler => cluster.TryDo("service SCHEDULER off")
+                && cluster.TryDo("service SCHEDULER on"),
+            RemediationAction.RestartAccess => ForEach(
+                remedy,
                 name =>
                     cluster.TryDo($"service ACCESS off {cluster.GetIdc(name)}")
                     && cluster.TryDo($"service ACCESS on {cluster.GetIdc(name)}")
             ),
-            Deed.StartKafka => cluster.TryDo("access nokafka off"),
-            Deed.EnableSwitch => ForEach(advice, key => cluster.TryDo($"switch {key} true")),
+            RemediationAction.StartKafka => cluster.TryDo("access nokafka off"),
+            RemediationAction.EnableSwitch => ForEach(remedy, key => cluster.TryDo($"switch {key} true")),
             _ => false, // it takes hands, or time
         };
     }
 
     /// <returns>Whether any of it had an effect.</returns>
-    private static bool ForEach(Advice advice, Func<string, bool> act) =>
-        advice.Targets.Select(act).ToList().Contains(true);
+    private static bool ForEach(RemediationStep remedy, Func<string, bool> act) =>
+        remedy.Targets.Select(act).ToList().Contains(true);
 
     private bool Stop(string name, double now)
     {
         if (_durations.For(now, $"{name} works", Find(name)?.Works is true) > Outdated)
         {
-            harm($"stop {name}", "is advised, and it is well");
+            impact($"stop {name}", "is advised, and it is well");
         }
         return Find(name) is { IsStopped: false } member && cluster.TryDo($"kill {member.Id}");
     }
@@ -125,7 +134,7 @@ internal sealed class Operator(ExploredCluster cluster, Action<string, string> h
     {
         if (_durations.For(now, $"{name} answers", Find(name)?.Answers is true) > Outdated)
         {
-            harm($"start {name}", "is advised, and it answers");
+            impact($"start {name}", "is advised, and it answers");
         }
         return Find(name) is { IsStopped: true } member && cluster.TryDo($"start {member.Id}");
     }

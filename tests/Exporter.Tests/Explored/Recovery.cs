@@ -23,7 +23,7 @@ internal sealed class Recovery
     public Recovery(ExploredCluster cluster, ExploredJudge judge)
     {
         (_cluster, _judge) = (cluster, judge);
-        _operator = new(cluster, Harm);
+        _operator = new(cluster, Impact);
     }
 
     /// <summary>Seconds from the first page to clients that write and read, wherever nobody had to go to the
@@ -105,24 +105,24 @@ internal sealed class Recovery
         var lost = before
             .Clients.Zip(now.Clients)
             .Where(one =>
-                !_cluster.NeedsHands
+                !_cluster.NeedsOnSiteWork
                 && ((one.First.Writes && !one.Second.Writes) || (one.First.Reads && !one.Second.Reads))
             )
             .Select(one => $"clients of {one.First.Idc}")
             .Concat(wasLed && _cluster.Simulated.Leader is null ? ["the quorum"] : []);
         if (lost.FirstOrDefault() is { } what)
         {
-            Harm("what was advised", $"has cost {what}");
+            Impact("what was advised", $"has cost {what}");
         }
     }
 
     private void Count(Moment now, bool isHurt, bool isPaged, ImmutableArray<Incident>? incidents)
     {
-        if (For("hurt, and nobody has to go there", isHurt && !_cluster.NeedsHands) > HealsWithin && isPaged)
+        if (For("hurt, and nobody has to go there", isHurt && !_cluster.NeedsOnSiteWork) > HealsWithin && isPaged)
         {
             _judge.Break(now, "not healed", "clients cannot write or read although the advice was followed");
         }
-        var isUseless = isHurt && _cluster.NeedsHands && incidents?.Any(CallsForHands) is false;
+        var isUseless = isHurt && _cluster.NeedsOnSiteWork && incidents?.Any(CallsForHands) is false;
         if (For("hurt until somebody goes there, and nobody is sent", isUseless) > HealsWithin / 2)
         {
             _judge.Break(now, "no hands", "are asked for, although only somebody at the machines can help");
@@ -137,16 +137,16 @@ internal sealed class Recovery
         }
         else if (For("hurt", isHurt) > ElectionLasts && (isPaged || _episode is not null))
         {
-            _episode = (_episode?.At ?? now.Seconds, _episode?.HadHands is true || _cluster.NeedsHands);
+            _episode = (_episode?.At ?? now.Seconds, _episode?.HadHands is true || _cluster.NeedsOnSiteWork);
         }
     }
 
-    private static bool CallsForHands(Incident incident) => incident.Advice.Any(advice => advice.NeedsHands);
+    private static bool CallsForHands(Incident incident) => incident.Remediation.Any(remedy => remedy.NeedsOnSiteWork);
 
     /// <summary>Call it at the end of the run.</summary>
     public void End() => NotHealed += _episode is { HadHands: false } ? 1 : 0;
 
-    private void Harm(string invariant, string text)
+    private void Impact(string invariant, string text)
     {
         MadeWorse++;
         _judge.Break(_now!, invariant, text);

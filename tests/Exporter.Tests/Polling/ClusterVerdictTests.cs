@@ -31,7 +31,7 @@ public sealed class ClusterVerdictTests
         var once = Judged(distant);
         Assert.Equal(
             VerdictKind.Findings,
-            Verdict(once with { Evaluated = once.Evaluated! with { IsOneLook = true } }).Item1
+            Verdict(once with { Evaluated = once.Evaluated! with { IsOneOffCheck = true } }).Item1
         );
     }
 

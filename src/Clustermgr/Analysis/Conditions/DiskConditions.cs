@@ -10,7 +10,7 @@ internal static class DiskConditions
         [
             FindDiskBroken(analysis, figures),
             .. FindRepairWithoutTarget(analysis),
-            .. FindSilentDisks(analysis, figures),
+            .. FindExpiredDisks(analysis, figures),
             .. FindDisksNotReplaced(analysis.Snapshot),
             .. FindUnitsLeftBehind(analysis.Snapshot.Disks),
             .. FindReservesLow(analysis.Snapshot),
@@ -75,7 +75,7 @@ internal static class DiskConditions
     {
         var snapshot = analysis.Snapshot;
         var usable = snapshot
-            .HostChunks?.GetReserves(snapshot.Services.SilentBlobnodes)
+            .HostChunks?.GetReserves(snapshot.Services.ExpiredBlobnodes)
             .ToDictionary(idc => idc.Idc, idc => idc.Usable, StringComparer.Ordinal);
         var isKnown = usable is not null && snapshot.Disks.ReadAt is not null;
         // Of a disk whose units cannot be read it is not known how many chunks it needs.
@@ -120,7 +120,7 @@ internal static class DiskConditions
     }
 
     /// <summary>The rule asks how many there are; this says why they may be silent.</summary>
-    private static IEnumerable<Condition> FindSilentDisks(ClusterAnalysis analysis, StatReading? figures)
+    private static IEnumerable<Condition> FindExpiredDisks(ClusterAnalysis analysis, StatReading? figures)
     {
         var snapshot = analysis.Snapshot;
         var offline = snapshot
@@ -210,7 +210,7 @@ internal static class DiskConditions
     private static IEnumerable<Condition> FindReservesLow(ClusterSnapshot snapshot) =>
         ConditionKind.RepairReserveLow.DecideEach(
             isKnown: snapshot.HostChunks is not null,
-            (snapshot.HostChunks?.GetReserves(snapshot.Services.SilentBlobnodes) ?? [])
+            (snapshot.HostChunks?.GetReserves(snapshot.Services.ExpiredBlobnodes) ?? [])
                 .Where(idc => idc.Usable < idc.LargestHost)
                 .Select(idc => new Finding(
                     new(Idc: idc.Idc),

@@ -159,12 +159,12 @@ internal static class MemberConditions
     private static IEnumerable<Condition> FindHanging(ClusterAnalysis analysis)
     {
         var snapshot = analysis.Snapshot;
-        var silent = snapshot.Members.Zip(analysis.Silences).ToList();
+        var silent = snapshot.Members.Zip(analysis.Unresponsive).ToList();
         return ConditionKind
             .MemberHangs.DecideEach(
                 isKnown: !snapshot.IsBlind,
                 silent
-                    .Where(member => member.Second == Silence.Hangs)
+                    .Where(member => member.Second == Unresponsiveness.Hangs)
                     .Select(member => new Finding(
                         new(Member: member.First.Name),
                         $"{member.First.Name} accepts connections and answers none. Heartbeats that were sent to it wait, and "
@@ -173,7 +173,7 @@ internal static class MemberConditions
             )
             .Concat(
                 // Never 0: the rules ask only whether it is there.
-                silent.Exists(member => SilentMembers.DelaysHeartbeats(snapshot, member.First, member.Second))
+                silent.Exists(member => UnresponsiveMembers.BlocksHeartbeats(snapshot, member.First, member.Second))
                     ? [ConditionKind.HeartbeatsWait.Yes()]
                     : []
             );

@@ -242,8 +242,8 @@ internal static class QuorumConditions
     {
         var snapshot = analysis.Snapshot;
         var hanging = snapshot
-            .Members.Zip(analysis.Silences)
-            .Where(member => member.Second == Silence.Hangs)
+            .Members.Zip(analysis.Unresponsive)
+            .Where(member => member.Second == Unresponsiveness.Hangs)
             .Select(member => member.First)
             .ToList();
         var silent = snapshot.Members.Where(member =>

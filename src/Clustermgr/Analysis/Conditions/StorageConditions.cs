@@ -73,7 +73,7 @@ internal static class StorageConditions
                     (
                         DescribeFailing(writes!, "Writes")
                         + (writes!.Conclusion is not null ? $"The members say: {writes.Conclusion}. " : "")
-                        + DescribeSilentHosts(snapshot, writes)
+                        + DescribeExpiredHosts(snapshot, writes)
                     ).TrimEnd()
             ),
         ];
@@ -85,7 +85,7 @@ internal static class StorageConditions
         analysis.Snapshot.CanaryTries.Any(canary => canary.Put.IsFailing is null)
         || (analysis.Writes?.Tried is not null && analysis.WritesByMember.Any(one => one is { CanWrite: false }))
         // Some refreshes of a member that is cut off let clients in, for minutes.
-        || !analysis.CutOff.IsEmpty;
+        || !analysis.Partitioned.IsEmpty;
 
     /// <summary>Whether a canary fails; unknown before four tries.</summary>
     private static Condition FindFailing(
@@ -157,7 +157,7 @@ internal static class StorageConditions
         );
 
     /// <summary>Not while a member is to blame: live hosts seem silent then, in turns.</summary>
-    private static string DescribeSilentHosts(ClusterSnapshot snapshot, ClientAnswer writes) =>
+    private static string DescribeExpiredHosts(ClusterSnapshot snapshot, ClientAnswer writes) =>
         writes.Obstacle
             is not (WriteObstacle.Hangs or WriteObstacle.Vanished or WriteObstacle.CutOff or WriteObstacle.Removed)
         && ClusterFacts.GetExpiredBlobnodes(snapshot).Select(host => host.Host).ToList()

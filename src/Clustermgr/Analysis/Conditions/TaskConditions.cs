@@ -84,7 +84,7 @@ internal static class TaskConditions
             snapshot.Scheduler.LeaderAnswers is { } answers ? !answers
                 : service is { Offline.IsEmpty: true } ? false
                 // Then clustermgr hears of live ones nothing either.
-                : SilentMembers.DelayHeartbeats(snapshot) && !snapshot.Scheduler.HasFallenSilent ? null
+                : UnresponsiveMembers.BlockHeartbeats(snapshot) && !snapshot.Scheduler.HasFallenSilent ? null
                 : snapshot.Scheduler.IsLeaderSilent || service?.Counts.All(idc => idc.Online == 0) is true ? true
                 : snapshot.Services.Services.IsEmpty || snapshot.At - snapshot.Scheduler.SilentSince < ListedAsLiveFor
                     ? null

@@ -11,18 +11,18 @@ internal sealed record Cause(
 )
 {
     /// <summary>While clients feel nothing of it.</summary>
-    public required Harm Harm { get; init; }
+    public required Impact Impact { get; init; }
 
     /// <summary>The same in words.</summary>
-    public Message Whom
+    public Message ImpactText
     {
         get =>
             field
-            ?? Harm switch
+            ?? Impact switch
             {
-                Harm.SomeClients => Messages.SomeClientsAffected,
-                Harm.ClientsSoon => Messages.WritesAtRisk,
-                Harm.LessRedundancy => Messages.Degraded,
+                Impact.SomeClients => Messages.SomeClientsAffected,
+                Impact.ClientsSoon => Messages.WritesAtRisk,
+                Impact.LessRedundancy => Messages.Degraded,
                 _ => Messages.NoImpactYet,
             };
         init;
@@ -38,7 +38,7 @@ internal sealed record Cause(
 
     /// <summary>Whether disks and hosts only seem to be missing: data may not be at risk although volumes look
     /// so.</summary>
-    public bool OnlySeems { get; init; }
+    public bool DistortsHeartbeats { get; init; }
 
     /// <summary>Whether it is the aftermath of an earlier incident.</summary>
     public bool IsRecovery { get; init; }
@@ -56,8 +56,8 @@ internal sealed record Cause(
 
 /// <summary>Something that is broken.</summary>
 /// <param name="What">A clause that follows a colon: "cm-1 hangs".</param>
-/// <param name="Advice">What to do, one after the other.</param>
-internal sealed record Fault(Message What, params ImmutableArray<Advice> Advice)
+/// <param name="Remediation">What to do, one after the other.</param>
+internal sealed record Fault(Message What, params ImmutableArray<RemediationStep> Remediation)
 {
     /// <summary>The members that it is about: conditions of others do not follow from it. Empty for all.</summary>
     public ImmutableArray<string> Members { get; init; } = [];

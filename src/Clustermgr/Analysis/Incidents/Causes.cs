@@ -53,36 +53,36 @@ internal static class Causes
     [
         new(
             "exporter_cut_off",
-            MemberCauses.FindCutOffExporter,
+            MemberCauses.FindPartitionedExporter,
             [ClusterBlind, .. OfClients, .. OfRaft, .. OfHeartbeats]
         )
         {
-            Harm = Harm.None,
-            Whom = Messages.TheExporterIsBlind,
-            OnlySeems = true,
+            Impact = Impact.None,
+            ImpactText = Messages.TheExporterIsBlind,
+            DistortsHeartbeats = true,
             FixedWhen = Messages.FixedClustersAnswer,
         },
         new("cluster_silent", MemberCauses.FindRejectedSecret, [ClusterBlind, MemberAuthRefused])
         {
-            Harm = Harm.None,
-            Whom = Messages.OnlyMonitoringIsAffected,
+            Impact = Impact.None,
+            ImpactText = Messages.OnlyMonitoringIsAffected,
             FixedWhen = Messages.FixedMembersAnswer,
         },
         new(
             "cluster_silent",
-            MemberCauses.FindSilentCluster,
+            MemberCauses.FindUnresponsiveCluster,
             [ClusterBlind, MemberAuthRefused, QuorumLost, .. OfClients, .. OfRaft, .. OfHeartbeats]
         )
         {
-            Harm = Harm.ClientsSoon,
-            Whom = Messages.WritesMayBeAtRisk,
+            Impact = Impact.ClientsSoon,
+            ImpactText = Messages.WritesMayBeAtRisk,
             Obstacles = [WriteObstacle.NoQuorum, WriteObstacle.Canary],
             Never = ServicesStay,
             FixedWhen = Messages.FixedMembersAnswer,
         },
         new("election", MemberCauses.FindElection, OfRaft)
         {
-            Harm = Harm.None,
+            Impact = Impact.None,
             Obstacles = [WriteObstacle.NoQuorum],
             Never = Messages.NeverRestartMember,
             FixedWhen = Messages.FixedLeaderElected,
@@ -102,7 +102,7 @@ internal static class Causes
             ]
         )
         {
-            Harm = Harm.ClientsSoon,
+            Impact = Impact.ClientsSoon,
             Obstacles = [WriteObstacle.NoQuorum, WriteObstacle.CutOff, WriteObstacle.Canary],
             Never = ServicesStay,
             FixedWhen = Messages.FixedQuorum,
@@ -113,55 +113,55 @@ internal static class Causes
             [MemberHangs, HeartbeatsWait, ProxiesDown, .. OfClients, .. OfRaft, .. OfHeartbeats]
         )
         {
-            Harm = Harm.ClientsSoon,
+            Impact = Impact.ClientsSoon,
             Obstacles = [WriteObstacle.Hangs, WriteObstacle.Canary],
-            OnlySeems = true,
+            DistortsHeartbeats = true,
             Never = Messages.NeverTouchHealthyBlobnodes,
             FixedWhen = ClientsWrite,
         },
         new(
             "member_vanished",
-            analysis => MemberCauses.FindVanished(analysis, blocksHeartbeats: true),
+            analysis => MemberCauses.FindUnreachable(analysis, blocksHeartbeats: true),
             [HeartbeatsWait, .. OfClients, .. OfRaft, .. OfHeartbeats]
         )
         {
-            Harm = Harm.LessRedundancy,
+            Impact = Impact.LessRedundancy,
             Obstacles = [WriteObstacle.Vanished, WriteObstacle.Canary],
-            OnlySeems = true,
+            DistortsHeartbeats = true,
             Never = Messages.NeverTouchWaitingBlobnodes,
             FixedWhen = ClientsWrite,
         },
-        new("member_cut_off", MemberCauses.FindCutOff, [.. OfClients, .. OfRaft, .. OfHeartbeats])
+        new("member_cut_off", MemberCauses.FindPartitioned, [.. OfClients, .. OfRaft, .. OfHeartbeats])
         {
-            Harm = Harm.ClientsSoon,
+            Impact = Impact.ClientsSoon,
             Obstacles = [WriteObstacle.CutOff, WriteObstacle.Canary],
-            OnlySeems = true,
+            DistortsHeartbeats = true,
             Never = Messages.NeverRestartMemberOrBlobnode,
             FixedWhen = ClientsWrite,
         },
         new("member_removed", MemberCauses.FindRemoved, [VoterMismatch, .. OfClients, .. OfRaft])
         {
-            Harm = Harm.ClientsSoon,
+            Impact = Impact.ClientsSoon,
             Obstacles = [WriteObstacle.Removed, WriteObstacle.Canary],
             FixedWhen = Messages.FixedMemberStopped,
         },
         new("member_read_only", MemberCauses.FindReadOnly, [ReadOnlyMember, .. OfClients])
         {
-            Harm = Harm.None,
+            Impact = Impact.None,
             Obstacles = [WriteObstacle.ReadOnly],
             FixedWhen = Messages.FixedNoneReadOnly,
         },
         new("hosts_return", StorageCauses.FindReturningHosts, [SchedulerLeaderDown, .. OfClients, .. OfHeartbeats])
         {
-            Harm = Harm.LessRedundancy,
+            Impact = Impact.LessRedundancy,
             Obstacles = [WriteObstacle.Returning, WriteObstacle.Hosts, WriteObstacle.Volumes],
             IsRecovery = true,
-            OnlySeems = true,
+            DistortsHeartbeats = true,
             FixedWhen = Messages.FixedWrites,
         },
         new("idc_down", StorageCauses.FindDeadIdcs, [ProxiesDown, SchedulerLeaderDown, .. OfClients, .. OfHeartbeats])
         {
-            Harm = Harm.LessRedundancy,
+            Impact = Impact.LessRedundancy,
             Obstacles =
             [
                 WriteObstacle.Hosts,
@@ -175,19 +175,19 @@ internal static class Causes
         },
         new("proxies_down", StorageCauses.FindIdcsWithoutProxy, [ProxiesDown, ServiceOffline, .. OfClients])
         {
-            Harm = Harm.SomeClients,
+            Impact = Impact.SomeClients,
             Obstacles = [WriteObstacle.Proxies, WriteObstacle.Canary],
             FixedWhen = Messages.FixedProxyAnswers,
         },
         new("kafka_away", StorageCauses.FindKafkaAway, [DeletionsFail])
         {
-            Harm = Harm.LessRedundancy,
+            Impact = Impact.LessRedundancy,
             Never = Messages.NeverRestartWithoutKafka,
             FixedWhen = Messages.FixedDeletions,
         },
-        new("hosts_down", StorageCauses.FindSilentHosts, [.. OfClients, .. OfHosts])
+        new("hosts_down", StorageCauses.FindExpiredHosts, [.. OfClients, .. OfHosts])
         {
-            Harm = Harm.LessRedundancy,
+            Impact = Impact.LessRedundancy,
             Obstacles = [WriteObstacle.Hosts, WriteObstacle.Volumes, WriteObstacle.CodeModes, WriteObstacle.Canary],
             Never = Messages.NeverSetBrokenEarly,
             FixedWhen = Messages.FixedHeartbeats,
@@ -198,7 +198,7 @@ internal static class Causes
             [NoSpareDisk, NoAllocatableVolumes, RepairStalled, RepairReserveLow, .. OfClients, .. OfRepair]
         )
         {
-            Harm = Harm.ClientsSoon,
+            Impact = Impact.ClientsSoon,
             Obstacles = [WriteObstacle.Hosts, WriteObstacle.Volumes, WriteObstacle.CodeModes, WriteObstacle.Canary],
             Never = Messages.NeverPullBrokenDisk,
             FixedWhen = Messages.FixedWrites,
@@ -222,7 +222,7 @@ internal static class Causes
             ]
         )
         {
-            Harm = Harm.ClientsSoon,
+            Impact = Impact.ClientsSoon,
             Obstacles =
             [
                 WriteObstacle.Space,
@@ -235,7 +235,7 @@ internal static class Causes
         },
         new("access_fails", StorageCauses.FindFailingAccess, OfClients)
         {
-            Harm = Harm.SomeClients,
+            Impact = Impact.SomeClients,
             Obstacles = [WriteObstacle.Canary],
             FixedWhen = Messages.FixedCanary,
         },
@@ -245,7 +245,7 @@ internal static class Causes
             [RepairOffWithBrokenDisks, RepairStalled, TaskSwitchUnexpected, .. OfRepair]
         )
         {
-            Harm = Harm.LessRedundancy,
+            Impact = Impact.LessRedundancy,
             FixedWhen = Messages.FixedDisksRepaired,
         },
         new(
@@ -254,7 +254,7 @@ internal static class Causes
             [RepairHasNoTarget, RepairLacksHost, RepairStalled, .. OfRepair]
         )
         {
-            Harm = Harm.LessRedundancy,
+            Impact = Impact.LessRedundancy,
             Never = Messages.NeverPullBrokenDisk,
             FixedWhen = Messages.FixedRepairMoves,
         },
@@ -264,48 +264,48 @@ internal static class Causes
             [SchedulerLeaderDown, ServiceOffline, RepairStalled, DropStalled, .. OfRepair]
         )
         {
-            Harm = Harm.LessRedundancy,
+            Impact = Impact.LessRedundancy,
             FixedWhen = Messages.FixedSchedulerAnswers,
         },
         new("drop_without_target", RepairCauses.FindDropsWithoutTarget, [DropStalled])
         {
-            Harm = Harm.ClientsSoon,
-            Whom = Messages.VolumesMayGetLocked,
+            Impact = Impact.ClientsSoon,
+            ImpactText = Messages.VolumesMayGetLocked,
             FixedWhen = Messages.FixedDropMoves,
         },
         new("drop_waiting", RepairCauses.FindWaitingDrops, [DropStalled])
         {
-            Harm = Harm.None,
-            Whom = Messages.NoClientImpact,
+            Impact = Impact.None,
+            ImpactText = Messages.NoClientImpact,
             Never = Messages.NeverPullBeforeEmpty,
             FixedWhen = Messages.FixedUnitsMove,
         },
         new("repair_stalled", RepairCauses.FindStalled, [RepairStalled, DropStalled, .. OfRepair])
         {
-            Harm = Harm.LessRedundancy,
+            Impact = Impact.LessRedundancy,
             Never = Messages.NeverPullBrokenDisk,
             FixedWhen = Messages.FixedUnitsMove,
         },
         new("disks_broken", RepairCauses.FindBroken, OfRepair)
         {
-            Harm = Harm.LessRedundancy,
+            Impact = Impact.LessRedundancy,
             Never = Messages.NeverPullBeforeRepaired,
             FixedWhen = Messages.FixedRepaired,
         },
         new("service_down", StorageCauses.FindOfflineServices, [ServiceOffline])
         {
-            Harm = Harm.LessRedundancy,
+            Impact = Impact.LessRedundancy,
             FixedWhen = Messages.FixedLive,
         },
-        new("member_vanished", analysis => MemberCauses.FindVanished(analysis, blocksHeartbeats: false), OfRaft)
+        new("member_vanished", analysis => MemberCauses.FindUnreachable(analysis, blocksHeartbeats: false), OfRaft)
         {
-            Harm = Harm.LessRedundancy,
+            Impact = Impact.LessRedundancy,
             Never = Messages.NeverRestartAnotherMember,
             FixedWhen = Messages.FixedMemberFollows,
         },
         new("member_down", MemberCauses.FindDown, OfRaft)
         {
-            Harm = Harm.LessRedundancy,
+            Impact = Impact.LessRedundancy,
             Never = Messages.NeverRestartAnotherMember,
             FixedWhen = Messages.FixedMemberFollows,
         },

@@ -1,7 +1,7 @@
 namespace Clustermgr.Analysis.Incidents;
 
-/// <summary>Whom something hurts, worst first.</summary>
-public enum Harm
+/// <summary>Worst first. The names are those of the label harm.</summary>
+public enum Impact
 {
     /// <summary>The next unit that is lost takes data with it.</summary>
     DataAtRisk,
@@ -23,18 +23,18 @@ public enum Harm
 /// <summary>One thing that is broken, with all that follows from it: what pages, commands and alerts say.</summary>
 /// <param name="Cause">As in the series and the API: member_hangs.</param>
 /// <param name="Subjects">What is broken: members, IDCs, disks; empty for the whole cluster.</param>
-/// <param name="Headline">Whom it hurts, and why, in at most <see cref="MaxTitle"/> characters: "No client can write: cm-1
+/// <param name="Headline">Impact and cause, in at most <see cref="MaxTitle"/> characters: "No client can write: cm-1
 /// hangs".</param>
-/// <param name="Advice">What to do, one after the other.</param>
+/// <param name="Remediation">What to do, one after the other.</param>
 /// <param name="Never">What would make it worse, after the word never; null for nothing.</param>
 /// <param name="FixedWhen">How to see that it is over.</param>
 /// <param name="Since">When clients first felt it, or else when it was first seen.</param>
 public sealed record Incident(
     string Cause,
     ImmutableArray<string> Subjects,
-    Harm Harm,
+    Impact Impact,
     Message Headline,
-    ImmutableArray<Advice> Advice,
+    ImmutableArray<RemediationStep> Remediation,
     Message? Never,
     Message? FixedWhen,
     DateTimeOffset Since
@@ -55,13 +55,13 @@ public sealed record Incident(
     public Func<Condition, bool> Explains { get; init; } = _ => false;
 
     /// <summary>Whether clients feel it, or data may be lost.</summary>
-    public bool IsUrgent => Harm <= Harm.ClientsSoon;
+    public bool IsUrgent => Impact <= Impact.ClientsSoon;
 
     /// <summary>The title after a colon: a word begins in lower case, and EC6P6 stays.</summary>
     public string InSentence => char.IsUpper(Title[1]) ? Title : char.ToLowerInvariant(Title[0]) + Title[1..];
 
     /// <summary>Title and advice: the first words of every alert about it.</summary>
-    public string Lead => $"{Title}. {string.Join(' ', Advice.Where(step => !step.CanWait))}".TrimEnd();
+    public string Lead => $"{Title}. {string.Join(' ', Remediation.Where(step => !step.CanWait))}".TrimEnd();
 
     /// <summary>A sentence of an alert without the words that all of them begin with.</summary>
     public string Shorten(string sentence) =>

@@ -47,7 +47,7 @@ internal static partial class IncidentFinder
         {
             found.Add(CreateOfClients(analysis, writes, reads));
         }
-        return [.. found.OrderBy(incident => incident.Harm)];
+        return [.. found.OrderBy(incident => incident.Impact)];
     }
 
     private static bool IsFelt(ClientAnswer? answer, Cause cause) =>
@@ -61,25 +61,28 @@ internal static partial class IncidentFinder
         (ClientAnswer? Writes, ClientAnswer? Reads) clients
     )
     {
-        var (harm, whom) = DescribeHarm(clients.Writes, clients.Reads);
+        var (impact, impactText) = DescribeImpact(clients.Writes, clients.Reads);
         if (explained.Exists(one => one.Kind == ConditionKind.VolumeAtRisk))
         {
-            (harm, whom) = (Harm.DataAtRisk, cause.OnlySeems ? Messages.DataMayBeAtRisk : Messages.NextLossLosesData);
+            (impact, impactText) = (
+                Impact.DataAtRisk,
+                cause.DistortsHeartbeats ? Messages.DataMayBeAtRisk : Messages.NextLossLosesData
+            );
         }
-        if (harm >= Harm.ClientsSoon)
+        if (impact >= Impact.ClientsSoon)
         {
             // An earlier cause may have been blamed for all clients. Those without a proxy are hurt by this one too.
-            (harm, whom) =
-                !cause.OnlySeems && explained.Exists(one => one.Kind == ConditionKind.ProxiesDown)
-                    ? DescribeHarm(analysis.Reads, analysis.Reads)
-                    : (cause.Harm, cause.Whom);
+            (impact, impactText) =
+                !cause.DistortsHeartbeats && explained.Exists(one => one.Kind == ConditionKind.ProxiesDown)
+                    ? DescribeImpact(analysis.Reads, analysis.Reads)
+                    : (cause.Impact, cause.ImpactText);
         }
         return new(
             cause.Name,
             fault.Members.IsEmpty ? fault.Idcs : fault.Members,
-            harm,
-            CreateHeadline(whom, fault.What),
-            fault.Advice,
+            impact,
+            CreateHeadline(impactText, fault.What),
+            fault.Remediation,
             cause.Never,
             cause.FixedWhen,
             GetBegin(analysis, explained)
@@ -99,7 +102,7 @@ internal static partial class IncidentFinder
         return new(
             kind.Name,
             [.. same.Select(one => one.Subject.Member + one.Subject.Idc).Where(subject => subject.Length > 0)],
-            kind == ConditionKind.VolumeAtRisk ? Harm.DataAtRisk : Harm.LessRedundancy,
+            kind == ConditionKind.VolumeAtRisk ? Impact.DataAtRisk : Impact.LessRedundancy,
             Message.Verbatim(Cut(GetFirst(same[0].Text), end: others)),
             [],
             null,
@@ -114,13 +117,13 @@ internal static partial class IncidentFinder
     /// <summary>Clients are hurt, and no cause is found.</summary>
     private static Incident CreateOfClients(ClusterAnalysis analysis, ClientAnswer? writes, ClientAnswer? reads)
     {
-        var (harm, whom) = DescribeHarm(writes, reads);
+        var (impact, impactText) = DescribeImpact(writes, reads);
         var why = (writes?.Obstacle is null ? reads : writes)!.Reason;
         return new(
             "clients_hurt",
             [],
-            harm,
-            CreateHeadline(whom, why),
+            impact,
+            CreateHeadline(impactText, why),
             [],
             null,
             Messages.FixedWritesAndReads,
@@ -134,22 +137,22 @@ internal static partial class IncidentFinder
 
     private static string GetFirst(string text) => text.Split(". ")[0].TrimEnd('.');
 
-    private static (Harm Harm, Message Whom) DescribeHarm(ClientAnswer? writes, ClientAnswer? reads) =>
+    private static (Impact Impact, Message ImpactText) DescribeImpact(ClientAnswer? writes, ClientAnswer? reads) =>
         (writes?.Answer, reads?.Answer) switch
         {
-            (ClientCan.No, ClientCan.No) => (Harm.AllClients, Messages.NoClientCanWriteOrRead),
-            (ClientCan.No, _) => (Harm.AllClients, Messages.NoClientCanWrite),
-            (_, ClientCan.No) => (Harm.AllClients, Messages.NoClientCanRead),
+            (ClientCan.No, ClientCan.No) => (Impact.AllClients, Messages.NoClientCanWriteOrRead),
+            (ClientCan.No, _) => (Impact.AllClients, Messages.NoClientCanWrite),
+            (_, ClientCan.No) => (Impact.AllClients, Messages.NoClientCanRead),
             (ClientCan.Sometimes, ClientCan.Sometimes) => (
-                Harm.SomeClients,
+                Impact.SomeClients,
                 writes!.Obstacle == WriteObstacle.Proxies
                     ? Messages.NoClientIn(string.Join(", ", writes.Where))
                     : Messages.SomeClientsCannotWriteOrRead
             ),
-            (ClientCan.Sometimes, _) => (Harm.SomeClients, Messages.SomeClientsCannotWrite),
-            (_, ClientCan.Sometimes) => (Harm.SomeClients, Messages.SomeClientsCannotRead),
-            _ when writes?.Obstacle is not null => (Harm.ClientsSoon, Messages.WritesAtRisk),
-            _ => (Harm.None, Messages.NoImpactYet),
+            (ClientCan.Sometimes, _) => (Impact.SomeClients, Messages.SomeClientsCannotWrite),
+            (_, ClientCan.Sometimes) => (Impact.SomeClients, Messages.SomeClientsCannotRead),
+            _ when writes?.Obstacle is not null => (Impact.ClientsSoon, Messages.WritesAtRisk),
+            _ => (Impact.None, Messages.NoImpactYet),
         };
 
     /// <summary>When clients first felt it, or else when the first of it was seen.</summary>

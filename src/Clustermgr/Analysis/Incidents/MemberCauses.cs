@@ -6,9 +6,9 @@ internal static class MemberCauses
     /// <summary>A normal election, with the time that its leader needs to answer.</summary>
     private static readonly TimeSpan ElectionLasts = TimeSpan.FromSeconds(40);
 
-    public static IEnumerable<Fault> FindCutOffExporter(ClusterAnalysis analysis) =>
-        analysis.IsExporterCutOff && analysis.Snapshot.IsBlind
-            ? [new(Messages.MostClustersUnreachable, new Advice(Deed.ConnectExporter))]
+    public static IEnumerable<Fault> FindPartitionedExporter(ClusterAnalysis analysis) =>
+        analysis.IsExporterPartitioned && analysis.Snapshot.IsBlind
+            ? [new(Messages.MostClustersUnreachable, new RemediationStep(RemediationAction.ConnectExporter))]
             : [];
 
     /// <summary>Members that answer 403 are running.</summary>
@@ -16,10 +16,10 @@ internal static class MemberCauses
         Names(analysis, member => member.Outcome == Outcome.Auth) is var rejecting
         && analysis.Holds(ConditionKind.ClusterBlind)
         && rejecting.Length * 2 > analysis.Snapshot.Members.Length
-            ? [new(Messages.SecretRejected, new Advice(Deed.GiveSecret, rejecting))]
+            ? [new(Messages.SecretRejected, new RemediationStep(RemediationAction.GiveSecret, rejecting))]
             : [];
 
-    public static IEnumerable<Fault> FindSilentCluster(ClusterAnalysis analysis) =>
+    public static IEnumerable<Fault> FindUnresponsiveCluster(ClusterAnalysis analysis) =>
         analysis.Holds(ConditionKind.ClusterBlind) && !FindRejectedSecret(analysis).Any()
             ? [new(Messages.NoMemberAnswers, Revive(analysis, _ => true))]
             : [];
@@ -38,12 +38,21 @@ internal static class MemberCauses
             return
             [
                 missing.IsEmpty
-                    ? new(Messages.ReadsReachNoQuorum, new Advice(Deed.ConnectMember, Names(analysis)))
+                    ? new(
+                        Messages.ReadsReachNoQuorum,
+                        new RemediationStep(RemediationAction.ConnectMember, Names(analysis))
+                    )
                     : new(DescribeAnswering(up, snapshot.Members.Length), missing),
             ];
         }
         return analysis.Holds(ConditionKind.NoLeader) && !IsElecting(analysis)
-            ? [new(Messages.NoMemberLeads, [new(Deed.ConnectMember, Names(analysis, member => member.Up)), .. missing])]
+            ?
+            [
+                new(
+                    Messages.NoMemberLeads,
+                    [new(RemediationAction.ConnectMember, Names(analysis, member => member.Up)), .. missing]
+                ),
+            ]
             : [];
     }
 
@@ -53,7 +62,7 @@ internal static class MemberCauses
             [
                 new(
                     Messages.NoMemberLeads,
-                    [Advice.Wait(Messages.WaitForElection), .. IsAlone(analysis) ? Rejoin(analysis) : []]
+                    [RemediationStep.Wait(Messages.WaitForElection), .. IsAlone(analysis) ? Rejoin(analysis) : []]
                 ),
             ]
             : [];
@@ -62,8 +71,8 @@ internal static class MemberCauses
     private static bool IsAlone(ClusterAnalysis analysis) =>
         analysis.Snapshot.Settings.Sidecar && analysis.Holds(ConditionKind.NoLeader);
 
-    private static ImmutableArray<Advice> Rejoin(ClusterAnalysis analysis) =>
-        [new(Deed.StartMember), new(Deed.ConnectMember, Names(analysis))];
+    private static ImmutableArray<RemediationStep> Rejoin(ClusterAnalysis analysis) =>
+        [new(RemediationAction.StartMember), new(RemediationAction.ConnectMember, Names(analysis))];
 
     private static bool CanElect(ClusterAnalysis analysis) =>
         analysis.Snapshot.Members.Count(member => member.Up) * 2 > analysis.Snapshot.Members.Length;
@@ -83,15 +92,16 @@ internal static class MemberCauses
         };
 
     public static IEnumerable<Fault> FindHanging(ClusterAnalysis analysis) =>
-        FindSilent(analysis, Silence.Hangs)
+        FindUnresponsive(analysis, Unresponsiveness.Hangs)
             .Select(member =>
                 Of(analysis, member, Messages.Hangs(member.Name), Revive(analysis, other => other == member))
             );
 
-    public static IEnumerable<Fault> FindVanished(ClusterAnalysis analysis, bool blocksHeartbeats) =>
-        FindSilent(analysis, Silence.Vanished)
+    public static IEnumerable<Fault> FindUnreachable(ClusterAnalysis analysis, bool blocksHeartbeats) =>
+        FindUnresponsive(analysis, Unresponsiveness.Unreachable)
             .Where(member =>
-                SilentMembers.DelaysHeartbeats(analysis.Snapshot, member, Silence.Vanished) == blocksHeartbeats
+                UnresponsiveMembers.BlocksHeartbeats(analysis.Snapshot, member, Unresponsiveness.Unreachable)
+                == blocksHeartbeats
             )
             .Where(member => blocksHeartbeats || !ClusterFacts.IsRetired(analysis.Snapshot, member))
             .Select(member =>
@@ -103,11 +113,11 @@ internal static class MemberCauses
                 )
             );
 
-    public static IEnumerable<Fault> FindCutOff(ClusterAnalysis analysis) =>
+    public static IEnumerable<Fault> FindPartitioned(ClusterAnalysis analysis) =>
         analysis
             .Snapshot.Members.Zip(analysis.WritesByMember)
             .Where(member =>
-                member.Second?.Obstacle == WriteObstacle.CutOff || analysis.CutOff.Contains(member.First.Name)
+                member.Second?.Obstacle == WriteObstacle.CutOff || analysis.Partitioned.Contains(member.First.Name)
             )
             .Select(member => (member.First, member.First.Name))
             .Select(member =>
@@ -119,11 +129,11 @@ internal static class MemberCauses
                     analysis is { Leader.Up: true, QuorumMargin: >= 0 }
                         ?
                         [
-                            new(Deed.StopMember, member.Name),
-                            new(Deed.ConnectMember, member.Name),
-                            new(Deed.StartMember, member.Name),
+                            new(RemediationAction.StopMember, member.Name),
+                            new(RemediationAction.ConnectMember, member.Name),
+                            new(RemediationAction.StartMember, member.Name),
                         ]
-                        : [new(Deed.ConnectMember, member.Name)]
+                        : [new(RemediationAction.ConnectMember, member.Name)]
                 )
             );
 
@@ -131,7 +141,12 @@ internal static class MemberCauses
         analysis
             .Snapshot.Members.Where(member => ClusterFacts.IsRemoved(analysis.Leader, member))
             .Select(member =>
-                Of(analysis, member, Messages.RemovedAndRuns(member.Name), new Advice(Deed.StopMember, member.Name))
+                Of(
+                    analysis,
+                    member,
+                    Messages.RemovedAndRuns(member.Name),
+                    new RemediationStep(RemediationAction.StopMember, member.Name)
+                )
             );
 
     public static IEnumerable<Fault> FindReadOnly(ClusterAnalysis analysis) =>
@@ -145,8 +160,8 @@ internal static class MemberCauses
                     analysis
                         .Snapshot.Members.Zip(analysis.SafeToRestart)
                         .All(one => one.Second is true || !members.Contains(one.First.Name))
-                        ? [new(Deed.OpenMember, members)]
-                        : [.. Revive(analysis, member => !member.Up), Advice.Wait(Messages.WaitForSafeRestart)]
+                        ? [new(RemediationAction.OpenMember, members)]
+                        : [.. Revive(analysis, member => !member.Up), RemediationStep.Wait(Messages.WaitForSafeRestart)]
                 )
                 {
                     Members = members,
@@ -165,9 +180,9 @@ internal static class MemberCauses
         ClusterAnalysis analysis,
         MemberRecord member,
         Message what,
-        params ImmutableArray<Advice> advice
+        params ImmutableArray<RemediationStep> remedy
     ) =>
-        new(what, advice)
+        new(what, remedy)
         {
             Members = [member.Name],
             CanCause = condition =>
@@ -179,30 +194,38 @@ internal static class MemberCauses
                     : StorageCauses.CanFollowFromHeartbeats(analysis, condition),
         };
 
-    private static IEnumerable<MemberRecord> FindSilent(ClusterAnalysis analysis, Silence silence) =>
-        analysis.Snapshot.Members.Zip(analysis.Silences).Where(one => one.Second == silence).Select(one => one.First);
+    private static IEnumerable<MemberRecord> FindUnresponsive(ClusterAnalysis analysis, Unresponsiveness silence) =>
+        analysis
+            .Snapshot.Members.Zip(analysis.Unresponsive)
+            .Where(one => one.Second == silence)
+            .Select(one => one.First);
 
     private static ImmutableArray<string> Names(ClusterAnalysis analysis, Func<MemberRecord, bool>? isMeant = null) =>
         [.. analysis.Snapshot.Members.Where(isMeant ?? (_ => true)).Select(member => member.Name)];
 
     /// <summary>How members that do not answer come back: by what their silence shows.</summary>
-    private static ImmutableArray<Advice> Revive(ClusterAnalysis analysis, Func<MemberRecord, bool> isMeant)
+    private static ImmutableArray<RemediationStep> Revive(ClusterAnalysis analysis, Func<MemberRecord, bool> isMeant)
     {
-        var hanging = Names(analysis, member => isMeant(member) && member.Silence == Silence.Hangs);
-        var dead = Names(analysis, member => IsNeeded(member) && member is { Silence: null, Outcome: Outcome.Refused });
+        var hanging = Names(analysis, member => isMeant(member) && member.Unresponsiveness == Unresponsiveness.Hangs);
+        var dead = Names(
+            analysis,
+            member => IsNeeded(member) && member is { Unresponsiveness: null, Outcome: Outcome.Refused }
+        );
         var gone = Names(
             analysis,
-            member => IsNeeded(member) && (member.Silence == Silence.Vanished || member.Outcome == Outcome.Dns)
+            member =>
+                IsNeeded(member)
+                && (member.Unresponsiveness == Unresponsiveness.Unreachable || member.Outcome == Outcome.Dns)
         );
         var needed = Names(analysis, IsNeeded);
         var others = needed.Except(hanging).Except(dead).Except(gone).ToImmutableArray();
 
-        Advice[] steps =
+        RemediationStep[] steps =
         [
-            new(Deed.StopMember, hanging),
-            new(Deed.StartMember, [.. dead, .. hanging.Intersect(needed)]),
-            new(Deed.PowerMember, gone),
-            new(Deed.ReachMember, others),
+            new(RemediationAction.StopMember, hanging),
+            new(RemediationAction.StartMember, [.. dead, .. hanging.Intersect(needed)]),
+            new(RemediationAction.PowerMember, gone),
+            new(RemediationAction.ReachMember, others),
         ];
         return [.. steps.Where(step => !step.Targets.IsEmpty)];
 

@@ -1,7 +1,7 @@
 namespace Clustermgr.Analysis.Incidents;
 
-/// <summary>What a person can do.</summary>
-public enum Deed
+/// <summary>What an operator can do. The names are those of the field deed in the API.</summary>
+public enum RemediationAction
 {
     StopMember,
     StartMember,
@@ -49,31 +49,31 @@ public enum Deed
 }
 
 /// <summary>One step, as a value: a machine can follow it.</summary>
-/// <param name="Targets">Names; of <see cref="Deed.Wait"/>, what to wait for. Empty if the names are not
+/// <param name="Targets">Names; of <see cref="RemediationAction.Wait"/>, what to wait for. Empty if the names are not
 /// known.</param>
-public sealed record Advice(Deed Deed, params ImmutableArray<string> Targets)
+public sealed record RemediationStep(RemediationAction Action, params ImmutableArray<string> Targets)
 {
     private const int MaxNames = 5;
 
     /// <summary>Whether a person has to go to the machines, or to somebody who can.</summary>
-    public bool NeedsHands =>
-        Deed
-            is Deed.PowerMember
-                or Deed.ConnectMember
-                or Deed.ReachMember
-                or Deed.ConnectExporter
-                or Deed.RestoreIdc
-                or Deed.GiveSecret
-                or Deed.AddDisks
-                or Deed.AddHost
-                or Deed.FreeSpace
-                or Deed.GiveUpHost;
+    public bool NeedsOnSiteWork =>
+        Action
+            is RemediationAction.PowerMember
+                or RemediationAction.ConnectMember
+                or RemediationAction.ReachMember
+                or RemediationAction.ConnectExporter
+                or RemediationAction.RestoreIdc
+                or RemediationAction.GiveSecret
+                or RemediationAction.AddDisks
+                or RemediationAction.AddHost
+                or RemediationAction.FreeSpace
+                or RemediationAction.GiveUpHost;
 
     /// <summary>Whether it is for later, or only if the steps before it fail: the first words of an alert leave it
     /// out.</summary>
-    public bool CanWait => Deed is Deed.FollowRepair or Deed.GiveUpHost;
+    public bool CanWait => Action is RemediationAction.FollowRepair or RemediationAction.GiveUpHost;
 
-    /// <summary>What <see cref="Deed.Wait"/> waits for.</summary>
+    /// <summary>What <see cref="RemediationAction.Wait"/> waits for.</summary>
     private Message? Reason { get; init; }
 
     private Message Names =>
@@ -81,7 +81,7 @@ public sealed record Advice(Deed Deed, params ImmutableArray<string> Targets)
             ? Messages.AndMore(string.Join(", ", Targets.Take(MaxNames)), Targets.Length - MaxNames)
             : Reason ?? Message.Verbatim(string.Join(", ", Targets));
 
-    public static Advice Wait(Message reason) => new(Deed.Wait, $"{reason}") { Reason = reason };
+    public static RemediationStep Wait(Message reason) => new(RemediationAction.Wait, $"{reason}") { Reason = reason };
 
     public override string ToString() => $"{Sentence}";
 
@@ -89,37 +89,37 @@ public sealed record Advice(Deed Deed, params ImmutableArray<string> Targets)
 #pragma warning disable CS8524
     /// <summary>"Stop the process of cm-1."</summary>
     public Message Sentence =>
-        Deed switch
+        Action switch
         {
-            Deed.StopMember => Messages.StopMember(Names),
-            Deed.StartMember when Targets.IsEmpty => Messages.StartOtherMembers,
-            Deed.StartMember => Messages.StartMember(Names),
-            Deed.PowerMember => Messages.PowerMember(Names),
-            Deed.ConnectMember when Targets.Length == 1 => Messages.ConnectMember(Names),
-            Deed.ConnectMember => Messages.ConnectMembers(Names),
-            Deed.ReachMember => Messages.ReachMember(Names),
-            Deed.OpenMember when Targets.Length > 1 => Messages.OpenMembers(Names),
-            Deed.OpenMember => Messages.OpenMember(Names),
-            Deed.ConnectExporter => Messages.ConnectExporter,
-            Deed.GiveSecret => Messages.GiveSecret(Names),
-            Deed.RestoreIdc => Messages.RestoreIdc(Names),
-            Deed.StartBlobnodes when Targets.Length == 1 => Messages.StartBlobnode(Names),
-            Deed.StartBlobnodes => Messages.StartBlobnodes(Names),
-            Deed.StartProxy => Messages.StartProxy(Names),
-            Deed.StartScheduler when Targets.IsEmpty => Messages.StartLeadingScheduler,
-            Deed.StartScheduler => Messages.StartScheduler(Names),
-            Deed.RestartScheduler => Messages.RestartLeadingScheduler,
-            Deed.StartKafka => Messages.StartKafka,
-            Deed.EnableSwitch => Messages.Enable(Names),
-            Deed.DisableSwitch => Messages.Disable(Names),
-            Deed.AddDisks => Messages.AddDisks(Names),
-            Deed.AddHost => Messages.AddHost(Names),
-            Deed.FreeSpace => Messages.AddDisksOrDelete,
-            Deed.RestartAccess => Messages.RestartAccess(Names),
-            Deed.Wait => Messages.Wait(Names),
-            Deed.OpenDisks => Messages.OpenDisks(Names),
-            Deed.FollowRepair => Messages.FollowRepair(Names),
-            Deed.GiveUpHost => Messages.GiveUpHost,
+            RemediationAction.StopMember => Messages.StopMember(Names),
+            RemediationAction.StartMember when Targets.IsEmpty => Messages.StartOtherMembers,
+            RemediationAction.StartMember => Messages.StartMember(Names),
+            RemediationAction.PowerMember => Messages.PowerMember(Names),
+            RemediationAction.ConnectMember when Targets.Length == 1 => Messages.ConnectMember(Names),
+            RemediationAction.ConnectMember => Messages.ConnectMembers(Names),
+            RemediationAction.ReachMember => Messages.ReachMember(Names),
+            RemediationAction.OpenMember when Targets.Length > 1 => Messages.OpenMembers(Names),
+            RemediationAction.OpenMember => Messages.OpenMember(Names),
+            RemediationAction.ConnectExporter => Messages.ConnectExporter,
+            RemediationAction.GiveSecret => Messages.GiveSecret(Names),
+            RemediationAction.RestoreIdc => Messages.RestoreIdc(Names),
+            RemediationAction.StartBlobnodes when Targets.Length == 1 => Messages.StartBlobnode(Names),
+            RemediationAction.StartBlobnodes => Messages.StartBlobnodes(Names),
+            RemediationAction.StartProxy => Messages.StartProxy(Names),
+            RemediationAction.StartScheduler when Targets.IsEmpty => Messages.StartLeadingScheduler,
+            RemediationAction.StartScheduler => Messages.StartScheduler(Names),
+            RemediationAction.RestartScheduler => Messages.RestartLeadingScheduler,
+            RemediationAction.StartKafka => Messages.StartKafka,
+            RemediationAction.EnableSwitch => Messages.Enable(Names),
+            RemediationAction.DisableSwitch => Messages.Disable(Names),
+            RemediationAction.AddDisks => Messages.AddDisks(Names),
+            RemediationAction.AddHost => Messages.AddHost(Names),
+            RemediationAction.FreeSpace => Messages.AddDisksOrDelete,
+            RemediationAction.RestartAccess => Messages.RestartAccess(Names),
+            RemediationAction.Wait => Messages.Wait(Names),
+            RemediationAction.OpenDisks => Messages.OpenDisks(Names),
+            RemediationAction.FollowRepair => Messages.FollowRepair(Names),
+            RemediationAction.GiveUpHost => Messages.GiveUpHost,
         };
 #pragma warning restore CS8524
 }

@@ -8,7 +8,7 @@ internal static class RepairCauses
             .FindHolding(ConditionKind.RepairOffWithBrokenDisks)
             .Select(found => new Fault(
                 Messages.RepairOff(found.Subject.Task),
-                new Advice(Deed.EnableSwitch, found.Subject.Task)
+                new RemediationStep(RemediationAction.EnableSwitch, found.Subject.Task)
             )
             {
                 CanCause = condition =>
@@ -19,7 +19,12 @@ internal static class RepairCauses
         analysis
             .FindHolding(ConditionKind.RepairHasNoTarget)
             .Select(found =>
-                Of(analysis.Snapshot, found.Subject.Idc, Messages.NoChunkForRepair(found.Subject.Idc), Deed.AddDisks)
+                Of(
+                    analysis.Snapshot,
+                    found.Subject.Idc,
+                    Messages.NoChunkForRepair(found.Subject.Idc),
+                    RemediationAction.AddDisks
+                )
             )
             .Concat(
                 analysis
@@ -29,7 +34,7 @@ internal static class RepairCauses
                             analysis.Snapshot,
                             found.Subject.Idc,
                             Messages.NoHostForRepair(found.Subject.Idc),
-                            Deed.AddHost
+                            RemediationAction.AddHost
                         )
                     )
             )
@@ -49,7 +54,7 @@ internal static class RepairCauses
                     snapshot,
                     idc.Idc,
                     Messages.TooFewDisks(idc.Idc, idc.Available, mode!.HostsPerIdc, mode.Name),
-                    Deed.AddDisks
+                    RemediationAction.AddDisks
                 )
                     is var fault
                 && snapshot.Disks.Disks.FirstOrDefault(disk => disk.IsUnderWay && disk.Disk.Idc == idc.Idc) is { } lost
@@ -83,8 +88,8 @@ internal static class RepairCauses
             .Select(idc => new Fault(
                 Messages.NoRoomForDrop(idc),
                 [
-                    .. isOn ? (Advice[])[new(Deed.DisableSwitch, TaskReading.DiskDrop)] : [],
-                    new(full.Contains(idc) ? Deed.AddDisks : Deed.AddHost, idc),
+                    .. isOn ? (RemediationStep[])[new(RemediationAction.DisableSwitch, TaskReading.DiskDrop)] : [],
+                    new(full.Contains(idc) ? RemediationAction.AddDisks : RemediationAction.AddHost, idc),
                 ]
             ));
     }
@@ -97,7 +102,7 @@ internal static class RepairCauses
                     Messages.SchedulerDown,
                     [
                         .. StorageCauses.StartKafkaFirst(analysis),
-                        new(Deed.StartScheduler, [.. FindSchedulers(analysis.Snapshot)]),
+                        new(RemediationAction.StartScheduler, [.. FindSchedulers(analysis.Snapshot)]),
                     ]
                 )
                 {
@@ -113,14 +118,20 @@ internal static class RepairCauses
             .Take(1)
             .Select(disk => new Fault(
                 disk.Left == 1 ? Messages.DropWaitsForOne(disk.Disk) : Messages.DropWaits(disk.Disk, disk.Left),
-                Advice.Wait(Messages.WaitForVolumeRelease)
+                RemediationStep.Wait(Messages.WaitForVolumeRelease)
             ));
 
     /// <summary>No scheduler starts without a quorum.</summary>
     public static IEnumerable<Fault> FindStalled(ClusterAnalysis analysis) =>
         (analysis.Holds(ConditionKind.RepairStalled) || analysis.Holds(ConditionKind.DropStalled))
         && analysis.Snapshot.LinearizableReadUp is true
-            ? [new(Messages.RepairStalled, [.. StorageCauses.StartKafkaFirst(analysis), new(Deed.RestartScheduler)])]
+            ?
+            [
+                new(
+                    Messages.RepairStalled,
+                    [.. StorageCauses.StartKafkaFirst(analysis), new(RemediationAction.RestartScheduler)]
+                ),
+            ]
             : [];
 
     public static IEnumerable<Fault> FindBroken(ClusterAnalysis analysis)
@@ -136,7 +147,7 @@ internal static class RepairCauses
                 broken.Count == 1 ? Messages.DiskBroken(broken[0].Disk.Id, broken[0].Disk.Host.Split("://")[^1])
                     : broken.Count == 0 ? Messages.SomeDisksBroken
                     : Messages.DisksBroken(broken.Count),
-                [Advice.Wait(Messages.WaitForRepair), .. Follow(broken)]
+                [RemediationStep.Wait(Messages.WaitForRepair), .. Follow(broken)]
             ),
         ];
     }
@@ -147,13 +158,13 @@ internal static class RepairCauses
             ?.Offline.Select(instance => instance.Host.Split("://")[^1])
         ?? [];
 
-    private static Fault Of(ClusterSnapshot snapshot, string idc, Message what, Deed deed)
+    private static Fault Of(ClusterSnapshot snapshot, string idc, Message what, RemediationAction action)
     {
         // Disks that are being dropped count as read-only too.
         ImmutableArray<string> closed =
         [
             .. (snapshot.HostChunks?.Hosts.Values ?? [])
-                .Where(host => host.Idc == idc && !snapshot.Services.SilentBlobnodes.Contains(host.Host))
+                .Where(host => host.Idc == idc && !snapshot.Services.ExpiredBlobnodes.Contains(host.Host))
                 .SelectMany(host => host.Listed)
                 .Where(disk =>
                     disk is { IsReadonly: true, Free: > 0 } && !snapshot.Disks.Disks.Any(one => one.Disk.Id == disk.Id)
@@ -164,8 +175,8 @@ internal static class RepairCauses
         return new(
             what,
             [
-                .. closed.IsEmpty ? [] : (Advice[])[new(Deed.OpenDisks, closed)],
-                new(deed, idc),
+                .. closed.IsEmpty ? [] : (RemediationStep[])[new(RemediationAction.OpenDisks, closed)],
+                new(action, idc),
                 .. Follow(
                     snapshot.Disks.Disks.Where(disk =>
                         disk.State is DiskState.Broken or DiskState.Repairing && disk.Disk.Idc == idc
@@ -178,6 +189,6 @@ internal static class RepairCauses
         };
     }
 
-    private static IEnumerable<Advice> Follow(IEnumerable<DiskRecord> disks) =>
-        disks.Take(1).Select(disk => new Advice(Deed.FollowRepair, $"{disk.Disk.Id}"));
+    private static IEnumerable<RemediationStep> Follow(IEnumerable<DiskRecord> disks) =>
+        disks.Take(1).Select(disk => new RemediationStep(RemediationAction.FollowRepair, $"{disk.Disk.Id}"));
 }

@@ -33,8 +33,8 @@ internal static class StorageCauses
         [
             new(
                 Messages.IdcExpired(string.Join(" and ", dead)),
-                new Advice(Deed.RestoreIdc, dead),
-                new Advice(Deed.StartBlobnodes, [.. hosts.Select(host => GetName(host.Host))])
+                new RemediationStep(RemediationAction.RestoreIdc, dead),
+                new RemediationStep(RemediationAction.StartBlobnodes, [.. hosts.Select(host => GetName(host.Host))])
             )
             {
                 Idcs = dead,
@@ -68,7 +68,7 @@ internal static class StorageCauses
                     [
                         .. StartKafkaFirst(analysis),
                         new(
-                            Deed.StartProxy,
+                            RemediationAction.StartProxy,
                             [
                                 .. analysis
                                     .Snapshot.Proxies.Where(proxy => proxy.Idc == idc)
@@ -99,8 +99,10 @@ internal static class StorageCauses
                         : Messages.AreDown(names),
                     [
                         .. StartKafkaFirst(analysis),
-                        .. idc.Select(one => new Advice(
-                            one.Service == ServiceRecord.Proxy ? Deed.StartProxy : Deed.StartScheduler,
+                        .. idc.Select(one => new RemediationStep(
+                            one.Service == ServiceRecord.Proxy
+                                ? RemediationAction.StartProxy
+                                : RemediationAction.StartScheduler,
                             GetName(one.Host)
                         )),
                     ]
@@ -109,15 +111,15 @@ internal static class StorageCauses
     }
 
     /// <summary>Without Kafka no proxy and no scheduler starts.</summary>
-    public static ImmutableArray<Advice> StartKafkaFirst(ClusterAnalysis analysis) =>
-        analysis.Snapshot.IsKafkaAway is true ? [new(Deed.StartKafka)] : [];
+    public static ImmutableArray<RemediationStep> StartKafkaFirst(ClusterAnalysis analysis) =>
+        analysis.Snapshot.IsKafkaAway is true ? [new(RemediationAction.StartKafka)] : [];
 
     public static IEnumerable<Fault> FindKafkaAway(ClusterAnalysis analysis) =>
         analysis.Holds(ConditionKind.DeletionsFail)
-            ? [new(Messages.KafkaUnreachable, new Advice(Deed.StartKafka))]
+            ? [new(Messages.KafkaUnreachable, new RemediationStep(RemediationAction.StartKafka))]
             : [];
 
-    public static IEnumerable<Fault> FindSilentHosts(ClusterAnalysis analysis)
+    public static IEnumerable<Fault> FindExpiredHosts(ClusterAnalysis analysis)
     {
         var dead = GetDeadIdcs(analysis.Snapshot);
         var silent = ClusterFacts
@@ -132,8 +134,11 @@ internal static class StorageCauses
                     silent.Count == 1
                         ? Messages.BlobnodeExpired(GetName(silent[0].Host))
                         : Messages.BlobnodesExpired(silent.Count),
-                    new Advice(Deed.StartBlobnodes, [.. silent.Select(host => GetName(host.Host))]),
-                    new Advice(Deed.GiveUpHost, [.. silent.Select(host => GetName(host.Host))])
+                    new RemediationStep(
+                        RemediationAction.StartBlobnodes,
+                        [.. silent.Select(host => GetName(host.Host))]
+                    ),
+                    new RemediationStep(RemediationAction.GiveUpHost, [.. silent.Select(host => GetName(host.Host))])
                 )
                 {
                     Idcs = [.. silent.Select(host => host.Idc).Distinct(StringComparer.Ordinal)],
@@ -147,12 +152,12 @@ internal static class StorageCauses
     public static IEnumerable<Fault> FindReturningHosts(ClusterAnalysis analysis) =>
         analysis.Writes?.Obstacle == WriteObstacle.Returning
         || (analysis.AreHostsBack && analysis.Holds(ConditionKind.DisksSilent))
-            ? [new(Messages.HostsRecovering, Advice.Wait(Messages.WaitForRefresh))]
+            ? [new(Messages.HostsRecovering, RemediationStep.Wait(Messages.WaitForRefresh))]
             : [];
 
     public static IEnumerable<Fault> FindFullDisks(ClusterAnalysis analysis) =>
         analysis.Writes is { Obstacle: WriteObstacle.Space } or { Obstacle: WriteObstacle.Hosts, Where.IsEmpty: true }
-            ? [new(analysis.Writes.Reason, new Advice(Deed.FreeSpace))]
+            ? [new(analysis.Writes.Reason, new RemediationStep(RemediationAction.FreeSpace))]
             : [];
 
     /// <summary>Nothing else that is known explains why writes or reads through it fail.</summary>
@@ -171,16 +176,16 @@ internal static class StorageCauses
             [
                 new(
                     Messages.AccessFails(failing[0].Access),
-                    new Advice(
-                        Deed.RestartAccess,
+                    new RemediationStep(
+                        RemediationAction.RestartAccess,
                         [.. failing.Select(canary => canary.Access).Distinct(StringComparer.Ordinal)]
                     )
                 ),
             ];
     }
 
-    private static Fault Of(string idc, Message what, params ImmutableArray<Advice> advice) =>
-        new(what, advice) { Idcs = [idc] };
+    private static Fault Of(string idc, Message what, params ImmutableArray<RemediationStep> remedy) =>
+        new(what, remedy) { Idcs = [idc] };
 
     /// <summary>host:port of a URL.</summary>
     private static string GetName(string url) => url.Split("://")[^1];

@@ -174,7 +174,7 @@ public sealed class DiskCollector(ClusterCollector cluster)
                 return null;
             }
 
-            disks.AddRange(list.Rows.Select(disk => new ListedDisk(disk, kind, IsSilent: false)));
+            disks.AddRange(list.Rows.Select(disk => new ListedDisk(disk, kind, IsExpired: false)));
         }
         return [.. disks];
     }
@@ -201,7 +201,7 @@ public sealed class DiskCollector(ClusterCollector cluster)
                 dropped.Disks.Any(one => one.Id == disk.Id) ? DiskState.Dropping
                     : disk.Readonly ? DiskState.Readonly
                     : DiskState.Normal,
-                IsSilent: false
+                IsExpired: false
             )),
         ];
     }

@@ -12,7 +12,7 @@ public static class DiskFigures
         // v3.5.1 to v3.5.3, the only releases with this spelling and this field, leave disks that are dropping,
         // repaired or dropped out until the member restarts; the lists of disks have them.
         var isLacking = reading.Dialect == Dialect.CamelCase && blobnodes.Readonly is not null;
-        var offline = known.Services.SilentBlobnodes;
+        var offline = known.Services.ExpiredBlobnodes;
         var returned = known.Services.GetReturnedBlobnodes(known.At);
         var reserves = known.HostChunks?.GetReserves(offline) ?? [];
         return reading with

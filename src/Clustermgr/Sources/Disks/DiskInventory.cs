@@ -2,14 +2,14 @@ namespace Clustermgr.Sources.Disks;
 
 /// <summary>One registered disk of a blobnode.</summary>
 /// <param name="State">normal, readonly, or that of <see cref="DiskRecord"/>.</param>
-/// <param name="IsSilent">Its host is registered and not live.</param>
-public sealed record ListedDisk(DiskReading Disk, DiskState State, bool IsSilent)
+/// <param name="IsExpired">Its host is registered and not live.</param>
+public sealed record ListedDisk(DiskReading Disk, DiskState State, bool IsExpired)
 {
     /// <summary>Whether it holds units that nobody moves.</summary>
     public bool IsInUse => State is DiskState.Normal or DiskState.Readonly;
 
     /// <summary>Free chunks that a repair can use; null if it does not tell.</summary>
-    public long? UsableChunks => State == DiskState.Normal && !IsSilent ? Disk.UsableChunks : 0;
+    public long? UsableChunks => State == DiskState.Normal && !IsExpired ? Disk.UsableChunks : 0;
 }
 
 /// <summary>All disks of a cluster.</summary>
@@ -23,7 +23,7 @@ public sealed record DiskInventory(ImmutableArray<ListedDisk> Disks, HostChunks 
     public static DiskInventory Create(ClusterSnapshot snapshot, IEnumerable<DiskReading> normal, HostChunks hosts)
     {
         var others = snapshot.Disks.Disks.ToDictionary(record => record.Disk.Id);
-        var silent = snapshot.Services.SilentBlobnodes;
+        var silent = snapshot.Services.ExpiredBlobnodes;
         return new(
             [
                 .. normal

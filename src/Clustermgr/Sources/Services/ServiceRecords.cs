@@ -28,7 +28,7 @@ public sealed record ServiceRecords
     public IEnumerable<string> GetOfflineHosts(ServiceCount row) => GetOffline(row).Select(instance => instance.Host);
 
     /// <summary>URLs of the blobnodes that are registered and not live.</summary>
-    public ImmutableHashSet<string> SilentBlobnodes =>
+    public ImmutableHashSet<string> ExpiredBlobnodes =>
         Services.TryGetValue(ServiceRecord.Blobnode, out var blobnodes) ? blobnodes.OfflineHosts : [];
 
     /// <summary>URLs of the blobnodes that were silent a short while ago.</summary>

@@ -44,7 +44,12 @@ public static class ServiceUpdates
                     (
                         before.Proxies.FirstOrDefault(proxy => proxy.Host == listed.Host)
                         ?? new(listed.Host, listed.Idc)
-                    ).WithListing(listed.Idc, listed.IsLive, SilentMembers.DelayHeartbeats(before), proxies.ReadAt)
+                    ).WithListing(
+                        listed.Idc,
+                        listed.IsLive,
+                        UnresponsiveMembers.BlockHeartbeats(before),
+                        proxies.ReadAt
+                    )
                 ),
             ],
         };

@@ -28,7 +28,7 @@ public sealed record MemberRecord
 
     /// <summary>What its silence shows; null while it answers or refuses. One that hangs accepts no connection any more
     /// once too many wait.</summary>
-    public Silence? Silence { get; init; }
+    public Unresponsiveness? Unresponsiveness { get; init; }
 
     /// <summary>When its process last answered, if only with an error; null if it never did.</summary>
     public DateTimeOffset? RanAt { get; init; }
@@ -108,8 +108,8 @@ public readonly record struct Inactivity(DateTimeOffset Since, DateTimeOffset La
 /// <summary>The highest term that fresh answers name.</summary>
 /// <param name="Since">When it was first seen; null when it was seen while the members were polled for the first time:
 /// differing terms are not an election then.</param>
-/// <param name="CutOffBefore">Names of the members that were known to be cut off before this term was seen.</param>
-public sealed record TermObservation(ulong Term, DateTimeOffset? Since, ImmutableArray<string> CutOffBefore);
+/// <param name="PartitionedBefore">Names of the members that were known to be cut off before this term was seen.</param>
+public sealed record TermObservation(ulong Term, DateTimeOffset? Since, ImmutableArray<string> PartitionedBefore);
 
 /// <summary>Voters and learners, according to the leader of <paramref name="Term"/>.</summary>
 public sealed record VoterList(ulong Term, ImmutableArray<ulong> Voters, ImmutableArray<ulong> Learners);

@@ -24,10 +24,10 @@ public static class StatRequests
         return answer with
         {
             Value = answer.Value is { } stat ? stat with { CertificateExpiresAt = expiry } : null,
-            Silence =
-                answer.Outcome != Outcome.Timeout || isAccepted is null ? answer.Silence
-                : isAccepted.Value ? Silence.Hangs
-                : Silence.Vanished,
+            Unresponsiveness =
+                answer.Outcome != Outcome.Timeout || isAccepted is null ? answer.Unresponsiveness
+                : isAccepted.Value ? Unresponsiveness.Hangs
+                : Unresponsiveness.Unreachable,
         };
     }
 }

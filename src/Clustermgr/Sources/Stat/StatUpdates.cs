@@ -39,10 +39,10 @@ public static class StatUpdates
         ) with
         {
             Forwarded = forwarded,
-            Silence =
-                answer.Outcome != Outcome.Timeout ? answer.Silence
-                : member.Silence == Silence.Hangs ? Silence.Hangs
-                : answer.Silence ?? member.Silence,
+            Unresponsiveness =
+                answer.Outcome != Outcome.Timeout ? answer.Unresponsiveness
+                : member.Unresponsiveness == Unresponsiveness.Hangs ? Unresponsiveness.Hangs
+                : answer.Unresponsiveness ?? member.Unresponsiveness,
             Outcome = answer.Outcome,
             Detail = answer.Detail,
             Reason = answer.Reason ?? "",
@@ -58,7 +58,7 @@ public static class StatUpdates
                 {
                     Members = before.Members.SetItem(index, now),
                 };
-        if (member.Silence is not null && now.Silence is null)
+        if (member.Unresponsiveness is not null && now.Unresponsiveness is null)
         {
             next = next with { HeartbeatsFlowSince = answer.At };
         }

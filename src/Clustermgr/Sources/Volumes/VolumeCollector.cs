@@ -9,7 +9,7 @@ public sealed class VolumeCollector(ClusterCollector cluster)
     /// <returns>False when the list did not end.</returns>
     public async Task<bool> CollectAsync(CancellationToken ct)
     {
-        var scanner = CreateScanner(!cluster.State.Snapshot.Services.SilentBlobnodes.IsEmpty, ScanShare.Gentle);
+        var scanner = CreateScanner(!cluster.State.Snapshot.Services.ExpiredBlobnodes.IsEmpty, ScanShare.Gentle);
         if (await scanner.ScanAsync(null, ct) is not { } scan)
         {
             return false;
@@ -80,7 +80,7 @@ public sealed class VolumeCollector(ClusterCollector cluster)
                     ? answer with
                     {
                         Value = batch.CountMissing(
-                            cluster.State.Snapshot.Services.SilentBlobnodes,
+                            cluster.State.Snapshot.Services.ExpiredBlobnodes,
                             cluster
                                 .State.Snapshot.Disks.Disks.Where(disk =>
                                     disk.State is DiskState.Broken or DiskState.Repairing

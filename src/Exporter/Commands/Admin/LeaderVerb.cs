@@ -21,7 +21,7 @@ internal static class LeaderVerb
 
     private static async Task<int> ShowAsync(AdminSession session, ClusterView view, bool json, CancellationToken ct)
     {
-        var analysis = await view.LookTwiceAsync(ct);
+        var analysis = await view.PollTwiceAsync(ct);
         session.Out.Write(json ? LeaderListing.Json(analysis) : LeaderListing.Text(analysis));
         return QuorumGuard.CheckPeerList(view) is { } unknown
             ? session.Fail($"cannot tell: {unknown.Text}")
@@ -47,7 +47,7 @@ internal static class LeaderVerb
                 return new RequestedChange(
                     MemberVerb.Probe,
                     NeedsList: true,
-                    async (view, _, ct) => Plan(await view.LookTwiceAsync(ct, id), id)
+                    async (view, _, ct) => Plan(await view.PollTwiceAsync(ct, id), id)
                 );
             }
         );

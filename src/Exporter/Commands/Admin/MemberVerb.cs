@@ -88,7 +88,7 @@ internal static class MemberVerb
                 return new RequestedChange(
                     Probe,
                     NeedsList: true,
-                    async (view, _, ct) => PlanToRemove(await view.LookBeforeRemovalAsync(id, ct), id, values.Parse)
+                    async (view, _, ct) => PlanToRemove(await view.PollBeforeRemovalAsync(id, ct), id, values.Parse)
                 );
             }
         );
@@ -96,7 +96,7 @@ internal static class MemberVerb
 
     private static async Task<Plan> PlanToAddAsync(ClusterView view, NewMember member, CancellationToken ct)
     {
-        var analysis = await view.LookTwiceAsync(ct);
+        var analysis = await view.PollTwiceAsync(ct);
         var statuses = await Task.WhenAll(
             view.ReadStatusAsync(member.RaftHost, ct),
             view.ReadStatusAsync(member.NodeHost, ct)

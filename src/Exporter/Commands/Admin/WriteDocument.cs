@@ -26,7 +26,7 @@ internal sealed record WriteDocument(
         }
         catch (OutputLostException e)
         {
-            session.Error.WriteLine(e.Advice);
+            session.Error.WriteLine(e.Hint);
         }
     }
 }

@@ -19,7 +19,7 @@ internal sealed record DiskListOptions(
                 && (Hosts.IsEmpty || Hosts.Any(host => RemovalImpact.IsHost(one.Disk.Host, host)))
                 && (
                     States.IsEmpty
-                    || States.Contains(one.IsSilent ? "silent" : one.State.Name)
+                    || States.Contains(one.IsExpired ? "silent" : one.State.Name)
                     || States.Contains(one.State.Name)
                 )
             ),

@@ -99,7 +99,7 @@ internal sealed class DiskListing(string cluster, DiskInventory inventory, DiskL
     /// <summary>"14 normal, 1 broken"; the hosts that are silent come first.</summary>
     private static string DescribeStates(List<ListedDisk> disks)
     {
-        var silent = disks.Where(one => one.IsSilent).Select(one => one.Disk.Host).Distinct().Count();
+        var silent = disks.Where(one => one.IsExpired).Select(one => one.Disk.Host).Distinct().Count();
         var states = disks.GroupBy(one => one.State.Name).OrderByDescending(state => state.Count()).ToList();
         var words = states is [var only]
             ? only.Key
@@ -152,7 +152,7 @@ internal sealed class ListedDiskDocument(ListedDisk listed)
     public string Host => Disk.Host;
     public string Path => Disk.Path;
     public string State => listed.State.Name;
-    public bool Silent => listed.IsSilent;
+    public bool Silent => listed.IsExpired;
     public long? SizeBytes => Disk.Size;
     public long? UsedBytes => Disk.Used;
 

@@ -87,7 +87,7 @@ internal sealed record DiskReport(
                 return (null, scan.Notes.FirstOrDefault("its volumes cannot be scanned now"));
             }
             var next =
-                listed.IsSilent ? "; its host is silent: start it"
+                listed.IsExpired ? "; its host is silent: start it"
                 : impact.IsHarmful ? ""
                 : "; drop it first";
             return (false, impact.Describe() + next);

@@ -16,7 +16,7 @@ internal sealed class DiskWatch(AdminSession session, ClusterView view, ulong di
     {
         try
         {
-            while (await LookAsync(ct) is { } line)
+            while (await PollAsync(ct) is { } line)
             {
                 Show(line);
                 await Task.Delay(Interval, session.Time, ct);
@@ -37,7 +37,7 @@ internal sealed class DiskWatch(AdminSession session, ClusterView view, ulong di
     }
 
     /// <returns>Null when there is nothing more to wait for.</returns>
-    private async Task<string?> LookAsync(CancellationToken ct)
+    private async Task<string?> PollAsync(CancellationToken ct)
     {
         // After an election the view may begin anew, and a rate needs what was seen before.
         var earlier = view.Analysis.Snapshot.Disks.Progress;

@@ -44,7 +44,7 @@ internal static class Forecast
         {
             clock.Advance(RehearsedRules.Interval);
             var analysis = registry.Clusters.Single().Publication.Analysis;
-            foreach (var (rule, message) in rules.Look(analysis, at, clock.GetUtcNow()))
+            foreach (var (rule, message) in rules.Evaluate(analysis, at, clock.GetUtcNow()))
             {
                 fired.TryAdd(message.Key, (rule, message, at));
             }

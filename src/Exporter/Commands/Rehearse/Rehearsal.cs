@@ -52,7 +52,7 @@ internal sealed class Rehearsal(
             while (true)
             {
                 var isLast = Age >= duration;
-                Note(rules.Look(analysis(), Age, time.GetUtcNow()));
+                Note(rules.Evaluate(analysis(), Age, time.GetUtcNow()));
                 await SendAsync(scenario);
                 if (isLast)
                 {

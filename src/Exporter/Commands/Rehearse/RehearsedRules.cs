@@ -6,7 +6,7 @@ namespace ClustermgrExporter.Commands.Rehearse;
 /// <param name="page">URL of the exporter's pages, for links; null for none.</param>
 internal sealed class RehearsedRules(RehearsedSite site, Uri? page = null)
 {
-    /// <summary>Time between two calls of <see cref="Look"/>.</summary>
+    /// <summary>Time between two calls of <see cref="Evaluate"/>.</summary>
     public static readonly TimeSpan Interval = RuleMonitor.Interval;
 
     private readonly SampleTimes _times = new();
@@ -16,7 +16,7 @@ internal sealed class RehearsedRules(RehearsedSite site, Uri? page = null)
     /// <param name="age">Steady time since the start.</param>
     /// <param name="now">The wall clock, with which rules compare timestamps.</param>
     /// <returns>What fires and is sent.</returns>
-    public ImmutableArray<(Rule Rule, AlertMessage Message)> Look(
+    public ImmutableArray<(Rule Rule, AlertMessage Message)> Evaluate(
         ClusterAnalysis analysis,
         TimeSpan age,
         DateTimeOffset now
@@ -24,7 +24,7 @@ internal sealed class RehearsedRules(RehearsedSite site, Uri? page = null)
     {
         _evaluator ??= new(DirectRules.SelectClusterRules(site.Rules), _times, null) { Site = _site };
         var sample = _times.Add(age.TotalSeconds, _evaluator.Rules.MaxLookbackSeconds);
-        _evaluator.Look(analysis, sample, now);
+        _evaluator.Evaluate(analysis, sample, now);
         if (sample % 30 == 0)
         {
             _evaluator.Prune();

@@ -153,7 +153,7 @@ internal static partial class DashboardsVerb
             .Where(severity =>
                 mapping[severity.Key] is JsonObject look && look["text"]?.GetValue<string>() == severity.Key
             )
-            .Select(severity => (severity.Key, severity.Value, Look: (JsonObject)mapping[severity.Key]!))
+            .Select(severity => (severity.Key, severity.Value, Evaluate: (JsonObject)mapping[severity.Key]!))
             .ToList();
         looks.ForEach(one => mapping.Remove(one.Key));
         foreach (var (_, severity, look) in looks)

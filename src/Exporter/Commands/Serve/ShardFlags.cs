@@ -35,7 +35,7 @@ internal sealed partial class ShardFlags
         }
         if (OpenSsl.IsMissing)
         {
-            values.Errors.Add($"{shard.Origin} {OpenSsl.Advice}");
+            values.Errors.Add($"{shard.Origin} {OpenSsl.Hint}");
             return null;
         }
         if (source is { File: null })

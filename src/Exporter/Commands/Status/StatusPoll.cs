@@ -15,13 +15,13 @@ internal sealed class StatusPoll(
     // A thousand clusters at once would need more sockets than a process may open, and would then look down.
     private const int MaxConcurrentClusters = 32;
 
-    private const int MaxLooks = 4;
+    private const int MaxPolls = 4;
 
     /// <summary>Requests one after the other, each at all members at once: the one that was named, the leader, both,
     /// the others, all, and four more as for a cluster of a file.</summary>
-    private const int LooksToFindAll = 9;
+    private const int PollsToFindAll = 9;
 
-    private static readonly TimeSpan SecondLookAfter = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan SecondPollAfter = TimeSpan.FromSeconds(1);
 
     private readonly AlertRules _rules = DirectRules.Load(config, out _);
     private readonly CollectorFactory _collectors = new(time, RequestLog.CreateObserver(log));
@@ -70,12 +70,12 @@ internal sealed class StatusPoll(
         // Enough for /stat of all members in parallel, then in the worst case for one read at each member in turn, and
         // one to spare.
         using var deadline = new CancellationTokenSource(
-            config.Timeout * (cluster.Sidecar ? LooksToFindAll : cluster.Members.Length + 2),
+            config.Timeout * (cluster.Sidecar ? PollsToFindAll : cluster.Members.Length + 2),
             time
         );
         using var caller = ct.UnsafeRegister(static source => ((CancellationTokenSource)source!).Cancel(), deadline);
         // One member in a file is a cluster of one.
-        await RunGuardedAsync(cluster.Sidecar ? view.RefreshAsync : view.LookAsync, deadline.Token, ct);
+        await RunGuardedAsync(cluster.Sidecar ? view.RefreshAsync : view.PollAsync, deadline.Token, ct);
         var collector = view.Collector;
         // A rate needs several polls, so earlier progress is kept.
         var progress = _progress.GetValueOrDefault(cluster.Name, ImmutableDictionary<ulong, DiskProgress>.Empty);
@@ -92,7 +92,7 @@ internal sealed class StatusPoll(
         _progress[cluster.Name] = collector.State.Snapshot.Disks.Progress;
         for (
             var look = 1;
-            look < MaxLooks
+            look < MaxPolls
                 && (
                     !ConditionFinder.CanFind(collector.State.Analysis)
                     || Leadership.IsAnyInTransition(collector.State.Analysis)
@@ -103,9 +103,9 @@ internal sealed class StatusPoll(
         {
             // Members may only spell the leader's address differently: the commits of one cluster agree in a second
             // look. Of a healthy peer too the leader says now and then that it does not hear it, for about a second.
-            await RunGuardedAsync(LookAgainAsync, deadline.Token, ct);
+            await RunGuardedAsync(PollAgainAsync, deadline.Token, ct);
         }
-        collector.State.Apply(AllSources.EndOneLook);
+        collector.State.Apply(AllSources.EndOneOffCheck);
         var analysis = collector.State.Analysis;
         var report = new StatusReport(
             new(analysis),
@@ -118,10 +118,10 @@ internal sealed class StatusPoll(
         var alerts = ClusterRuleEvaluator.EvaluateOnce(_rules, report.Analysis);
         return report with { Page = report.Page with { Evaluated = alerts } };
 
-        async Task<ClusterAnalysis> LookAgainAsync(CancellationToken stop)
+        async Task<ClusterAnalysis> PollAgainAsync(CancellationToken stop)
         {
-            await Task.Delay(SecondLookAfter, time, stop);
-            return await view.LookAsync(stop);
+            await Task.Delay(SecondPollAfter, time, stop);
+            return await view.PollAsync(stop);
         }
     }
 

@@ -70,7 +70,11 @@ internal sealed record StatusReport(ClusterPage Page, ImmutableArray<string> Not
 
     public string? Gap => Alerts?.Gap;
 
-    public int Urgency => Math.Max(Page.Urgency, IsPageFiring is true ? ClusterPage.GetUrgency(Harm.ClientsSoon) : 0);
+    public int Urgency =>
+        Math.Max(
+            Page.Urgency,
+            IsPageFiring is true ? ClusterPage.GetUrgency(Clustermgr.Analysis.Incidents.Impact.ClientsSoon) : 0
+        );
 
     /// <summary>The verdict of this poll and of the exporter, if one was asked. With a removal it says first what
     /// that does.</summary>

@@ -24,7 +24,7 @@ internal sealed class WatchedCluster(JsonObject facts, ReportDocument document, 
     public int Urgency =>
         Kind == VerdictKind.Healthy
             ? 0
-            : ClusterPage.GetUrgency(GetHarm()) + (10 * (int)facts["pages"]!) + (int)facts["tickets"]!;
+            : ClusterPage.GetUrgency(GetImpact()) + (10 * (int)facts["pages"]!) + (int)facts["tickets"]!;
 
     public ReportDocument CreateDocument(bool watched) => document;
 
@@ -49,18 +49,18 @@ internal sealed class WatchedCluster(JsonObject facts, ReportDocument document, 
     }
 
     /// <summary>Exporters before 1.2 send no incidents.</summary>
-    private Harm GetHarm() =>
-        Enum.TryParse<Harm>(
+    private Impact GetImpact() =>
+        Enum.TryParse<Impact>(
             ((string?)facts["incidents"]?.AsArray().FirstOrDefault()?["harm"])?.Replace(
                 "_",
                 "",
                 StringComparison.Ordinal
             ),
             ignoreCase: true,
-            out var harm
+            out var impact
         )
-            ? harm
-        : Kind == VerdictKind.Unknown ? Harm.ClientsSoon
-        : (int)facts["pages"]! > 0 ? Harm.LessRedundancy
-        : Harm.None;
+            ? impact
+        : Kind == VerdictKind.Unknown ? Impact.ClientsSoon
+        : (int)facts["pages"]! > 0 ? Impact.LessRedundancy
+        : Impact.None;
 }

@@ -2,11 +2,11 @@ using ClustermgrExporter.Alerting.PromQl;
 
 namespace ClustermgrExporter.Alerting.Sending;
 
-/// <summary>Decides which alerts are sent, as Prometheus does; <see cref="ToldAlerts"/> decides when.</summary>
+/// <summary>Decides which alerts are sent, as Prometheus does; <see cref="DeliveredAlerts"/> decides when.</summary>
 internal sealed class AlertDispatcher
 {
     /// <summary>Alertmanager resolves an alert that it does not receive again within this time.</summary>
-    public static readonly TimeSpan Expiry = TimeSpan.FromSeconds(4 * ToldAlerts.ResendSeconds);
+    public static readonly TimeSpan Expiry = TimeSpan.FromSeconds(4 * DeliveredAlerts.ResendSeconds);
 
     /// <summary>The same for an exporter that goes on after a restart: until then nobody has looked whether the alert
     /// is over.</summary>
@@ -91,7 +91,7 @@ internal sealed class AlertDispatcher
         now - _scrapedSinceSeconds
         > alert.Rule.LookbackSeconds
             + (alert.Rule.For + alert.Rule.KeepFiringFor).TotalSeconds
-            + (2 * ToldAlerts.ResendSeconds);
+            + (2 * DeliveredAlerts.ResendSeconds);
 
     /// <summary>The labels with which an alert is sent: with the external ones, and relabelled.</summary>
     /// <returns>Null if the configuration drops it.</returns>

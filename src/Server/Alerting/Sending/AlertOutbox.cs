@@ -51,7 +51,7 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
         {
             if (senders.FirstOrDefault(other => other.Name == sender.Name) is { } next)
             {
-                next.Restore(sender.Told);
+                next.Restore(sender.Delivered);
                 await sender.DisposeAsync();
             }
             else
@@ -96,7 +96,7 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
         {
             sender.Send(new(alerts, now, wall));
         }
-        file?.Save([.. clusters], GetTold(), sends, now, wall);
+        file?.Save([.. clusters], GetDelivered(), sends, now, wall);
         if (isWorking)
         {
             _heartbeat.SendIfDue(now);
@@ -105,8 +105,8 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
     }
 
     /// <summary>What each Alertmanager was told and must hear the end of.</summary>
-    private ImmutableArray<SentAlert> GetTold() =>
-        [.. _senders.SelectMany(sender => sender.Told.Select(alert => SentAlert.Create(sender.Name, alert)))];
+    private ImmutableArray<SentAlert> GetDelivered() =>
+        [.. _senders.SelectMany(sender => sender.Delivered.Select(alert => SentAlert.Create(sender.Name, alert)))];
 
     /// <summary>Who has left the configuration hears that all is over.</summary>
     private void EndLeaving(double now, DateTimeOffset wall)

@@ -36,7 +36,7 @@ internal sealed class AlertmanagerSender(
     public string Name => config.Name;
 
     /// <summary>What some address was told, or is being told, and was not told to be over.</summary>
-    public ImmutableArray<AlertMessage> Told
+    public ImmutableArray<AlertMessage> Delivered
     {
         get
         {
@@ -45,7 +45,7 @@ internal sealed class AlertmanagerSender(
                 return
                 [
                     .. _recipients
-                        .Values.SelectMany(recipient => recipient.Told.Firing)
+                        .Values.SelectMany(recipient => recipient.Delivered.Firing)
                         .Concat(_restored)
                         .Concat(_firing.Alerts.Values.Where(alert => alert.Sending == Sending.Always))
                         .OrderByDescending(alert => alert.EndsAt)
@@ -63,7 +63,7 @@ internal sealed class AlertmanagerSender(
             lock (_gate)
             {
                 return _restored.IsEmpty
-                    && _recipients.Values.All(recipient => !recipient.IsListed || recipient.Told.KnowsAllEnds);
+                    && _recipients.Values.All(recipient => !recipient.IsListed || recipient.Delivered.KnowsAllEnds);
             }
         }
     }
@@ -72,7 +72,7 @@ internal sealed class AlertmanagerSender(
     public Task Idle => _running;
 
     /// <summary>Goes on where an earlier instance has ended.</summary>
-    public void Restore(ImmutableArray<AlertMessage> told) => _restored = told;
+    public void Restore(ImmutableArray<AlertMessage> delivered) => _restored = delivered;
 
     /// <summary>Sends to each address what is due there, and does not wait for it. What fails is due again at the next
     /// call.</summary>
@@ -83,7 +83,7 @@ internal sealed class AlertmanagerSender(
             _firing = firing;
             foreach (var recipient in _recipients.Values)
             {
-                recipient.Told.Update(firing);
+                recipient.Delivered.Update(firing);
             }
             CountWaiting();
             var isDue =
@@ -220,14 +220,14 @@ internal sealed class AlertmanagerSender(
                 foreach (var address in addresses.Except(_recipients.Keys))
                 {
                     var recipient = _recipients[address] = new();
-                    recipient.Told.Restore(_restored, _firing);
+                    recipient.Delivered.Restore(_restored, _firing);
                 }
                 _restored = [];
                 foreach (var (address, recipient) in _recipients.ToList())
                 {
                     // One that is back must hear what has ended meanwhile.
                     recipient.IsListed = addresses.Contains(address);
-                    if (!recipient.IsListed && recipient.Told.IsEmpty)
+                    if (!recipient.IsListed && recipient.Delivered.IsEmpty)
                     {
                         _recipients.Remove(address);
                     }
@@ -245,7 +245,7 @@ internal sealed class AlertmanagerSender(
     }
 
     /// <summary>The caller holds the lock.</summary>
-    private static bool IsDue(Recipient recipient) => recipient.IsListed && recipient.Told.GetDue().Any();
+    private static bool IsDue(Recipient recipient) => recipient.IsListed && recipient.Delivered.GetDue().Any();
 
     /// <summary>How much there is to tell somebody new. The caller holds the lock.</summary>
     private int CountNew() => _restored.Length + _firing.Alerts.Values.Count(alert => alert.Sending == Sending.Always);
@@ -277,7 +277,7 @@ internal sealed class AlertmanagerSender(
                     // have arrived.
                     if (!delivery.IsRetriable || delivery.Outcome is Outcome.Timeout or Outcome.HttpError)
                     {
-                        recipient.Told.Add(batch, now, isAccepted: !delivery.IsRetriable);
+                        recipient.Delivered.Add(batch, now, isAccepted: !delivery.IsRetriable);
                     }
                     Count(delivery, batch.Count);
                     if (delivery.IsRetriable)
@@ -304,7 +304,7 @@ internal sealed class AlertmanagerSender(
         lock (_gate)
         {
             now = _firing.Now;
-            List<AlertMessage> due = [.. recipient.Told.GetDue().Take(MaxBatchSize)];
+            List<AlertMessage> due = [.. recipient.Delivered.GetDue().Take(MaxBatchSize)];
             recipient.IsSending = due.Count > 0;
             return due;
         }
@@ -316,7 +316,7 @@ internal sealed class AlertmanagerSender(
             Name,
             _recipients
                 .Values.Where(recipient => recipient.IsListed)
-                .Select(recipient => recipient.Told.GetDue().Count())
+                .Select(recipient => recipient.Delivered.GetDue().Count())
                 .DefaultIfEmpty(CountNew())
                 .Min()
         );
@@ -365,7 +365,7 @@ internal sealed class AlertmanagerSender(
     /// <summary>One address of the name.</summary>
     private sealed class Recipient
     {
-        public ToldAlerts Told { get; } = new();
+        public DeliveredAlerts Delivered { get; } = new();
 
         /// <summary>Whether the name still has this address.</summary>
         public bool IsListed { get; set; } = true;

@@ -7,7 +7,7 @@ internal sealed record FiringAlerts(IReadOnlyDictionary<string, AlertMessage> Al
 
 /// <summary>What one address of an Alertmanager was told, and what it has to hear: new alerts, repetitions, and the end
 /// of all that it was told and that does not fire any more.</summary>
-internal sealed class ToldAlerts
+internal sealed class DeliveredAlerts
 {
     /// <summary>Seconds after which an alert is sent again.</summary>
     public const double ResendSeconds = 60;
@@ -16,18 +16,19 @@ internal sealed class ToldAlerts
     /// address.</summary>
     private const double EndedSeconds = 15 * 60;
 
-    private readonly Dictionary<string, Told> _told = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, Delivery> _delivered = new(StringComparer.Ordinal);
 
     private FiringAlerts _firing = new(ImmutableDictionary<string, AlertMessage>.Empty, 0, default);
 
-    public bool IsEmpty => _told.Count == 0;
+    public bool IsEmpty => _delivered.Count == 0;
 
     /// <summary>Whether it has heard of every end.</summary>
-    public bool KnowsAllEnds => _told.Values.All(told => told.EndedAt is null || told.Message.Resolved);
+    public bool KnowsAllEnds =>
+        _delivered.Values.All(delivered => delivered.EndedAt is null || delivered.Message.Resolved);
 
     /// <summary>What a later instance must know.</summary>
     public IEnumerable<AlertMessage> Firing =>
-        _told.Values.Where(told => !told.Message.Resolved).Select(told => told.Message);
+        _delivered.Values.Where(delivered => !delivered.Message.Resolved).Select(delivered => delivered.Message);
 
     /// <summary>Takes over what an earlier instance has told.</summary>
     public void Restore(IEnumerable<AlertMessage> alerts, FiringAlerts firing)
@@ -40,24 +41,28 @@ internal sealed class ToldAlerts
     public void Update(FiringAlerts firing)
     {
         _firing = firing;
-        foreach (var (key, told) in _told.ToList())
+        foreach (var (key, delivered) in _delivered.ToList())
         {
             var fires = firing.Alerts.TryGetValue(key, out var alert);
-            told.EndedAt =
-                !fires ? told.EndedAt ?? (firing.Now, firing.Wall)
-                : told.Message.Resolved ? told.EndedAt
+            delivered.EndedAt =
+                !fires ? delivered.EndedAt ?? (firing.Now, firing.Wall)
+                : delivered.Message.Resolved ? delivered.EndedAt
                 : null;
-            var knowsTheEnd = told.Message.Resolved || firing.Now > told.Until;
-            if (alert?.Sending == Sending.Never || (knowsTheEnd && firing.Now > told.EndedAt?.Now + EndedSeconds))
+            var knowsTheEnd = delivered.Message.Resolved || firing.Now > delivered.Until;
+            if (alert?.Sending == Sending.Never || (knowsTheEnd && firing.Now > delivered.EndedAt?.Now + EndedSeconds))
             {
-                _told.Remove(key);
+                _delivered.Remove(key);
             }
         }
         // Alertmanager notifies again for an end that its last notification lacked: those of a cluster go together.
         var due = GetDue().Select(alert => alert.Cluster).ToHashSet(StringComparer.Ordinal);
-        foreach (var told in _told.Values.Where(told => due.Contains(told.Message.Cluster) && told.At < firing.Now))
+        foreach (
+            var delivered in _delivered.Values.Where(delivered =>
+                due.Contains(delivered.Message.Cluster) && delivered.At < firing.Now
+            )
+        )
         {
-            told.GoesAlong = true;
+            delivered.GoesAlong = true;
         }
     }
 
@@ -66,10 +71,12 @@ internal sealed class ToldAlerts
         _firing
             .Alerts.Values.Where(IsDue)
             .Concat(
-                _told
-                    .Values.Where(told => told.EndedAt is not null && !_firing.Alerts.ContainsKey(told.Message.Key))
-                    .Where(told => !told.Message.Resolved || IsRepeated(told))
-                    .Select(told => told.Message.End(told.EndedAt!.Value.Wall))
+                _delivered
+                    .Values.Where(delivered =>
+                        delivered.EndedAt is not null && !_firing.Alerts.ContainsKey(delivered.Message.Key)
+                    )
+                    .Where(delivered => !delivered.Message.Resolved || IsRepeated(delivered))
+                    .Select(delivered => delivered.Message.End(delivered.EndedAt!.Value.Wall))
             )
             .OrderBy(alert => alert.Cluster, StringComparer.Ordinal);
 
@@ -78,12 +85,12 @@ internal sealed class ToldAlerts
     {
         foreach (var alert in alerts)
         {
-            var before = _told.GetValueOrDefault(alert.Key);
+            var before = _delivered.GetValueOrDefault(alert.Key);
             if (alert.Resolved && !isAccepted)
             {
                 continue;
             }
-            _told[alert.Key] = new(alert, isAccepted ? now : double.NegativeInfinity)
+            _delivered[alert.Key] = new(alert, isAccepted ? now : double.NegativeInfinity)
             {
                 // It may have ended while it was sent.
                 EndedAt =
@@ -99,14 +106,14 @@ internal sealed class ToldAlerts
     }
 
     private bool IsDue(AlertMessage alert) =>
-        _told.TryGetValue(alert.Key, out var told) && !told.Message.Resolved
-            ? alert.Sending != Sending.Never && IsRepeated(told)
+        _delivered.TryGetValue(alert.Key, out var delivered) && !delivered.Message.Resolved
+            ? alert.Sending != Sending.Never && IsRepeated(delivered)
             : alert.Sending == Sending.Always;
 
-    private bool IsRepeated(Told told) => told.GoesAlong || _firing.Now - told.At >= ResendSeconds;
+    private bool IsRepeated(Delivery delivered) => delivered.GoesAlong || _firing.Now - delivered.At >= ResendSeconds;
 
     /// <param name="At">When it was last told, in steady seconds.</param>
-    private sealed record Told(AlertMessage Message, double At)
+    private sealed record Delivery(AlertMessage Message, double At)
     {
         /// <summary>Since when it does not fire any more.</summary>
         public (double Now, DateTimeOffset Wall)? EndedAt { get; set; }

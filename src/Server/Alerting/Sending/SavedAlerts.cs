@@ -63,7 +63,7 @@ internal sealed record SavedAlerts
 
     /// <summary>What an Alertmanager may have been told. Builds before 1.1 did not save the labels that the
     /// configuration adds: they are those of today.</summary>
-    public IEnumerable<AlertMessage> GetTold(string alertmanager, AlertingConfig config) =>
+    public IEnumerable<AlertMessage> GetDelivered(string alertmanager, AlertingConfig config) =>
         Sent.Where(alert => alert.Alertmanager == alertmanager)
             .Select(alert => alert.ToMessage())
             .Concat(

@@ -58,7 +58,7 @@ internal static class ConditionFamilies
                 {
                     var verbs = analysis
                         .FindIncident(one)
-                        ?.Advice.Select(step => CommandText.GetVerb(step, analysis.Snapshot, one.Subject.Idc));
+                        ?.Remediation.Select(step => CommandText.GetVerb(step, analysis.Snapshot, one.Subject.Idc));
                     if (verbs?.OfType<string>().FirstOrDefault() is { } verb)
                     {
                         lines.Add(true, one.Kind.Name, one.Subject.Idc, verb);
@@ -74,7 +74,12 @@ internal static class ConditionFamilies
                 + "harm. One for each cause; absent while nothing is wrong.",
             analysis => analysis.Snapshot.PolledOnce ? (analysis.Whole ?? analysis).Incidents : [],
             (lines, one) =>
-                lines.Add(1 + (long)Harm.None - (long)one.Harm, one.Cause, LabelNames.ToLabel(one.Harm), one.Title)
+                lines.Add(
+                    1 + (long)Impact.None - (long)one.Impact,
+                    one.Cause,
+                    LabelNames.ToLabel(one.Impact),
+                    one.Title
+                )
         ),
         Each(
             "clustermgr_named_leader_info",

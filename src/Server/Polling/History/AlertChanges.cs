@@ -9,8 +9,8 @@ internal static class AlertChanges
     /// <summary>Lists what has gone wrong by the rules, and what is over.</summary>
     public static IEnumerable<ClusterChange> Between(AlertList? before, AlertList after)
     {
-        var was = GetTold(before);
-        var isNow = GetTold(after);
+        var was = GetLogged(before);
+        var isNow = GetLogged(after);
         foreach (var (key, alert) in isNow.Where(one => !was.ContainsKey(one.Key)))
         {
             yield return new("finding", alert.Name, true, alert.Sentence) { Part = key.Key };
@@ -23,7 +23,7 @@ internal static class AlertChanges
 
     /// <summary>Alerts whose cause is an event of its own (a member, a disk, a switch), or that every election raises
     /// and clears: they are told when they fire, all others as soon as something is wrong.</summary>
-    private static readonly FrozenSet<string> ToldWhenFiring = FrozenSet.Create(
+    private static readonly FrozenSet<string> LoggedWhenFiring = FrozenSet.Create(
         StringComparer.Ordinal,
         "AnotherDiskBroken",
         "ApplyStalled",
@@ -47,8 +47,8 @@ internal static class AlertChanges
         "TransferStuck"
     );
 
-    private static Dictionary<(string Name, string Key), Alert> GetTold(AlertList? alerts) =>
+    private static Dictionary<(string Name, string Key), Alert> GetLogged(AlertList? alerts) =>
         (alerts?.Alerts ?? [])
-            .Where(alert => alert.FiresAt is null || !ToldWhenFiring.Contains(alert.Name))
+            .Where(alert => alert.FiresAt is null || !LoggedWhenFiring.Contains(alert.Name))
             .ToDictionary(alert => (alert.Name, alert.Key));
 }

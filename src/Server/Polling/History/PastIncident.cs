@@ -13,7 +13,7 @@ internal sealed class IncidentMemory
     private static readonly TimeSpan ReturnsWithin = TimeSpan.FromMinutes(2);
 
     private PastIncident? _last;
-    private Harm _worst;
+    private Impact _worst;
 
     /// <param name="analysis">The newest; calls must not overlap.</param>
     public void Add(ClusterAnalysis analysis)
@@ -25,8 +25,8 @@ internal sealed class IncidentMemory
         }
         var isSame = _last is { } last && now - last.To < ReturnsWithin;
 
-        var isWorst = !isSame || (incident.Harm < _worst && !incident.IsRecovery);
-        _worst = isWorst ? incident.Harm : _worst;
+        var isWorst = !isSame || (incident.Impact < _worst && !incident.IsRecovery);
+        _worst = isWorst ? incident.Impact : _worst;
         _last = new(isWorst ? incident.Title : _last!.Title, isSame ? _last!.From : incident.Since, now);
     }
 

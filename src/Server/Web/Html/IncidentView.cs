@@ -64,7 +64,7 @@ internal static class IncidentView
                 page,
                 explained
             )}</p>
-            {(incident.Advice.IsEmpty ? null : RenderAdvice(page, incident))}
+            {(incident.Remediation.IsEmpty ? null : RenderRemediation(page, incident))}
             {(explained.IsEmpty ? null : RenderExplained(page, explained))}
             </section>
 
@@ -72,19 +72,19 @@ internal static class IncidentView
         );
     }
 
-    private static Markup RenderAdvice(ClusterPage page, Incident incident) =>
+    private static Markup RenderRemediation(ClusterPage page, Incident incident) =>
         Markup.From(
             $"""
             <div class="now"><h3>{Messages.DoNow}</h3>
-            <ol>{incident.Advice.Select(advice =>
-                Markup.From($"<li>{advice.Sentence}{RenderCommand(page, advice)}</li>")
+            <ol>{incident.Remediation.Select(remedy =>
+                Markup.From($"<li>{remedy.Sentence}{RenderCommand(page, remedy)}</li>")
             )}</ol>
             <dl>{Term(Messages.Never, incident.Never)}{Term(Messages.FixedWhen, incident.FixedWhen)}</dl></div>
             """
         );
 
-    private static Markup? RenderCommand(ClusterPage page, Advice advice) =>
-        CommandText.GetCommand(advice, page.Snapshot) is { Length: > 0 } command
+    private static Markup? RenderCommand(ClusterPage page, RemediationStep remedy) =>
+        CommandText.GetCommand(remedy, page.Snapshot) is { Length: > 0 } command
             ? Markup.From(
                 $"""
                  <span class="next"><code>{command}</code> <button type="button" class="hint copy-command">{Messages.Copy}</button></span>

@@ -91,7 +91,7 @@ internal static class StatusDocument
             {
                 rows.Add(("also", $"{incident.Title}."));
             }
-            foreach (var (index, step) in incident.Advice.Index())
+            foreach (var (index, step) in incident.Remediation.Index())
             {
                 rows.Add((index == 0 ? "do now" : "then", step.ToString()));
                 if (CommandText.GetCommand(step, snapshot) is { Length: > 0 } command)

@@ -55,9 +55,9 @@ internal static class StorageGrids
                     [
                         mode.CodeMode,
                         ReportCell.Count<long>(mode.Affected),
-                        Harm(mode.NothingLeft, TextStyle.Ticket),
-                        Harm(mode.DataLost, TextStyle.Page),
-                        Harm(mode.WritesStop, TextStyle.Page),
+                        Impact(mode.NothingLeft, TextStyle.Ticket),
+                        Impact(mode.DataLost, TextStyle.Page),
+                        Impact(mode.WritesStop, TextStyle.Page),
                     ]
                 )),
             ]
@@ -81,7 +81,7 @@ internal static class StorageGrids
             ]
         );
 
-    private static ReportCell Harm(long volumes, TextStyle style) =>
+    private static ReportCell Impact(long volumes, TextStyle style) =>
         ReportCell.Count<long>(volumes) with
         {
             Style = volumes > 0 ? style : TextStyle.None,

@@ -117,7 +117,7 @@ public sealed class RehearsedRulesTests
             if (_age.Ticks % RehearsedRules.Interval.Ticks == 0)
             {
                 var before = _firing;
-                _firing = _rules.Look(registry.Clusters.Single().Publication.Analysis, _age, _clock.GetUtcNow());
+                _firing = _rules.Evaluate(registry.Clusters.Single().Publication.Analysis, _age, _clock.GetUtcNow());
                 fired.AddRange(_firing.ExceptBy(before.Select(alert => alert.Message.Key), alert => alert.Message.Key));
             }
         }

@@ -101,8 +101,8 @@ public sealed partial class DashboardsVerbTests
         Assert.Contains("severity=~\\\"ticket|info\\\"", fleet, StringComparison.Ordinal);
         Assert.DoesNotContain("severity=\\\"page\\\"", fleet, StringComparison.Ordinal);
         Assert.DoesNotContain("\"options\": \"page\"", fleet, StringComparison.Ordinal);
-        var shipped = Look(Shipped("cluster"));
-        var made = Look(Print("dashboards", "cluster", "--severity=page=ticket,ticket=info"));
+        var shipped = Evaluate(Shipped("cluster"));
+        var made = Evaluate(Print("dashboards", "cluster", "--severity=page=ticket,ticket=info"));
         Assert.Equal((string?)shipped["page"]!["color"], (string?)made["ticket"]!["color"]);
         Assert.Equal((string?)shipped["ticket"]!["color"], (string?)made["info"]!["color"]);
         Assert.False(made.ContainsKey("page"));
@@ -141,7 +141,7 @@ public sealed partial class DashboardsVerbTests
             .OfType<JsonValue>()
             .Select(query => query.GetValue<string>());
 
-    private static JsonObject Look(string dashboard) =>
+    private static JsonObject Evaluate(string dashboard) =>
         Dashboard
             .Everything(JsonNode.Parse(dashboard))
             .Single(one =>
