@@ -3,7 +3,7 @@ namespace ClustermgrExporter.Tests.Alerts;
 /// <summary>What the program says of an incident: whom it hurts, what is broken and what to do.</summary>
 public sealed class IncidentTests
 {
-    /// <summary>The cause exporter_cut_off needs several clusters: <see cref="ClusterRegistryTests"/> plays it.</summary>
+    /// <summary>exporter_cut_off needs several clusters: ClusterRegistryTests plays it.</summary>
     public static TheoryData<string> CauseNames =>
         [.. Causes.All.Select(cause => cause.Name).Except(["exporter_cut_off"])];
 

@@ -180,8 +180,8 @@ internal static class DiskConditions
                 .Select(disk => (disk.Disk, disk.State, disks.Progress[disk.Disk.Id].Left))
                 .Select(one => new Finding(
                     new(Disk: $"{one.Disk.Id}"),
-                    $"Disk {one.Disk.Id} is {one.State.Name}, and has {Pluralizer.Count(one.Left, "unit")} of volumes. Nobody "
-                        + "moves them: do not pull the disk."
+                    $"Disk {one.Disk.Id} is {one.State.Name}, and has {Pluralizer.Count(one.Left, "unit")} of "
+                        + "volumes. Nobody moves them: do not pull the disk."
                 ))
         );
 

@@ -19,7 +19,7 @@ public sealed record DiskInventory(ImmutableArray<ListedDisk> Disks, HostChunks 
     /// <summary>False if there may be more disks that are broken, repaired or dropped.</summary>
     public bool IsComplete { get; init; } = true;
 
-    /// <param name=DiskState.Normal>Disks that are in no list of the snapshot, except for those that are being dropped.</param>
+    /// <param name="normal">Disks that are in no list of the snapshot, except for those that are being dropped.</param>
     public static DiskInventory Create(ClusterSnapshot snapshot, IEnumerable<DiskReading> normal, HostChunks hosts)
     {
         var others = snapshot.Disks.Disks.ToDictionary(record => record.Disk.Id);

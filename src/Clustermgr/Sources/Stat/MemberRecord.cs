@@ -108,7 +108,7 @@ public readonly record struct Inactivity(DateTimeOffset Since, DateTimeOffset La
 /// <summary>The highest term that fresh answers name.</summary>
 /// <param name="Since">When it was first seen; null when it was seen while the members were polled for the first time:
 /// differing terms are not an election then.</param>
-/// <param name="PartitionedBefore">Names of the members that were known to be cut off before this term was seen.</param>
+/// <param name="PartitionedBefore">The members that were known to be partitioned before this term was seen.</param>
 public sealed record TermObservation(ulong Term, DateTimeOffset? Since, ImmutableArray<string> PartitionedBefore);
 
 /// <summary>Voters and learners, according to the leader of <paramref name="Term"/>.</summary>

@@ -5,6 +5,10 @@ namespace ClustermgrExporter.Web.Html;
 /// <summary>Alerts worst first, each with its entry in the runbooks.</summary>
 internal static class AlertItems
 {
+    public static readonly Markup CopyButton = Markup.From(
+        $"""<button type="button" class="hint copy-command">{Messages.Copy}</button>"""
+    );
+
     /// <summary>The lines of a list, one for each alert.</summary>
     public static Markup Render(ClusterPage page, IEnumerable<Alert> alerts)
     {
@@ -64,7 +68,7 @@ internal static class AlertItems
         Markup.From(
             $"""
             <span class="next"><code>{CommandText.GetNextStep(alert, snapshot)}</code>
-            <button type="button" class="hint copy-command">{Messages.Copy}</button></span>
+            {CopyButton}</span>
             """
         );
 

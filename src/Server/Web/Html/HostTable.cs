@@ -21,13 +21,21 @@ internal static class HostTable
                 )
                 : Messages.HostsCaption;
         var disks = chunks.Hosts.TryGetValue(chosen, out var one) ? Disks(one) : null;
+        ImmutableArray<ReportColumn> columns =
+        [
+            ReportColumn.From(Messages.Host),
+            new("IDC"),
+            .. Columns,
+            ReportColumn.From(Messages.WritableDisks, isNumeric: true),
+        ];
+
         return Markup.From(
             $"""
             <div data-key="list">{Table.Render(
                 caption,
                 new(
                     "hosts",
-                    [ReportColumn.From(Messages.Host), new("IDC"), .. Columns, ReportColumn.From(Messages.WritableDisks, isNumeric: true)],
+                    columns,
                     [.. hosts.Take(MaxHosts).Select(host => Row(snapshot, host))]
                 )
             )}{disks}<p class="none">{Messages.Updated(TimeText.Ago(snapshot.ToWallClock(chunks.At)))}</p></div>

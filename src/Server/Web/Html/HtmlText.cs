@@ -5,7 +5,9 @@ namespace ClustermgrExporter.Web.Html;
 internal static class HtmlText
 {
     public static readonly Markup Unknown = Markup.From(
-        $"""<span class="unknown"><span aria-hidden="true">–</span><span class="spoken">{Messages.NotKnown}</span></span>"""
+        $"""
+        <span class="unknown"><span aria-hidden="true">–</span><span class="spoken">{Messages.NotKnown}</span></span>
+        """
     );
 
     /// <summary>1,234; a minus as wide as a digit.</summary>

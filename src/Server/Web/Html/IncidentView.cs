@@ -87,7 +87,7 @@ internal static class IncidentView
         CommandText.GetCommand(remedy, page.Snapshot) is { Length: > 0 } command
             ? Markup.From(
                 $"""
-                 <span class="next"><code>{command}</code> <button type="button" class="hint copy-command">{Messages.Copy}</button></span>
+                 <span class="next"><code>{command}</code> {AlertItems.CopyButton}</span>
                 """
             )
             : null;

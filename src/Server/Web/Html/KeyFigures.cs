@@ -16,6 +16,7 @@ internal static class KeyFigures
         var broken = ClusterFacts.CountBroken(analysis);
         var silent = ClusterFacts.Disks(analysis, idc => idc.Silent);
         var reads = analysis.Snapshot.LinearizableReadUp;
+        var quorum = HtmlText.OrUnknown(reads, up => up ? Markup.FromText("ok") : Markup.FromText(Messages.Failing));
         return Markup.From(
             $"""
             <dl class="essentials" data-key="essentials">
@@ -25,7 +26,7 @@ internal static class KeyFigures
             {Leader(ClusterFacts.Leader(analysis))}
             {Tile(Messages.MembersUp, Markup.FromText($"{up} of {members}"), null, up < members)}
             {Margin(analysis)}
-            {Tile(Messages.QuorumReads, HtmlText.OrUnknown(reads, up => up ? Markup.FromText("ok") : Markup.FromText(Messages.Failing)), null, reads == false)}
+            {Tile(Messages.QuorumReads, quorum, null, reads == false)}
             {Tile(
                 Messages.BrokenDisks,
                 HtmlText.Count(broken),
@@ -149,12 +150,15 @@ internal static class KeyFigures
         : left.TotalHours < 48 ? $"{(int)left.TotalHours} h"
         : $"{(int)left.TotalDays} days";
 
-    private static Markup Tile(Message label, Markup value, Message? more, bool highlight, bool isDetailOdd = false) =>
-        Markup.From(
-            $"""
-            <div class="tile{(highlight ? " ill" : "")}" data-key="{label.ToString()}"><dt>{label}</dt><dd><b>{value}</b>{(
-                $"{more}".Length == 0 ? null : Markup.From($"<small>{HtmlText.Highlight(isDetailOdd, Markup.FromText(more!))}</small>")
-            )}</dd></div>
-            """
+    private static Markup Tile(Message label, Markup value, Message? more, bool highlight, bool isDetailOdd = false)
+    {
+        var detail =
+            $"{more}".Length == 0
+                ? null
+                : Markup.From($"<small>{HtmlText.Highlight(isDetailOdd, Markup.FromText(more!))}</small>");
+        var (style, key) = (highlight ? "tile ill" : "tile", $"{label}");
+        return Markup.From(
+            $"""<div class="{style}" data-key="{key}"><dt>{label}</dt><dd><b>{value}</b>{detail}</dd></div>"""
         );
+    }
 }

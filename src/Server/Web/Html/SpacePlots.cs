@@ -58,7 +58,7 @@ internal static class SpacePlots
             )}</dt><dd><span class="num">{HtmlText.Bytes(total)}</span></dd></div>{figures
                 .Where(figure => figure.Always || figure.Bytes > 0)
                 .Select(figure =>
-                    Figure(figure.Name, figure.Bytes, figure.Name.Key == nameof(Messages.WritableBytes) ? fillable ?? 0 : total, figure.Class)
+                    Figure(figure.Name, figure.Bytes, figure.Class == "data" ? fillable ?? 0 : total, figure.Class)
                 )}</dl>
 
             """
