@@ -149,7 +149,7 @@ public sealed class ClusterPageTests
         {
             var page = Samples.Scrape(format, analysis);
             Assert.Equal(
-                [evil, "1", evil, evil, evil, evil, evil],
+                [evil, "1", evil, evil, evil, evil, "broken"],
                 page.One("clustermgr_disk_info").Labels.Select(label => label.Value)
             );
             Assert.Equal(evil, page.One("clustermgr_raft_peer_match_index").Label("host"));
