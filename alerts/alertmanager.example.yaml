@@ -56,8 +56,7 @@ route:
           # Long enough for all alerts of one evaluation to arrive, including an inhibiting one.
           group_wait: 10s
           # How long the second page of a cluster waits after the first was sent. The default of 5m would be too late.
-          # "Resolved" waits for it too.
-          group_interval: 30s
+          group_interval: 1m
           repeat_interval: 1h
 
 # Days and times are UTC, whatever the machine's time zone, unless a location is given. A location follows daylight
@@ -112,7 +111,7 @@ inhibit_rules:
   - source_matchers:
       - alertname = "ClustermgrClientsCannotWrite"
     target_matchers:
-      - alertname =~ "Clustermgr(ExpiredSurge|DisksSilent|NoAllocatableVolumes|WritableSpaceCritical|WritableSpaceRunway|MemberIsolated|NoSpareHost|ConnectionsBlocked)"
+      - alertname =~ "Clustermgr(ExpiredSurge|DisksSilent|NoAllocatableVolumes|WritableSpaceCritical|WritableSpaceRunway|MemberIsolated|NoSpareHost)"
     equal: [cluster, exported_cluster, rehearsal]
 
   # The page names the same disks.

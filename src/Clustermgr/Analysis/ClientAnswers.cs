@@ -175,10 +175,9 @@ internal static class ClientAnswers
 
     private static ClientAnswer? FromProxies(ClusterSnapshot snapshot)
     {
-        var dead = ClusterFacts.GetIdcsWithoutProxy(snapshot).ToList();
+        var dead = ProxyRecord.FindIdcsWithout(snapshot).ToList();
         return dead.Count == 0 ? null
-            : snapshot.Hosts.Proxies.All(proxy => dead.Contains(proxy.Idc))
-                ? new(ClientCan.No, WriteObstacle.Proxies, [])
+            : snapshot.Proxies.All(proxy => dead.Contains(proxy.Idc)) ? new(ClientCan.No, WriteObstacle.Proxies, [])
             : new(ClientCan.Sometimes, WriteObstacle.Proxies, [.. dead]);
     }
 

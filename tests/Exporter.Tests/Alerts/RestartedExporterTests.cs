@@ -11,7 +11,6 @@ public sealed class RestartedExporterTests
     [
         "the-schedulers-vanish-with-two-members",
         "an-exporter-restarts-while-all-idcs-are-dark",
-        "an-idc-is-dark-and-another-one-seems-so",
     ];
 
     /// <summary>An incident with one alert has the same restarts in both tests.</summary>

@@ -23,7 +23,6 @@ public static class ConditionFinder
             .. MemberConditions.Find(analysis),
             .. StorageConditions.FindClientsTurnedAway(analysis),
             .. StorageConditions.Find(whole),
-            .. HostConditions.Find(whole),
             .. DiskConditions.Find(whole),
             .. TaskConditions.Find(whole),
         ];

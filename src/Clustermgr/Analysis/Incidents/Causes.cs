@@ -43,8 +43,7 @@ internal static class Causes
             VolumeAtRisk,
             VolumeOneLossLeft,
         ],
-        // What clustermgr reports while it does not hear hosts that are running.
-        OfFigures = [NoAllocatableVolumes, NoVolumes, WritableSpaceCritical],
+        OfHeartbeats = [.. OfHosts, ServiceOffline],
         OfRepair = [DiskBroken, AnotherDiskBroken, BrokenInTwoIdcs, VolumeAtRisk, VolumeOneLossLeft];
 
     private static readonly Message ServicesStay = Messages.NeverRestartServices,
@@ -55,11 +54,12 @@ internal static class Causes
         new(
             "exporter_cut_off",
             MemberCauses.FindPartitionedExporter,
-            [ClusterBlind, .. OfClients, .. OfRaft, .. OfHosts, ServiceOffline]
+            [ClusterBlind, .. OfClients, .. OfRaft, .. OfHeartbeats]
         )
         {
             Impact = Impact.None,
             ImpactText = Messages.TheExporterIsBlind,
+            DistortsHeartbeats = true,
             FixedWhen = Messages.FixedClustersAnswer,
         },
         new("cluster_silent", MemberCauses.FindRejectedSecret, [ClusterBlind, MemberAuthRefused])
@@ -71,7 +71,7 @@ internal static class Causes
         new(
             "cluster_silent",
             MemberCauses.FindUnresponsiveCluster,
-            [ClusterBlind, MemberAuthRefused, QuorumLost, .. OfClients, .. OfRaft, .. OfHosts, ServiceOffline]
+            [ClusterBlind, MemberAuthRefused, QuorumLost, .. OfClients, .. OfRaft, .. OfHeartbeats]
         )
         {
             Impact = Impact.ClientsSoon,
@@ -79,11 +79,6 @@ internal static class Causes
             Obstacles = [WriteObstacle.NoQuorum, WriteObstacle.Canary],
             Never = ServicesStay,
             FixedWhen = Messages.FixedMembersAnswer,
-        },
-        new("member_slow", MemberCauses.FindSlow, [SlowProcess, NoLeader, MemberDown])
-        {
-            Impact = Impact.LessRedundancy,
-            FixedWhen = Messages.FixedFast,
         },
         new("election", MemberCauses.FindElection, OfRaft)
         {
@@ -103,8 +98,7 @@ internal static class Causes
                 StaleData,
                 .. OfClients,
                 .. OfRaft,
-                .. OfFigures,
-                VolumeAtRisk,
+                .. OfHeartbeats,
             ]
         )
         {
@@ -116,29 +110,32 @@ internal static class Causes
         new(
             "member_hangs",
             MemberCauses.FindHanging,
-            [MemberHangs, HeartbeatsWait, .. OfClients, .. OfRaft, .. OfFigures]
+            [MemberHangs, HeartbeatsWait, ProxiesDown, .. OfClients, .. OfRaft, .. OfHeartbeats]
         )
         {
             Impact = Impact.ClientsSoon,
             Obstacles = [WriteObstacle.Hangs, WriteObstacle.Canary],
+            DistortsHeartbeats = true,
             Never = Messages.NeverTouchHealthyBlobnodes,
             FixedWhen = ClientsWrite,
         },
         new(
             "member_vanished",
             analysis => MemberCauses.FindUnreachable(analysis, blocksHeartbeats: true),
-            [HeartbeatsWait, .. OfClients, .. OfRaft, .. OfFigures]
+            [HeartbeatsWait, .. OfClients, .. OfRaft, .. OfHeartbeats]
         )
         {
             Impact = Impact.LessRedundancy,
             Obstacles = [WriteObstacle.Vanished, WriteObstacle.Canary],
+            DistortsHeartbeats = true,
             Never = Messages.NeverTouchWaitingBlobnodes,
             FixedWhen = ClientsWrite,
         },
-        new("member_cut_off", MemberCauses.FindPartitioned, [.. OfClients, .. OfRaft, .. OfFigures])
+        new("member_cut_off", MemberCauses.FindPartitioned, [.. OfClients, .. OfRaft, .. OfHeartbeats])
         {
             Impact = Impact.ClientsSoon,
             Obstacles = [WriteObstacle.CutOff, WriteObstacle.Canary],
+            DistortsHeartbeats = true,
             Never = Messages.NeverRestartMemberOrBlobnode,
             FixedWhen = ClientsWrite,
         },
@@ -154,18 +151,15 @@ internal static class Causes
             Obstacles = [WriteObstacle.ReadOnly],
             FixedWhen = Messages.FixedNoneReadOnly,
         },
-        new("hosts_return", HostCauses.FindReturningHosts, [.. OfClients, .. OfFigures])
+        new("hosts_return", StorageCauses.FindReturningHosts, [SchedulerLeaderDown, .. OfClients, .. OfHeartbeats])
         {
             Impact = Impact.LessRedundancy,
             Obstacles = [WriteObstacle.Returning, WriteObstacle.Hosts, WriteObstacle.Volumes],
             IsRecovery = true,
+            DistortsHeartbeats = true,
             FixedWhen = Messages.FixedWrites,
         },
-        new(
-            "idc_down",
-            HostCauses.FindDeadIdcs,
-            [ProxiesDown, SchedulerLeaderDown, .. OfClients, .. OfHosts, ServiceOffline]
-        )
+        new("idc_down", StorageCauses.FindDeadIdcs, [ProxiesDown, SchedulerLeaderDown, .. OfClients, .. OfHeartbeats])
         {
             Impact = Impact.LessRedundancy,
             Obstacles =
@@ -179,11 +173,7 @@ internal static class Causes
             Never = Messages.NeverSetBrokenEarly,
             FixedWhen = Messages.FixedIdcHeartbeats,
         },
-        new(
-            "proxies_down",
-            HostCauses.FindIdcsWithoutProxy,
-            [ProxiesDown, ServiceOffline, ConnectionsBlocked, .. OfClients]
-        )
+        new("proxies_down", StorageCauses.FindIdcsWithoutProxy, [ProxiesDown, ServiceOffline, .. OfClients])
         {
             Impact = Impact.SomeClients,
             Obstacles = [WriteObstacle.Proxies, WriteObstacle.Canary],
@@ -195,30 +185,12 @@ internal static class Causes
             Never = Messages.NeverRestartWithoutKafka,
             FixedWhen = Messages.FixedDeletions,
         },
-        new("access_fails", StorageCauses.FindUnresponsiveAccess, OfClients)
-        {
-            Impact = Impact.SomeClients,
-            Obstacles = [WriteObstacle.Canary],
-            FixedWhen = Messages.FixedCanary,
-        },
-        new("connections_blocked", HostCauses.FindBlockedHosts, [ConnectionsBlocked, .. OfClients])
-        {
-            Impact = Impact.LessRedundancy,
-            Obstacles = [WriteObstacle.Canary],
-            FixedWhen = Messages.FixedCanary,
-        },
-        new("hosts_down", HostCauses.FindFailedBlobnodes, [.. OfClients, .. OfHosts])
+        new("hosts_down", StorageCauses.FindExpiredHosts, [.. OfClients, .. OfHosts])
         {
             Impact = Impact.LessRedundancy,
             Obstacles = [WriteObstacle.Hosts, WriteObstacle.Volumes, WriteObstacle.CodeModes, WriteObstacle.Canary],
             Never = Messages.NeverSetBrokenEarly,
             FixedWhen = Messages.FixedHeartbeats,
-        },
-        new("disk_lost", HostCauses.FindLostDisks, [.. OfClients, .. OfHosts])
-        {
-            Impact = Impact.LessRedundancy,
-            Obstacles = [WriteObstacle.Hosts, WriteObstacle.Volumes],
-            FixedWhen = Messages.FixedDiskLoaded,
         },
         new(
             "too_few_disks",
@@ -261,13 +233,7 @@ internal static class Causes
             ],
             FixedWhen = Messages.FixedWrites,
         },
-        new("hosts_slow", HostCauses.FindSlowHosts, [SlowProcess, .. OfClients])
-        {
-            Impact = Impact.LessRedundancy,
-            Obstacles = [WriteObstacle.Canary],
-            FixedWhen = Messages.FixedFast,
-        },
-        new("cause_unknown", StorageCauses.FindUnexplained, OfClients)
+        new("access_fails", StorageCauses.FindFailingAccess, OfClients)
         {
             Impact = Impact.SomeClients,
             Obstacles = [WriteObstacle.Canary],
@@ -326,7 +292,7 @@ internal static class Causes
             Never = Messages.NeverPullBeforeRepaired,
             FixedWhen = Messages.FixedRepaired,
         },
-        new("service_down", HostCauses.FindOfflineServices, [ServiceOffline])
+        new("service_down", StorageCauses.FindOfflineServices, [ServiceOffline])
         {
             Impact = Impact.LessRedundancy,
             FixedWhen = Messages.FixedLive,

@@ -35,12 +35,7 @@ public sealed record VolumeBatch(ImmutableArray<VolumeRow> Volumes, ulong Marker
     /// silent at once.</summary>
     /// <param name="silent">URLs of blobnodes.</param>
     /// <param name="notNormal">Ids of disks.</param>
-    /// <param name="trustsScores">False to count nothing but these.</param>
-    public VolumeBatch CountMissing(
-        IReadOnlySet<string> silent,
-        IReadOnlySet<ulong> notNormal,
-        bool trustsScores = true
-    ) =>
+    public VolumeBatch CountMissing(IReadOnlySet<string> silent, IReadOnlySet<ulong> notNormal) =>
         this with
         {
             Volumes =
@@ -49,7 +44,7 @@ public sealed record VolumeBatch(ImmutableArray<VolumeRow> Volumes, ulong Marker
                     volume with
                     {
                         Missing = Math.Max(
-                            trustsScores ? volume.Missing : 0,
+                            volume.Missing,
                             volume.Units.Count(unit => silent.Contains(unit.Host) || notNormal.Contains(unit.DiskId))
                         ),
                     }
