@@ -27,6 +27,10 @@ service_interval: 1m
 # never with clustermgr's token. 0 disables it. Default: 30s.
 scheduler_interval: 30s
 
+# How often a healthy blobnode is probed at most; all together get about 20 probes a second. 0 turns off all probes, also
+# of proxies and schedulers. Default: 10s.
+probe_interval: 10s
+
 # How often all volumes are listed, to find how many units each can still lose: 0 for never, or 1m to 24h, such as 1h.
 # Alerts about volumes at risk need it. It takes at most 2 % of one member's time. Default: 0.
 volume_scan_interval: 0

@@ -56,7 +56,8 @@ route:
           # Long enough for all alerts of one evaluation to arrive, including an inhibiting one.
           group_wait: 10s
           # How long the second page of a cluster waits after the first was sent. The default of 5m would be too late.
-          group_interval: 1m
+          # "Resolved" waits for it too.
+          group_interval: 30s
           repeat_interval: 1h
 
 # Days and times are UTC, whatever the machine's time zone, unless a location is given. A location follows daylight
@@ -111,7 +112,7 @@ inhibit_rules:
   - source_matchers:
       - alertname = "ClustermgrClientsCannotWrite"
     target_matchers:
-      - alertname =~ "Clustermgr(ExpiredSurge|DisksSilent|NoAllocatableVolumes|WritableSpaceCritical|WritableSpaceRunway|MemberIsolated|NoSpareHost)"
+      - alertname =~ "Clustermgr(ExpiredSurge|DisksSilent|NoAllocatableVolumes|WritableSpaceCritical|WritableSpaceRunway|MemberIsolated|NoSpareHost|ConnectionsBlocked)"
     equal: [cluster, exported_cluster, rehearsal]
 
   # The page names the same disks.

@@ -20,6 +20,8 @@ public sealed class Canary(
     TimeProvider time
 )
 {
+    private const int TriesWhileRecovering = 3;
+
     private static readonly TimeSpan CleanupTimeout = TimeSpan.FromSeconds(2);
 
     private readonly AccessClient _client = new(transport, access.Url, config.Secret?.Reveal(), config.Size, time);
@@ -29,9 +31,24 @@ public sealed class Canary(
 
     private BlobWriter Writer => field ??= new(_client, config.Size, _left, time);
 
+    private bool IsRecovering =>
+        state
+            .Snapshot.CanaryTries.Where(tries => tries.Access == access.Name)
+            .SelectMany(tries => (CanaryHistory[])[tries.Put, tries.Get])
+            .Where(history => history.IsFailing is true)
+            .ToList()
+            is [_, ..] failing
+        && failing.TrueForAll(history => history.Last?.Error.Length == 0);
+
     public async Task TryAsync(CancellationToken ct)
     {
         await Task.WhenAll(ChooseModes().Select(mode => TryAsync(mode, ct)));
+        // Once it works again, the tries that confirm it come sooner, so that the alert resolves sooner.
+        for (var tries = 1; tries < TriesWhileRecovering && IsRecovering; tries++)
+        {
+            await Task.Delay(config.Interval / TriesWhileRecovering, time, ct);
+            await Task.WhenAll(ChooseModes().Select(mode => TryAsync(mode, ct)));
+        }
         await _left.DeleteAsync(DeleteAsync, isLast: false, ct);
     }
 
@@ -70,6 +87,12 @@ public sealed class Canary(
             before.ApplyCanaryService(access.Name, write.Flaw, write.RefusedPath, _client.CertificateExpiresAt)
         );
         Report(CanaryStep.Put, mode, write.Answer);
+        // A write may time out behind the service; its status needs nothing else.
+        var outcome =
+            write.Answer.Outcome == Outcome.Timeout ? (await _client.GetStatusAsync(ct)).Outcome : write.Answer.Outcome;
+        state.Apply(before =>
+            before.ApplyCanaryProcess(access.Name, isUnresponsive: outcome is Outcome.Refused or Outcome.Timeout)
+        );
         if ((write.Answer.Value ?? _left.FindKept(mode)) is { } blob)
         {
             var read = await _client.GetAsync(blob, ct);

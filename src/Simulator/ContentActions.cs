@@ -70,20 +70,10 @@ public static class ContentActions
 
     /// <summary>The process dies: its disks stop heartbeating and the services of its machine go offline.</summary>
     public static void KillBlobnode(this SimulatedCluster cluster, string url) =>
-        cluster.UpdateBlobnode(url, (node, now) => node.SilentSince ??= now, online: false);
+        cluster.SetBlobnode(url, online: false);
 
     public static void StartBlobnode(this SimulatedCluster cluster, string url) =>
-        cluster.UpdateBlobnode(
-            url,
-            (node, now) =>
-            {
-                if (node.SilentSince is not null)
-                {
-                    (node.SilentSince, node.LastHeartbeat) = (null, now);
-                }
-            },
-            online: true
-        );
+        cluster.SetBlobnode(url, online: true);
 
     /// <summary>Takes instances of a service offline or online.</summary>
     /// <param name="name">SCHEDULER, PROXY, ACCESS, BLOBNODE, WORKER or SHARDNODE.</param>
@@ -96,31 +86,41 @@ public static class ContentActions
     public static void SetFillRate(this SimulatedCluster cluster, double bytesPerSecond) =>
         cluster.Update(() => cluster.State.Inventory.SetFillRate(bytesPerSecond, cluster.State.Now));
 
-    private static void UpdateBlobnode(
-        this SimulatedCluster cluster,
-        string url,
-        Action<Blobnode, DateTimeOffset> update,
-        bool online
-    )
+    private static void SetBlobnode(this SimulatedCluster cluster, string url, bool online)
     {
-        cluster.Update(() => update(cluster.State.Inventory.Blobnodes.Single(b => b.Url == url), cluster.State.Now));
-        cluster.SetOnline(s => s.Name == "BLOBNODE" && s.Host == url, online);
+        cluster.SetOnline(IsIt, online);
+        cluster.Update(() =>
+        {
+            if (!cluster.State.Services.Exists(IsIt))
+            {
+                cluster.State.Inventory.Blobnodes.Single(host => host.Url == url).SetSending(online, cluster.State.Now);
+            }
+        });
+
+        bool IsIt(SimulatedService service) => service.Name == ProcessActions.BlobnodeService && service.Host == url;
     }
 
+    /// <summary>Starting a hung process does nothing; stopping it ends the hang.</summary>
     internal static int SetOnline(this SimulatedCluster cluster, Predicate<SimulatedService> which, bool online) =>
         cluster.Update(() =>
         {
-            var services = cluster.State.Services;
-            var changed = services.FindAll(service => service.Online != online && which(service));
+            var (state, services) = (cluster.State, cluster.State.Services);
+            var changed = services.FindAll(service =>
+                (service.Online || service.Fault == ProcessFault.Hung) != online && which(service)
+            );
             changed.ForEach(service =>
             {
                 services[services.IndexOf(service)] = service with
                 {
                     Online = online,
-                    OfflineSince = online ? null : cluster.State.Now,
+                    OfflineSince = online ? null : service.OfflineSince ?? state.Now,
+                    Fault = service.Fault == ProcessFault.Hung ? ProcessFault.None : service.Fault,
                 };
-                cluster.State.Heartbeats.Begin(service.Host);
+                state.FindBlobnode(service)?.SetSending(online, state.Now);
+
+                state.Heartbeats.Begin(service.Host);
             });
+            cluster.NotifyServices();
             return changed.Count;
         });
 

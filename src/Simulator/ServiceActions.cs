@@ -3,14 +3,21 @@ using ClustermgrSimulator.Scheduling;
 
 namespace ClustermgrSimulator;
 
-/// <summary>The services that are asked themselves, besides the members: schedulers, proxies and access
+/// <summary>The services that are asked themselves, besides the members: blobnodes, schedulers, proxies and access
 /// services.</summary>
 public static class ServiceActions
 {
     /// <summary>The first of the ids under which services are asked.</summary>
     private const ulong FirstService = 1UL << 62;
 
+    private static readonly TimeSpan SlowAnswer = TimeSpan.FromSeconds(2);
+
     internal static bool IsService(ulong id) => id >= FirstService;
+
+    internal static ulong GetId(int index) => FirstService + (ulong)index;
+
+    internal static SimulatedService GetService(this SimulationState state, ulong id) =>
+        state.Services[(int)(id - FirstService)];
 
     public static void SetSchedulerFault(this SimulatedCluster cluster, SchedulerFault fault) =>
         cluster.Update(() => cluster.State.Scheduler.Fault = fault);
@@ -46,9 +53,13 @@ public static class ServiceActions
             cluster
                 .State.Services.Index()
                 .Where(one =>
-                    one.Item.Name is SimulatedScheduler.Service or SimulatedAccess.Proxy or SimulatedAccess.Service
+                    one.Item.Name
+                        is SimulatedScheduler.Service
+                            or SimulatedAccess.Proxy
+                            or SimulatedAccess.Service
+                            or ProcessActions.BlobnodeService
                 )
-                .ToDictionary(one => FirstService + (ulong)one.Index, one => new Uri(one.Item.Host))
+                .ToDictionary(one => GetId(one.Index), one => new Uri(one.Item.Host))
         );
 
     /// <summary>URLs of the access services, one in each IDC.</summary>
@@ -71,6 +82,10 @@ public static class ServiceActions
         cluster.Update(() =>
         {
             var index = (int)(id - FirstService);
+            if (cluster.State.FindBlobnode(cluster.State.Services[index]) is { } blobnode)
+            {
+                blobnode.Url = $"http://{hostAndPort}";
+            }
             cluster.State.Services[index] = cluster.State.Services[index] with { Host = $"http://{hostAndPort}" };
         });
     }
@@ -82,9 +97,11 @@ public static class ServiceActions
         CancellationToken ct
     )
     {
-        var answer = cluster.Update(() =>
-            Answer(cluster.State, cluster.State.Services[(int)(id - FirstService)], request)
-        );
+        if (cluster.Update(() => cluster.State.GetService(id)).Fault == ProcessFault.Slow)
+        {
+            await Task.Delay(SlowAnswer, cluster.Clock, ct);
+        }
+        var answer = cluster.Update(() => Answer(cluster.State, cluster.State.GetService(id), request));
         if (answer is null)
         {
             await Task.Delay(Timeout.InfiniteTimeSpan, ct);
@@ -96,7 +113,12 @@ public static class ServiceActions
     private static SimulatedAnswer? Answer(SimulationState state, SimulatedService service, SimulatedRequest request) =>
         service switch
         {
-            { Online: false } => SimulatedAnswer.Refused,
+            _ when state.Drops(service) => null,
+            _ when state.Refuses(service) => SimulatedAnswer.Refused,
+            { Fault: ProcessFault.Hung } => null,
+            { Name: ProcessActions.BlobnodeService } => request.Path == "/stat"
+                ? state.ListLoadedDisks(service)
+                : SimulatedAnswer.UnknownPath,
             { Name: SimulatedAccess.Service } => state.Access.Answer(service, request),
             { Name: SimulatedAccess.Proxy } => SimulatedAnswer.UnknownPath,
             _ when state.Options.SchedulersRun => SchedulerAnswers.Create(

@@ -15,6 +15,7 @@ public sealed class SimulatedCluster : IDisposable
     private readonly List<Action> _callbacks = [];
     private readonly ITimer _timer;
     private HashSet<ulong> _listening = [];
+    private readonly Dictionary<ulong, (bool Drops, bool Refuses)> _ports = [];
     private int _writesReceived;
     private bool _disposed;
 
@@ -30,7 +31,7 @@ public sealed class SimulatedCluster : IDisposable
         Update(() => { });
     }
 
-    /// <summary>Raised when a member begins or ceases to listen, outside of any lock, with its id.</summary>
+    /// <summary>Raised when a member or service begins or ceases to listen, outside of any lock.</summary>
     public event Action<SimulatedCluster, ulong, bool>? ListeningChanged;
 
     public SimulatorOptions Options { get; }
@@ -86,6 +87,8 @@ public sealed class SimulatedCluster : IDisposable
 
     internal RandomSource Latency { get; }
 
+    internal TimeProvider Clock => _clock;
+
     /// <summary>Answers as that member would: at once, after a (virtual) delay, or never, until cancelled.</summary>
     /// <param name="member">Node id, or the id of a service.</param>
     /// <param name="token">The BLOB-STORE-AUTH-TOKEN header; null for none.</param>
@@ -133,7 +136,11 @@ public sealed class SimulatedCluster : IDisposable
 
     /// <summary>Whether no packet comes back from its machine.</summary>
     internal bool HasVanished(ulong member) =>
-        !ServiceActions.IsService(member) && Update(() => State.Raft.Find(member) is { Vanished: true });
+        Update(() =>
+            ServiceActions.IsService(member)
+                ? State.Drops(State.GetService(member))
+                : State.Raft.Find(member) is { Vanished: true }
+        );
 
     /// <summary>Schedules an action at a time after <see cref="StartedAt"/>, independent of requests.</summary>
     public void Schedule(TimeSpan afterStart, Action<SimulatedCluster> action) =>
@@ -210,6 +217,7 @@ public sealed class SimulatedCluster : IDisposable
 
     private void AnswerOpen()
     {
+        State.TrackQuorum();
         foreach (var inquiry in _open.ToList())
         {
             inquiry.Retry?.Dispose();
@@ -221,6 +229,20 @@ public sealed class SimulatedCluster : IDisposable
             {
                 _open.Remove(inquiry);
                 _callbacks.Add(() => inquiry.Answer.TrySetResult(answer));
+            }
+        }
+    }
+
+    /// <summary>Within <see cref="Update"/>: reports the services whose ports have changed.</summary>
+    internal void NotifyServices()
+    {
+        foreach (var (index, service) in State.Services.Index())
+        {
+            var (id, port) = (ServiceActions.GetId(index), (State.Drops(service), State.Refuses(service)));
+            if (_ports.GetValueOrDefault(id) != port)
+            {
+                _ports[id] = port;
+                _callbacks.Add(() => ListeningChanged?.Invoke(this, id, port == default));
             }
         }
     }

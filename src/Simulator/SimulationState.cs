@@ -17,7 +17,9 @@ internal sealed class SimulationState
     /// <summary>When more disks fall silent at once, health scores stay as they are.</summary>
     private const int MaxSilentDisksCounted = 2000;
 
-    private DateTimeOffset? _nothingAllocatableSince;
+    private DateTimeOffset? _nothingAllocatableSince,
+        _noQuorumSince,
+        _quorumBackAt;
 
     public SimulationState(SimulatorOptions options, DateTimeOffset now)
     {
@@ -65,6 +67,8 @@ internal sealed class SimulationState
     public List<SimulatedService> Services { get; }
     public SimulatedScheduler Scheduler { get; }
     public SimulatedAccess Access { get; }
+    public Firewall Firewall { get; set; }
+
     public LargeMode LargeMode { get; set; }
     public Dictionary<string, string> Switches { get; }
 
@@ -172,12 +176,29 @@ internal sealed class SimulationState
         return Now - _nothingAllocatableSince >= Options.Timings.NextAllocation ? 0 : Volumes.AllocatableAsKnown;
     }
 
-    /// <summary>Whether a member heard a blobnode lately: live ones vanish while another member hangs or is cut off.
-    /// </summary>
+    /// <summary>Call it after each step: no heartbeat is stored without a quorum.</summary>
+    public void TrackQuorum()
+    {
+        if (Raft.ServingLeader is null)
+        {
+            _noQuorumSince ??= Now;
+            return;
+        }
+        _quorumBackAt = Now - _noQuorumSince > Options.Timings.HeartbeatExpiry ? Now : _quorumBackAt;
+        _noQuorumSince = null;
+    }
+
+    /// <summary>Whether a member heard a blobnode lately: live ones expire while another member hangs or is
+    /// partitioned, and after a lost quorum until their next heartbeat.</summary>
     public bool IsHeard(string blobnode, Member member) =>
-        Raft.Members.TrueForAll(other => other is { IsolatedAt: null, Hung: false })
-        || Inventory.Blobnodes.Find(host => host.Url == blobnode) is not { } host
-        || !Heartbeats.IsExpired(host, member);
+        Inventory.Blobnodes.Find(host => host.Url == blobnode) is not { } host
+        || (
+            !(_quorumBackAt is { } back && Now < host.GetNextHeartbeat(back, Options.Timings.HeartbeatInterval))
+            && (
+                Raft.Members.TrueForAll(other => other is { IsolatedAt: null, Hung: false })
+                || !Heartbeats.IsExpired(host, member)
+            )
+        );
 
     /// <summary>Whether clustermgr calls an instance live.</summary>
     public bool IsListedLive(SimulatedService service)

@@ -53,6 +53,16 @@ public static class SimulatorCommands
         ("mount", "mount ID on|off               its blobnode runs on without the disk", Mount),
         ("volume", "volume UNITS STATUS           the same for disks with units of one volume", ChangeVolume),
         ("host", "host N|IDC on|off             the Nth blobnode, or all of an IDC", Host),
+        (
+            "process",
+            "process N|NAME FAULT [IDC]    hung, blocked, slow or none: the Nth blobnode, or a service",
+            ChangeProcess
+        ),
+        (
+            "firewall",
+            "firewall drop|reject|off      between the exporter and blobnodes, proxies and schedulers",
+            ChangeFirewall
+        ),
         ("repair", "repair STATE                  normal, stalled, failing, or held (drops wait for proxies)", Repair),
         ("switch", "switch KEY VALUE|-            store a task switch; - makes it unset", Switch),
         ("service", "service NAME on|off [IDC]     SCHEDULER, PROXY, ACCESS, WORKER, BLOBNODE or SHARDNODE", Service),
@@ -119,6 +129,8 @@ public static class SimulatorCommands
             var command in (string[])
                 [
                     "fault all none",
+                    "firewall off",
+                    "process all none",
                     "heal all",
                     "resume all",
                     "start all",
@@ -311,6 +323,37 @@ public static class SimulatorCommands
         }
         var changed = cluster.SetService(name, args[1] == "on", args.ElementAtOrDefault(2));
         return string.Create(CultureInfo.InvariantCulture, $"done: {changed} instances changed");
+    }
+
+    private static string ChangeProcess(SimulatedCluster cluster, string[] args)
+    {
+        var fault =
+            Enum.TryParse<ProcessFault>(args[1], ignoreCase: true, out var known) && Enum.IsDefined(known)
+                ? known
+                : throw new FormatException();
+        var url = int.TryParse(args[0], NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+            ? cluster.Blobnodes.ElementAtOrDefault(number - 1)
+            : null;
+        var changed = cluster.SetProcessFault(
+            service =>
+                (
+                    args[0] == "all"
+                    || service.Host == url
+                    || service.Name.Equals(args[0], StringComparison.OrdinalIgnoreCase)
+                ) && (args.Length < 3 || service.Idc == args[2]),
+            fault
+        );
+        return string.Create(CultureInfo.InvariantCulture, $"done: {changed} instances changed");
+    }
+
+    private static string ChangeFirewall(SimulatedCluster cluster, string[] args)
+    {
+        cluster.SetFirewall(
+            args[0] is "drop" or "reject" or "off"
+                ? Enum.Parse<Firewall>(args[0], ignoreCase: true)
+                : throw new FormatException()
+        );
+        return $"done: {args[0]}";
     }
 
     private static string Access(SimulatedCluster cluster, string[] args)

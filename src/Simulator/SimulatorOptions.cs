@@ -81,6 +81,8 @@ public sealed record SimulatedService(string Name, string Host, string Idc, bool
     /// <summary>When it went offline; null if it always was.</summary>
     public DateTimeOffset? OfflineSince { get; init; }
 
+    public ProcessFault Fault { get; init; }
+
     /// <summary>Whether clustermgr lists it.</summary>
     public bool IsRegistered { get; init; } = true;
 }

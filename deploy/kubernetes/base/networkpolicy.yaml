@@ -25,6 +25,7 @@ spec:
     - ports:
         - { protocol: TCP, port: 9998 } # clustermgr
         - { protocol: TCP, port: 9800 } # its scheduler
+        - { protocol: TCP, port: 8889 } # its blobnodes
         - { protocol: TCP, port: 9600 } # its proxies
         - { protocol: TCP, port: 9500 } # access services, for a canary
         - { protocol: TCP, port: 9093 } # Alertmanager

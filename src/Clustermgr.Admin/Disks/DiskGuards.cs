@@ -122,17 +122,28 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
                     + $"shardnodes in {First.Idc}, every five minutes";
             }
         }
-        else if (!_targets[0].IsExpired)
+        else if (
+            survey.Analysis.Snapshot.Hosts.Find(First.Host) is var host
+            && host is not { Liveness: Liveness.Unverified or Liveness.Unknown or Liveness.Retired }
+        )
         {
-            return $"{First.Host} answers: only a disk that is silent or fails is set broken, and a healthy one "
-                + "is dropped";
+            return host switch
+            {
+                { Liveness: Liveness.DiskLost } when _targets.All(one => one.IsExpired) => null,
+                { Liveness: Liveness.Down or Liveness.HostDown, ExpiredSince: not null } => null,
+                { Liveness: Liveness.Hung } => $"{First.Host} hangs: restart it",
+                { Liveness: Liveness.Down or Liveness.NotAccepting } =>
+                    $"{First.Host} accepts no connections, but its heartbeat is live: it may be restarting",
+                _ => $"{First.Host} answers: only a disk that is silent or fails is set broken, and a healthy one "
+                    + "is dropped",
+            };
         }
 
         return FindBlockedHeartbeats(survey.Analysis) is { } doubt ? $"{First.Host} may be running: {doubt}" : null;
     }
 
-    /// <summary>An expired heartbeat proves something only if each voter follows the leader or refuses
-    /// connections.</summary>
+    /// <summary>Without a probe, an expired heartbeat proves something only if each voter follows the leader
+    /// or refuses connections.</summary>
     private static string? FindBlockedHeartbeats(ClusterAnalysis analysis)
     {
         var members = analysis.Snapshot.Members;

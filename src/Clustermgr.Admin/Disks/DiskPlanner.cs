@@ -50,7 +50,8 @@ public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Acti
             : null;
         var host = RemovalImpact.NormalizeHost(targets[0].Disk.Host);
         var (downtime, warning) =
-            order.Change == DiskChange.Broken && targets[0].IsExpired
+            order.Change == DiskChange.Broken
+            && survey.Analysis.Snapshot.Hosts.UnusableBlobnodes.Contains(targets[0].Disk.Host)
                 ? DescribeDowntime(targets[0].Disk.Host, await (_exporter ??= view.AskExporterAsync(view.Cluster, ct)))
                 : ([], "");
         return plan with

@@ -31,14 +31,22 @@ public sealed record DiskSurvey(
             : [];
         var isHeard = await collector.Services.CollectAsync(ct);
         var inventory = await collector.NormalDisks.ListDisksAsync(_ => { }, ct);
-        return shardnodes is null || !isHeard || inventory is not { IsComplete: true }
-            ? null
-            : new(
-                order,
-                ClusterAnalysis.FromSnapshot(view.Analysis.Snapshot with { HostChunks = inventory.Hosts }),
-                inventory.Disks,
-                shardnodes.Value
-            );
+        if (shardnodes is null || !isHeard || inventory is not { IsComplete: true })
+        {
+            return null;
+        }
+        collector.State.Apply(before => (before with { HostChunks = inventory.Hosts }).WithLiveness());
+        if (collector.Probes is { } probes && inventory.Disks.FirstOrDefault(order.Means) is { } named)
+        {
+            await probes.SweepAsync(ct, named.Disk.Idc);
+        }
+        var isOut = DiskInventory.CreateOutCheck(collector.State.Snapshot);
+        return new(
+            order,
+            collector.State.Analysis,
+            [.. inventory.Disks.Select(one => one with { IsExpired = isOut(one.Disk) })],
+            shardnodes.Value
+        );
     }
 
     /// <summary>"disk 5", "disks 4, 5, 6".</summary>

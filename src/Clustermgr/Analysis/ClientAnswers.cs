@@ -175,9 +175,10 @@ internal static class ClientAnswers
 
     private static ClientAnswer? FromProxies(ClusterSnapshot snapshot)
     {
-        var dead = ProxyRecord.FindIdcsWithout(snapshot).ToList();
+        var dead = ClusterFacts.GetIdcsWithoutProxy(snapshot).ToList();
         return dead.Count == 0 ? null
-            : snapshot.Proxies.All(proxy => dead.Contains(proxy.Idc)) ? new(ClientCan.No, WriteObstacle.Proxies, [])
+            : snapshot.Hosts.Proxies.All(proxy => dead.Contains(proxy.Idc))
+                ? new(ClientCan.No, WriteObstacle.Proxies, [])
             : new(ClientCan.Sometimes, WriteObstacle.Proxies, [.. dead]);
     }
 

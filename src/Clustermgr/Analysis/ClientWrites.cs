@@ -139,7 +139,7 @@ public sealed record ClientWrites(WriteObstacle? Obstacle, ImmutableArray<string
         {
             return allowed;
         }
-        var silent = idcs.Where(idc => idc.Silent >= idc.Available * ManySilent && idc.Silent > 0).ToList();
+        var silent = idcs.Where(idc => idc.Unheard >= idc.Available * ManySilent && idc.Unheard > 0).ToList();
         return volumes.Total > 0 && silent.Count > 0 ? new(WriteObstacle.Volumes, [.. silent.Select(idc => idc.Idc)])
             // The proxies go on with the active ones.
             : volumes.Active == 0 ? Cannot(WriteObstacle.NoVolume)
@@ -154,7 +154,7 @@ public sealed record ClientWrites(WriteObstacle? Obstacle, ImmutableArray<string
     /// <summary>Those with silent disks, else those with disks that are out of use for another reason.</summary>
     private static ImmutableArray<string> FindIdcsWithout(SpaceReading space)
     {
-        var silent = space.Idcs.Where(idc => idc.Silent > 0).ToList();
+        var silent = space.Idcs.Where(idc => idc.Unheard > 0).ToList();
         var idcs =
             silent.Count > 0
                 ? silent

@@ -136,15 +136,9 @@ public sealed record ClusterAnalysis
                     Settings = Snapshot.Settings with { Sidecar = true, Beside = null },
                 },
                 [],
-                MayBePartitioned ? null : this
+                Snapshot.MayBePartitioned ? null : this
             )
             : this;
-
-    /// <summary>Whether the exporter's own machine may be cut off from the cluster: no packet comes from so many
-    /// members that the others are no majority.</summary>
-    private bool MayBePartitioned =>
-        Snapshot.Members.Count(member => member.Unresponsiveness != Unresponsiveness.Unreachable) * 2
-        <= Snapshot.Members.Length;
 
     /// <summary>Analyses a snapshot. Pure: the same snapshot and history give the same facts.</summary>
     public static ClusterAnalysis FromSnapshot(
@@ -184,11 +178,14 @@ public sealed record ClusterAnalysis
                 .Select(one => one.Name),
         ];
         var areHostsBack =
-            snapshot.Services.Services.GetValueOrDefault(ServiceRecord.Blobnode)?.ReadAt < snapshot.HeartbeatsFlowSince
-            || (
-                !ClusterFacts.GetExpiredBlobnodes(snapshot).Any()
-                && snapshot.Services.GetReturnedBlobnodes(snapshot.At).Count > 0
+            !snapshot.Hosts.GetOut(ServiceRecord.Blobnode).Any()
+            && (
+                snapshot.Members.Any(member =>
+                    member.Reading?.Blobnodes?.Idcs.Any(idc => idc.Expired > idc.Silent) is true
+                )
+                || snapshot.Services.GetReturnedBlobnodes(snapshot.At).Count > 0
             );
+
         var concluded = ClientAnswers.FromMembers(snapshot, writes)?.BecauseOf(blocking, partitioned, areHostsBack);
         return new ClusterAnalysis
         {

@@ -76,22 +76,37 @@ public static class ClusterFacts
             )
         );
 
-    /// <summary>The blobnodes whose heartbeat has expired, without those whose disks are all broken, repaired or
-    /// dropped: these stay registered, and starting them does not help.</summary>
-    public static IEnumerable<OfflineInstance> GetExpiredBlobnodes(ClusterSnapshot snapshot) =>
-        (snapshot.Services.Services.GetValueOrDefault(ServiceRecord.Blobnode)?.Offline ?? []).Where(host =>
-        {
-            var retired = snapshot
-                .Disks.Disks.Where(disk => disk.Disk.Host == host.Host && !disk.IsDropping)
-                .Select(disk => disk.Disk.Id)
-                .ToList();
-            return retired.Count == 0
-                || snapshot.HostChunks?.Knows(host.Idc) is not true
-                || snapshot
-                    .HostChunks.Hosts.GetValueOrDefault(host.Host)
-                    ?.Listed.Any(disk => !retired.Contains(disk.Id))
-                    is true;
-        });
+    /// <summary>The IDCs that have clients or disks in use and no working proxy, in order.</summary>
+    /// <param name="orUnknown">Whether to include those of which that cannot be told.</param>
+    public static IEnumerable<string> GetIdcsWithoutProxy(ClusterSnapshot snapshot, bool orUnknown = false)
+    {
+        var used = snapshot
+            .Members.SelectMany(member => member.Reading?.Blobnodes?.Idcs ?? [])
+            .Where(idc => idc.Available > 0);
+        return !snapshot.Hosts.Unhealthy.Any(Fails)
+            ? []
+            : snapshot
+                .Hosts.Proxies.GroupBy(proxy => proxy.Idc, StringComparer.Ordinal)
+                .Where(idc =>
+                    idc.All(Fails)
+                    && (
+                        used.Any(one => one.Idc == idc.Key)
+                        || idc.Any(proxy => proxy.WasLive || proxy.Probes.HasAnswered)
+                    )
+                )
+                .Select(idc => idc.Key)
+                .Order(StringComparer.Ordinal);
+
+        // Clients go on using one that only clustermgr does not hear. One that never let this exporter in may let them.
+        bool Fails(HostRecord proxy) =>
+            proxy.Liveness switch
+            {
+                Liveness.Disconnected => false,
+                Liveness.NotAccepting => proxy.Probes.HasAnswered,
+                Liveness.Unknown => orUnknown,
+                var liveness => liveness.IsOut,
+            };
+    }
 
     /// <summary>Sums a count of disks over all IDCs and both node types; null when one of the counts is
     /// unknown.</summary>
@@ -139,7 +154,7 @@ public static class ClusterFacts
             return [];
         }
         var spare = chunks
-            .GetReserves(snapshot.Services.ExpiredBlobnodes)
+            .GetReserves(snapshot.Hosts.UnusableBlobnodes)
             .Select(idc => (idc.Idc, Hosts: idc.Hosts - mode.HostsPerIdc))
             .ToList();
         return
@@ -164,7 +179,7 @@ public static class ClusterFacts
         {
             return [];
         }
-        var silent = snapshot.Services.ExpiredBlobnodes;
+        var silent = snapshot.Hosts.UnusableBlobnodes;
         var open = chunks.Hosts.Values.Where(host => host.Free > 0 && !silent.Contains(host.Host)).ToList();
         return snapshot
             .Disks.Disks.Where(disk => disk.IsUnderWay && disk.Task == task)

@@ -70,8 +70,7 @@ public sealed record ClusterSnapshot
             .Where(canary => canary.Flaw.Length == 0)
             .SelectMany(canary => canary.Tries.IsEmpty ? [new(canary.Access, null)] : canary.Tries);
 
-    /// <summary>The registered proxies. They are kept while the list of services cannot be read.</summary>
-    public ImmutableArray<ProxyRecord> Proxies { get; init; } = [];
+    public HostRecords Hosts { get; init; } = HostRecords.None;
 
     /// <summary>Null while /stat tells enough.</summary>
     public VolumeStock? VolumeStock { get; init; }
@@ -97,8 +96,8 @@ public sealed record ClusterSnapshot
     /// later disprove it.</summary>
     public DateTimeOffset? RefusingSince { get; init; }
 
-    /// <summary>Since when no heartbeat waits any more for a member that was silent; null before the first.</summary>
-    public DateTimeOffset? HeartbeatsFlowSince { get; init; }
+    /// <summary>The latest one; null before the first.</summary>
+    public MemberFault? MemberFault { get; init; }
 
     /// <summary>The last answer of a leader: its figures of disks and volumes.</summary>
     public StatReading? LastFigures { get; init; }
@@ -165,6 +164,11 @@ public sealed record ClusterSnapshot
 
     /// <summary>Whether every member was asked, and none answers. The exporter itself may be partitioned.</summary>
     public bool IsBlind => Members.All(member => member is { Outcome: not null, Up: false });
+
+    /// <summary>Whether the exporter's own host may be partitioned from the cluster: no packet comes from so many
+    /// members that the others are no majority.</summary>
+    public bool MayBePartitioned =>
+        Members.Count(member => member.Unresponsiveness != Unresponsiveness.Unreachable) * 2 <= Members.Length;
 }
 
 /// <summary>The settings that the judgement needs.</summary>
@@ -184,6 +188,9 @@ public sealed record AnalysisSettings(
 {
     /// <summary>Read interval of the scheduler; stale likewise. Zero when no scheduler is asked.</summary>
     public TimeSpan SchedulerInterval { get; init; }
+
+    /// <summary>Whether processes are probed.</summary>
+    public bool Probes { get; init; }
 
     /// <summary>Interval of volume scans; stale likewise. Zero when volumes are not scanned.</summary>
     public TimeSpan VolumeScanInterval { get; init; }

@@ -100,7 +100,7 @@ public sealed class RemovalImpact(
         var gone = snapshot.HostChunks!.Hosts.Keys.Where(host => _hosts.Contains(NormalizeHost(host)));
         var needed = snapshot.WidestCodeMode!.HostsPerIdc;
         var missing = snapshot
-            .HostChunks.GetReserves(snapshot.Services.ExpiredBlobnodes.Union(gone))
+            .HostChunks.GetReserves(snapshot.Hosts.UnusableBlobnodes.Union(gone))
             .Where(idc => idc.Hosts < needed)
             .Select(idc => (idc.Idc, idc.Hosts))
             .ToList();

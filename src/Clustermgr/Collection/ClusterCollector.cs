@@ -32,10 +32,11 @@ public sealed class ClusterCollector(
 
     public VolumeCollector Volumes => field ??= new(this);
 
-    /// <summary>Null if schedulers and proxies are not asked, like the next.</summary>
+    /// <summary>Null if schedulers are not asked.</summary>
     public SchedulerCollector? Schedulers { get; init; }
 
-    public ProxyCollector? Proxies { get; init; }
+    /// <summary>Null if probes are off.</summary>
+    public ProbeCollector? Probes { get; init; }
 
     internal SteadyClock Clock => clock;
 

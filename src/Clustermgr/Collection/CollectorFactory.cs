@@ -5,6 +5,8 @@ namespace Clustermgr.Collection;
 /// <param name="requestObserver">Called for each completed request; null for no callback.</param>
 public sealed class CollectorFactory(TimeProvider time, RequestObserver? requestObserver = null)
 {
+    private readonly ProbeBudget _probeBudget = new();
+
     public SteadyClock Clock { get; } = new(time);
 
     /// <summary>Creates the snapshot before the first answer: empty, or carried over from the same cluster under
@@ -35,6 +37,7 @@ public sealed class CollectorFactory(TimeProvider time, RequestObserver? request
             Labels = cluster.Labels,
             SchedulerInterval = config.SchedulerInterval,
             VolumeScanInterval = config.VolumeScanInterval,
+            Probes = config.ProbeInterval > TimeSpan.Zero,
         };
         var start = ClusterSnapshot.CreateInitial(
             cluster.Name,
@@ -63,11 +66,20 @@ public sealed class CollectorFactory(TimeProvider time, RequestObserver? request
     {
         var state = new ClusterState(initial ?? CreateSnapshot(cluster, config, null, out _), Clock, analysisObserver);
         var clients = cluster.Members.Select(member => CreateClient(member, cluster, config, transport));
-        var asksServices = config.SchedulerInterval > TimeSpan.Zero;
+        ProbeCollector? probes =
+            config.ProbeInterval > TimeSpan.Zero
+                ? new(cluster, config, new(transport, config.Timeout, time), _probeBudget, state, Clock, time)
+                : null;
         return new ClusterCollector([.. clients], state, Clock, requestObserver)
         {
-            Schedulers = asksServices ? new(cluster, config, Connect, state, Clock, requestObserver) : null,
-            Proxies = asksServices ? new(cluster, new(transport, config.Timeout, time), state, Clock) : null,
+            Schedulers =
+                config.SchedulerInterval > TimeSpan.Zero
+                    ? new(cluster, config, Connect, state, Clock, requestObserver)
+                    {
+                        OnAnswer = host => probes?.OnAnswer(host),
+                    }
+                    : null,
+            Probes = probes,
         };
 
         SchedulerClient Connect(Uri host) =>

@@ -20,6 +20,9 @@ public record PollSettings
     /// <summary>Read interval of the scheduler's progress of repairs and drops; zero to ask no scheduler.</summary>
     public TimeSpan SchedulerInterval { get; init; } = TimeSpan.FromSeconds(30);
 
+    /// <summary>Least time between two probes of a healthy blobnode; zero to probe no process.</summary>
+    public TimeSpan ProbeInterval { get; init; } = TimeSpan.FromSeconds(10);
+
     /// <summary>Interval of volume scans; zero for none.</summary>
     public TimeSpan VolumeScanInterval { get; init; }
 

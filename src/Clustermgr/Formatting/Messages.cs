@@ -126,6 +126,11 @@ public static class Messages
     public static Message Disk => Of($"Disk");
     public static Message Since => Of($"Since");
     public static Message Host => Of($"Host");
+
+    public static Message HostsUnverified(int count) =>
+        Of($"{count} of the hosts are unverified: probes do not reach them, so only their heartbeats count.");
+
+    public static Message ProcessStates => Of($"Process states");
     public static Message Path => Of($"Path");
     public static Message Rack => Of($"Rack");
     public static Message Task => Of($"Task");
@@ -174,7 +179,6 @@ public static class Messages
     public static Message Headline(Message impact, Message cause) => Of($"{impact}: {cause}");
 
     public static Message NextLossLosesData => Of($"The next lost unit loses data");
-    public static Message DataMayBeAtRisk => Of($"Data may be at risk");
     public static Message NoClientCanWriteOrRead => Of($"No client can write or read");
     public static Message NoClientCanWrite => Of($"No client can write");
     public static Message NoClientCanRead => Of($"No client can read");
@@ -251,7 +255,24 @@ public static class Messages
 
     public static Message IsDown(string name) => Of($"{name} is down");
 
-    public static Message AreDown(string names) => Of($"{names} are down");
+    public static Message IsUnreachable(string name) => Of($"{name} is unreachable");
+
+    public static Message AcceptsNoConnections(string name) => Of($"{name} accepts no connections");
+
+    public static Message SendsNoHeartbeat(string name) => Of($"{name} runs without heartbeats");
+
+    public static Message IsSlow(string name) => Of($"{name} is slow");
+
+    public static Message ExpiredUnverified(string name) => Of($"{name} expired (unverified)");
+
+    public static Message AndOthers(Message first, int others) => Of($"{first}, and {others} more");
+
+    public static Message DiskLost(ulong disk, string path, string host) =>
+        Of($"disk {disk} ({path}) is missing on {host}");
+
+    public static Message AccessNotResponding(string access) => Of($"access {access} is not responding");
+
+    public static Message NoCauseFound => Of($"no cause was found");
 
     public static Message IdcExpired(string idcs) => Of($"all blobnodes in {idcs} are silent");
 
@@ -259,13 +280,7 @@ public static class Messages
 
     public static Message KafkaUnreachable => Of($"the proxies reach no Kafka, so nothing is deleted");
 
-    public static Message BlobnodeExpired(string host) => Of($"blobnode {host} is silent");
-
-    public static Message BlobnodesExpired(int count) => Of($"{count} blobnodes are silent");
-
     public static Message HostsRecovering => Of($"hosts are back, and not counted yet");
-
-    public static Message AccessFails(string access) => Of($"{access} answers with errors");
 
     public static Message RepairOff(string task) => Of($"disks are broken, and {task} is off");
 
@@ -360,6 +375,31 @@ public static class Messages
     public static Message GiveUpHost =>
         Of($"Only if a host is lost for good: set its disks broken, so that they are repaired.");
 
+    public static Message RestartBlobnode(Message names) => Of($"Restart blobnode {names}.");
+
+    public static Message RestartProxy(Message names) => Of($"Restart proxy {names}. It needs Kafka.");
+
+    public static Message RestartScheduler(Message names) => Of($"Restart scheduler {names}. It needs Kafka.");
+
+    public static Message StartKafkaIfNeeded =>
+        Of($"Only if it exits at startup: start the Kafka brokers, then start it again.");
+
+    public static Message PowerHost(Message names) => Of($"Check power and network of {names}.");
+
+    public static Message ConnectHost(Message names) => Of($"Check the firewall and network of {names}.");
+
+    public static Message ConnectClustermgr(Message names) => Of($"Check the connection from {names} to clustermgr.");
+
+    public static Message CheckLoad(Message names) => Of($"Check CPU, memory and disk load on {names}.");
+
+    public static Message MountDisks(Message paths) => Of($"Mount {paths}, then restart its blobnode.");
+
+    public static Message GiveUpDisk(Message disks) =>
+        Of($"Only if it is lost for good: set disk {disks} broken, so that it is repaired.");
+
+    public static Message FindCause(Message access) =>
+        Of($"Follow the runbook: blobstore_access_unhealth of {access} names failing hosts.");
+
     public static Message Wait(Message reason) => Of($"Wait: {reason}.");
 
     public static Message WaitForSafeRestart => Of($"clearing readonly takes a restart, which is not safe yet");
@@ -407,5 +447,7 @@ public static class Messages
     public static Message FixedDropMoves => Of($"disk_drop is enabled again, and units leave the disk");
     public static Message FixedSchedulerAnswers => Of($"the scheduler answers");
     public static Message FixedLive => Of($"it is live");
+    public static Message FixedFast => Of($"five answers in a row take less than 1 s");
+    public static Message FixedDiskLoaded => Of($"the blobnode lists the disk again, or the disk is repaired");
     public static Message FixedMemberFollows => Of($"it answers, and follows the leader");
 }

@@ -13,7 +13,7 @@ public static class AllSources
         new DiskSource(),
         new ServiceSource(),
         new SchedulerSource(),
-        new ProxySource(),
+        new ProbeSource(),
         new VolumeSource(),
         new CanarySource(),
     ];
@@ -79,6 +79,7 @@ public static class AllSources
     internal static ClusterSnapshot WithCompleteDisks(this ClusterSnapshot next) =>
         next with
         {
+            LastFigures = next.LastFigures is { } figures ? DiskFigures.Complete(figures, next) : null,
             Members =
             [
                 .. next.Members.Select(member =>

@@ -38,10 +38,6 @@ public abstract class Source
     protected static bool ShouldCatchUp(ClusterAnalysis analysis, bool hasSucceeded, int earlyReads) =>
         !hasSucceeded && earlyReads == 0 && analysis.Snapshot.LinearizableReadUp is true && !IsQuorumInDoubt(analysis);
 
-    /// <summary>A registered service is asked as soon as the list of services names its hosts.</summary>
-    protected static EarlyRead WhenListed(ClusterCollector cluster, string service) =>
-        (isKnown, _) => !isKnown && cluster.State.Snapshot.Services.Services.ContainsKey(service);
-
     /// <summary>The next scan of a list is expected to take as long as the last one.</summary>
     protected static bool IsScanStale(
         ClusterSnapshot snapshot,

@@ -42,14 +42,13 @@ internal static partial class CommandText
             RemediationAction.GiveUpHost =>
                 $"disk broken --host={ShellText.Quote(remedy.Targets.FirstOrDefault(IsThere, remedy.Targets[0]))} "
                     + "--dry-run",
+            RemediationAction.GiveUpDisk => $"disk broken {remedy.Targets[0]} --dry-run",
+            RemediationAction.FindCause => "runbook ClientsCannotWrite",
             _ => null,
         };
 
         bool IsThere(string host) =>
-            snapshot
-                .Services.Services.GetValueOrDefault(ServiceRecord.Blobnode)
-                ?.Offline.Any(one => one.Idc == idc && RemovalImpact.IsHost(one.Host, host))
-                is true;
+            snapshot.Hosts.GetOut(ServiceRecord.Blobnode).Any(one => one.Idc == idc && one.Name == host);
     }
 
     /// <summary>Whether an alert's command is worth a line: it mends something, and no advice has it.</summary>

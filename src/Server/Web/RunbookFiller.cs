@@ -25,7 +25,7 @@ internal sealed partial class RunbookFiller(ClusterAnalysis analysis, ClusterCon
             analysis.Snapshot.Disks.Disks.Where(disk => disk.IsUnderWay).Select(disk => $"{disk.Disk.Id}")
         ),
         ["BLOBNODE"] = GetOnly(
-            ClusterFacts.GetExpiredBlobnodes(analysis.Snapshot).Select(one => RemovalImpact.NormalizeHost(one.Host))
+            analysis.Snapshot.Hosts.GetOut(ServiceRecord.Blobnode).Select(one => RemovalImpact.NormalizeHost(one.Url))
         )
             is { } silent
             ? FindAddress(silent, [])

@@ -262,7 +262,9 @@ internal sealed class SimulatedAccess(SimulationState state)
     private SimulatedService? FindDeadProxy(SimulatedService service)
     {
         var proxies = state.Services.FindAll(one => one.Name == Proxy && one.Idc == service.Idc);
-        return proxies.Exists(proxy => proxy.Online) ? null : proxies.FirstOrDefault();
+        return proxies.Exists(proxy => proxy is { Online: true, Fault: not ProcessFault.Blocked })
+            ? null
+            : proxies.FirstOrDefault();
     }
 
     /// <summary>What a random member says, removed ones that still run included.</summary>

@@ -14,6 +14,9 @@ public sealed class SimulatorServer : IAsyncDisposable
 {
     private const int MaxBodyBytes = 1 << 20;
 
+    /// <summary>Those of further clusters get no port, since file descriptors are limited.</summary>
+    private const int MaxClustersWithBlobnodes = 100;
+
     private static readonly TimeSpan NeverTimeout = TimeSpan.FromDays(1);
 
     private readonly Lock _gate = new();
@@ -66,14 +69,13 @@ public sealed class SimulatorServer : IAsyncDisposable
             _ = server.DisposeAsync().AsTask(); // nothing is served: it ends soon, and cannot fail
             throw;
         }
-        foreach (var cluster in clusters)
+        foreach (var (index, cluster) in clusters.Index())
         {
             // After the members of all clusters, whose ports may follow each other.
-            foreach (var id in cluster.GetServices().Keys)
-            {
-                server.Follow(cluster, id, listening: true);
-            }
+            server.BindServices(cluster, bindsBlobnodes: index < MaxClustersWithBlobnodes);
             cluster.ListeningChanged += server.Follow;
+            cluster.Update(cluster.NotifyServices);
+
             foreach (var member in cluster.Members)
             {
                 server.Follow(cluster, member.Id, member.Listening);
@@ -124,6 +126,33 @@ public sealed class SimulatorServer : IAsyncDisposable
         await _services.DisposeAsync();
     }
 
+    /// <summary>Every blobnode gets a loopback address, so that no probe of it leaves the machine.</summary>
+    private void BindServices(SimulatedCluster cluster, bool bindsBlobnodes)
+    {
+        foreach (var (id, url) in cluster.GetServices())
+        {
+            var at = new IPEndPoint(_address, 0);
+            if (cluster.Update(() => cluster.State.GetService(id).Name) == ProcessActions.BlobnodeService)
+            {
+                // 10.1.2.3 becomes 127.1.2.3; other systems have only one loopback address.
+                var bytes =
+                    OperatingSystem.IsLinux() && IPAddress.TryParse(url.Host, out var ip)
+                        ? ip.GetAddressBytes()
+                        : IPAddress.Loopback.GetAddressBytes();
+                at = new(new IPAddress([127, .. bytes[^3..]]), 0);
+                if (!bindsBlobnodes)
+                {
+                    cluster.SetHost(id, $"{at.Address}:{id % 1000 + 1}");
+                    continue;
+                }
+            }
+            lock (_gate)
+            {
+                Bind(new(cluster, id), at).Listen();
+            }
+        }
+    }
+
     private MemberListener Bind(AskedMember member, IPEndPoint at)
     {
         var listener = new MemberListener(member, at, _accepted);
@@ -142,7 +171,7 @@ public sealed class SimulatorServer : IAsyncDisposable
         lock (_gate)
         {
             var member = new AskedMember(cluster, id);
-            if (_disposed)
+            if (_disposed || (ServiceActions.IsService(id) && !_listeners.ContainsKey(member)))
             {
                 return;
             }

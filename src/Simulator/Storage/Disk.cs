@@ -27,7 +27,8 @@ internal sealed class Disk(uint id, uint nodeId, Blobnode host, string path, lon
 
     /// <summary>Whether clients reach what is on it: broken disks are not read any more, even if they could
     /// be.</summary>
-    public bool IsLive => Status != SimulatedDiskStatus.Broken && Host.SilentSince is null && UnmountedAt is null;
+    public bool IsLive =>
+        Status != SimulatedDiskStatus.Broken && Host is { SilentSince: null, IsBlocked: false } && UnmountedAt is null;
 
     /// <summary>Since when its blobnode runs without it: it stays normal, and its heartbeat expires.</summary>
     public DateTimeOffset? UnmountedAt { get; set; }
@@ -43,7 +44,10 @@ internal sealed class Disk(uint id, uint nodeId, Blobnode host, string path, lon
 /// <summary>One blobnode process and its disks' heartbeats.</summary>
 internal sealed class Blobnode(string url, string idc, string rack)
 {
-    public string Url => url;
+    public string Url { get; set; } = url;
+
+    /// <summary>Whether clients cannot connect to it.</summary>
+    public bool IsBlocked { get; set; }
     public string Idc => idc;
     public string Rack => rack;
 
@@ -52,6 +56,13 @@ internal sealed class Blobnode(string url, string idc, string rack)
 
     /// <summary>Since when it is silent; null while it reports.</summary>
     public DateTimeOffset? SilentSince { get; set; }
+
+    /// <summary>Stops its heartbeats, or starts them with one at once.</summary>
+    public void SetSending(bool isSending, DateTimeOffset now)
+    {
+        LastHeartbeat = isSending && SilentSince is not null ? now : LastHeartbeat;
+        SilentSince = isSending ? null : SilentSince ?? now;
+    }
 
     /// <summary>Its first heartbeat from that time on.</summary>
     public DateTimeOffset GetNextHeartbeat(DateTimeOffset from, TimeSpan interval) =>

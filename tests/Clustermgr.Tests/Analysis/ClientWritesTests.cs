@@ -190,7 +190,8 @@ public sealed class ClientWritesTests
                 .Says(1, Following(2))
                 .Says(2, Following(3))
                 .WithProxies(proxies, _ => true)
-                .ApplyProxies(new() { [proxies[0].Host] = Outcome.Refused, [proxies[1].Host] = Outcome.Ok }, Start)
+                .Reaching("z0")
+                .Probed(Start, (proxies[0].Host, ProbeOutcome.Refused), (proxies[1].Host, ProbeOutcome.Answers))
                 .WithProxies(proxies, _ => true, Start.AddMinutes(minutes))
         );
 
@@ -199,20 +200,21 @@ public sealed class ClientWritesTests
 
     /// <summary>clustermgr calls a dead proxy live for up to three minutes.</summary>
     [Theory]
-    [InlineData("Refused", "Ok", "not in z0: all proxies are offline")]
+    [InlineData("Refused", "Answers", "not in z0: all proxies are offline")]
     [InlineData("Refused", "Refused", "yes")] // by a firewall
-    [InlineData("Timeout", "Ok", "yes")] // the same
-    [InlineData("Ok Timeout", "Timeout", "not in z0: all proxies are offline")]
-    [InlineData("Refused Ok", "Ok", "yes")]
+    [InlineData("Unreachable", "Answers", "yes")] // the same
+    [InlineData("Answers Unreachable", "Unreachable", "not in z0: all proxies are offline")]
+    [InlineData("Refused Answers", "Answers", "yes")]
     public void AProxyIsAskedItself(string outcomes, string other, string text)
     {
         ServiceInstance[] proxies = [new("PROXY", "http://10.3.0.1", "z0"), new("PROXY", "http://10.3.1.1", "z1")];
-        var snapshot = Of("a", "b", "c").Says(0, Leading()).WithProxies(proxies, _ => true);
-        foreach (var outcome in outcomes.Split(' ').Select(Enum.Parse<Outcome>))
+        var snapshot = Of("a", "b", "c").Says(0, Leading()).Reaching("z0").WithProxies(proxies, _ => true);
+        foreach (var outcome in outcomes.Split(' ').Select(Enum.Parse<ProbeOutcome>))
         {
-            snapshot = snapshot.ApplyProxies(
-                new() { [proxies[0].Host] = outcome, [proxies[1].Host] = Enum.Parse<Outcome>(other) },
-                Start
+            snapshot = snapshot.Probed(
+                Start,
+                (proxies[0].Host, outcome),
+                (proxies[1].Host, Enum.Parse<ProbeOutcome>(other))
             );
         }
 

@@ -114,6 +114,26 @@ internal static class Cluster
             ServiceRecord.Create(ServiceRecord.Proxy, proxies, new([.. proxies.Where(isLive)]), at ?? Start)
         );
 
+    /// <summary>Folds in two equal probes of each host, which decide.</summary>
+    public static ClusterSnapshot Probed(
+        this ClusterSnapshot snapshot,
+        DateTimeOffset at,
+        params (string Url, ProbeOutcome Outcome)[] probes
+    )
+    {
+        var results = probes.ToDictionary(probe => probe.Url, probe => new ProbeResult(probe.Outcome));
+        return snapshot.ApplyProbes(results, null, at).ApplyProbes(results, null, at);
+    }
+
+    /// <summary>Folds in a blobnode that answers, which shows that its IDC is reached.</summary>
+    public static ClusterSnapshot Reaching(this ClusterSnapshot snapshot, string idc)
+    {
+        ServiceInstance[] hosts = [new("BLOBNODE", "http://10.1.0.1", idc)];
+        return snapshot
+            .Apply(ServiceRecord.Blobnode, ServiceRecord.Create(ServiceRecord.Blobnode, hosts, new([.. hosts]), Start))
+            .Probed(Start, (hosts[0].Host, ProbeOutcome.Answers));
+    }
+
     /// <summary>Folds in one round of lists, at the time of the first list; broken and repairing are always included,
     /// empty unless given.</summary>
     public static ClusterSnapshot Fold(this ClusterSnapshot snapshot, params (DiskState Kind, DiskList List)[] round)

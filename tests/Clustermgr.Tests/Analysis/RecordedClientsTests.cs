@@ -100,14 +100,13 @@ public sealed class RecordedClientsTests
         {
             // The recording has no answers of the proxies, which would refuse and answer from here on.
             return row.Event is "kill p1" or "start p1"
-                ? snapshot.ApplyProxies(
-                    new Dictionary<string, Outcome>
-                    {
-                        [Proxy] = row.Event == "kill p1" ? Outcome.Refused : Outcome.Ok,
-                        [OtherProxy] = Outcome.Ok,
-                    },
-                    at
-                )
+                ? snapshot
+                    .Reaching("z0")
+                    .Probed(
+                        at,
+                        (Proxy, row.Event == "kill p1" ? ProbeOutcome.Refused : ProbeOutcome.Answers),
+                        (OtherProxy, ProbeOutcome.Answers)
+                    )
                 : snapshot;
         }
         if (row.Path == "/stat")

@@ -11,7 +11,7 @@ public sealed class RecordedWritesTests
         "follower-cut-off-then-stopped",
         "0 on and off: 28003 is cut off from the other members",
         "2 no: too few live hosts in z0, z1",
-        "6 no: too few live hosts in z1",
+        "6 no: the hosts are back, and counted within 5 minutes",
         "26 yes"
     )]
     [InlineData(

@@ -13,9 +13,9 @@ public sealed class StorageConditionsTests
 
         AssertHolds(
             Healthy().WithProxies(proxies, _ => true).WithProxies(proxies, proxy => proxy.Idc == "z1"),
-            "proxies_down: All proxies in z0 are offline: clients there can neither write nor read. http://10.3.0.1 is "
-                + "silent.",
-            "service_offline: http://10.3.0.1 is silent."
+            "proxies_down: All proxies in z0 are offline: clients there can neither write nor read. http://10.3.0.1 "
+                + "has an expired heartbeat (unverified).",
+            "service_offline: http://10.3.0.1 has an expired heartbeat (unverified)."
         );
     }
 
@@ -46,12 +46,12 @@ public sealed class StorageConditionsTests
         ServiceInstance[] proxies = [new("PROXY", "http://10.3.0.1", "z0")];
         var asked = Of(Rules with { SchedulerInterval = TimeSpan.FromSeconds(30) }, "a", "b", "c")
             .WithProxies(proxies, _ => true)
-            .ApplyProxies(new() { [proxies[0].Host] = Outcome.Ok }, Start);
+            .Probed(Start, (proxies[0].Host, ProbeOutcome.Answers));
 
         var listed = asked.CarryOverTo(Of("a", "b", "c"))!;
 
-        Assert.Empty(ProxyRecord.FindIdcsWithout(listed));
-        Assert.Equal(["z0"], ProxyRecord.FindIdcsWithout(listed.WithProxies(proxies, _ => false)));
+        Assert.Empty(ClusterFacts.GetIdcsWithoutProxy(listed));
+        Assert.Equal(["z0"], ClusterFacts.GetIdcsWithoutProxy(listed.WithProxies(proxies, _ => false)));
     }
 
     /// <summary>A follower that was fed by a snapshot reports no space at first: it may also have had none for

@@ -116,9 +116,21 @@ public class DiskWriteTests : IDisposable
     )]
     [InlineData("host 1 off; switch disk_repair false; disk 11 broken", "broken 1", "disks are broken in z1 too")]
     [InlineData("host 1 off; host 2 off", "broken 1", "z0 has no free chunk for ")]
-    [InlineData("host 1 off; isolate 3", "broken 1", "http://10.1.0.1:8889 may be running: 10.0.0.3:9998 ")]
-    [InlineData("host 1 off; vanish 3", "broken 1", "http://10.1.0.1:8889 may be running: 10.0.0.3:9998 ")]
-    [InlineData("host 1 off; fault 3 garbage", "broken 1", "http://10.1.0.1:8889 may be running: 10.0.0.3:9998 ")]
+    [InlineData(
+        "firewall reject; host 1 off; isolate 3",
+        "broken 1",
+        "http://10.1.0.1:8889 may be running: 10.0.0.3:9998 "
+    )]
+    [InlineData(
+        "firewall reject; host 1 off; vanish 3",
+        "broken 1",
+        "http://10.1.0.1:8889 may be running: 10.0.0.3:9998 "
+    )]
+    [InlineData(
+        "firewall reject; host 1 off; fault 3 garbage",
+        "broken 1",
+        "http://10.1.0.1:8889 may be running: 10.0.0.3:9998 "
+    )]
     [InlineData(
         "disk 1 readonly; switch disk_drop false",
         "drop 1",
@@ -172,23 +184,35 @@ public class DiskWriteTests : IDisposable
         Succeed($"disk broken --host=10.1.0.1 --yes --force {named}");
     }
 
-    [Fact]
-    public void AHealthyHostWhoseHeartbeatsAMemberBlocksKeepsItsDisks()
+    [Theory]
+    [InlineData("reject", "may be running: 10.0.0.3:9998 is not responding")]
+    [InlineData("off", "answers: ")]
+    public void AHealthyHostWhoseHeartbeatsAMemberBlocksKeepsItsDisks(string firewall, string why)
     {
-        _acted.Break("hang 3");
+        _acted.Break($"firewall {firewall}; hang 3");
         _acted.Pass(90);
         var host = Regex.Match(Succeed("disk list --state=silent"), @"10\.1\.\d\.\d:8889").Value;
 
-        AssertRefused(
-            $"disk broken --host={host} --yes",
-            $"http://{host} may be running: 10.0.0.3:9998 is not responding"
-        );
+        AssertRefused($"disk broken --host={host} --yes", $"http://{host} {why}");
+    }
+
+    [Fact]
+    public void ADiskThatARunningBlobnodeLacksMayBeSetBrokenAndAHungBlobnodeIsRestarted()
+    {
+        _acted.Break("mount 1 off");
+        _acted.Pass(90);
+        AssertRefused("disk broken 2 --yes", "http://10.1.0.1:8889 answers: ");
+        Succeed("disk broken 1 --dry-run");
+
+        _acted.Break("process 2 hung");
+        _acted.Pass(90);
+        AssertRefused("disk broken 3 --yes", "http://10.1.0.2:8889 hangs: restart it");
     }
 
     [Fact]
     public void AMemberThatCrashedBlocksNoHeartbeats()
     {
-        _acted.Break("host 1 off; kill 3");
+        _acted.Break("firewall reject; host 1 off; kill 3");
         _acted.Pass(90);
 
         Succeed("disk broken --host=10.1.0.1 --yes");
@@ -198,7 +222,7 @@ public class DiskWriteTests : IDisposable
     public void AVoterAtAnUnknownAddressMayBlockHeartbeats()
     {
         _acted.Cluster.AddMember(4, "10.0.0.4:7000", "10.0.0.3:10111", learner: false);
-        _acted.Break("start 4; host 1 off");
+        _acted.Break("firewall reject; start 4; host 1 off");
         _acted.Pass(90);
 
         AssertRefused("disk broken 1 --yes", "http://10.1.0.1:8889 may be running: the HTTP address of node 4 ");

@@ -30,7 +30,7 @@ public sealed class AdviceTests
 
     [Theory]
     [InlineData("20:00", "repair_stalled")]
-    [InlineData("6:00", "member_vanished")]
+    [InlineData("6:00", "disks_broken")]
     public void DataAtRiskIsNeverDowngraded(string at, string cause)
     {
         var worst = Play(at, "0:10 volume 6 broken; 0:30 vanish 3", "scan hosts=12").Incidents[0];
@@ -56,7 +56,10 @@ public sealed class AdviceTests
     [InlineData("0:10 host 6 off; 0:10 service SCHEDULER off z1")]
     [InlineData("0:10 service PROXY off z2; 0:10 service SCHEDULER off z1")]
     public void AnOfflineSchedulerIsNotExplainedByAnotherService(string steps) =>
-        Assert.Equal(["StartScheduler 10.2.1.1:9800"], GetSteps(Play("6:00", steps, "jobs=2"), "service_down"));
+        Assert.Equal(
+            ["StartScheduler 10.2.1.1:9800", "StartKafka "],
+            GetSteps(Play("6:00", steps, "jobs=2"), "service_down")
+        );
 
     [Theory]
     [InlineData("repaired")]
@@ -136,4 +139,49 @@ public sealed class AdviceTests
                     step.Action == RemediationAction.Wait ? "Wait" : $"{step.Action} {string.Join(' ', step.Targets)}"
                 ),
         ];
+
+    [Theory]
+    [InlineData("process 1 hung", "0:30", "hosts_down", "RestartBlobnode 10.1.0.1:8889")]
+    [InlineData("host 1 off", "0:30", "hosts_down", "StartBlobnodes 10.1.0.1:8889")]
+    [InlineData("process 1 blocked; 0:10 host 1 off", "3:00", "hosts_down", "PowerHost 10.1.0.1:8889")]
+    [InlineData("process PROXY hung z1", "1:00", "proxies_down", "RestartProxy 10.3.1.1:9600")]
+    [InlineData("process PROXY blocked z1", "1:00", "proxies_down", "ConnectHost 10.3.1.1:9600")]
+    [InlineData("process SCHEDULER hung z0", "2:00", "scheduler_down", "RestartScheduler 10.2.0.1:9800")]
+    [InlineData("process ACCESS hung z0", "3:00", "access_fails", "RestartAccess 10.4.0.1:9500")]
+    [InlineData("mount 5 off", "0:30", "disk_lost", "MountDisks 10.1.0.2:8889:/data/disk1")]
+    public void TheFirstStepFitsWhatTheProbeFinds(string fault, string at, string cause, string step) =>
+        Assert.Equal(step, GetSteps(Play(at, $"0:10 {fault}", "jobs=2 canary"), cause)[0]);
+
+    [Theory]
+    [InlineData("off", "0:30 kill 2 3; 4:00 start 2 3")]
+    [InlineData("off", "0:30 hang 1; 4:00 kill 1")]
+    [InlineData("drop", "0:30 kill 2 3; 4:00 start 2 3")]
+    [InlineData("reject", "0:30 hang 1; 4:00 kill 1")]
+    public void RunningHostsAreNeverBlamedForTheFaultOfAMember(string firewall, string steps)
+    {
+        var (blamed, hasExpired) = (new HashSet<string>(), false);
+
+        IncidentRun.Play(
+            IncidentTable.Create(["blame", "11:00", "", $"0:00 firewall {firewall}; {steps}", "refresh=300"]) with
+            {
+                StepSeconds = 5,
+            },
+            watch: (_, analysis) =>
+            {
+                hasExpired |= analysis.Snapshot.Hosts.All.Any(host =>
+                    host is { IsBlobnode: true, ExpiredSince: not null }
+                );
+                blamed.UnionWith(
+                    analysis.Incidents.Select(one => one.Cause).Intersect(["hosts_down", "idc_down", "disks_silent"])
+                );
+            }
+        );
+
+        Assert.True(hasExpired);
+        Assert.Empty(blamed);
+    }
+
+    [Fact]
+    public void ARestartedSchedulerIsNotBlamedAnyMore() =>
+        Assert.Empty(Play("6:15", "0:10 process SCHEDULER hung; 6:00 process SCHEDULER none", "jobs=2").Incidents);
 }

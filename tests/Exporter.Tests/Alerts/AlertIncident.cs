@@ -59,6 +59,9 @@ internal sealed record AlertIncident(string Name, string Lasts, string[] Raises,
     /// <summary>True if one step stands for several scrapes, so that their small number means nothing.</summary>
     public bool Condensed => StepSeconds > 30 && !Raises.Contains("ScrapeTooSlow");
 
+    /// <summary>Whether no process of a blobnode fails, so that they are probed seldom.</summary>
+    public bool HostsRest { get; init; }
+
     /// <summary>The cause of which it is the example; "" for none.</summary>
     public string Cause { get; init; } = "";
 

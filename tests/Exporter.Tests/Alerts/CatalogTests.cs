@@ -41,6 +41,7 @@ public sealed partial class CatalogTests
                 ConditionKind.ServiceOffline,
                 ConditionKind.SchedulerLeaderDown,
                 ConditionKind.DropStalled,
+                ConditionKind.SlowProcess,
                 ConditionKind.VolumesStuckUnlocking,
             ]
         ),
@@ -63,11 +64,15 @@ public sealed partial class CatalogTests
     {
         var kind = ConditionKind.Find(name)!;
         var rules = AlertFiles.Text(AlertFiles.Rules);
+        var released = AlertFiles.Text("tests/Exporter.Tests/Released/rules-inputs.txt").Split('\n');
         var alerts = AlertFiles.Alerts.Where(alert => IsAbout(alert, name)).ToList();
         // An input of rules wakes nobody, and has none of these.
         if (kind.Role == ConditionRole.Auxiliary)
         {
-            Assert.True(rules.Contains($"\"{name}\""), $"No rule reads {name}: use it in {AlertFiles.Rules}.");
+            Assert.True(
+                rules.Contains($"\"{name}\"") || released.Contains(name),
+                $"No rule reads {name}: use it in {AlertFiles.Rules}."
+            );
             return;
         }
 

@@ -22,6 +22,11 @@ internal static partial class IncidentPace
     /// <summary>Whether each step is about the figures of raft, or about an exporter.</summary>
     public static bool LeavesStorage(string steps) => steps.Split(';').All(OfRaftOrExporters().IsMatch);
 
+    public static bool LeavesHosts(string steps) => !OfHosts().IsMatch(steps);
+
+    [GeneratedRegex(@"\b(host|idc z\d (on|off)|process|mount|firewall|BLOBNODE)\b")]
+    private static partial Regex OfHosts();
+
     [GeneratedRegex(@"\b(kill|hang|vanish|isolate|transfer|remove|fault|fail|lose|gone)\b")]
     private static partial Regex OfAnswers();
 

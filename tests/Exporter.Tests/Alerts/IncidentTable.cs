@@ -55,6 +55,7 @@ internal static class IncidentTable
         {
             JustBelow = alerts.FirstOrDefault(alert => alert[0] == '<')?[1..],
             SwitchesRest = IncidentPace.LeavesSwitches(columns[3]),
+            HostsRest = IncidentPace.LeavesHosts(columns[3]),
             StorageRests = IncidentPace.LeavesStorage(columns[3]),
         };
         return Words(columns.ElementAtOrDefault(4) ?? "").Aggregate(incident, Set);

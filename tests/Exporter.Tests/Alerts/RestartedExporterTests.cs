@@ -11,6 +11,7 @@ public sealed class RestartedExporterTests
     [
         "the-schedulers-vanish-with-two-members",
         "an-exporter-restarts-while-all-idcs-are-dark",
+        "an-idc-is-dark-and-another-one-seems-so",
     ];
 
     /// <summary>An incident with one alert has the same restarts in both tests.</summary>

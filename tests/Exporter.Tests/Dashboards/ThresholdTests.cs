@@ -44,7 +44,7 @@ public sealed class ThresholdTests
             new("Disks by IDC/broken", 1, "DiskBroken", "condition=\"disk_broken\"", "broken > 0"),
             new("Time since the last progress", 3600, "RepairStalled", ") > 3600") { Continuous = true },
             new("Time since the last progress", 3600, "DropStalled", ") > 3600") { Continuous = true },
-            new("Services/offline", 1, "ServiceOffline", "> 0"),
+            new("Services/offline", 1, "ServiceOffline", "== 1") { ReadsAs = "> 0" },
             new(
                 "Volumes that can be allocated",
                 1,

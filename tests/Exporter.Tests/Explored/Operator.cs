@@ -99,18 +99,22 @@ internal sealed class Operator(ExploredCluster cluster, Action<string, string> i
                 name => cluster.TryDo($"service PROXY on {cluster.GetIdc(name)}")
             ),
             RemediationAction.StartScheduler when remedy.Targets.IsEmpty => cluster.TryDo("service SCHEDULER on"),
+            RemediationAction.RestartBlobnode => ForEach(
+                remedy,
+                name => cluster.TryDo($"host {GetNumber(name)} off") && cluster.TryDo($"host {GetNumber(name)} on")
+            ),
+            RemediationAction.RestartProxy => ForEach(remedy, name => Restart("PROXY", name)),
+            RemediationAction.RestartScheduler when !remedy.Targets.IsEmpty => ForEach(
+                remedy,
+                name => Restart("SCHEDULER", name)
+            ),
             RemediationAction.StartScheduler => ForEach(
                 remedy,
                 name => cluster.TryDo($"service SCHEDULER on {cluster.GetIdc(name)}")
             ),
             RemediationAction.RestartScheduler => cluster.TryDo("service SCHEDULER off")
                 && cluster.TryDo("service SCHEDULER on"),
-            RemediationAction.RestartAccess => ForEach(
-                remedy,
-                name =>
-                    cluster.TryDo($"service ACCESS off {cluster.GetIdc(name)}")
-                    && cluster.TryDo($"service ACCESS on {cluster.GetIdc(name)}")
-            ),
+            RemediationAction.RestartAccess => ForEach(remedy, name => Restart("ACCESS", name)),
             RemediationAction.StartKafka => cluster.TryDo("access nokafka off"),
             RemediationAction.EnableSwitch => ForEach(remedy, key => cluster.TryDo($"switch {key} true")),
             _ => false, // it takes hands, or time
@@ -120,6 +124,10 @@ internal sealed class Operator(ExploredCluster cluster, Action<string, string> i
     /// <returns>Whether any of it had an effect.</returns>
     private static bool ForEach(RemediationStep remedy, Func<string, bool> act) =>
         remedy.Targets.Select(act).ToList().Contains(true);
+
+    private bool Restart(string service, string name) =>
+        cluster.TryDo($"service {service} off {cluster.GetIdc(name)}")
+        && cluster.TryDo($"service {service} on {cluster.GetIdc(name)}");
 
     private bool Stop(string name, double now)
     {

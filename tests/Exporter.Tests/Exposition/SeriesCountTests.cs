@@ -5,10 +5,10 @@ namespace ClustermgrExporter.Tests.Exposition;
 /// <summary>How many series a cluster has in Prometheus.</summary>
 public sealed class SeriesCountTests
 {
-    private const int Most = 300;
+    private const int Most = 315;
 
     [Fact]
-    public void AHealthyClusterOfThreeHasAtMost300Series()
+    public void AHealthyClusterOfThreeHasAtMost315Series()
     {
         var clock = new ManualClock();
         using var simulated = new SimulatedCluster(new SimulatorOptions(), clock);

@@ -84,7 +84,7 @@ public sealed class ClusterRegistryTests
         polled.Run(60);
 
         Assert.Equal(
-            [.. Enumerable.Repeat(expected, silent), "service_down Less redundancy: proxy p2 is down"],
+            [.. Enumerable.Repeat(expected, silent), "service_down Less redundancy: proxy p2 expired (unverified)"],
             polled.Registry.Clusters.Select(poller =>
                 string.Join(
                     "; ",

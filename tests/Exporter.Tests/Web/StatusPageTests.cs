@@ -23,7 +23,7 @@ public sealed partial class StatusPageTests
         );
         Assert.Contains("<h1 tabindex=\"-1\">Clusters</h1>", page, StringComparison.Ordinal);
         Assert.Contains("<a href=\"?cluster=prod\">prod</a></th>", page, StringComparison.Ordinal);
-        Assert.Contains("<span>Less redundancy: proxy p2 is down</span>", page, StringComparison.Ordinal);
+        Assert.Contains("<span>Less redundancy: proxy p2 expired (unverified)</span>", page, StringComparison.Ordinal);
         Assert.Contains("<link rel=\"icon\" href=\"assets/icon-ticket.svg\"", page);
         Assert.Contains("data-of=\"Members up\">3 of 3</td>", page, StringComparison.Ordinal);
     }
@@ -38,7 +38,7 @@ public sealed partial class StatusPageTests
         var page = await answer.Content.ReadAsStringAsync(Ct);
         Assert.Contains("<html lang=\"zh\">", page, StringComparison.Ordinal);
         Assert.Contains("<h1 tabindex=\"-1\">Disks</h1>", page, StringComparison.Ordinal);
-        Assert.Contains("<span>冗余降低：proxy p2 宕机</span>", page, StringComparison.Ordinal);
+        Assert.Contains("<span>冗余降低：proxy p2 心跳过期（未经探测确认）</span>", page, StringComparison.Ordinal);
         Assert.Contains("<h3>立即处理</h3>", page, StringComparison.Ordinal);
         Assert.Contains(
             "<a href=\"?cluster=Disks\">Disks</a>",

@@ -93,6 +93,8 @@ public sealed class ConditionKind
     public static readonly ConditionKind DeletionsFail = new(Scope.Cluster);
     public static readonly ConditionKind ProxiesDown = new(Scope.Idc);
     public static readonly ConditionKind ServiceOffline = new(Scope.Service);
+    public static readonly ConditionKind SlowProcess = new(Scope.Task);
+    public static readonly ConditionKind ConnectionsBlocked = new(Scope.Cluster);
     public static readonly ConditionKind StaleData = new(Scope.Task, Role.Informational);
 
     // Volumes and space

@@ -10,7 +10,7 @@ internal static class DiskConditions
         [
             FindDiskBroken(analysis, figures),
             .. FindRepairWithoutTarget(analysis),
-            .. FindExpiredDisks(analysis, figures),
+            .. FindExpiredDisks(analysis.Snapshot, figures),
             .. FindDisksNotReplaced(analysis.Snapshot),
             .. FindUnitsLeftBehind(analysis.Snapshot.Disks),
             .. FindReservesLow(analysis.Snapshot),
@@ -75,7 +75,7 @@ internal static class DiskConditions
     {
         var snapshot = analysis.Snapshot;
         var usable = snapshot
-            .HostChunks?.GetReserves(snapshot.Services.ExpiredBlobnodes)
+            .HostChunks?.GetReserves(snapshot.Hosts.UnusableBlobnodes)
             .ToDictionary(idc => idc.Idc, idc => idc.Usable, StringComparer.Ordinal);
         var isKnown = usable is not null && snapshot.Disks.ReadAt is not null;
         // Of a disk whose units cannot be read it is not known how many chunks it needs.
@@ -119,17 +119,11 @@ internal static class DiskConditions
         ];
     }
 
-    /// <summary>The rule asks how many there are; this says why they may be silent.</summary>
-    private static IEnumerable<Condition> FindExpiredDisks(ClusterAnalysis analysis, StatReading? figures)
+    /// <summary>The rule asks how many there are; this names their hosts, and the disks that are lost.</summary>
+    private static IEnumerable<Condition> FindExpiredDisks(ClusterSnapshot snapshot, StatReading? figures)
     {
-        var snapshot = analysis.Snapshot;
-        var offline = snapshot
-            .Services.Services.Values.SelectMany(service =>
-                service.Service == ServiceRecord.Blobnode ? ClusterFacts.GetExpiredBlobnodes(snapshot) : service.Offline
-            )
-            .ToList();
         return ConditionKind.DisksSilent.DecideEach(
-            isKnown: figures is not null,
+            isKnown: figures is not null && !snapshot.Hosts.IsAnyUnknown(ServiceRecord.Blobnode),
             ClusterFacts
                 .Idcs(figures)
                 .Where(row => row.Idc.Silent > 0)
@@ -138,16 +132,27 @@ internal static class DiskConditions
                     $"{Pluralizer.Count(row.Idc.Silent!.Value, $"{row.Type} disk")} in {row.Idc.Idc} "
                         + $"{(row.Idc.Silent == 1 ? "sends" : "send")} no heartbeat. "
                         + (
-                            offline
-                                .Where(host => host.Idc == row.Idc.Idc && host.Service == row.Type)
-                                .Select(host => host.Host)
-                                .ToList()
-                                is { Count: <= ConditionText.MaxNames } hosts
-                                ? ConditionText.Each(hosts, "is silent")
-                                : ""
+                            row.Type == ServiceRecord.Blobnode
+                                ? DescribeBlobnodes(row.Idc.Idc)
+                                : ConditionText.Each(GetShardnodes(row.Idc.Idc), "has an expired heartbeat")
                         )
                 ))
         );
+
+        string DescribeBlobnodes(string idc) =>
+            string.Concat(
+                snapshot
+                    .GetLostDisks()
+                    .Where(lost => lost.Host.Idc == idc)
+                    .Take(ConditionText.MaxNames)
+                    .Select(lost => $"{lost.Host.Url} runs without disk {lost.Disk.Id} ({lost.Disk.Path}). ")
+            ) + HostConditions.Describe(snapshot.Hosts.GetOut(ServiceRecord.Blobnode).Where(host => host.Idc == idc));
+
+        IEnumerable<string> GetShardnodes(string idc) =>
+            (snapshot.Services.Services.GetValueOrDefault("shardnode")?.Offline ?? [])
+                .Where(host => host.Idc == idc)
+                .Select(host => host.Host)
+                .Take(ConditionText.MaxNames);
     }
 
     private static IEnumerable<Condition> FindDisksNotReplaced(ClusterSnapshot snapshot)
@@ -210,7 +215,7 @@ internal static class DiskConditions
     private static IEnumerable<Condition> FindReservesLow(ClusterSnapshot snapshot) =>
         ConditionKind.RepairReserveLow.DecideEach(
             isKnown: snapshot.HostChunks is not null,
-            (snapshot.HostChunks?.GetReserves(snapshot.Services.ExpiredBlobnodes) ?? [])
+            (snapshot.HostChunks?.GetReserves(snapshot.Hosts.UnusableBlobnodes) ?? [])
                 .Where(idc => idc.Usable < idc.LargestHost)
                 .Select(idc => new Finding(
                     new(Idc: idc.Idc),

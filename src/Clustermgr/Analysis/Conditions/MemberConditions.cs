@@ -172,7 +172,7 @@ internal static class MemberConditions
                     ))
             )
             .Concat(
-                // Never 0: the rules ask only whether it is there.
+                // Never 0: rules of older releases ask only whether it is there.
                 silent.Exists(member => UnresponsiveMembers.BlocksHeartbeats(snapshot, member.First, member.Second))
                     ? [ConditionKind.HeartbeatsWait.Yes()]
                     : []

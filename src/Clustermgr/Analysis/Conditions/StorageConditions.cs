@@ -14,8 +14,6 @@ internal static class StorageConditions
             FindRefusedPaths(analysis.Snapshot),
             FindModesNotLoaded(analysis.Snapshot),
             FindFailedDeletions(analysis.Snapshot),
-            .. FindProxiesDown(analysis.Snapshot),
-            .. FindServicesOffline(analysis.Snapshot),
             FindNoAllocatableVolumes(analysis),
             FindNoVolumes(figures),
             FindVolumesUnlocking(analysis.Snapshot, figures),
@@ -73,7 +71,7 @@ internal static class StorageConditions
                     (
                         DescribeFailing(writes!, "Writes")
                         + (writes!.Conclusion is not null ? $"The members say: {writes.Conclusion}. " : "")
-                        + DescribeExpiredHosts(snapshot, writes)
+                        + HostConditions.Describe(snapshot.Hosts.GetOut(ServiceRecord.Blobnode))
                     ).TrimEnd()
             ),
         ];
@@ -155,55 +153,6 @@ internal static class StorageConditions
             () =>
                 "Deletions fail: the proxies reach no Kafka. Nothing is deleted, and shards that a write missed are not repaired."
         );
-
-    /// <summary>Not while a member is to blame: live hosts seem silent then, in turns.</summary>
-    private static string DescribeExpiredHosts(ClusterSnapshot snapshot, ClientAnswer writes) =>
-        writes.Obstacle
-            is not (WriteObstacle.Hangs or WriteObstacle.Vanished or WriteObstacle.CutOff or WriteObstacle.Removed)
-        && ClusterFacts.GetExpiredBlobnodes(snapshot).Select(host => host.Host).ToList()
-            is { Count: > 0 and <= ConditionText.MaxNames } hosts
-            ? ConditionText.Each(hosts.Order(StringComparer.Ordinal), "is silent")
-            : "";
-
-    private static IEnumerable<Condition> FindProxiesDown(ClusterSnapshot snapshot)
-    {
-        var isBlind = snapshot.IsBlind; // the exporter's own network may be down
-        return ConditionKind.ProxiesDown.DecideEach(
-            isKnown: !isBlind
-                && !(snapshot.Proxies.IsEmpty && snapshot.Services.Services.IsEmpty)
-                && !ProxyRecord.IsAnyIdcInDoubt(snapshot),
-            (isBlind ? [] : ProxyRecord.FindIdcsWithout(snapshot)).Select(idc => new Finding(
-                new(Idc: idc),
-                $"All proxies in {idc} are offline: clients there can neither write nor read. "
-                    + ConditionText
-                        .Each(
-                            snapshot
-                                .Proxies.Where(proxy => proxy.Idc == idc)
-                                .Select(proxy => proxy.Host)
-                                .Take(ConditionText.MaxNames),
-                            "is silent"
-                        )
-                        .TrimEnd()
-            ))
-        );
-    }
-
-    /// <summary>The rule counts them; this names their hosts.</summary>
-    private static IEnumerable<Condition> FindServicesOffline(ClusterSnapshot snapshot)
-    {
-        var services = snapshot.Services;
-        return ConditionKind.ServiceOffline.DecideEach(
-            isKnown: !services.Services.IsEmpty,
-            services
-                .Counts.Where(row => row is { Service: ServiceRecord.Proxy or ServiceRecord.Scheduler, Offline: > 0 })
-                .Select(row => new Finding(
-                    new(Idc: row.Idc, Task: row.Service),
-                    ConditionText
-                        .Each(services.GetOfflineHosts(row).Take(ConditionText.MaxNames), "is silent")
-                        .TrimEnd()
-                ))
-        );
-    }
 
     /// <summary>Only by a leader that answers: the last answer of a lost one describes a cluster that was going
     /// down.</summary>

@@ -78,21 +78,21 @@ internal static class TaskConditions
     /// them offline: the last answer counts so long.</summary>
     private static Condition FindSchedulerDown(ClusterSnapshot snapshot)
     {
-        var service = snapshot.Services.Services.GetValueOrDefault(ServiceRecord.Scheduler);
-        var hosts = service?.Offline.Select(instance => instance.Host) ?? [];
+        var (all, failed) = (
+            snapshot.Hosts.All.Where(host => host.Service == ServiceRecord.Scheduler),
+            snapshot.Hosts.GetOut(ServiceRecord.Scheduler).ToList()
+        );
         return ConditionKind.SchedulerLeaderDown.Decide(
             snapshot.Scheduler.LeaderAnswers is { } answers ? !answers
-                : service is { Offline.IsEmpty: true } ? false
-                // Then clustermgr hears of live ones nothing either.
-                : UnresponsiveMembers.BlockHeartbeats(snapshot) && !snapshot.Scheduler.HasFallenSilent ? null
-                : snapshot.Scheduler.IsLeaderSilent || service?.Counts.All(idc => idc.Online == 0) is true ? true
-                : snapshot.Services.Services.IsEmpty || snapshot.At - snapshot.Scheduler.SilentSince < ListedAsLiveFor
+                : snapshot.Hosts.IsAnyUnknown(ServiceRecord.Scheduler) ? null
+                : failed.Count > 0 && (snapshot.Scheduler.IsLeaderSilent || failed.Count == all.Count()) ? true
+                : snapshot.Services.Services.IsEmpty
+                || (failed.Count > 0 && snapshot.At - snapshot.Scheduler.SilentSince < ListedAsLiveFor)
                     ? null
                 : false,
             () =>
-                "The leading scheduler does not answer, and no other takes over: repair, drop, balance and inspection stop "
-                + "until it runs again. "
-                + ConditionText.Each(hosts, "is offline").TrimEnd()
+                "The leading scheduler does not answer, and no other takes over: repair, drop, balance and inspection "
+                + $"stop until it runs again. {HostConditions.Describe(failed)}".TrimEnd()
         );
     }
 

@@ -36,10 +36,6 @@ internal sealed record Cause(
 
     public required Message FixedWhen { get; init; }
 
-    /// <summary>Whether disks and hosts only seem to be missing: data may not be at risk although volumes look
-    /// so.</summary>
-    public bool DistortsHeartbeats { get; init; }
-
     /// <summary>Whether it is the aftermath of an earlier incident.</summary>
     public bool IsRecovery { get; init; }
 

@@ -43,7 +43,8 @@ internal static class Causes
             VolumeAtRisk,
             VolumeOneLossLeft,
         ],
-        OfHeartbeats = [.. OfHosts, ServiceOffline],
+        // What clustermgr reports while it does not hear hosts that are running.
+        OfFigures = [NoAllocatableVolumes, NoVolumes, WritableSpaceCritical],
         OfRepair = [DiskBroken, AnotherDiskBroken, BrokenInTwoIdcs, VolumeAtRisk, VolumeOneLossLeft];
 
     private static readonly Message ServicesStay = Messages.NeverRestartServices,
@@ -54,12 +55,11 @@ internal static class Causes
         new(
             "exporter_cut_off",
             MemberCauses.FindPartitionedExporter,
-            [ClusterBlind, .. OfClients, .. OfRaft, .. OfHeartbeats]
+            [ClusterBlind, .. OfClients, .. OfRaft, .. OfHosts, ServiceOffline]
         )
         {
             Impact = Impact.None,
             ImpactText = Messages.TheExporterIsBlind,
-            DistortsHeartbeats = true,
             FixedWhen = Messages.FixedClustersAnswer,
         },
         new("cluster_silent", MemberCauses.FindRejectedSecret, [ClusterBlind, MemberAuthRefused])
@@ -71,7 +71,7 @@ internal static class Causes
         new(
             "cluster_silent",
             MemberCauses.FindUnresponsiveCluster,
-            [ClusterBlind, MemberAuthRefused, QuorumLost, .. OfClients, .. OfRaft, .. OfHeartbeats]
+            [ClusterBlind, MemberAuthRefused, QuorumLost, .. OfClients, .. OfRaft, .. OfHosts, ServiceOffline]
         )
         {
             Impact = Impact.ClientsSoon,
@@ -79,6 +79,11 @@ internal static class Causes
             Obstacles = [WriteObstacle.NoQuorum, WriteObstacle.Canary],
             Never = ServicesStay,
             FixedWhen = Messages.FixedMembersAnswer,
+        },
+        new("member_slow", MemberCauses.FindSlow, [SlowProcess, NoLeader, MemberDown])
+        {
+            Impact = Impact.LessRedundancy,
+            FixedWhen = Messages.FixedFast,
         },
         new("election", MemberCauses.FindElection, OfRaft)
         {
@@ -98,7 +103,8 @@ internal static class Causes
                 StaleData,
                 .. OfClients,
                 .. OfRaft,
-                .. OfHeartbeats,
+                .. OfFigures,
+                VolumeAtRisk,
             ]
         )
         {
@@ -110,32 +116,29 @@ internal static class Causes
         new(
             "member_hangs",
             MemberCauses.FindHanging,
-            [MemberHangs, HeartbeatsWait, ProxiesDown, .. OfClients, .. OfRaft, .. OfHeartbeats]
+            [MemberHangs, HeartbeatsWait, .. OfClients, .. OfRaft, .. OfFigures]
         )
         {
             Impact = Impact.ClientsSoon,
             Obstacles = [WriteObstacle.Hangs, WriteObstacle.Canary],
-            DistortsHeartbeats = true,
             Never = Messages.NeverTouchHealthyBlobnodes,
             FixedWhen = ClientsWrite,
         },
         new(
             "member_vanished",
             analysis => MemberCauses.FindUnreachable(analysis, blocksHeartbeats: true),
-            [HeartbeatsWait, .. OfClients, .. OfRaft, .. OfHeartbeats]
+            [HeartbeatsWait, .. OfClients, .. OfRaft, .. OfFigures]
         )
         {
             Impact = Impact.LessRedundancy,
             Obstacles = [WriteObstacle.Vanished, WriteObstacle.Canary],
-            DistortsHeartbeats = true,
             Never = Messages.NeverTouchWaitingBlobnodes,
             FixedWhen = ClientsWrite,
         },
-        new("member_cut_off", MemberCauses.FindPartitioned, [.. OfClients, .. OfRaft, .. OfHeartbeats])
+        new("member_cut_off", MemberCauses.FindPartitioned, [.. OfClients, .. OfRaft, .. OfFigures])
         {
             Impact = Impact.ClientsSoon,
             Obstacles = [WriteObstacle.CutOff, WriteObstacle.Canary],
-            DistortsHeartbeats = true,
             Never = Messages.NeverRestartMemberOrBlobnode,
             FixedWhen = ClientsWrite,
         },
@@ -151,15 +154,18 @@ internal static class Causes
             Obstacles = [WriteObstacle.ReadOnly],
             FixedWhen = Messages.FixedNoneReadOnly,
         },
-        new("hosts_return", StorageCauses.FindReturningHosts, [SchedulerLeaderDown, .. OfClients, .. OfHeartbeats])
+        new("hosts_return", HostCauses.FindReturningHosts, [.. OfClients, .. OfFigures])
         {
             Impact = Impact.LessRedundancy,
             Obstacles = [WriteObstacle.Returning, WriteObstacle.Hosts, WriteObstacle.Volumes],
             IsRecovery = true,
-            DistortsHeartbeats = true,
             FixedWhen = Messages.FixedWrites,
         },
-        new("idc_down", StorageCauses.FindDeadIdcs, [ProxiesDown, SchedulerLeaderDown, .. OfClients, .. OfHeartbeats])
+        new(
+            "idc_down",
+            HostCauses.FindDeadIdcs,
+            [ProxiesDown, SchedulerLeaderDown, .. OfClients, .. OfHosts, ServiceOffline]
+        )
         {
             Impact = Impact.LessRedundancy,
             Obstacles =
@@ -173,7 +179,11 @@ internal static class Causes
             Never = Messages.NeverSetBrokenEarly,
             FixedWhen = Messages.FixedIdcHeartbeats,
         },
-        new("proxies_down", StorageCauses.FindIdcsWithoutProxy, [ProxiesDown, ServiceOffline, .. OfClients])
+        new(
+            "proxies_down",
+            HostCauses.FindIdcsWithoutProxy,
+            [ProxiesDown, ServiceOffline, ConnectionsBlocked, .. OfClients]
+        )
         {
             Impact = Impact.SomeClients,
             Obstacles = [WriteObstacle.Proxies, WriteObstacle.Canary],
@@ -185,12 +195,30 @@ internal static class Causes
             Never = Messages.NeverRestartWithoutKafka,
             FixedWhen = Messages.FixedDeletions,
         },
-        new("hosts_down", StorageCauses.FindExpiredHosts, [.. OfClients, .. OfHosts])
+        new("access_fails", StorageCauses.FindUnresponsiveAccess, OfClients)
+        {
+            Impact = Impact.SomeClients,
+            Obstacles = [WriteObstacle.Canary],
+            FixedWhen = Messages.FixedCanary,
+        },
+        new("connections_blocked", HostCauses.FindBlockedHosts, [ConnectionsBlocked, .. OfClients])
+        {
+            Impact = Impact.LessRedundancy,
+            Obstacles = [WriteObstacle.Canary],
+            FixedWhen = Messages.FixedCanary,
+        },
+        new("hosts_down", HostCauses.FindFailedBlobnodes, [.. OfClients, .. OfHosts])
         {
             Impact = Impact.LessRedundancy,
             Obstacles = [WriteObstacle.Hosts, WriteObstacle.Volumes, WriteObstacle.CodeModes, WriteObstacle.Canary],
             Never = Messages.NeverSetBrokenEarly,
             FixedWhen = Messages.FixedHeartbeats,
+        },
+        new("disk_lost", HostCauses.FindLostDisks, [.. OfClients, .. OfHosts])
+        {
+            Impact = Impact.LessRedundancy,
+            Obstacles = [WriteObstacle.Hosts, WriteObstacle.Volumes],
+            FixedWhen = Messages.FixedDiskLoaded,
         },
         new(
             "too_few_disks",
@@ -233,7 +261,13 @@ internal static class Causes
             ],
             FixedWhen = Messages.FixedWrites,
         },
-        new("access_fails", StorageCauses.FindFailingAccess, OfClients)
+        new("hosts_slow", HostCauses.FindSlowHosts, [SlowProcess, .. OfClients])
+        {
+            Impact = Impact.LessRedundancy,
+            Obstacles = [WriteObstacle.Canary],
+            FixedWhen = Messages.FixedFast,
+        },
+        new("cause_unknown", StorageCauses.FindUnexplained, OfClients)
         {
             Impact = Impact.SomeClients,
             Obstacles = [WriteObstacle.Canary],
@@ -292,7 +326,7 @@ internal static class Causes
             Never = Messages.NeverPullBeforeRepaired,
             FixedWhen = Messages.FixedRepaired,
         },
-        new("service_down", StorageCauses.FindOfflineServices, [ServiceOffline])
+        new("service_down", HostCauses.FindOfflineServices, [ServiceOffline])
         {
             Impact = Impact.LessRedundancy,
             FixedWhen = Messages.FixedLive,

@@ -64,18 +64,14 @@ internal static partial class IncidentFinder
         var (impact, impactText) = DescribeImpact(clients.Writes, clients.Reads);
         if (explained.Exists(one => one.Kind == ConditionKind.VolumeAtRisk))
         {
-            (impact, impactText) = (
-                Impact.DataAtRisk,
-                cause.DistortsHeartbeats ? Messages.DataMayBeAtRisk : Messages.NextLossLosesData
-            );
+            (impact, impactText) = (Impact.DataAtRisk, Messages.NextLossLosesData);
         }
         if (impact >= Impact.ClientsSoon)
         {
             // An earlier cause may have been blamed for all clients. Those without a proxy are hurt by this one too.
-            (impact, impactText) =
-                !cause.DistortsHeartbeats && explained.Exists(one => one.Kind == ConditionKind.ProxiesDown)
-                    ? DescribeImpact(analysis.Reads, analysis.Reads)
-                    : (cause.Impact, cause.ImpactText);
+            (impact, impactText) = explained.Exists(one => one.Kind == ConditionKind.ProxiesDown)
+                ? DescribeImpact(analysis.Reads, analysis.Reads)
+                : (cause.Impact, cause.ImpactText);
         }
         return new(
             cause.Name,

@@ -91,6 +91,21 @@ internal static class MemberCauses
             _ => Messages.FewMembersAnswer(up, all),
         };
 
+    /// <summary>While one of its polls times out, a slow member looks down, and a slow leader looks lost.</summary>
+    public static IEnumerable<Fault> FindSlow(ClusterAnalysis analysis) =>
+        analysis
+            .Snapshot.Members.Where(member => member.IsSlow)
+            .Select(member => new Fault(
+                Messages.IsSlow(member.Name),
+                new RemediationStep(RemediationAction.CheckLoad, member.Name)
+            )
+            {
+                Members = [member.Name],
+                CanCause = condition =>
+                    condition.Subject.Member.Length > 0
+                    || (condition.Kind == ConditionKind.NoLeader && member.NodeId == analysis.NamedLeader),
+            });
+
     public static IEnumerable<Fault> FindHanging(ClusterAnalysis analysis) =>
         FindUnresponsive(analysis, Unresponsiveness.Hangs)
             .Select(member =>
@@ -186,12 +201,13 @@ internal static class MemberCauses
         {
             Members = [member.Name],
             CanCause = condition =>
-                condition.Subject.Peer.Length > 0
-                    // One that never answered may be any peer that no other member is.
-                    ? member.NodeId is { } id
+                condition.Subject.Peer.Length == 0
+                // One that never answered may be any peer that no other member is.
+                || (
+                    member.NodeId is { } id
                         ? condition.Subject.Peer == $"{id}"
                         : !analysis.Snapshot.Members.Any(other => condition.Subject.Peer == $"{other.NodeId}")
-                    : StorageCauses.CanFollowFromHeartbeats(analysis, condition),
+                ),
         };
 
     private static IEnumerable<MemberRecord> FindUnresponsive(ClusterAnalysis analysis, Unresponsiveness silence) =>

@@ -46,6 +46,25 @@ public enum RemediationAction
 
     /// <summary>Set the disks of a host broken.</summary>
     GiveUpHost,
+    RestartBlobnode,
+    RestartProxy,
+
+    /// <summary>The host of a blobnode, proxy or scheduler is unreachable.</summary>
+    PowerHost,
+
+    /// <summary>It sends heartbeats, and accepts no connections.</summary>
+    ConnectHost,
+
+    /// <summary>It runs, and its heartbeats do not arrive.</summary>
+    ConnectClustermgr,
+    CheckLoad,
+    MountDisks,
+
+    /// <summary>Set a lost disk broken.</summary>
+    GiveUpDisk,
+
+    /// <summary>No cause is known: follow the runbook.</summary>
+    FindCause,
 }
 
 /// <summary>One step, as a value: a machine can follow it.</summary>
@@ -67,11 +86,20 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
                 or RemediationAction.AddDisks
                 or RemediationAction.AddHost
                 or RemediationAction.FreeSpace
-                or RemediationAction.GiveUpHost;
+                or RemediationAction.GiveUpHost
+                or RemediationAction.PowerHost
+                or RemediationAction.ConnectHost
+                or RemediationAction.ConnectClustermgr
+                or RemediationAction.MountDisks;
+
+    /// <summary>Whether it is needed only if the step before it fails.</summary>
+    public bool IsFallback { get; init; }
 
     /// <summary>Whether it is for later, or only if the steps before it fail: the first words of an alert leave it
     /// out.</summary>
-    public bool CanWait => Action is RemediationAction.FollowRepair or RemediationAction.GiveUpHost;
+    public bool CanWait =>
+        IsFallback
+        || Action is RemediationAction.FollowRepair or RemediationAction.GiveUpHost or RemediationAction.GiveUpDisk;
 
     /// <summary>What <see cref="RemediationAction.Wait"/> waits for.</summary>
     private Message? Reason { get; init; }
@@ -106,9 +134,12 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
             RemediationAction.StartBlobnodes when Targets.Length == 1 => Messages.StartBlobnode(Names),
             RemediationAction.StartBlobnodes => Messages.StartBlobnodes(Names),
             RemediationAction.StartProxy => Messages.StartProxy(Names),
+
             RemediationAction.StartScheduler when Targets.IsEmpty => Messages.StartLeadingScheduler,
             RemediationAction.StartScheduler => Messages.StartScheduler(Names),
-            RemediationAction.RestartScheduler => Messages.RestartLeadingScheduler,
+            RemediationAction.RestartScheduler when Targets.IsEmpty => Messages.RestartLeadingScheduler,
+            RemediationAction.RestartScheduler => Messages.RestartScheduler(Names),
+            RemediationAction.StartKafka when IsFallback => Messages.StartKafkaIfNeeded,
             RemediationAction.StartKafka => Messages.StartKafka,
             RemediationAction.EnableSwitch => Messages.Enable(Names),
             RemediationAction.DisableSwitch => Messages.Disable(Names),
@@ -120,6 +151,15 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
             RemediationAction.OpenDisks => Messages.OpenDisks(Names),
             RemediationAction.FollowRepair => Messages.FollowRepair(Names),
             RemediationAction.GiveUpHost => Messages.GiveUpHost,
+            RemediationAction.RestartBlobnode => Messages.RestartBlobnode(Names),
+            RemediationAction.RestartProxy => Messages.RestartProxy(Names),
+            RemediationAction.PowerHost => Messages.PowerHost(Names),
+            RemediationAction.ConnectHost => Messages.ConnectHost(Names),
+            RemediationAction.ConnectClustermgr => Messages.ConnectClustermgr(Names),
+            RemediationAction.CheckLoad => Messages.CheckLoad(Names),
+            RemediationAction.MountDisks => Messages.MountDisks(Names),
+            RemediationAction.GiveUpDisk => Messages.GiveUpDisk(Names),
+            RemediationAction.FindCause => Messages.FindCause(Names),
         };
 #pragma warning restore CS8524
 }

@@ -94,22 +94,31 @@ internal static class RepairCauses
             ));
     }
 
-    public static IEnumerable<Fault> FindDeadScheduler(ClusterAnalysis analysis) =>
-        analysis.Holds(ConditionKind.SchedulerLeaderDown)
-            ?
-            [
-                new(
-                    Messages.SchedulerDown,
-                    [
-                        .. StorageCauses.StartKafkaFirst(analysis),
-                        new(RemediationAction.StartScheduler, [.. FindSchedulers(analysis.Snapshot)]),
-                    ]
-                )
-                {
-                    CanCause = condition => condition.Subject.Task is "" or ServiceRecord.Scheduler,
-                },
-            ]
-            : [];
+    public static IEnumerable<Fault> FindDeadScheduler(ClusterAnalysis analysis)
+    {
+        if (!analysis.Holds(ConditionKind.SchedulerLeaderDown))
+        {
+            return [];
+        }
+        var snapshot = analysis.Snapshot;
+        var isRunning = HostCauses.GetLeadingSchedulers(snapshot).Any(host => host.IsVerified);
+        var steps = HostCauses.Revive(
+            analysis,
+            HostCauses.GetLeadingSchedulers(snapshot).Union(snapshot.Hosts.GetOut(ServiceRecord.Scheduler))
+        );
+        return
+        [
+            new(
+                Messages.SchedulerDown,
+                !steps.IsEmpty
+                    ? steps
+                    : [new(isRunning ? RemediationAction.RestartScheduler : RemediationAction.StartScheduler)]
+            )
+            {
+                CanCause = condition => condition.Subject.Task is "" or ServiceRecord.Scheduler,
+            },
+        ];
+    }
 
     public static IEnumerable<Fault> FindWaitingDrops(ClusterAnalysis analysis) =>
         ProgressFacts
@@ -129,7 +138,12 @@ internal static class RepairCauses
             [
                 new(
                     Messages.RepairStalled,
-                    [.. StorageCauses.StartKafkaFirst(analysis), new(RemediationAction.RestartScheduler)]
+                    [
+                        .. analysis.Snapshot.IsKafkaAway is true
+                            ? (RemediationStep[])[new(RemediationAction.StartKafka)]
+                            : [],
+                        new(RemediationAction.RestartScheduler),
+                    ]
                 ),
             ]
             : [];
@@ -152,19 +166,13 @@ internal static class RepairCauses
         ];
     }
 
-    private static IEnumerable<string> FindSchedulers(ClusterSnapshot snapshot) =>
-        snapshot
-            .Services.Services.GetValueOrDefault(ServiceRecord.Scheduler)
-            ?.Offline.Select(instance => instance.Host.Split("://")[^1])
-        ?? [];
-
     private static Fault Of(ClusterSnapshot snapshot, string idc, Message what, RemediationAction action)
     {
         // Disks that are being dropped count as read-only too.
         ImmutableArray<string> closed =
         [
             .. (snapshot.HostChunks?.Hosts.Values ?? [])
-                .Where(host => host.Idc == idc && !snapshot.Services.ExpiredBlobnodes.Contains(host.Host))
+                .Where(host => host.Idc == idc && !snapshot.Hosts.UnusableBlobnodes.Contains(host.Host))
                 .SelectMany(host => host.Listed)
                 .Where(disk =>
                     disk is { IsReadonly: true, Free: > 0 } && !snapshot.Disks.Disks.Any(one => one.Disk.Id == disk.Id)

@@ -33,6 +33,9 @@ public sealed record CanaryHistory
 
     public DateTimeOffset? LastSuccess { get; private init; }
 
+    /// <summary>Of those that worked.</summary>
+    public Latency Latency { get; private init; }
+
     /// <summary>True once two of four failed, until four worked; null before either.</summary>
     public bool? IsFailing { get; private init; }
 
@@ -65,6 +68,7 @@ public sealed record CanaryHistory
         return new()
         {
             Recent = recent,
+            Latency = works ? Latency.Add(attempt.Took) : Latency,
             Last = attempt,
             LastSuccess = works ? attempt.At : LastSuccess,
             IsFailing = isFailing,
@@ -119,6 +123,9 @@ public sealed record CanaryRecord(string Access)
 
     /// <summary>Why it proves nothing of this cluster; "" if it does.</summary>
     public string Flaw { get; init; } = "";
+
+    /// <summary>Whether the access service itself refuses connections, or hangs.</summary>
+    public bool IsUnresponsive { get; init; }
 
     /// <summary>A path that its way to the access service does not let through; "" for none.</summary>
     public string RefusedPath { get; init; } = "";
@@ -182,6 +189,10 @@ public static class CanaryUpdates
                 }
         );
     }
+
+    /// <inheritdoc cref="CanaryRecord.IsUnresponsive"/>
+    public static ClusterSnapshot ApplyCanaryProcess(this ClusterSnapshot before, string access, bool isUnresponsive) =>
+        before.Update(access, canary => canary with { IsUnresponsive = isUnresponsive });
 
     /// <summary>Folds why the last write failed, when that is known later.</summary>
     public static ClusterSnapshot ApplyCanaryReason(

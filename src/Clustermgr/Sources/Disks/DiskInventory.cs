@@ -2,7 +2,7 @@ namespace Clustermgr.Sources.Disks;
 
 /// <summary>One registered disk of a blobnode.</summary>
 /// <param name="State">normal, readonly, or that of <see cref="DiskRecord"/>.</param>
-/// <param name="IsExpired">Its host is registered and not live.</param>
+/// <param name="IsExpired">It is lost, or its blobnode is out of service.</param>
 public sealed record ListedDisk(DiskReading Disk, DiskState State, bool IsExpired)
 {
     /// <summary>Whether it holds units that nobody moves.</summary>
@@ -19,11 +19,22 @@ public sealed record DiskInventory(ImmutableArray<ListedDisk> Disks, HostChunks 
     /// <summary>False if there may be more disks that are broken, repaired or dropped.</summary>
     public bool IsComplete { get; init; } = true;
 
+    /// <summary>Whether a disk is lost, or its blobnode is or may be out of service.</summary>
+    public static Func<DiskReading, bool> CreateOutCheck(ClusterSnapshot snapshot)
+    {
+        var hosts = snapshot.Hosts.UnusableBlobnodes.Union(
+            snapshot.Hosts.Get(Liveness.Unknown).Select(host => host.Url)
+        );
+        var lost = snapshot.GetLostDisks().Select(one => one.Disk.Id).ToHashSet();
+        return disk => hosts.Contains(disk.Host) || lost.Contains(disk.Id);
+    }
+
     /// <param name="normal">Disks that are in no list of the snapshot, except for those that are being dropped.</param>
     public static DiskInventory Create(ClusterSnapshot snapshot, IEnumerable<DiskReading> normal, HostChunks hosts)
     {
+        var isOut = CreateOutCheck(snapshot);
         var others = snapshot.Disks.Disks.ToDictionary(record => record.Disk.Id);
-        var silent = snapshot.Services.ExpiredBlobnodes;
+
         return new(
             [
                 .. normal
@@ -34,7 +45,7 @@ public sealed record DiskInventory(ImmutableArray<ListedDisk> Disks, HostChunks 
                         others.TryGetValue(disk.Id, out var record) ? record.State
                             : disk.Readonly ? DiskState.Readonly
                             : DiskState.Normal,
-                        silent.Contains(disk.Host)
+                        isOut(disk)
                     )),
             ],
             hosts

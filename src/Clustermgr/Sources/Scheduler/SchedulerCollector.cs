@@ -34,6 +34,20 @@ public sealed class SchedulerCollector(
         .Where(task => task.Errors is not null)
         .ToDictionary(task => task.Task, task => task.Errors!.Value, StringComparer.Ordinal);
 
+    /// <summary>Called with each scheduler that answers in time.</summary>
+    public Action<Uri>? OnAnswer { get; init; }
+
+    /// <summary>Whether a scheduler has failed or returned since the last round.</summary>
+    public bool HasAnyChanged => !_hosts.IsEmpty && !_offline.SetEquals(Offline);
+
+    private IEnumerable<string> Offline =>
+        state
+            .Snapshot.Hosts.Unhealthy.Where(host =>
+                host.Service == ServiceRecord.Scheduler
+                && (host.Liveness.IsOut || host.Liveness == Liveness.NotAccepting)
+            )
+            .Select(host => host.Url);
+
     /// <summary>Runs one round; does nothing while it waits after failures.</summary>
     /// <returns>False when no host is known.</returns>
     public async Task<bool> CollectAsync(CancellationToken ct)
@@ -47,10 +61,9 @@ public sealed class SchedulerCollector(
             }
             return false;
         }
-        var offline = state.Snapshot.Services.Services.GetValueOrDefault(ServiceRecord.Scheduler)?.OfflineHosts ?? [];
-        if (!hosts.SequenceEqual(_hosts) || !offline.SetEquals(_offline))
+        if (!hosts.SequenceEqual(_hosts) || HasAnyChanged)
         {
-            (_hosts, _offline) = (hosts, offline);
+            (_hosts, _offline) = (hosts, [.. Offline]);
             _failures = 0;
             _notBefore = default;
         }
@@ -183,7 +196,8 @@ public sealed class SchedulerCollector(
             return [];
         }
         var hosts = ImmutableArray.CreateBuilder<Uri>();
-        foreach (var host in registered.Hosts)
+        var asked = registered.Hosts.GroupBy(host => host.Idc).SelectMany(idc => idc.Take(Thresholds.MaxAskedHosts));
+        foreach (var host in registered.Hosts.Intersect(asked))
         {
             if (MemberUrl.ParseAddress(host.Host, out _) is not { } address)
             {
@@ -204,6 +218,10 @@ public sealed class SchedulerCollector(
     /// <summary>Reports a request, and gives its answer the steady time.</summary>
     private Answer<SchedulerReading> Complete(SchedulerClient client, Answer<SchedulerReading> answer)
     {
+        if (answer.Outcome == Outcome.Ok && answer.Took <= Latency.SlowAbove)
+        {
+            OnAnswer?.Invoke(client.Url);
+        }
         requestObserver?.Invoke(
             new CompletedRequest(
                 cluster.Name,

@@ -29,11 +29,6 @@ public sealed record SchedulerRecord
     /// <summary>Since when none answers; null while one does.</summary>
     public DateTimeOffset? SilentSince { get; private init; }
 
-    /// <summary>Whether one has answered, and none does now: it is no firewall that keeps them from
-    /// answering.</summary>
-    public bool HasFallenSilent =>
-        Host.Length > 0 && SilentSince is not null && Outcome is not (null or Analysis.Outcome.Auth);
-
     /// <summary>Null before the first answer and once it is stale.</summary>
     public SchedulerReading? Reading { get; init; }
 

@@ -7,7 +7,17 @@ internal sealed class SchedulerSource : Source
 
     public override IEnumerable<RepeatedRead> GetReads(ClusterCollector cluster, ExporterConfig config) =>
         cluster.Schedulers is { } schedulers
-            ? [new(config.SchedulerInterval, schedulers.CollectAsync, WhenListed(cluster, ServiceRecord.Scheduler))]
+            ?
+            [
+                new(
+                    config.SchedulerInterval,
+                    schedulers.CollectAsync,
+                    (isKnown, _) =>
+                        isKnown
+                            ? schedulers.HasAnyChanged
+                            : cluster.State.Snapshot.Services.Services.ContainsKey(ServiceRecord.Scheduler)
+                ),
+            ]
             : [];
 
     public override Task ReadOnceAsync(ClusterCollector cluster, CancellationToken ct) =>

@@ -27,10 +27,6 @@ public sealed record ServiceRecords
 
     public IEnumerable<string> GetOfflineHosts(ServiceCount row) => GetOffline(row).Select(instance => instance.Host);
 
-    /// <summary>URLs of the blobnodes that are registered and not live.</summary>
-    public ImmutableHashSet<string> ExpiredBlobnodes =>
-        Services.TryGetValue(ServiceRecord.Blobnode, out var blobnodes) ? blobnodes.OfflineHosts : [];
-
     /// <summary>URLs of the blobnodes that were silent a short while ago.</summary>
     public IReadOnlyCollection<string> GetReturnedBlobnodes(DateTimeOffset at) =>
         Services.TryGetValue(ServiceRecord.Blobnode, out var blobnodes)
@@ -91,8 +87,7 @@ public sealed record ServiceRecord(
                     .ToImmutableDictionary(StringComparer.Ordinal),
             };
 
-    /// <summary>Of schedulers and proxies, which are asked themselves: live ones first, at most
-    /// <see cref="Thresholds.MaxAskedHosts"/> in each IDC.</summary>
+    /// <summary>Of blobnodes, proxies and schedulers: all instances, live ones first.</summary>
     public ImmutableArray<ServiceHost> Hosts { get; init; } = [];
 
     /// <summary>Number of IDCs, hosts and texts left out or shortened because they exceed a limit.</summary>
@@ -131,7 +126,7 @@ public sealed record ServiceRecord(
             [.. offline.Take(Thresholds.MaxServiceRows)]
         )
         {
-            Hosts = service is not (Scheduler or Proxy)
+            Hosts = service is not (Scheduler or Proxy or Blobnode)
                 ? []
                 :
                 [
@@ -141,10 +136,8 @@ public sealed record ServiceRecord(
                         .Take(Thresholds.MaxIdcs)
                         .SelectMany(idc =>
                             idc.Select(one => new ServiceHost(one.Host, one.Idc, hosts.Contains(one.Host)))
-                                .OrderBy(one => !one.IsLive)
-                                .ThenBy(one => one.Host, StringComparer.Ordinal)
-                                .Take(Thresholds.MaxAskedHosts)
                         )
+                        .Take(Thresholds.MaxHosts)
                         .OrderBy(one => !one.IsLive)
                         .ThenBy(one => one.Host, StringComparer.Ordinal),
                 ],

@@ -28,39 +28,22 @@ internal sealed class ServiceSource : Source
         return stale.Count == 0 ? snapshot : snapshot.WithServices(services.RemoveRange(stale));
     }
 
-    /// <summary>The list of live blobnodes is older than the silence of disks, or than the end of a member that kept
-    /// their heartbeats, or a minute old while /stat counts fewer silent disks.</summary>
+    /// <summary>The heartbeats are older than the expiry of disks or the failure of clients, or they are not recent
+    /// and contradict a probe or /stat.</summary>
     private static bool AreHostsDue(ClusterAnalysis analysis) =>
         !IsQuorumInDoubt(analysis)
         && analysis.Snapshot.Services.Services.TryGetValue(ServiceRecord.Blobnode, out var blobnodes)
         && (
             analysis.AreBlobnodesOutdated
-            || blobnodes.ReadAt < analysis.Snapshot.HeartbeatsFlowSince
+            || (
+                analysis.Snapshot.Hosts.Unhealthy.Any(host =>
+                    host is { Liveness: Liveness.Running or Liveness.Unknown, ExpiredSince: not null }
+                )
+                && analysis.Snapshot.At - blobnodes.ReadAt >= RecheckInterval / 3
+            )
             || (
                 analysis.Leader?.Reading?.Blobnodes?.Idcs.Any(idc => idc.Offline > idc.Expired) is true
                 && analysis.Snapshot.At - blobnodes.ReadAt >= RecheckInterval
             )
         );
-}
-
-/// <summary>What the registered proxies answer themselves.</summary>
-internal sealed class ProxySource : Source
-{
-    public override bool NeedsServices => true;
-
-    public override IEnumerable<RepeatedRead> GetReads(ClusterCollector cluster, ExporterConfig config) =>
-        cluster.Proxies is { } proxies
-            ? [new(config.SchedulerInterval, proxies.CollectAsync, WhenListed(cluster, ServiceRecord.Proxy))]
-            : [];
-
-    public override Task ReadOnceAsync(ClusterCollector cluster, CancellationToken ct) =>
-        cluster.Proxies?.CollectAsync(ct) ?? Task.CompletedTask;
-
-    internal override ClusterSnapshot CarryOver(ClusterSnapshot known, ClusterSnapshot initial) =>
-        initial.Settings.SchedulerInterval > TimeSpan.Zero
-            ? known
-            : known with
-            {
-                Proxies = [.. known.Proxies.Select(proxy => proxy.WithoutAnswers())],
-            };
 }

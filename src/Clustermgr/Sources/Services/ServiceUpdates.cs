@@ -1,6 +1,6 @@
 namespace Clustermgr.Sources.Services;
 
-/// <summary>Folds the registered services, and what proxies answer themselves, into the snapshot.</summary>
+/// <summary>Folds the registered services into the snapshot.</summary>
 public static class ServiceUpdates
 {
     /// <summary>Drops the services that are no longer registered.</summary>
@@ -23,6 +23,13 @@ public static class ServiceUpdates
                 IsNoneRegistered = registered.IsEmpty,
             },
             ClusterId = clusterId ?? before.ClusterId,
+            // Clients miss the proxies also if they have unregistered.
+            Hosts = new(
+                before.Hosts.All.RemoveAll(host =>
+                    host.Service != ServiceRecord.Proxy && !registered.Contains(host.Service)
+                ),
+                before.Hosts.ListedAt
+            ),
         };
         var gone = before.Services.Services.Keys.Where(service => !registered.Contains(service));
         return before.WithServices(before.Services.Services.RemoveRange(gone));
@@ -31,47 +38,8 @@ public static class ServiceUpdates
     public static ClusterSnapshot Apply(this ClusterSnapshot before, string service, ServiceRecord record)
     {
         record = record.After(before.Services.Services.GetValueOrDefault(service));
-        var next = before.WithServices(before.Services.Services.SetItem(service, record)).WithCompleteDisks();
-        return service == ServiceRecord.Proxy ? next.ApplyListing(record) : next;
-    }
-
-    private static ClusterSnapshot ApplyListing(this ClusterSnapshot before, ServiceRecord proxies) =>
-        before with
-        {
-            Proxies =
-            [
-                .. proxies.Hosts.Select(listed =>
-                    (
-                        before.Proxies.FirstOrDefault(proxy => proxy.Host == listed.Host)
-                        ?? new(listed.Host, listed.Idc)
-                    ).WithListing(
-                        listed.Idc,
-                        listed.IsLive,
-                        UnresponsiveMembers.BlockHeartbeats(before),
-                        proxies.ReadAt
-                    )
-                ),
-            ],
-        };
-
-    /// <summary>Folds a round in which the proxies were asked themselves.</summary>
-    public static ClusterSnapshot ApplyProxies(
-        this ClusterSnapshot before,
-        Dictionary<string, Outcome> outcomes,
-        DateTimeOffset at
-    )
-    {
-        var isAnyHeard = outcomes.ContainsValue(Outcome.Ok) || before.Proxies.Any(proxy => proxy.HasAnswered);
-        return before with
-        {
-            At = at,
-            Proxies =
-            [
-                .. before.Proxies.Select(proxy =>
-                    outcomes.TryGetValue(proxy.Host, out var outcome) ? proxy.WithOutcome(outcome, isAnyHeard) : proxy
-                ),
-            ],
-        };
+        var next = before.WithServices(before.Services.Services.SetItem(service, record));
+        return (record.Hosts.IsEmpty ? next : next.ApplyListing(record)).WithCompleteDisks();
     }
 
     /// <summary>Forgets code modes that were disabled.</summary>

@@ -30,6 +30,9 @@ public sealed record MemberRecord
     /// once too many wait.</summary>
     public Unresponsiveness? Unresponsiveness { get; init; }
 
+    /// <summary>Of its answers to /stat.</summary>
+    public Latency Latency { get; init; }
+
     /// <summary>When its process last answered, if only with an error; null if it never did.</summary>
     public DateTimeOffset? RanAt { get; init; }
 
@@ -77,6 +80,9 @@ public sealed record MemberRecord
 
     /// <summary>Indexed by <see cref="Endpoint"/>.</summary>
     public required ImmutableArray<EndpointTally> Tallies { get; init; }
+
+    /// <summary>Whether it answers slowly, so that a poll times out now and then.</summary>
+    public bool IsSlow => Latency.IsSlow && ConsecutiveFailures < Thresholds.ReportAfterPolls;
 
     public bool Up => Outcome == Clustermgr.Analysis.Outcome.Ok;
 }

@@ -39,6 +39,16 @@ public static class StatUpdates
         ) with
         {
             Forwarded = forwarded,
+            Latency = answer.Outcome switch
+            {
+                // A single timeout was a slow answer.
+                Outcome.Ok when member is { Outcome: Outcome.Timeout, ConsecutiveFailures: 1 } => member
+                    .Latency.Add(TimeSpan.MaxValue)
+                    .Add(answer.Took),
+                Outcome.Ok => member.Latency.Add(answer.Took),
+                Outcome.Timeout => member.Latency,
+                _ => default,
+            },
             Unresponsiveness =
                 answer.Outcome != Outcome.Timeout ? answer.Unresponsiveness
                 : member.Unresponsiveness == Unresponsiveness.Hangs ? Unresponsiveness.Hangs
@@ -58,19 +68,18 @@ public static class StatUpdates
                 {
                     Members = before.Members.SetItem(index, now),
                 };
-        if (member.Unresponsiveness is not null && now.Unresponsiveness is null)
-        {
-            next = next with { HeartbeatsFlowSince = answer.At };
-        }
         next = next.CountRequest(index, Endpoint.Stat, answer.Outcome, answer.At, answer.Took)
             .WithoutForeignMembers()
-            .WithHighestTerm(before);
+            .WithHighestTerm(before)
+            .WithMemberFault(before);
+        // The state of these depends on members and on disks.
+        next = next.Hosts.Unhealthy.IsEmpty ? next : next.WithLiveness();
         if (Leadership.FindNamedLeaders(next) is { } claimed)
         {
             next = next with { LastNamedLeader = claimed.FirstOrDefault() };
         }
         return ReferenceEquals(Leadership.FindLeader(next), next.Members[index])
-            ? ApplyLeaderList(next, now.Reading!, answer.At)
+            ? ApplyLeaderList(next, next.Members[index].Reading!, answer.At)
             : next;
     }
 

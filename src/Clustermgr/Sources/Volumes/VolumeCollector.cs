@@ -9,7 +9,7 @@ public sealed class VolumeCollector(ClusterCollector cluster)
     /// <returns>False when the list did not end.</returns>
     public async Task<bool> CollectAsync(CancellationToken ct)
     {
-        var scanner = CreateScanner(!cluster.State.Snapshot.Services.ExpiredBlobnodes.IsEmpty, ScanShare.Gentle);
+        var scanner = CreateScanner(!cluster.State.Snapshot.Hosts.UnusableBlobnodes.IsEmpty, ScanShare.Gentle);
         if (await scanner.ScanAsync(null, ct) is not { } scan)
         {
             return false;
@@ -70,24 +70,24 @@ public sealed class VolumeCollector(ClusterCollector cluster)
         new(
             async (member, marker, ct) =>
             {
+                // Health scores count the disks of running hosts whose heartbeats a member loses.
+                var isDistorted =
+                    cluster.State.Snapshot.AreHeartbeatsDistorted(cluster.Clock.Now) && share == ScanShare.Gentle;
                 var answer = await cluster.AskAsync<VolumeBatch>(
                     member,
                     Endpoint.Volumes,
-                    client => client.ListVolumesAsync(marker, units, ct),
+                    client => client.ListVolumesAsync(marker, units || isDistorted, ct),
                     null
                 );
-                return units && answer.Value is { } batch
+                var snapshot = cluster.State.Snapshot;
+                var failed = snapshot
+                    .Disks.Disks.Where(disk => disk.State is DiskState.Broken or DiskState.Repairing)
+                    .Select(disk => disk.Disk.Id)
+                    .Concat(snapshot.GetLostDisks().Select(lost => lost.Disk.Id));
+                return (units || isDistorted) && answer.Value is { } batch
                     ? answer with
                     {
-                        Value = batch.CountMissing(
-                            cluster.State.Snapshot.Services.ExpiredBlobnodes,
-                            cluster
-                                .State.Snapshot.Disks.Disks.Where(disk =>
-                                    disk.State is DiskState.Broken or DiskState.Repairing
-                                )
-                                .Select(disk => disk.Disk.Id)
-                                .ToHashSet()
-                        ),
+                        Value = batch.CountMissing(snapshot.Hosts.UnusableBlobnodes, failed.ToHashSet(), !isDistorted),
                     }
                     : answer;
             },

@@ -35,7 +35,12 @@ public sealed record VolumeBatch(ImmutableArray<VolumeRow> Volumes, ulong Marker
     /// silent at once.</summary>
     /// <param name="silent">URLs of blobnodes.</param>
     /// <param name="notNormal">Ids of disks.</param>
-    public VolumeBatch CountMissing(IReadOnlySet<string> silent, IReadOnlySet<ulong> notNormal) =>
+    /// <param name="trustsScores">False to count nothing but these.</param>
+    public VolumeBatch CountMissing(
+        IReadOnlySet<string> silent,
+        IReadOnlySet<ulong> notNormal,
+        bool trustsScores = true
+    ) =>
         this with
         {
             Volumes =
@@ -44,7 +49,7 @@ public sealed record VolumeBatch(ImmutableArray<VolumeRow> Volumes, ulong Marker
                     volume with
                     {
                         Missing = Math.Max(
-                            volume.Missing,
+                            trustsScores ? volume.Missing : 0,
                             volume.Units.Count(unit => silent.Contains(unit.Host) || notNormal.Contains(unit.DiskId))
                         ),
                     }

@@ -39,6 +39,7 @@ internal static class ConfigCheck
                 + $"disks every {DurationText.Format(config.DiskInterval)}, "
                 + $"services every {DurationText.Format(config.ServiceInterval)}"
                 + Every("the scheduler", config.SchedulerInterval)
+                + Every("blobnodes", config.ProbeInterval)
                 + Every("all volumes", config.VolumeScanInterval)
         );
         // The process that will serve may have another limit.

@@ -101,7 +101,7 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
                 // Disks are often read-only before maintenance; their units cannot be written already.
                 .. await collector.NormalDisks.ListReadonlyDisksAsync(gone, ct),
             ],
-            snapshot.Services.ExpiredBlobnodes
+            snapshot.Hosts.UnusableBlobnodes
         );
 
         IEnumerable<string> FindBlobnodes(string asked) =>

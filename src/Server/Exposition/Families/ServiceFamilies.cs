@@ -28,5 +28,43 @@ internal static class ServiceFamilies
             analysis => analysis.Snapshot.Services.Services.Values.SelectMany(service => service.Offline),
             (lines, instance) => lines.Add(true, instance.Service, instance.Idc, instance.Host)
         ),
+        Each(
+            "clustermgr_hosts",
+            "service idc state",
+            "Registered blobnodes, proxies and schedulers by their state, from heartbeat and probe.",
+            "state: healthy, running, disconnected, down, hung, host_down, not_accepting, disk_lost, slow, unverified, "
+                + "unknown or retired; see alerting.md. Absent while 0, except for healthy.",
+            analysis => analysis.Snapshot.Hosts.All.GroupBy(host => (host.Service, host.Idc)),
+            (lines, hosts) =>
+            {
+                var (service, idc) = hosts.Key;
+                lines.Add(
+                    hosts.Count(host => host.Liveness == Liveness.Healthy),
+                    service,
+                    idc,
+                    LabelNames.ToLabel(Liveness.Healthy)
+                );
+                foreach (
+                    var (state, count) in hosts
+                        .Where(host => host.Liveness != Liveness.Healthy)
+                        .CountBy(host => host.Liveness)
+                )
+                {
+                    lines.Add(count, service, idc, LabelNames.ToLabel(state));
+                }
+            }
+        ),
+        Each(
+            "clustermgr_host_state_info",
+            "service idc host state",
+            "Each blobnode, proxy and scheduler that is not healthy, at most 64 per service.",
+            "Absent for the states healthy, unknown and retired.",
+            analysis =>
+                analysis
+                    .Snapshot.Hosts.Unhealthy.Where(host => host.Liveness is not (Liveness.Unknown or Liveness.Retired))
+                    .GroupBy(host => host.Service)
+                    .SelectMany(hosts => hosts.Take(Thresholds.MaxServiceRows)),
+            (lines, host) => lines.Add(true, host.Service, host.Idc, host.Url, LabelNames.ToLabel(host.Liveness))
+        ),
     ];
 }

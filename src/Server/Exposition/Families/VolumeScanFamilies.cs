@@ -138,7 +138,7 @@ internal static class VolumeScanFamilies
         analysis.Snapshot.VolumeScan?.Counts.AsEnumerable() ?? [];
 
     private static IEnumerable<IdcReserve> GetReserves(ClusterAnalysis analysis) =>
-        analysis.Snapshot.HostChunks?.GetReserves(analysis.Snapshot.Services.ExpiredBlobnodes) ?? [];
+        analysis.Snapshot.HostChunks?.GetReserves(analysis.Snapshot.Hosts.UnusableBlobnodes) ?? [];
 
     /// <param name="left">How many units may still be lost, by the number of missing ones.</param>
     private static void WriteTolerance(

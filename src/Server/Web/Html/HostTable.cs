@@ -13,18 +13,24 @@ internal static class HostTable
             var none = snapshot.HostChunks is null ? "Not known yet." : "No blobnode is registered.";
             return Markup.From($"""<p class="none" data-key="list">{none}</p>""");
         }
-        var hosts = chunks.Hosts.Values.OrderByDescending(GetShare).ThenBy(host => host.Host, StringComparer.Ordinal);
+        var unhealthy = snapshot.Hosts.Unhealthy.Select(host => host.Url).ToHashSet();
+        var hosts = chunks
+            .Hosts.Values.OrderByDescending(host => unhealthy.Contains(host.Host))
+            .ThenByDescending(GetShare)
+            .ThenBy(host => host.Host, StringComparer.Ordinal);
         var caption =
             chunks.Hosts.Count > MaxHosts
                 ? Message.Verbatim(
                     $"The {MaxHosts} fullest of {HtmlText.Count(chunks.Hosts.Count)} hosts; disk list shows all"
                 )
                 : Messages.HostsCaption;
+        var updated = Messages.Updated(TimeText.Ago(snapshot.ToWallClock(chunks.At)));
         var disks = chunks.Hosts.TryGetValue(chosen, out var one) ? Disks(one) : null;
         ImmutableArray<ReportColumn> columns =
         [
             ReportColumn.From(Messages.Host),
             new("IDC"),
+            ReportColumn.From(Messages.State),
             .. Columns,
             ReportColumn.From(Messages.WritableDisks, isNumeric: true),
         ];
@@ -38,7 +44,7 @@ internal static class HostTable
                     columns,
                     [.. hosts.Take(MaxHosts).Select(host => Row(snapshot, host))]
                 )
-            )}{disks}<p class="none">{Messages.Updated(TimeText.Ago(snapshot.ToWallClock(chunks.At)))}</p></div>
+            )}{disks}{RenderUnverified(snapshot)}<p class="none">{updated}</p></div>
             """
         );
     }
@@ -61,10 +67,27 @@ internal static class HostTable
                     ),
                 },
                 ReportCell.From(host.Idc),
+                State(snapshot.Hosts.Find(host.Host)?.Liveness),
                 .. Cells(host.Used, host.Free),
                 ReportCell.Count<int>(host.Disks),
             ]
         );
+
+    private static ReportCell State(Liveness? liveness) =>
+        liveness is { } known
+            ? ReportCell.From(Message.Verbatim(LabelNames.ToLabel(known)), isOdd: known != Liveness.Healthy)
+            : ReportCell.Unknown;
+
+    /// <summary>Not those that wait for their first probe.</summary>
+    private static Markup? RenderUnverified(ClusterSnapshot snapshot) =>
+        snapshot.Hosts.All.Count(host =>
+            host is { IsBlobnode: true, IsVerified: false }
+            && (host.Probes.Verdict is not null || !snapshot.Settings.Probes)
+        )
+            is > 0
+                and var count
+            ? Markup.From($"""<p class="none" data-key="unverified">{Messages.HostsUnverified(count)}</p>""")
+            : null;
 
     private static string Link(string cluster, string host) =>
         $"?cluster={Uri.EscapeDataString(cluster)}&host={Uri.EscapeDataString(host)}#hosts";

@@ -27,6 +27,7 @@ internal static class TaskReports
                 ReportColumn.From(Messages.Online),
                 ReportColumn.From(Messages.Offline),
                 ReportColumn.From(Messages.HostsOffline),
+                ReportColumn.From(Messages.ProcessStates),
             ],
             [
                 .. snapshot
@@ -91,6 +92,16 @@ internal static class TaskReports
                 {
                     Html = Markup.Join(hosts.Select(host => Markup.From($"<code>{host}</code>")), ", "),
                 },
+                ReportCell.From(
+                    string.Join(
+                        ", ",
+                        snapshot
+                            .Hosts.All.Where(host => host.Service == service)
+                            .CountBy(host => host.Liveness)
+                            .OrderBy(state => state.Key)
+                            .Select(state => $"{state.Value} {LabelNames.ToLabel(state.Key)}")
+                    )
+                ),
             ]
         );
     }

@@ -1,0 +1,207 @@
+namespace Clustermgr.Analysis.Incidents;
+
+/// <summary>What is broken about blobnodes, proxies and schedulers, by their <see cref="Liveness"/>.</summary>
+internal static class HostCauses
+{
+    /// <summary>Where one of several blobnodes works, or there is one alone, it is hosts that are down.</summary>
+    public static IEnumerable<Fault> FindDeadIdcs(ClusterAnalysis analysis)
+    {
+        var snapshot = analysis.Snapshot;
+        if (GetDeadIdcs(snapshot) is not { IsEmpty: false } dead)
+        {
+            return [];
+        }
+        var hosts = snapshot.Hosts.Unhealthy.Where(host => dead.Contains(host.Idc) && host.Liveness.IsOut).ToList();
+        // Hosts that refuse connections have power and network.
+        var isDark = hosts.Exists(host =>
+            host is { IsBlobnode: true, Liveness: Liveness.HostDown or Liveness.Unverified }
+        );
+        return
+        [
+            new(
+                Messages.IdcExpired(string.Join(" and ", dead)),
+                isDark
+                    ?
+                    [
+                        new(RemediationAction.RestoreIdc, dead),
+                        .. Revive(analysis, hosts.Select(host => host with { Liveness = Liveness.Down })),
+                    ]
+                    : Revive(analysis, hosts)
+            )
+            {
+                Idcs = dead,
+                CanCause = condition =>
+                    condition.Kind != ConditionKind.SchedulerLeaderDown
+                    || GetLeadingSchedulers(snapshot).All(one => dead.Contains(one.Idc)),
+            },
+        ];
+    }
+
+    public static IEnumerable<Fault> FindIdcsWithoutProxy(ClusterAnalysis analysis) =>
+        analysis
+            .FindHolding(ConditionKind.ProxiesDown)
+            .Select(found =>
+            {
+                var proxies = analysis.Snapshot.Hosts.Proxies.Where(proxy => proxy.Idc == found.Subject.Idc).ToList();
+                return new Fault(
+                    proxies is [{ Liveness: Liveness.Hung or Liveness.NotAccepting }]
+                        ? Describe(proxies)
+                        : Messages.ProxiesDown(found.Subject.Idc),
+                    Revive(analysis, proxies)
+                )
+                {
+                    Idcs = [found.Subject.Idc],
+                    CanCause = condition =>
+                        condition.Subject.Task is "" or ServiceRecord.Proxy
+                        && (
+                            condition.Kind != ConditionKind.ConnectionsBlocked
+                            || !analysis.Snapshot.Hosts.Get(Liveness.NotAccepting).Except(proxies).Any()
+                        ),
+                };
+            });
+
+    public static IEnumerable<Fault> FindOfflineServices(ClusterAnalysis analysis) =>
+        analysis
+            .Snapshot.Hosts.Unhealthy.Where(host => !host.IsBlobnode && host.Liveness.IsOut)
+            .GroupBy(host => host.Idc, StringComparer.Ordinal)
+            .SelectMany(idc => Of(analysis, [.. idc]));
+
+    public static IEnumerable<Fault> FindFailedBlobnodes(ClusterAnalysis analysis)
+    {
+        var dead = GetDeadIdcs(analysis.Snapshot);
+        var hosts = analysis
+            .Snapshot.Hosts.GetOut(ServiceRecord.Blobnode)
+            .Where(host => !dead.Contains(host.Idc))
+            .ToList();
+        var gone = hosts.FindAll(host => host.Liveness is not (Liveness.Hung or Liveness.Disconnected));
+        return Of(analysis, hosts)
+            .Select(fault =>
+                fault with
+                {
+                    Remediation = [.. fault.Remediation, .. Step(RemediationAction.GiveUpHost, gone)],
+                    CanCause = condition => condition.Subject.Task is "" or ServiceRecord.Blobnode,
+                }
+            );
+    }
+
+    public static IEnumerable<Fault> FindBlockedHosts(ClusterAnalysis analysis) =>
+        analysis.Holds(ConditionKind.ConnectionsBlocked)
+            ? Of(analysis, [.. analysis.Snapshot.Hosts.Get(Liveness.NotAccepting)])
+            : [];
+
+    public static IEnumerable<Fault> FindSlowHosts(ClusterAnalysis analysis) =>
+        Of(analysis, [.. analysis.Snapshot.Hosts.Get(Liveness.Slow)])
+            .Select(fault => fault with { CanCause = condition => condition.Subject.Member.Length == 0 });
+
+    public static IEnumerable<Fault> FindLostDisks(ClusterAnalysis analysis) =>
+        analysis
+            .Snapshot.GetLostDisks()
+            .GroupBy(lost => lost.Host.Idc, StringComparer.Ordinal)
+            .Select(idc =>
+            {
+                var (host, disk) = idc.First();
+                return new Fault(
+                    Messages.DiskLost(disk.Id, disk.Path, host.Name),
+                    new RemediationStep(
+                        RemediationAction.MountDisks,
+                        [.. idc.Select(lost => $"{lost.Host.Name}:{lost.Disk.Path}")]
+                    ),
+                    new RemediationStep(RemediationAction.GiveUpDisk, [.. idc.Select(lost => $"{lost.Disk.Id}")])
+                )
+                {
+                    Idcs = [idc.Key],
+                    CanCause = condition => condition.Subject.Task is "" or ServiceRecord.Blobnode,
+                };
+            });
+
+    /// <summary>Members compute their space every five minutes. Until then they turn clients away.</summary>
+    public static IEnumerable<Fault> FindReturningHosts(ClusterAnalysis analysis) =>
+        analysis.Writes?.Obstacle == WriteObstacle.Returning
+            ? [new(Messages.HostsRecovering, RemediationStep.Wait(Messages.WaitForRefresh))]
+            : [];
+
+    /// <summary>The one that leads is known once it has answered; until then, those that have failed.</summary>
+    public static IEnumerable<HostRecord> GetLeadingSchedulers(ClusterSnapshot snapshot) =>
+        snapshot.Scheduler is { Host: not "", IsForwarded: false } known
+            ? snapshot.Hosts.All.Where(host => host.Url == known.Host)
+            : snapshot.Hosts.GetOut(ServiceRecord.Scheduler);
+
+    /// <summary>What brings each of them back, by its state.</summary>
+    public static ImmutableArray<RemediationStep> Revive(ClusterAnalysis analysis, IEnumerable<HostRecord> hosts)
+    {
+        var steps = hosts
+            .GroupBy(GetAction)
+            .Where(same => same.Key is not null)
+            .SelectMany(same => Step(same.Key!.Value, [.. same]))
+            .ToList();
+        var needsKafka = steps.Exists(step =>
+            step.Action
+                is RemediationAction.StartProxy
+                    or RemediationAction.StartScheduler
+                    or RemediationAction.RestartProxy
+                    or RemediationAction.RestartScheduler
+        );
+        return !needsKafka ? [.. steps]
+            : analysis.Snapshot.IsKafkaAway is true ? [new(RemediationAction.StartKafka), .. steps]
+            // Without a proxy, nothing shows whether Kafka runs.
+            : [.. steps, new(RemediationAction.StartKafka) { IsFallback = true }];
+    }
+
+    private static RemediationAction? GetAction(HostRecord host) =>
+        (host.Liveness, host.Service) switch
+        {
+            (Liveness.Down or Liveness.Unverified, ServiceRecord.Blobnode) => RemediationAction.StartBlobnodes,
+            (Liveness.Down or Liveness.Unverified, ServiceRecord.Proxy) => RemediationAction.StartProxy,
+            (Liveness.Down or Liveness.Unverified, _) => RemediationAction.StartScheduler,
+            (Liveness.Hung, ServiceRecord.Blobnode) => RemediationAction.RestartBlobnode,
+            (Liveness.Hung, ServiceRecord.Proxy) => RemediationAction.RestartProxy,
+            (Liveness.Hung, _) => RemediationAction.RestartScheduler,
+            (Liveness.HostDown, _) => RemediationAction.PowerHost,
+            (Liveness.NotAccepting, _) => RemediationAction.ConnectHost,
+            (Liveness.Disconnected, _) => RemediationAction.ConnectClustermgr,
+            (Liveness.Slow, _) => RemediationAction.CheckLoad,
+            _ => null,
+        };
+
+    private static ImmutableArray<string> GetDeadIdcs(ClusterSnapshot snapshot)
+    {
+        var idcs = snapshot
+            .Hosts.All.Where(host => host.IsBlobnode && host.Liveness != Liveness.Retired)
+            .GroupBy(host => host.Idc, StringComparer.Ordinal)
+            .ToList();
+        var dead = idcs.FindAll(idc => idc.All(host => host.Liveness.IsOut));
+        return dead.Count == idcs.Count
+            ? []
+            : [.. dead.Where(idc => idc.Count() > 1).Select(idc => idc.Key).Order(StringComparer.Ordinal)];
+    }
+
+    private static IEnumerable<Fault> Of(ClusterAnalysis analysis, List<HostRecord> hosts) =>
+        hosts.Count == 0
+            ? []
+            :
+            [
+                new(Describe(hosts), Revive(analysis, hosts))
+                {
+                    Idcs = [.. hosts.Select(host => host.Idc).Distinct(StringComparer.Ordinal)],
+                },
+            ];
+
+    private static IEnumerable<RemediationStep> Step(RemediationAction action, List<HostRecord> hosts) =>
+        hosts.Count == 0 ? [] : [new(action, [.. hosts.Select(host => host.Name)])];
+
+    private static Message Describe(List<HostRecord> hosts)
+    {
+        var name = $"{hosts[0].Service} {hosts[0].Name}";
+        var first = hosts[0].Liveness switch
+        {
+            Liveness.Down => Messages.IsDown(name),
+            Liveness.Hung => Messages.Hangs(name),
+            Liveness.HostDown => Messages.IsUnreachable(name),
+            Liveness.NotAccepting => Messages.AcceptsNoConnections(name),
+            Liveness.Disconnected => Messages.SendsNoHeartbeat(name),
+            Liveness.Slow => Messages.IsSlow(name),
+            _ => Messages.ExpiredUnverified(name),
+        };
+        return hosts.Count == 1 ? first : Messages.AndOthers(first, hosts.Count - 1);
+    }
+}

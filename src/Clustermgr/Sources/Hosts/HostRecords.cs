@@ -1,0 +1,123 @@
+namespace Clustermgr.Sources.Hosts;
+
+/// <summary>What the probes of one process have shown.</summary>
+public sealed record ProbeHistory
+{
+    public static readonly ProbeHistory None = new();
+
+    /// <summary>Of the last probe; null before the first.</summary>
+    public ProbeOutcome? Last { get; private init; }
+
+    /// <summary>Two failures in a row decide; one answer does.</summary>
+    public ProbeOutcome? Verdict { get; private init; }
+
+    /// <summary>Since when the verdict has been an answer, or has been a failure.</summary>
+    public DateTimeOffset Since { get; private init; }
+
+    public bool HasAnswered { get; private init; }
+
+    public Latency Latency { get; private init; }
+
+    /// <summary>Normal disks of a blobnode that it has not loaded.</summary>
+    public ImmutableArray<DiskChunks> MissingDisks { get; private init; } = [];
+
+    /// <summary>Whether the next probe decides.</summary>
+    public bool IsUndecided => Last is not (null or ProbeOutcome.Answers) && Verdict is null or ProbeOutcome.Answers;
+
+    /// <param name="expected">The disks that clustermgr listed as normal before the probe was sent.</param>
+    public ProbeHistory Add(ProbeResult result, ImmutableArray<DiskChunks> expected, DateTimeOffset at)
+    {
+        if (result.Outcome == ProbeOutcome.Answers)
+        {
+            var missing = expected.RemoveAll(disk => result.Disks?.Contains(disk.Id) is not false);
+            return new()
+            {
+                Last = result.Outcome,
+                Verdict = result.Outcome,
+                Since = Verdict == ProbeOutcome.Answers ? Since : at,
+                HasAnswered = true,
+                Latency = Latency.Add(result.Took),
+                MissingDisks = missing.SequenceEqual(MissingDisks) ? MissingDisks : missing,
+            };
+        }
+        if (Last is null or ProbeOutcome.Answers)
+        {
+            return this with { Last = result.Outcome };
+        }
+        // A hung process stops accepting connections once its backlog is full.
+        var isStillHung = Verdict == ProbeOutcome.Hung && result.Outcome == ProbeOutcome.Unreachable;
+        return this with
+        {
+            Last = result.Outcome,
+            Verdict = isStillHung ? ProbeOutcome.Hung : result.Outcome,
+            Since = IsUndecided ? at : Since,
+            Latency = result.Outcome == ProbeOutcome.Refused ? default : Latency,
+        };
+    }
+}
+
+/// <summary>A registered blobnode, proxy or scheduler.</summary>
+/// <param name="Service">As in <see cref="ServiceRecord"/>.</param>
+public sealed record HostRecord(string Service, string Url, string Idc)
+{
+    /// <summary>Since when clustermgr's list has had its heartbeat expired; null while it is live.</summary>
+    public DateTimeOffset? ExpiredSince { get; init; }
+
+    /// <summary>Whether it was ever live. Otherwise it may have been retired long ago.</summary>
+    public bool WasLive { get; init; }
+
+    public ProbeHistory Probes { get; init; } = ProbeHistory.None;
+
+    public Liveness Liveness { get; init; }
+
+    /// <summary>Whether probes are known to get through to it.</summary>
+    public bool IsVerified { get; init; }
+
+    /// <summary>host:port.</summary>
+    public string Name => Url.Split("://")[^1];
+
+    public bool IsBlobnode => Service == ServiceRecord.Blobnode;
+}
+
+/// <summary>The registered blobnodes, proxies and schedulers. They are kept while the list of services cannot be
+/// read.</summary>
+public sealed class HostRecords(ImmutableArray<HostRecord> all, ImmutableDictionary<string, DateTimeOffset> listedAt)
+{
+    public static readonly HostRecords None = new([], ImmutableDictionary<string, DateTimeOffset>.Empty);
+
+    /// <summary>By service, then live ones first.</summary>
+    public ImmutableArray<HostRecord> All => all;
+
+    /// <summary>By service, when its heartbeats were last read.</summary>
+    public ImmutableDictionary<string, DateTimeOffset> ListedAt => listedAt;
+
+    public ImmutableArray<HostRecord> Unhealthy { get; } = all.RemoveAll(host => host.Liveness == Liveness.Healthy);
+
+    public ImmutableArray<HostRecord> Proxies { get; } = all.RemoveAll(host => host.Service != ServiceRecord.Proxy);
+
+    /// <summary>URLs of the blobnodes that can take no data, retired ones included.</summary>
+    public ImmutableHashSet<string> UnusableBlobnodes =>
+        field ??= [
+            .. Unhealthy
+                .Where(host => host.IsBlobnode && (host.Liveness.IsOut || host.Liveness == Liveness.Retired))
+                .Select(host => host.Url),
+        ];
+
+    /// <summary>The instances of a service that are out of service, by IDC and name.</summary>
+    public IEnumerable<HostRecord> GetOut(string service) =>
+        Unhealthy
+            .Where(host => host.Service == service && host.Liveness.IsOut)
+            .OrderBy(host => host.Idc, StringComparer.Ordinal)
+            .ThenBy(host => host.Url, StringComparer.Ordinal);
+
+    public IEnumerable<HostRecord> Get(Liveness liveness) => Unhealthy.Where(host => host.Liveness == liveness);
+
+    /// <summary>Whether the state of some instance of a service cannot be told.</summary>
+    public bool IsAnyUnknown(string service) => Get(Liveness.Unknown).Any(host => host.Service == service);
+
+    public HostRecord? Find(string url) => all.FirstOrDefault(host => host.Url == url);
+
+    /// <summary>Returns this instance if nothing changes.</summary>
+    public HostRecords Select(Func<HostRecord, HostRecord> update) =>
+        ImmutableArray.CreateRange(all, update) is var next && next.SequenceEqual(all) ? this : new(next, listedAt);
+}

@@ -1,0 +1,108 @@
+using System.Text.Json.Nodes;
+using ClustermgrSimulator.Access;
+
+namespace ClustermgrSimulator;
+
+/// <summary>What can be wrong with the process of a service, besides being stopped.</summary>
+public enum ProcessFault
+{
+    None,
+
+    /// <summary>It accepts connections, answers none and sends no heartbeat. Only a restart helps.</summary>
+    Hung,
+
+    /// <summary>Packets to it are dropped. While it runs, its heartbeats arrive.</summary>
+    Blocked,
+
+    /// <summary>Each answer takes two seconds.</summary>
+    Slow,
+}
+
+/// <summary>What a firewall does with the exporter's requests to blobnodes, proxies and schedulers.</summary>
+public enum Firewall
+{
+    Off,
+    Drop,
+    Reject,
+}
+
+/// <summary>Faults that only a probe tells apart.</summary>
+public static class ProcessActions
+{
+    internal const string BlobnodeService = "BLOBNODE";
+
+    public static void SetFirewall(this SimulatedCluster cluster, Firewall firewall) =>
+        cluster.Update(() =>
+        {
+            cluster.State.Firewall = firewall;
+            cluster.NotifyServices();
+        });
+
+    /// <returns>How many instances it is about.</returns>
+    public static int SetProcessFault(
+        this SimulatedCluster cluster,
+        Predicate<SimulatedService> which,
+        ProcessFault fault
+    )
+    {
+        var meant = cluster.Update(() => cluster.State.Services.FindAll(which));
+        foreach (var service in meant)
+        {
+            // One that is stopped cannot hang.
+            var isHung = fault == ProcessFault.Hung && (service.Online || service.Fault == ProcessFault.Hung);
+            SetFault(cluster, service, ProcessFault.None);
+            if (isHung || service.Fault == ProcessFault.Hung)
+            {
+                cluster.SetOnline(one => IsSame(one, service), online: !isHung);
+            }
+            SetFault(cluster, service, fault == ProcessFault.Hung && !isHung ? ProcessFault.None : fault);
+        }
+        return meant.Count;
+    }
+
+    /// <summary>Whether packets from the exporter to it are dropped.</summary>
+    internal static bool Drops(this SimulationState state, SimulatedService service) =>
+        service.Fault == ProcessFault.Blocked
+        || (state.Firewall == Firewall.Drop && service.Name != SimulatedAccess.Service);
+
+    internal static bool Refuses(this SimulationState state, SimulatedService service) =>
+        service is { Online: false, Fault: not ProcessFault.Hung }
+        || (state.Firewall == Firewall.Reject && service.Name != SimulatedAccess.Service);
+
+    /// <summary>The answer of a blobnode to GET /stat: the disks that it has loaded.</summary>
+    internal static SimulatedAnswer ListLoadedDisks(this SimulationState state, SimulatedService blobnode) =>
+        SimulatedAnswer.Json(
+            new JsonArray([
+                .. state
+                    .Inventory.Disks.Where(disk =>
+                        disk.Host.Url == blobnode.Host
+                        && disk is { UnmountedAt: null, Status: < SimulatedDiskStatus.Repaired }
+                    )
+                    .Select(disk => new JsonObject
+                    {
+                        ["path"] = disk.Path,
+                        ["status"] = (int)disk.Status,
+                        ["disk_id"] = disk.Id,
+                    }),
+            ])
+        );
+
+    private static bool IsSame(SimulatedService one, SimulatedService other) =>
+        (one.Name, one.Host) == (other.Name, other.Host);
+
+    private static void SetFault(SimulatedCluster cluster, SimulatedService service, ProcessFault fault) =>
+        cluster.Update(() =>
+        {
+            var services = cluster.State.Services;
+            var index = services.FindIndex(one => IsSame(one, service));
+            services[index] = services[index] with { Fault = fault };
+            if (cluster.State.FindBlobnode(service) is { } host)
+            {
+                host.IsBlocked = fault == ProcessFault.Blocked;
+            }
+            cluster.NotifyServices();
+        });
+
+    internal static Blobnode? FindBlobnode(this SimulationState state, SimulatedService service) =>
+        service.Name == BlobnodeService ? state.Inventory.Blobnodes.Find(host => host.Url == service.Host) : null;
+}

@@ -1,0 +1,53 @@
+namespace ClustermgrExporter.Tests.Polling;
+
+/// <summary>What probes cost the hosts, and the exporter.</summary>
+public sealed class ProbeCadenceTests
+{
+    [Theory]
+    [InlineData(5, 10, 15 * 30)] // each every 10 s
+    [InlineData(100, 10, 20 * 300)] // 20 a second
+    [InlineData(5, 0, 0)]
+    public void HealthyBlobnodesShareABudget(int hostsPerIdc, int intervalSeconds, int expected)
+    {
+        var clock = new ManualClock();
+        using var cluster = new SimulatedCluster(new() { BlobnodesPerIdc = hostsPerIdc, DisksPerBlobnode = 1 }, clock);
+        using var counter = new ProbeCounter(new SimulatorHandler([cluster], clock));
+        var config = new ExporterConfig
+        {
+            ProbeInterval = TimeSpan.FromSeconds(intervalSeconds),
+            Clusters =
+            [
+                new()
+                {
+                    Name = "prod",
+                    Members =
+                    [
+                        .. cluster.Members.Select(one => new MemberConfig(one.HttpHost, new($"http://{one.HttpHost}"))),
+                    ],
+                },
+            ],
+        };
+        var exporter = new SimulatedExporter("exporter", config, () => counter, clock);
+        clock.Advance(TimeSpan.FromMinutes(1));
+        counter.Probes = 0;
+
+        clock.Advance(TimeSpan.FromMinutes(5));
+
+        Assert.InRange(counter.Probes, expected * 0.95, expected * 1.01);
+        exporter.Stop();
+    }
+
+    private sealed class ProbeCounter(HttpMessageHandler cluster) : DelegatingHandler(cluster)
+    {
+        public int Probes { get; set; }
+
+        protected override Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request,
+            CancellationToken cancellationToken
+        )
+        {
+            Probes += request.RequestUri!.Port == 8889 ? 1 : 0;
+            return base.SendAsync(request, cancellationToken);
+        }
+    }
+}
