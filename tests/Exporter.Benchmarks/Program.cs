@@ -35,6 +35,11 @@ Console.CancelKeyPress += (_, press) =>
     interrupted.Cancel();
 };
 var ct = interrupted.Token;
+if (verbs is ["fleet", .. var size])
+{
+    await HoldFleetAsync(size is [var count] ? int.Parse(count, CultureInfo.InvariantCulture) : 1000, ct);
+    return 0;
+}
 foreach (var verb in verbs)
 {
     var passed = verb switch
@@ -52,7 +57,7 @@ foreach (var verb in verbs)
         "site" => await SiteBenchmark.RunAsync(ct),
         "scale" => await ScaleBenchmark.RunAsync(quick, ct),
         "check" => await RegressionGate.RunAsync(quick, args.Contains("--record"), ct),
-        "fleet" => await HoldFleetAsync(ct),
+        "versus" => await VersusBenchmark.RunAsync(ct),
         _ => Refuse(verb),
     };
     if (!passed)
@@ -65,15 +70,15 @@ return 0;
 static bool Measure<T>() => !BenchmarkRunner.Run<T>(MicroConfig.Create()).HasCriticalValidationErrors;
 
 // Until interrupted: what another program or a profiler looks at.
-static async Task<bool> HoldFleetAsync(CancellationToken ct)
+static async Task HoldFleetAsync(int clusters, CancellationToken ct)
 {
     await using var fleet = await SimulatedFleet.StartAsync(
-        1000,
+        clusters,
         "poll_interval: 15s\n",
         options => options with { SchedulersRun = true }
     );
     Console.WriteLine(
-        $"a thousand clusters of three members are simulated, until Ctrl-C: --config.file={fleet.Config}"
+        $"{clusters} clusters of three members are simulated, until Ctrl-C: --config.file={fleet.Config}"
     );
     try
     {
@@ -83,14 +88,13 @@ static async Task<bool> HoldFleetAsync(CancellationToken ct)
     {
         // interrupted
     }
-    return true;
 }
 
 static bool Refuse(string verb)
 {
     Console.Error.WriteLine(
         $"no such benchmark: {verb}; there are request, parse, render, scrape, serve, concurrent, poll, linear, "
-            + "scan, scale, check, fleet and all"
+            + "scan, scale, versus, check, fleet and all"
     );
     return false;
 }

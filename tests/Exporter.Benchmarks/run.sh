@@ -4,9 +4,11 @@
 #   run.sh scale [--quick]
 #   run.sh check [--quick] [--record]
 #   run.sh site
-#   run.sh fleet
+#   EXPORTER_BESIDE=PROGRAM run.sh versus
+#   run.sh fleet [CLUSTERS]
 # scale: ten thousand clusters in two shards, most of them without sockets, and a Prometheus that scrapes them.
 # site: what the exporter and a Prometheus with the shipped rules cost for 1, 300 and 1,000 clusters.
+# versus: the CPU time of this build and of another release, which poll 1,000 clusters at the same time.
 # check: compares bytes and ratios with bounds.json, and fails where one got worse; --record: writes them there.
 # fleet: simulates a thousand clusters until interrupted, for a profiler to look at what polls them.
 # --beside: a ReadyToRun build of the same program is measured in turn with the native one that ships.
@@ -16,7 +18,7 @@ cd "$(dirname "$0")/../.."
 verb=${1:-all} beside=no
 for argument in "$@"; do [ "$argument" = --beside ] && beside=yes; done
 case $verb in
-  request | parse | render | scrape | serve | concurrent | poll | linear | start | scan | site | scale | check | fleet | all) ;;
+  request | parse | render | scrape | serve | concurrent | poll | linear | start | scan | site | scale | versus | check | fleet | all) ;;
   *)
     sed -n 's/^#   /usage: /p' "$0" >&2
     exit 2
@@ -37,7 +39,7 @@ install_programs() {
 
 dotnet build tests/Exporter.Benchmarks -c Release -v quiet --nologo
 case $verb in
-  serve | concurrent | poll | linear | start | scan | site | check | all)
+  serve | concurrent | poll | linear | start | scan | site | versus | check | all)
     case $verb in serve | all) install_programs ;; esac
     # As the Dockerfile publishes it; what is published already is named by EXPORTER.
     if [ -z "${EXPORTER:-}" ]; then

@@ -21,12 +21,20 @@ internal static class SiteBenchmark
             var before = exporter.Sample();
             var clock = Stopwatch.StartNew();
             Report.Line($"{clusters} clusters");
-            await PrometheusCost.MeasureAsync(
-                [exporter.Metrics],
-                Interval,
-                Path.GetFullPath("alerts/clustermgr.rules.yaml"),
-                ct
+            var cores = await Task.WhenAll(
+                (
+                    (string?[])
+                        [
+                            Path.GetFullPath("alerts/clustermgr.rules.yaml"),
+                            .. clusters == 300 ? [null] : Array.Empty<string?>(),
+                        ]
+                ).Select(rules => PrometheusCost.MeasureAsync([exporter.Metrics], Interval, rules, ct))
             );
+            if (cores is [var withRules, var without])
+            {
+                Report.Line($"with the rules it takes {withRules / without:0.0} times as much as without");
+            }
+
             var after = exporter.Sample();
             Report.Line(
                 $"exporter: {(after.Cpu - before.Cpu) / clock.Elapsed:P1} of a core, "

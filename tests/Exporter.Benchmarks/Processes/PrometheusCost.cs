@@ -5,7 +5,8 @@ internal static class PrometheusCost
 {
     /// <param name="targets">They have one path.</param>
     /// <param name="rules">The file with the rules that it evaluates; null for none.</param>
-    public static async Task MeasureAsync(
+    /// <returns>Its share of a core; NaN if there is no Prometheus.</returns>
+    public static async Task<double> MeasureAsync(
         IReadOnlyList<Uri> targets,
         TimeSpan interval,
         string? rules,
@@ -63,10 +64,12 @@ internal static class PrometheusCost
                         + $"a scrape takes {takes:0.0} s"
                 )
             );
+            return cpu;
         }
         catch (System.ComponentModel.Win32Exception)
         {
             Report.Line("Prometheus: not measured, there is none on this machine");
+            return double.NaN;
         }
         finally
         {
