@@ -71,3 +71,11 @@ public sealed class EndlessStream : MemoryStream
         return ValueTask.FromResult(buffer.Length);
     }
 }
+
+public sealed class ThrowingHandler(Exception exception) : HttpMessageHandler
+{
+    protected override Task<HttpResponseMessage> SendAsync(
+        HttpRequestMessage request,
+        CancellationToken cancellationToken
+    ) => Task.FromException<HttpResponseMessage>(exception);
+}

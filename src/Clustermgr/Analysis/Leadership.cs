@@ -10,14 +10,32 @@ public static class Leadership
     public static MemberRecord? FindLeader(ClusterSnapshot snapshot)
     {
         var highest = HighestTerm(snapshot);
-        return snapshot
-            .Members.Where(member => member.Reading?.Raft is { State: RaftState.Leader } raft && raft.Term == highest)
-            .MaxBy(member => member.Up);
+        MemberRecord? leader = null;
+        // A loop, like the next: every answer of a member asks dozens of times.
+        foreach (var member in snapshot.Members)
+        {
+            if (
+                member.Reading?.Raft is { State: RaftState.Leader } raft
+                && raft.Term == highest
+                && (leader is null || (member.Up && !leader.Up))
+            )
+            {
+                leader = member;
+            }
+        }
+        return leader;
     }
 
     /// <summary>The highest term of all fresh answers; null when there is none.</summary>
-    public static ulong? HighestTerm(ClusterSnapshot snapshot) =>
-        snapshot.Members.Max(member => member.Reading?.Raft.Term);
+    public static ulong? HighestTerm(ClusterSnapshot snapshot)
+    {
+        ulong? highest = null;
+        foreach (var member in snapshot.Members)
+        {
+            highest = member.Reading?.Raft.Term is { } term && !(highest >= term) ? term : highest;
+        }
+        return highest;
+    }
 
     /// <summary>Whether a member answers and names a leader in the highest term; true for the leader itself. False for
     /// a member that is cut off from the others or still in an old term.</summary>

@@ -153,7 +153,7 @@ public static class Messages
     public static Message SwitchesCaption => Of($"Switches of the scheduler; only the exact value true enables a task");
     public static Message ServicesCaption => Of($"Services by IDC, as clustermgr reports them");
     public static Message PeersCaption => Of($"All members of the cluster, and their replication");
-    public static Message HostsCaption => Of($"The fullest first; a link shows its disks");
+    public static Message HostsCaption => Of($"Unhealthy hosts first, then the fullest; a link shows its disks");
     public static Message LagPlot => Of($"Largest lag of a voter, in entries");
     public static Message SpacePlot => Of($"Blobnodes: total and writable");
     public static Message ChunksUsed => Of($"Chunks used");

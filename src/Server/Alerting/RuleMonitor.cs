@@ -21,7 +21,7 @@ internal sealed record AlertingServices(
 /// sends firing alerts to each Alertmanager: always, or while nobody scrapes.</summary>
 internal sealed class RuleMonitor : IAsyncDisposable
 {
-    /// <summary>Evaluation interval, as in the groups of the rules.</summary>
+    /// <summary>Evaluation interval of all rules, as in the group of pages.</summary>
     public static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 
     /// <summary>How soon a change of a cluster is shown, before the next evaluation.</summary>

@@ -96,5 +96,8 @@ internal sealed class LineWriter(string? cluster = null, SampleObserver? observe
 internal static class LabelText
 {
     /// <summary>A label value as both formats want it, and a string of PromQL, between its quotes.</summary>
-    public static string Escape(string value) => value.Replace(@"\", @"\\").Replace("\"", "\\\"").Replace("\n", @"\n");
+    public static string Escape(string value) =>
+        !value.AsSpan().ContainsAny('\\', '"', '\n')
+            ? value
+            : value.Replace(@"\", @"\\").Replace("\"", "\\\"").Replace("\n", @"\n");
 }

@@ -308,12 +308,6 @@ public sealed class NetworkTests : AskingTests
         Assert.StartsWith("no connection: ", answer.Detail, StringComparison.Ordinal);
     }
 
-    private sealed class ThrowingHandler(Exception exception) : HttpMessageHandler
-    {
-        protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken ct) =>
-            Task.FromException<HttpResponseMessage>(exception);
-    }
-
     /// <summary>Signals when the headers have arrived.</summary>
     private sealed class SeenHandler(TaskCompletionSource seen)
         : DelegatingHandler(

@@ -26,7 +26,8 @@ public sealed class ProbeClient(HttpMessageHandler transport, TimeSpan timeout, 
     private const int MaxBodyBytes = 1 << 20;
 
     /// <exception cref="OperationCanceledException"><paramref name="ct"/> was cancelled.</exception>
-    public async Task<ProbeResult> ProbeAsync(Uri url, bool isBlobnode, CancellationToken ct)
+    /// <returns>Null if this process has no socket left, which says nothing about the other one.</returns>
+    public async Task<ProbeResult?> ProbeAsync(Uri url, bool isBlobnode, CancellationToken ct)
     {
         var api = HttpApi.Create<IProbeReads>(transport, url);
         var (started, isAccepted) = (time.GetTimestamp(), false);
@@ -38,14 +39,13 @@ public sealed class ProbeClient(HttpMessageHandler transport, TimeSpan timeout, 
         catch (Exception e) when (HttpApi.IsFailure(e))
         {
             ct.ThrowIfCancellationRequested();
-            return new(
-                e.GetBaseException() switch
-                {
-                    TimeoutException when isAccepted => ProbeOutcome.Hung,
-                    SocketException { SocketErrorCode: SocketError.ConnectionRefused } => ProbeOutcome.Refused,
-                    _ => ProbeOutcome.Unreachable,
-                }
-            );
+            return e.GetBaseException() switch
+            {
+                TimeoutException when isAccepted => new(ProbeOutcome.Hung),
+                SocketException { SocketErrorCode: SocketError.ConnectionRefused } => new(ProbeOutcome.Refused),
+                SocketException { SocketErrorCode: SocketError.TooManyOpenSockets } => null,
+                _ => new(ProbeOutcome.Unreachable),
+            };
         }
 
         async Task<ProbeResult> AskAsync(CancellationToken stop)

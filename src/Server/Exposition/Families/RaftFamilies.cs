@@ -17,7 +17,7 @@ internal static class RaftFamilies
             (lines, member, stat) =>
             {
                 var state = LabelNames.ToLabel(stat.Raft.State);
-                foreach (var each in States.Union([state]))
+                foreach (var each in States.Contains(state) ? States : [.. States, state])
                 {
                     lines.Add(each == state, member, each);
                 }

@@ -1,0 +1,43 @@
+using System.Net.Sockets;
+
+namespace Clustermgr.Tests.Client;
+
+public sealed class ProbeClientTests
+{
+    [Theory]
+    [InlineData(200, ProbeOutcome.Answers)]
+    [InlineData(403, ProbeOutcome.Answers)]
+    [InlineData(500, ProbeOutcome.Answers)]
+    [InlineData(502, ProbeOutcome.Unreachable)]
+    [InlineData(504, ProbeOutcome.Unreachable)]
+    public async Task AnyAnswerOfTheProcessItselfProvesThatItWorks(int status, ProbeOutcome expected)
+    {
+        using var transport = new StreamHandler(status, new MemoryStream("[]"u8.ToArray()));
+
+        Assert.Equal(expected, await ProbeAsync(transport));
+    }
+
+    [Theory]
+    [InlineData(SocketError.ConnectionRefused, ProbeOutcome.Refused)]
+    [InlineData(SocketError.ConnectionReset, ProbeOutcome.Unreachable)]
+    [InlineData(SocketError.HostUnreachable, ProbeOutcome.Unreachable)]
+    [InlineData(SocketError.TooManyOpenSockets, null)]
+    public async Task AnErrorOfTheSocketCountsUnlessItIsLocal(SocketError error, ProbeOutcome? expected)
+    {
+        using var transport = new ThrowingHandler(new HttpRequestException("", new SocketException((int)error)));
+
+        Assert.Equal(expected, await ProbeAsync(transport));
+    }
+
+    private static async Task<ProbeOutcome?> ProbeAsync(HttpMessageHandler transport)
+    {
+        var client = new ProbeClient(transport, Timeout.InfiniteTimeSpan, TimeProvider.System);
+        return (
+            await client.ProbeAsync(
+                new("http://127.0.0.1:8889"),
+                isBlobnode: true,
+                TestContext.Current.CancellationToken
+            )
+        )?.Outcome;
+    }
+}
