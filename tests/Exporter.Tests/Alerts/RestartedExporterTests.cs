@@ -12,6 +12,8 @@ public sealed class RestartedExporterTests
         "the-schedulers-vanish-with-two-members",
         "an-exporter-restarts-while-all-idcs-are-dark",
         "an-idc-is-dark-and-another-one-seems-so",
+        "a-proxy-hangs",
+        "the-scheduler-that-leads-hangs",
     ];
 
     /// <summary>An incident with one alert has the same restarts in both tests.</summary>
