@@ -52,6 +52,18 @@ public sealed class Canary(
         await _left.DeleteAsync(DeleteAsync, isLast: false, ct);
     }
 
+    /// <summary>Between tries, notices that an access service has been restarted.</summary>
+    public async Task RecheckAsync(CancellationToken ct)
+    {
+        if (
+            state.Snapshot.Canaries.Any(canary => canary.Access == access.Name && canary.IsUnresponsive)
+            && (await _client.GetStatusAsync(ct)).Outcome is Outcome.Ok or Outcome.HttpError
+        )
+        {
+            state.Apply(before => before.ApplyCanaryProcess(access.Name, isUnresponsive: false));
+        }
+    }
+
     /// <summary>Deletes what is left, at the end.</summary>
     public async Task CleanUpAsync()
     {

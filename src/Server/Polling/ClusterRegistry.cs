@@ -226,7 +226,10 @@ internal sealed class ClusterRegistry(
     /// <summary>Tries an access service until cancelled, and then deletes what was written.</summary>
     private async Task RunCanaryAsync(Canary canary, TimeSpan interval, PollPhase phase, CancellationToken ct)
     {
-        await _scheduler.RunAsync(interval, phase.Offset, canary.TryAsync, ct, phase.Since);
+        await Task.WhenAll(
+            _scheduler.RunAsync(interval, phase.Offset, canary.TryAsync, ct, phase.Since),
+            _scheduler.RunAsync(interval / 5, phase.Offset, canary.RecheckAsync, ct, phase.Since)
+        );
         await canary.CleanUpAsync();
     }
 

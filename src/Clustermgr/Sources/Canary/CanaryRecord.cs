@@ -127,6 +127,9 @@ public sealed record CanaryRecord(string Access)
     /// <summary>Whether the access service itself refuses connections, or hangs.</summary>
     public bool IsUnresponsive { get; init; }
 
+    /// <summary>When that was last seen.</summary>
+    public DateTimeOffset? UnresponsiveAt { get; init; }
+
     /// <summary>A path that its way to the access service does not let through; "" for none.</summary>
     public string RefusedPath { get; init; } = "";
 
@@ -192,7 +195,15 @@ public static class CanaryUpdates
 
     /// <inheritdoc cref="CanaryRecord.IsUnresponsive"/>
     public static ClusterSnapshot ApplyCanaryProcess(this ClusterSnapshot before, string access, bool isUnresponsive) =>
-        before.Update(access, canary => canary with { IsUnresponsive = isUnresponsive });
+        before.Update(
+            access,
+            canary =>
+                canary with
+                {
+                    IsUnresponsive = isUnresponsive,
+                    UnresponsiveAt = isUnresponsive || canary.IsUnresponsive ? before.At : canary.UnresponsiveAt,
+                }
+        );
 
     /// <summary>Folds why the last write failed, when that is known later.</summary>
     public static ClusterSnapshot ApplyCanaryReason(
