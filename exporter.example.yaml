@@ -32,7 +32,7 @@ scheduler_interval: 30s
 probe_interval: 10s
 
 # How often all volumes are listed, to find how many units each can still lose: 0 for never, or 1m to 24h, such as 1h.
-# Alerts about volumes at risk need it. It takes at most 2 % of one member's time. Default: 0.
+# Alerts do not need it. It takes at most 2 % of one member's time. Default: 0.
 volume_scan_interval: 0
 
 # Consecutive failed polls before a member's series are removed: unknown values are absent. 1 to 100. Default: 3.

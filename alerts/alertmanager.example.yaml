@@ -122,6 +122,13 @@ inhibit_rules:
       - alertname = "ClustermgrDisksSilent"
     equal: [cluster, exported_cluster, rehearsal]
 
+  # The ticket about a host covers its disks, also while it is silenced for maintenance.
+  - source_matchers:
+      - alertname = "ClustermgrBlobnodeDown"
+    target_matchers:
+      - alertname = "ClustermgrDisksSilent"
+    equal: [cluster, exported_cluster, rehearsal, idc]
+
   # Broken disks that cannot be repaired (with the reason) replace the alert about broken disks.
   - source_matchers:
       - alertname =~ "Clustermgr(RepairOffWithBrokenDisks|RepairHasNoTarget)"

@@ -83,6 +83,8 @@ public static class ContentActions
         cluster.SetOnline(s => s.Name == name && (idc is null || s.Idc == idc), online);
 
     /// <summary>Sets the bytes written per second, over all disks together; negative to free them.</summary>
+    public static void FillVolumes(this SimulatedCluster cluster) => cluster.Update(() => cluster.State.Volumes.Fill());
+
     public static void SetFillRate(this SimulatedCluster cluster, double bytesPerSecond) =>
         cluster.Update(() => cluster.State.Inventory.SetFillRate(bytesPerSecond, cluster.State.Now));
 

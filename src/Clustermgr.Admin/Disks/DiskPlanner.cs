@@ -46,7 +46,7 @@ public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Acti
             };
         }
         var units = order is { MovesUnits: true, IsOfShardnode: not true }
-            ? await UnitOutlook.ScanAsync(survey, view.Collector, say, ct)
+            ? await UnitOutlook.ReadAsync(survey, view.Collector, say, ct)
             : null;
         var host = RemovalImpact.NormalizeHost(targets[0].Disk.Host);
         var (downtime, warning) =
@@ -91,8 +91,13 @@ public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Acti
             { MovesUnits: false } => "",
             { IsOfShardnode: true } => $"next: follow the repair: {call("status")}",
             _ => $"next: pull no disk before it is empty{(targets.Length > 1 ? "; one is emptied at a time" : "")}: "
-                + call($"disk show {targets[0].Disk.Id} --watch"),
+                + call($"disk show {NameToWatch(targets)} --watch"),
         };
+
+    private static string NameToWatch(ImmutableArray<ListedDisk> targets) =>
+        targets is [var one]
+            ? $"{one.Disk.Id}"
+            : $"--host={ShellText.Quote(RemovalImpact.NormalizeHost(targets[0].Disk.Host))}";
 
     private async Task<Observation> ObserveAsync(
         ClusterView view,

@@ -1,3 +1,5 @@
+using Clustermgr.Collection;
+
 namespace Clustermgr.Admin.Disks;
 
 /// <summary>The disks of a cluster, as they were read for an order.</summary>
@@ -30,16 +32,16 @@ public sealed record DiskSurvey(
             ? await collector.Disks.ListOfShardnodesAsync(ct)
             : [];
         var isHeard = await collector.Services.CollectAsync(ct);
-        var inventory = await collector.NormalDisks.ListDisksAsync(_ => { }, ct);
+        var inventory = await collector.NormalDisks.ListDisksAsync(ScanShare.Urgent, _ => { }, ct);
         if (shardnodes is null || !isHeard || inventory is not { IsComplete: true })
         {
             return null;
         }
-        collector.State.Apply(before => (before with { HostChunks = inventory.Hosts }).WithLiveness());
-        if (collector.Probes is { } probes && inventory.Disks.FirstOrDefault(order.Means) is { } named)
+        if (collector.Probes is { } probes && inventory.Disks.Any(order.Means))
         {
-            await probes.SweepAsync(ct, named.Disk.Idc);
+            await probes.SweepAsync(ct);
         }
+
         var isOut = DiskInventory.CreateOutCheck(collector.State.Snapshot);
         return new(
             order,

@@ -43,10 +43,10 @@ public sealed class UnitOutlook
 
     public double CountUsableChunks(string idc) => _open[idc].Sum(one => (double)one.UsableChunks!.Value);
 
-    /// <summary>Scans all volumes.</summary>
+    /// <summary>Reads the volumes on these disks, or scans all where hosts for their units are scarce.</summary>
     /// <param name="say">Receives a line now and then.</param>
     /// <returns>Null if the list did not end.</returns>
-    public static async Task<UnitOutlook?> ScanAsync(
+    public static async Task<UnitOutlook?> ReadAsync(
         DiskSurvey survey,
         ClusterCollector collector,
         Action<string> say,
@@ -54,19 +54,34 @@ public sealed class UnitOutlook
     )
     {
         var outlook = new UnitOutlook(survey);
+        var snapshot = survey.Analysis.Snapshot;
+        var hosts = outlook._open[outlook._idc].DistinctBy(one => one.Disk.Host).Count();
+        if (
+            AffectedVolumes.Choose(snapshot, outlook._leaving) is { } affected
+            && snapshot.CodeModes.All.All(mode => hosts >= mode!.HostsPerIdc + mode.WritesThroughLosses)
+        )
+        {
+            return await affected.ReadAsync(collector, outlook.Add, ct) ? outlook : null;
+        }
         var scanner = collector.Volumes.CreateScanner(units: true, ScanShare.Patient, MaxFailures);
         return await scanner.ScanAsync(Add, ct) is null ? null : outlook;
 
         void Add(VolumeBatch batch, VolumeScan scan)
         {
-            foreach (var volume in batch.Volumes)
-            {
-                outlook.Add(volume);
-            }
+            outlook.Add(batch);
+
             if (scan.Batches % BatchesPerLine == 0)
             {
-                say($"{survey.Analysis.Snapshot.Cluster}: {scan.Volumes} volumes scanned");
+                say($"{snapshot.Cluster}: {scan.Volumes} volumes scanned");
             }
+        }
+    }
+
+    private void Add(VolumeBatch batch)
+    {
+        foreach (var volume in batch.Volumes)
+        {
+            Add(volume);
         }
     }
 
@@ -84,6 +99,10 @@ public sealed class UnitOutlook
             return;
         }
         Units += leaving.Count;
+        if (volume.CodeMode == CodeMode.Unread)
+        {
+            return; // no code mode would suffer
+        }
         if (CodeMode.Find(volume.CodeMode) is not { } mode)
         {
             OfUnknownCodeMode.Add(volume.Id);

@@ -119,7 +119,7 @@ internal static class ClientAnswers
                 >= (concluded.Answer == ClientCan.No ? 1 : WritesToDisproveMember),
         };
 
-    /// <summary>Returns null while no member's answer is known.</summary>
+    /// <summary>Returns null while no member's answer is known, or the search for a volume goes on.</summary>
     public static ClientAnswer? FromMembers(ClusterSnapshot snapshot, ImmutableArray<ClientWrites?> members)
     {
         var known = snapshot.Members.Zip(members).Where(member => member.Second is not null).ToList();
@@ -135,7 +135,13 @@ internal static class ClientAnswers
         {
             return FromProxies(snapshot)
                 ?? FromVolumeStock(snapshot)
-                ?? new(ClientCan.Yes, isQuorumLost ? WriteObstacle.NoQuorum : null, []);
+                ?? (
+                    !isQuorumLost
+                    && snapshot.VolumeStock is { Held.IsEmpty: true } stock
+                    && stock.IsUndecided(snapshot.CodeModes)
+                        ? null
+                        : new(ClientCan.Yes, isQuorumLost ? WriteObstacle.NoQuorum : null, [])
+                );
         }
         // Hosts expire on the others too while a member is cut off, and come back: blobnodes send it heartbeats that
         // are lost.

@@ -50,6 +50,11 @@ public sealed record ClusterAnalysis
     /// <summary>Whether they can write, whatever canaries have tried.</summary>
     public ClientAnswer? ConcludedWrites { get; init; }
 
+    public VolumeRisk Risk => field ??= VolumeRisk.Find(Snapshot);
+
+    /// <inheritdoc cref="VolumeRisk.Describe"/>
+    public Message? RiskText => Risk.Describe(Snapshot.Disks.Disks.Any(disk => disk.State == DiskState.Repairing));
+
     private ImmutableArray<Condition> _conditions;
 
     /// <summary>What may be wrong, each decided here and nowhere else.</summary>

@@ -132,8 +132,9 @@ public static class ClusterFacts
     /// within five minutes.</summary>
     private static long? CountBroken(ClusterSnapshot snapshot, string type, IdcReading idc)
     {
-        var listed = snapshot.Disks.Disks.Where(disk => disk.Disk.Idc == idc.Idc).ToList();
-        var isListed = snapshot.Disks is { ReadAt: not null, FirstCut: not DiskState.Broken } && listed.Count > 0;
+        var listed = snapshot.Disks.All.Where(disk => disk.Disk.Idc == idc.Idc).ToList();
+        var isListed =
+            snapshot.Disks.ReadAt is not null && snapshot.Disks.IsWhole(DiskState.Broken) && listed.Count > 0;
         return type == "blobnode" && isListed ? listed.Count(disk => disk.State == DiskState.Broken) : idc.Broken;
     }
 

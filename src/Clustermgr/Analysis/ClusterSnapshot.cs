@@ -75,6 +75,8 @@ public sealed record ClusterSnapshot
     /// <summary>Null while /stat tells enough.</summary>
     public VolumeStock? VolumeStock { get; init; }
 
+    public LostUnits LostUnits { get; init; } = LostUnits.None;
+
     /// <summary>The last complete volume scan; null before the first and once it is stale.</summary>
     public VolumeScan? VolumeScan { get; init; }
 

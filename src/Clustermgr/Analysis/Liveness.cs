@@ -18,7 +18,7 @@ public enum Liveness
     /// <summary>It accepts connections and answers none.</summary>
     Hung,
 
-    /// <summary>Its heartbeat has expired, and its host is unreachable.</summary>
+    /// <summary>Its host is unreachable, and its heartbeat has expired or is about to.</summary>
     HostDown,
 
     /// <summary>Its heartbeat is live, and it accepts no connections.</summary>
@@ -179,6 +179,7 @@ public static class LivenessRules
             ProbeOutcome.Hung when isVerified || isExpired => Liveness.Hung,
             ProbeOutcome.Refused when isVerified => staysLive ? Liveness.NotAccepting : Liveness.Down,
             ProbeOutcome.Unreachable when isVerified && !snapshot.MayBePartitioned => isExpired
+            || (host.IsBlobnode && !staysLive)
                 ? Liveness.HostDown
                 : Liveness.NotAccepting,
             _ when isExpired => isDistorted ? Liveness.Unknown : Liveness.Unverified,
@@ -191,13 +192,14 @@ public static class LivenessRules
 
     private static IEnumerable<DiskChunks> GetLostDisks(ClusterSnapshot snapshot, HostRecord host) =>
         host.Probes.MissingDisks.Where(disk =>
-            !snapshot.Disks.Disks.Any(other => other.Disk.Id == disk.Id && !other.IsDropping)
+            !snapshot.Disks.ByHost[host.Url].Any(other => other.Disk.Id == disk.Id && !other.IsDropping)
         );
 
     private static bool IsRetired(ClusterSnapshot snapshot, HostRecord host)
     {
         var retired = snapshot
-            .Disks.Disks.Where(disk => disk.Disk.Host == host.Url && !disk.IsDropping)
+            .Disks.ByHost[host.Url]
+            .Where(disk => !disk.IsDropping)
             .Select(disk => disk.Disk.Id)
             .ToList();
         return retired.Count > 0

@@ -1,12 +1,17 @@
 namespace Clustermgr.Analysis;
 
-/// <summary>The hosts, disks and IDCs whose removal is simulated.</summary>
+/// <summary>The hosts, disks, racks and IDCs whose removal is simulated.</summary>
 /// <param name="Hosts">URLs of blobnodes.</param>
 public sealed record Removal(ImmutableArray<string> Hosts, ImmutableArray<ulong> Disks, ImmutableArray<string> Idcs)
 {
     public static readonly Removal Nothing = new([], [], []);
 
-    public bool IsEmpty => Hosts.IsEmpty && Disks.IsEmpty && Idcs.IsEmpty;
+    /// <summary>RACK or IDC/RACK.</summary>
+    public ImmutableArray<string> Racks { get; init; } = [];
+
+    public bool HasHosts => !(Hosts.IsEmpty && Idcs.IsEmpty && Racks.IsEmpty);
+
+    public bool IsEmpty => !HasHosts && Disks.IsEmpty;
 }
 
 /// <summary>The effect of a removal on the volumes of one code mode.</summary>
@@ -39,6 +44,7 @@ public sealed class RemovalImpact(
     private readonly HashSet<ulong> _seenDisks = [];
     private readonly Dictionary<int, CodeModeImpact> _modes = [];
     private readonly List<(VolumeRow Volume, int Missing)> _worst = [];
+    private long _halfLost;
 
     /// <summary>The effects by code mode. An unknown code mode is named by its number, and only its affected volumes
     /// are counted.</summary>
@@ -57,10 +63,12 @@ public sealed class RemovalImpact(
 
     /// <summary>Affected volumes of a code mode that is unknown here.</summary>
     public long UnknownCodeMode =>
-        _modes.Where(mode => CodeMode.Find(mode.Key) is null).Sum(mode => mode.Value.Affected);
+        _modes
+            .Where(mode => mode.Key != CodeMode.Unread && CodeMode.Find(mode.Key) is null)
+            .Sum(mode => mode.Value.Affected);
 
-    /// <summary>True when data would be lost or writes would stop.</summary>
-    public bool IsHarmful => _modes.Values.Any(mode => mode.DataLost > 0 || mode.WritesStop > 0);
+    /// <summary>True when data would be lost, writes would stop, or the risk would page.</summary>
+    public bool IsHarmful => _halfLost > 0 || _modes.Values.Any(mode => mode.DataLost > 0 || mode.WritesStop > 0);
 
     /// <summary>"3 volumes would lose data and 5 volumes would accept no writes".</summary>
     public string Describe()
@@ -71,6 +79,7 @@ public sealed class RemovalImpact(
         [
             lost > 0 ? $"{Pluralizer.Count(lost, "volume")} would lose data" : "",
             stopped > 0 ? $"{Pluralizer.Count(stopped, "volume")} would accept no writes" : "",
+            lost + stopped == 0 ? $"{Pluralizer.Count(_halfLost, "volume")} would lack half of their parity" : "",
         ];
         return IsHarmful ? string.Join(" and ", harms.Where(impact => impact.Length > 0))
             : _modes.Values.Sum(mode => mode.Affected) is > 0 and var affected
@@ -86,11 +95,9 @@ public sealed class RemovalImpact(
         }
     }
 
-    /// <summary>Counts all volumes as not writable where an IDC would keep fewer live hosts than a stripe needs: with
-    /// host_aware, no host to spare means no writes at all.</summary>
-    /// <param name="scan">Of all volumes.</param>
-    /// <returns>The IDCs, with the hosts that they would keep.</returns>
-    public IReadOnlyList<(string Idc, int Hosts)> StopWritesWithoutSpareHosts(ClusterAnalysis analysis, VolumeScan scan)
+    /// <summary>The IDCs that would keep fewer live hosts than a stripe needs, with these hosts: with host_aware, all
+    /// writes stop then.</summary>
+    public IReadOnlyList<(string Idc, int Hosts)> FindShortIdcs(ClusterAnalysis analysis)
     {
         var snapshot = analysis.Snapshot;
         if (!ClusterFacts.GetSpareHosts(analysis).Any())
@@ -99,18 +106,22 @@ public sealed class RemovalImpact(
         }
         var gone = snapshot.HostChunks!.Hosts.Keys.Where(host => _hosts.Contains(NormalizeHost(host)));
         var needed = snapshot.WidestCodeMode!.HostsPerIdc;
-        var missing = snapshot
+        return snapshot
             .HostChunks.GetReserves(snapshot.Hosts.UnusableBlobnodes.Union(gone))
             .Where(idc => idc.Hosts < needed)
             .Select(idc => (idc.Idc, idc.Hosts))
             .ToList();
-        foreach (var volumes in missing.Count == 0 ? [] : scan.Counts.GroupBy(count => count.Key.CodeMode))
+    }
+
+    /// <summary>Counts all volumes as not writable.</summary>
+    public void StopWrites(VolumeScan scan)
+    {
+        foreach (var volumes in scan.Counts.GroupBy(count => count.Key.CodeMode))
         {
             var known = _modes.GetValueOrDefault(volumes.Key, new(CodeMode.GetName(volumes.Key), 0, 0, 0, 0));
             var writable = volumes.Where(count => CodeMode.Find(volumes.Key)?.WritesLeft(count.Key.Missing) >= 0);
             _modes[volumes.Key] = known with { WritesStop = writable.Sum(count => count.Value) };
         }
-        return missing;
     }
 
     private void Add(VolumeRow volume)
@@ -141,6 +152,7 @@ public sealed class RemovalImpact(
         var missing = volume.Missing + gone;
         var known = _modes.GetValueOrDefault(volume.CodeMode, new(CodeMode.GetName(volume.CodeMode), 0, 0, 0, 0));
         var left = mode?.DataLeft(missing);
+        _halfLost += gone > 0 && mode?.IsHalfLost(missing) is true ? 1 : 0;
         _modes[volume.CodeMode] = known with
         {
             Affected = known.Affected + 1,

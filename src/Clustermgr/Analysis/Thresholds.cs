@@ -43,6 +43,9 @@ public static class Thresholds
     /// <summary>Maximum number of disks that are not normal that one cluster may expose.</summary>
     public const int MaxDiskRows = 500;
 
+    /// <summary>Maximum number of disks that are read of each state but normal.</summary>
+    public const int MaxListedDisks = 10_000;
+
     /// <summary>Maximum length of one text from a member, in UTF-8 bytes. A host name has at most 253, and no text of
     /// clustermgr itself is longer.</summary>
     public const int MaxTextBytes = 256;

@@ -32,6 +32,10 @@ public sealed class ClusterCollector(
 
     public VolumeCollector Volumes => field ??= new(this);
 
+    public UnitReader Units => field ??= new(this);
+
+    public LostUnitCollector LostUnits => field ??= new(this);
+
     /// <summary>Null if schedulers are not asked.</summary>
     public SchedulerCollector? Schedulers { get; init; }
 

@@ -36,6 +36,11 @@ public static class ScanShare
     /// <summary>In the background.</summary>
     public const double Gentle = 0.02;
 
-    /// <summary>While a person waits.</summary>
+    /// <summary>While a person waits, or during an incident.</summary>
     public const double Patient = 0.2;
+
+    /// <summary>Without pauses: a short list that a person waits for.</summary>
+    public const double Urgent = 1;
+
+    public static TimeSpan GetPause(TimeSpan took, double share) => took * ((1 / share) - 1);
 }

@@ -79,7 +79,7 @@ public sealed class ListScanner<TBatch, TScan>(
                 return null; // larger than any real cluster
             }
             onBatch?.Invoke(batch, scan);
-            await clock.DelayAsync(answer.Took * ((1 / dutyCycle) - 1), ct);
+            await clock.DelayAsync(ScanShare.GetPause(answer.Took, dutyCycle), ct);
         }
         return null;
     }

@@ -267,6 +267,32 @@ public static class Messages
 
     public static Message AndOthers(Message first, int others) => Of($"{first}, and {others} more");
 
+    public static Message WorstCanLose(int units, Message volumes) =>
+        Of($"The worst volume can lose {units} more units ({volumes}).");
+
+    public static Message WorstCanLoseOne(Message volumes) => Of($"The worst volume can lose 1 more unit ({volumes}).");
+
+    public static Message WorstHasNoParity(Message volumes) => Of($"The worst volume has no parity left ({volumes}).");
+
+    public static Message WorstUnreadable(Message volumes) =>
+        Of($"The worst volume has lost more units than it has parity ({volumes}).");
+
+    public static Message NVolumes(long volumes) => Of($"{volumes} volumes");
+
+    public static Message UpToVolumes(long volumes) => Of($"up to {volumes} volumes");
+
+    public static Message OneVolume => Of($"1 volume");
+    public static Message WorstCase => Of($"a worst-case bound, not a count");
+    public static Message NoUnitLost => Of($"No volume has lost a unit.");
+
+    public static Message RiskUnknown(Message reason) => Of($"The risk to data is unknown: {reason}.");
+
+    public static Message DisksNotListed => Of($"the disks cannot be listed");
+    public static Message HostStatesUnknown => Of($"the state of some blobnodes is unknown");
+    public static Message ExpiredDisksUnknown => Of($"some disks with an expired heartbeat cannot be identified");
+    public static Message UnitsNotCounted => Of($"the lost units have not been counted yet");
+    public static Message CodeModeUnknown => Of($"a code mode is unknown to this exporter");
+
     public static Message DiskLost(ulong disk, string path, string host) =>
         Of($"disk {disk} ({path}) is missing on {host}");
 

@@ -15,6 +15,7 @@ public static class AllSources
         new SchedulerSource(),
         new ProbeSource(),
         new VolumeSource(),
+        new LostUnitSource(),
         new CanarySource(),
     ];
 

@@ -8,12 +8,20 @@ public delegate bool EarlyRead(bool hasSucceeded, int earlyReads);
 /// <param name="ReadAsync">Returns true if everything was read.</param>
 public sealed record RepeatedRead(TimeSpan Interval, Func<CancellationToken, Task<bool>> ReadAsync, EarlyRead IsDue);
 
+/// <summary>What a one-off check must have read before it reads a source.</summary>
+public enum ReadStage
+{
+    First,
+    AfterServices,
+    AfterProbes,
+}
+
 /// <summary>Something that is read of a cluster: when it is read, and for how long it is believed. Its folder has its
 /// requests, its parser, its records and their updates.</summary>
 public abstract class Source
 {
-    /// <summary>Whether <see cref="ReadOnceAsync"/> needs the services and the code modes.</summary>
-    public virtual bool NeedsServices => false;
+    /// <summary>When <see cref="ReadOnceAsync"/> runs.</summary>
+    public virtual ReadStage Stage => ReadStage.First;
 
     /// <summary>What an exporter reads, each in a loop of its own.</summary>
     public virtual IEnumerable<RepeatedRead> GetReads(ClusterCollector cluster, ExporterConfig config) => [];

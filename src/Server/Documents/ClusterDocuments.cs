@@ -115,6 +115,9 @@ internal sealed class IncidentDocument(Incident incident, ClusterAnalysis analys
 
     public string Title => incident.Title;
 
+    /// <summary>"" unless it is about hosts or disks.</summary>
+    public string Risk => $"{incident.Risk}";
+
     /// <summary>What to do, one after the other.</summary>
     public IEnumerable<RemediationDocument> Advice =>
         incident.Remediation.Select(remedy => new RemediationDocument(
@@ -210,6 +213,9 @@ internal class ClusterDetail(ClusterPage page, string runbooks) : ClusterSummary
 
     [JsonPropertyOrder(1)]
     public SchedulerDocument Scheduler => new(Analysis);
+
+    [JsonPropertyOrder(1)]
+    public RiskDocument Risk => new(Analysis.Risk);
 
     [JsonPropertyOrder(1)]
     public VolumeScanDocument? VolumeScan => Snapshot.VolumeScan is { } scan ? new(Snapshot, scan) : null;

@@ -1,5 +1,20 @@
 namespace ClustermgrExporter.Documents;
 
+/// <summary>How close unavailable disks have brought volumes to data loss.</summary>
+internal sealed class RiskDocument(VolumeRisk risk)
+{
+    /// <summary>Why the risk is unknown; "" if it is known.</summary>
+    public string Unknown => $"{risk.Doubt}";
+
+    public int UnavailableDisks => risk.Disks.Count;
+
+    /// <summary>Null while no volume is known to have lost a unit.</summary>
+    public int? UnitsLeft => risk.Worst?.Left;
+
+    public long Volumes => risk.Worst?.Volumes ?? 0;
+    public bool Bound => risk.Worst?.IsBound is true;
+}
+
 /// <summary>The last complete scan of the volumes.</summary>
 internal sealed class VolumeScanDocument(ClusterSnapshot snapshot, VolumeScan scan)
 {

@@ -161,6 +161,15 @@ internal sealed class VolumeSet
         }
     }
 
+    /// <summary>Uses up the space of every volume.</summary>
+    public void Fill()
+    {
+        for (var i = 0; i < All.Count; i++)
+        {
+            All[i] = All[i] with { Used = Volume.Size };
+        }
+    }
+
     public IEnumerable<Volume> GetVolumesOn(Disk disk) => All.Where(volume => volume.Units.Contains(disk));
 
     /// <summary>Moves one unit from a disk to a writable one of the same IDC that its volume does not use yet; with

@@ -58,7 +58,7 @@ public sealed class ConditionsTests
             "member_down: c does not answer: as seen."
         );
         Assert.Equal(
-            ["quorum_lost", "no_leader", "no_quorum_margin", "two_leaders_in_one_term", "voter_mismatch"],
+            ["quorum_lost", "no_leader", "no_quorum_margin", "two_leaders_in_one_term", "voter_mismatch", "risk_high"],
             Find(blind)
                 .Where(one => one.State == ConditionState.Unknown)
                 .Select(one => one.Kind.Name)

@@ -50,7 +50,20 @@ public sealed class SilentHostsTests
             1
         );
 
-        var counted = page.CountMissing(ImmutableHashSet.Create(Silent), ImmutableHashSet.Create(1UL, 3UL));
+        var broken = new DiskList(Start, [Disk(1, Silent), Disk(3, "http://live:1")], Truncated: false);
+        var snapshot = ClusterSnapshot.CreateInitial(
+            "prod",
+            [],
+            ImmutableDictionary<string, bool>.Empty,
+            new(false, 3, default, default, default),
+            Start
+        ) with
+        {
+            Hosts = new([new(ServiceRecord.Blobnode, Silent, "z0") { Liveness = Liveness.Down }], []),
+            Disks = DiskRecords.None.WithLists(DiskRecords.None.Lists.Add(DiskState.Broken, broken), Start, null),
+        };
+
+        var counted = page.CountMissing(snapshot);
 
         Assert.Equal(3, Assert.Single(counted.Volumes).Missing);
     }

@@ -73,17 +73,9 @@ public sealed class StorageConditionsTests
         Assert.Equal(ConditionState.No, GetState(snapshot.Says(1, full, at: 5), "clients_cannot_write"));
     }
 
-    [Theory]
-    [InlineData(0, ConditionState.No)]
-    [InlineData(1, ConditionState.Unknown)]
-    public void VolumesThatAreNotScannedRaiseNothing(int hours, ConditionState expected) =>
-        Assert.Equal(
-            expected,
-            GetState(
-                Of(Rules with { VolumeScanInterval = TimeSpan.FromHours(hours) }, "a").Says(0, Leader(1, 5, [1])),
-                "volume_at_risk"
-            )
-        );
+    [Fact]
+    public void BeforeTheDisksAreListedTheRiskIsUnknown() =>
+        Assert.Equal(ConditionState.Unknown, GetState(Healthy(), "volume_at_risk"));
 
     [Theory]
     [InlineData("balance", "true", null)]
@@ -144,10 +136,9 @@ public sealed class StorageConditionsTests
 
     /// <summary>EC6P6 survives the loss of six units.</summary>
     [Fact]
-    public void VolumesAreToldByWhatTheyCanStillLose()
+    public void WhileTheRiskIsUnknownAScanTellsWhatVolumesCanStillLose()
     {
-        const string WorstCase =
-            "Units that cannot be written count as lost; with local parity this is the worst case.";
+        const string WorstCase = "Units on unavailable disks count as lost; with local parity this is the worst case.";
         var counts = new Dictionary<(int CodeMode, int Missing), long>
         {
             [(2, 0)] = 90,
@@ -162,9 +153,9 @@ public sealed class StorageConditionsTests
             {
                 VolumeScan = new VolumeScan(Start, Start) { Counts = counts.ToImmutableSortedDictionary() },
             },
-            "volume_at_risk: 2 volumes of EC6P6 may have lost data already. 4 volumes of EC6P6 have nothing left to lose. "
+            "volume_at_risk: Volumes of EC6P6 may have lost data already. Volumes of EC6P6 have no parity left. "
                 + WorstCase,
-            $"volume_one_loss_left: 1 volume of EC6P6 can lose only one more unit. {WorstCase}"
+            $"volume_one_loss_left: Volumes of EC6P6 can lose only one more unit. {WorstCase}"
         );
     }
 }

@@ -11,7 +11,7 @@ public sealed class VolumeStockTests
 
     private static readonly CodeModePolicies Policies = new([new(CodeMode.Find(New), 0, long.MaxValue)])
     {
-        HasDisabled = true,
+        Disabled = [CodeMode.Find(Old)],
     };
 
     [Theory]
@@ -101,12 +101,12 @@ public sealed class VolumeStockTests
     }
 
     [Fact]
-    public void AsLongAsNotAllVolumesWereSeenNothingIsMissing()
+    public void AsLongAsNotAllVolumesWereSeenItIsUnknown()
     {
         var snapshot = Stocked();
 
         Assert.Equal(
-            ConditionState.No,
+            ConditionState.Unknown,
             GetState(
                 snapshot with
                 {

@@ -121,7 +121,7 @@ public sealed class DiskVerbTests
 
     /// <summary>Dropped disks stay registered for ever.</summary>
     [Fact]
-    public void DisksBeyondTheListAreNotDenied()
+    public void MoreDisksThanAreExportedAreAllListed()
     {
         using var acted = new AdminCliFixture(Small with { BlobnodesPerIdc = 50, DisksPerBlobnode = 4 });
         foreach (var disk in acted.Cluster.DiskIds.Take(510))
@@ -131,16 +131,12 @@ public sealed class DiskVerbTests
         acted.Pass(60);
 
         var listed = acted.Run("disk list -o json");
-        var beyond = acted.Cluster.DiskIds.First(disk =>
-            !listed.Output.Contains($"\"id\": \"{disk}\",", StringComparison.Ordinal)
-        );
 
-        Assert.Equal("prod-z0: not all broken, repaired or dropped disks could be listed\n", listed.Error);
-        Assert.EndsWith(
-            $"prod-z0: disk {beyond} is none of those that could be listed\n",
-            acted.Run($"disk show {beyond}").Error,
-            StringComparison.Ordinal
+        Assert.All(
+            acted.Cluster.DiskIds,
+            disk => Assert.Contains($"\"id\": \"{disk}\",", listed.Output, StringComparison.Ordinal)
         );
+        Assert.Equal("", listed.Error);
     }
 
     [Fact]

@@ -47,7 +47,7 @@ public class DiskWriteTests : IDisposable
             sent {"disk_id":1,"status":2}: 200
             sent {"disk_id":2,"status":2}: 200
             done: disks 1, 2 are broken
-            next: pull no disk before it is empty; one is emptied at a time: clustermgr-exporter disk show 1 --watch --
+            next: pull no disk before it is empty; one is emptied at a time: clustermgr-exporter disk show --host=10.1.0.1:8889 --watch --
             """,
             output,
             StringComparison.Ordinal

@@ -173,7 +173,7 @@ public sealed partial class ExampleConfigTests
     public void InhibitionStaysInOneClusterAndApartFromRehearsals() =>
         Assert.All(
             Inhibitions(),
-            rule => Assert.Equal(["cluster", "exported_cluster", "rehearsal"], rule.Words("equal"))
+            rule => Assert.Equal(["cluster", "exported_cluster", "rehearsal"], rule.Words("equal").Take(3))
         );
 
     [Fact]

@@ -12,6 +12,7 @@ public sealed class RestartedExporterTests
         "the-schedulers-vanish-with-two-members",
         "an-exporter-restarts-while-all-idcs-are-dark",
         "an-idc-is-dark-and-another-one-seems-so",
+        "all-proxies-die-and-the-exporter-restarts",
         "a-proxy-hangs",
         "the-scheduler-that-leads-hangs",
     ];

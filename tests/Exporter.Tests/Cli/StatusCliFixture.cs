@@ -11,6 +11,9 @@ internal sealed class StatusCliFixture(ManualClock? clock = null)
     /// <summary>Log messages of level error.</summary>
     public RecordedLog Log { get; } = new(LogEventLevel.Error);
 
+    /// <summary>As --volumes.</summary>
+    public bool Scans { get; init; }
+
     /// <summary>Duration of the last run.</summary>
     public TimeSpan Took { get; private set; }
 
@@ -90,6 +93,7 @@ internal sealed class StatusCliFixture(ManualClock? clock = null)
         var asking = new StatusPoll(new ExporterConfig { Clusters = [.. clusters] }, transport, Clock, Log.Logger)
         {
             SimulatedRemoval = without,
+            Volumes = Scans,
         }.PollAsync(_ => true, TestContext.Current.CancellationToken);
         // In steps of 0.1 s, for at most 60 s.
         for (var i = 0; i < 600 && !asking.IsCompleted; i++)

@@ -95,7 +95,7 @@ public sealed class DiskListsTests
         polled.Start().Run(1);
         Assert.Equal(Thresholds.MaxDiskRows, polled.Analysis.Snapshot.Disks.Disks.Length);
         Assert.True(polled.Analysis.Snapshot.Disks.Truncated);
-        Assert.Equal(3, polled.Members.Paths("a", "/disk/list?status=2").Count());
+        Assert.Equal((Thresholds.MaxListedDisks / 200) + 1, polled.Members.Paths("a", "/disk/list?status=2").Count());
         Assert.Equal(2, polled.Members.Paths("a", "/disk/list?status=3").Count());
     }
 

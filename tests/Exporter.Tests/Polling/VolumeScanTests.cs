@@ -93,7 +93,7 @@ public sealed class VolumeScanTests : IDisposable
         disks.ForEach(disk => _cluster.SetDisk(disk, SimulatedDiskStatus.Broken));
         polled.Run(20);
         var finding = Assert.Single(polled.Analysis.FindAlerts(), finding => finding.Name == "VolumeAtRisk");
-        Assert.Contains(" volumes of EC6P6 have nothing left to lose", finding.Sentence, StringComparison.Ordinal);
+        Assert.Contains("The worst volume has no parity left (", finding.Sentence, StringComparison.Ordinal);
         _asked.Clear();
         polled.Run(620);
         Assert.Equal(7, _asked.Count); // after 10 minutes instead of 60

@@ -68,8 +68,8 @@ public sealed class WriteIncidentTests
             asked.Judge(_ => new SimulatorHandler([cluster], asked.Clock), StatusCliFixture.Config(cluster))
         );
 
-        Assert.Contains(report.Page.Evaluated!.Alerts, finding => finding.Name == "ExpiredSurge");
-        Assert.Equal(ExitCodes.Findings, new ExitRule(Severity.Page).GetCode(report));
+        Assert.Contains(report.Page.Evaluated!.Alerts, finding => finding.Name == "BlobnodeDown");
+        Assert.Equal(ExitCodes.Findings, new ExitRule(Severity.Ticket).GetCode(report));
     }
 
     private static string At(int seconds, (int At, string Text) verdict)

@@ -36,12 +36,14 @@ public sealed class SameFiguresTests
         Assert.InRange(degraded, 1, volumes - 1);
         var missing = scan["counts"]!.AsArray().Single(count => (int)count!["missing"]! == 1)!;
 
+        Assert.Equal(total - done, (long)cluster["risk"]!["volumes"]!);
+
         var metrics = await site.TextAsync("/prom/metrics");
         const string OfDisk = "cluster=\"prod-z0\",disk_id=\"5\",task=\"disk_repair\"";
         Assert.Contains($"clustermgr_disk_migration_jobs{{{OfDisk},state=\"done\"}} {done}\n", metrics, default);
         Assert.Contains($"clustermgr_disk_migration_jobs{{{OfDisk},state=\"total\"}} {total}\n", metrics, default);
         Assert.Contains(
-            $"clustermgr_volumes_degraded{{cluster=\"prod-z0\",code_mode=\"EC6P6\",missing=\"1\"}} {missing["volumes"]}\n",
+            $"clustermgr_volumes_degraded{{cluster=\"prod-z0\",code_mode=\"EC6P6\",missing=\"1\"}} {total - done}\n",
             metrics,
             default
         );

@@ -11,7 +11,7 @@ public enum ConditionState
 
 /// <summary>What a condition is about. Parts that do not apply are "".</summary>
 /// <param name="Peer">A node id in the leader's list.</param>
-/// <param name="Host">The raft address of that peer.</param>
+/// <param name="Host">The raft address of that peer, or the URL of a blobnode.</param>
 /// <param name="Task">A task switch, an endpoint, a service or a node type.</param>
 /// <param name="Disk">The id of a blobnode's disk.</param>
 public sealed record Subject(

@@ -23,6 +23,7 @@ public static class ConditionFinder
             .. MemberConditions.Find(analysis),
             .. StorageConditions.FindClientsTurnedAway(analysis),
             .. StorageConditions.Find(whole),
+            .. RiskConditions.Find(whole),
             .. HostConditions.Find(whole),
             .. DiskConditions.Find(whole),
             .. TaskConditions.Find(whole),

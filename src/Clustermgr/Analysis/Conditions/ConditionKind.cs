@@ -11,6 +11,7 @@ public enum ConditionScope
     Member,
     Peer,
     Idc,
+    Host,
     Disk,
 
     /// <summary>A task switch, or an endpoint that is polled.</summary>
@@ -93,6 +94,7 @@ public sealed class ConditionKind
     public static readonly ConditionKind DeletionsFail = new(Scope.Cluster);
     public static readonly ConditionKind ProxiesDown = new(Scope.Idc);
     public static readonly ConditionKind ServiceOffline = new(Scope.Service);
+    public static readonly ConditionKind BlobnodeDown = new(Scope.Host);
     public static readonly ConditionKind SlowProcess = new(Scope.Task);
     public static readonly ConditionKind ConnectionsBlocked = new(Scope.Cluster);
     public static readonly ConditionKind StaleData = new(Scope.Task, Role.Informational);
@@ -103,6 +105,7 @@ public sealed class ConditionKind
     public static readonly ConditionKind VolumesStuckUnlocking = new(Scope.Cluster);
     public static readonly ConditionKind VolumeAtRisk = new(Scope.Cluster);
     public static readonly ConditionKind VolumeOneLossLeft = new(Scope.Cluster);
+    public static readonly ConditionKind RiskHigh = new(Scope.Cluster, Role.Auxiliary) { IsAlwaysExported = true };
     public static readonly ConditionKind HostShortOfChunks = new(Scope.Cluster);
     public static readonly ConditionKind WritableSpaceCritical = new(Scope.Cluster) { IsDecidedByRule = true };
     public static readonly ConditionKind WritableSpaceRunway = new(Scope.Cluster) { IsDecidedByRule = true };

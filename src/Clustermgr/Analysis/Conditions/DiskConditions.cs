@@ -77,7 +77,8 @@ internal static class DiskConditions
         var usable = snapshot
             .HostChunks?.GetReserves(snapshot.Hosts.UnusableBlobnodes)
             .ToDictionary(idc => idc.Idc, idc => idc.Usable, StringComparer.Ordinal);
-        var isKnown = usable is not null && snapshot.Disks.ReadAt is not null;
+        var isKnown =
+            usable is not null && snapshot.Disks is { ReadAt: not null, FirstCut: not <= DiskState.Repairing };
         // Of a disk whose units cannot be read it is not known how many chunks it needs.
         var needed = snapshot
             .Disks.Disks.Where(disk =>

@@ -10,6 +10,7 @@ internal static class HostConditions
         [
             .. FindProxiesDown(snapshot),
             .. FindServicesOffline(snapshot),
+            .. FindBlobnodesDown(snapshot),
             .. FindSlow(snapshot),
             FindBlocked(analysis),
         ];
@@ -59,6 +60,19 @@ internal static class HostConditions
                 .GroupBy(host => new Subject(Idc: host.Idc, Task: host.Service))
                 .Select(hosts => new Finding(hosts.Key, Describe(hosts)))
         );
+
+    /// <summary>One for each host, so that a silence can match it. A dead IDC pages instead.</summary>
+    private static IEnumerable<Condition> FindBlobnodesDown(ClusterSnapshot snapshot)
+    {
+        var hosts = snapshot.Hosts.GetOut(ServiceRecord.Blobnode).ToList();
+        var dead = hosts.Count == 0 ? [] : HostCauses.GetDeadIdcs(snapshot);
+        return ConditionKind.BlobnodeDown.DecideEach(
+            isKnown: !snapshot.Services.Services.IsEmpty && !snapshot.Hosts.IsAnyUnknown(ServiceRecord.Blobnode),
+            hosts
+                .Where(host => !dead.Contains(host.Idc))
+                .Select(host => new Finding(new(Host: host.Url, Idc: host.Idc), Describe([host])))
+        );
+    }
 
     private static IEnumerable<Condition> FindSlow(ClusterSnapshot snapshot) =>
         ConditionKind.SlowProcess.DecideEach(

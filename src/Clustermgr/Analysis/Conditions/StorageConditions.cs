@@ -19,8 +19,6 @@ internal static class StorageConditions
             FindVolumesUnlocking(analysis.Snapshot, figures),
             FindHostsShortOfChunks(analysis.Snapshot.HostChunks),
             .. FindStaleData(analysis),
-            FindVolumesNearLoss(analysis.Snapshot, ConditionKind.VolumeAtRisk, left => left <= 0),
-            FindVolumesNearLoss(analysis.Snapshot, ConditionKind.VolumeOneLossLeft, left => left == 1),
         ];
     }
 
@@ -168,7 +166,9 @@ internal static class StorageConditions
             && !snapshot.CodeModes.Known.Any(mode => allocatable.Contains(mode.Number));
         bool? isNoneLeft = volumes is { Allocatable: { } left, Total: { } total } ? left == 0 && total > 0 : null;
         return ConditionKind.NoAllocatableVolumes.Decide(
-            isNoneEnabled ? true : isNoneLeft,
+            isNoneEnabled ? true
+                : isNoneLeft is false && snapshot.VolumeStock?.IsUndecided(snapshot.CodeModes) is true ? null
+                : isNoneLeft,
             () =>
                 (
                     isNoneEnabled
@@ -238,32 +238,4 @@ internal static class StorageConditions
                 + (chunks.Sparse.Length > ConditionText.MaxNames ? ", …" : "")
                 + ". New volumes are placed only on the others; if too few are left, none can be created."
         );
-
-    /// <summary>By the last scan of all volumes, which is off unless volume_scan_interval is set.</summary>
-    /// <param name="isNear">Whether it is about volumes that can lose this many units more.</param>
-    private static Condition FindVolumesNearLoss(ClusterSnapshot snapshot, ConditionKind kind, Func<int, bool> isNear)
-    {
-        var near = (snapshot.VolumeScan?.Counts.AsEnumerable() ?? [])
-            .Select(count => (Mode: CodeMode.Find(count.Key.CodeMode), count.Key.Missing, Volumes: count.Value))
-            .Where(count => count.Mode is not null && isNear(count.Mode.DataLeft(count.Missing)))
-            .GroupBy(count => (count.Mode!.Name, Left: count.Mode.DataLeft(count.Missing)), count => count.Volumes)
-            .OrderBy(mode => mode.Key.Left)
-            .Select(mode => (Mode: mode.Key.Name, mode.Key.Left, Volumes: mode.Sum()))
-            .ToList();
-        return kind.Decide(
-            snapshot.VolumeScan is null && snapshot.Settings.VolumeScanInterval > TimeSpan.Zero ? null : near.Count > 0,
-            () =>
-                string.Concat(
-                    near.Select(count =>
-                        $"{Pluralizer.Count(count.Volumes, "volume")} of {count.Mode} "
-                        + count.Left switch
-                        {
-                            < 0 => "may have lost data already. ",
-                            0 => $"{(count.Volumes == 1 ? "has" : "have")} nothing left to lose. ",
-                            _ => "can lose only one more unit. ",
-                        }
-                    )
-                ) + "Units that cannot be written count as lost; with local parity this is the worst case."
-        );
-    }
 }

@@ -39,6 +39,10 @@ internal sealed record Cause(
     /// <summary>Whether it is the aftermath of an earlier incident.</summary>
     public bool IsRecovery { get; init; }
 
+    /// <summary>Whether it is about hosts or disks.</summary>
+    public bool StatesRisk =>
+        Explains.Contains(ConditionKind.VolumeOneLossLeft) && !Explains.Contains(ConditionKind.ClusterBlind);
+
     public bool IsExplained(Fault fault, Condition condition) =>
         Explains.Contains(condition.Kind)
         && (

@@ -28,6 +28,7 @@ internal static class Causes
         OfHosts =
 
         [
+            BlobnodeDown,
             DisksSilent,
             ExpiredSurge,
             BrokenInTwoIdcs,

@@ -163,7 +163,7 @@ internal static class HostCauses
             _ => null,
         };
 
-    private static ImmutableArray<string> GetDeadIdcs(ClusterSnapshot snapshot)
+    public static ImmutableArray<string> GetDeadIdcs(ClusterSnapshot snapshot)
     {
         var idcs = snapshot
             .Hosts.All.Where(host => host.IsBlobnode && host.Liveness != Liveness.Retired)

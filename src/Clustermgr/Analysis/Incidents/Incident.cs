@@ -51,6 +51,9 @@ public sealed record Incident(
     /// <inheritdoc cref="Incidents.Cause.IsRecovery"/>
     public bool IsRecovery { get; init; }
 
+    /// <summary>How close volumes are to data loss, as a sentence; null unless it is about hosts or disks.</summary>
+    public Message? Risk { get; init; }
+
     /// <summary>Whether a condition follows from it.</summary>
     public Func<Condition, bool> Explains { get; init; } = _ => false;
 
@@ -60,8 +63,14 @@ public sealed record Incident(
     /// <summary>The title after a colon: a word begins in lower case, and EC6P6 stays.</summary>
     public string InSentence => char.IsUpper(Title[1]) ? Title : char.ToLowerInvariant(Title[0]) + Title[1..];
 
-    /// <summary>Title and advice: the first words of every alert about it.</summary>
-    public string Lead => $"{Title}. {string.Join(' ', Remediation.Where(step => !step.CanWait))}".TrimEnd();
+    /// <summary>Title, risk and advice: the first words of every alert about it.</summary>
+    public string Lead =>
+        string.Join(
+            ' ',
+            new object?[] { $"{Title}.", Risk }
+                .OfType<object>()
+                .Concat(Remediation.Where(step => !step.CanWait))
+        );
 
     /// <summary>A sentence of an alert without the words that all of them begin with.</summary>
     public string Shorten(string sentence) =>

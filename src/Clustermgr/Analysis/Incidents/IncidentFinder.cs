@@ -6,6 +6,13 @@ internal static partial class IncidentFinder
     /// <summary>What no cause explains may pass by itself.</summary>
     private static readonly TimeSpan PassesWithin = TimeSpan.FromSeconds(30);
 
+    private static readonly ConditionKind[] OfDisks =
+    [
+        ConditionKind.DisksSilent,
+        ConditionKind.VolumeAtRisk,
+        ConditionKind.VolumeOneLossLeft,
+    ];
+
     /// <summary>Worst first. A condition that no cause explains is an incident of its own, if it hurts.</summary>
     public static ImmutableArray<Incident> Find(ClusterAnalysis analysis)
     {
@@ -86,6 +93,7 @@ internal static partial class IncidentFinder
         {
             What = $"{fault.What}",
             IsRecovery = cause.IsRecovery,
+            Risk = cause.StatesRisk ? analysis.RiskText : null,
             Explains = one => cause.IsExplained(fault, one),
         };
     }
@@ -107,6 +115,7 @@ internal static partial class IncidentFinder
         )
         {
             Explains = one => same.Exists(one.IsSameAs),
+            Risk = OfDisks.Contains(kind) ? analysis.RiskText : null,
         };
     }
 

@@ -154,7 +154,7 @@ internal static class RepairCauses
         {
             return [];
         }
-        var broken = analysis.Snapshot.Disks.Disks.Where(disk => disk.State == DiskState.Broken).ToList();
+        var broken = analysis.Snapshot.Disks.All.Where(disk => disk.State == DiskState.Broken).ToList();
         return
         [
             new(

@@ -5,7 +5,7 @@ internal static class DiskBatchParser
 {
     /// <summary>A batch has at most 200 rows, but the dropping list is a single batch: further rows are left out and
     /// counted.</summary>
-    private const int MaxRows = 2 * Thresholds.MaxDiskRows;
+    private const int MaxRows = Thresholds.MaxListedDisks;
 
     /// <summary>Without the chunks, which change all the time: two answers are equal while no disk changes its
     /// state.</summary>

@@ -2,9 +2,6 @@ namespace Clustermgr.Sources.Disks;
 
 public sealed class DiskCollector(ClusterCollector cluster)
 {
-    /// <summary>Repaired and dropped disks stay registered for ever.</summary>
-    private const int MaxRowsOfOldDisks = 20 * Thresholds.MaxDiskRows;
-
     /// <summary>Maximum number of disks whose units are counted in one round, one read each.</summary>
     private const int MaxUnitReads = 32;
 
@@ -38,7 +35,7 @@ public sealed class DiskCollector(ClusterCollector cluster)
                 break;
             }
         }
-        cluster.State.Apply(before => before.Apply(CutLists(lists, before.HostChunks)));
+        cluster.State.Apply(before => before.Apply(lists));
         if (lists.Count == kinds.Length)
         {
             await CollectNewDisksAsync(round, ct);
@@ -48,26 +45,6 @@ public sealed class DiskCollector(ClusterCollector cluster)
         }
         return lists.Count == kinds.Length;
     }
-
-    /// <summary>If there are more disks than the limit, those that were replaced are left out first.</summary>
-    private static Dictionary<DiskState, DiskList> CutLists(
-        Dictionary<DiskState, DiskList> lists,
-        HostChunks? normal
-    ) =>
-        lists.Values.Sum(list => list.Rows.Length) <= Thresholds.MaxDiskRows
-            ? lists
-            : lists.ToDictionary(
-                list => list.Key,
-                list =>
-                {
-                    var left = list.Value.Rows.RemoveAll(disk => normal?.HasReplaced(disk) is true);
-                    return list.Value with
-                    {
-                        Rows = [.. left.Take(Thresholds.MaxDiskRows)],
-                        Truncated = list.Value.Truncated || left.Length > Thresholds.MaxDiskRows,
-                    };
-                }
-            );
 
     /// <summary>Nobody must pull a disk that stands where a repaired one was, and all normal disks are listed only
     /// every five minutes.</summary>
@@ -128,14 +105,16 @@ public sealed class DiskCollector(ClusterCollector cluster)
         }
     }
 
-    /// <summary>Reads how many units are left on the disks that are not normal, those first that were not read for the
-    /// longest. A disk that is out of use and empty is read once more after some minutes.</summary>
+    /// <summary>Reads how many units are left on the disks that are not normal, first those that are being repaired,
+    /// then those that were not read for the longest. A disk that is out of use and empty is read once more after
+    /// some minutes.</summary>
     private async Task CollectUnitsAsync(ReadRound round, CancellationToken ct)
     {
         var disks = cluster.State.Snapshot.Disks;
         var due = disks
             .Disks.Where(disk => disks.HasToBeRead(disk, cluster.Clock.Now))
-            .OrderBy(disk => disks.Progress.GetValueOrDefault(disk.Disk.Id)?.ReadAt)
+            .OrderBy(disk => disk.State != DiskState.Repairing)
+            .ThenBy(disk => disks.Progress.GetValueOrDefault(disk.Disk.Id)?.ReadAt)
             .ThenBy(disk => !disk.IsUnderWay)
             .Take(MaxUnitReads)
             .ToList();
@@ -144,8 +123,8 @@ public sealed class DiskCollector(ClusterCollector cluster)
             var answer = await cluster.AskAsync(
                 Endpoint.Disks,
                 round,
-                client => client.CountUnitsAsync(disk.Disk.Id, ct),
-                (before, units, at) => before.ApplyUnits(disk, units.Count, at)
+                client => client.ListUnitsAsync(disk.Disk.Id, ct),
+                (before, units, at) => before.ApplyUnits(disk, units.Volumes.Length, at)
             );
             if (answer is not { Outcome: Outcome.Ok or Outcome.HttpError })
             {
@@ -208,9 +187,10 @@ public sealed class DiskCollector(ClusterCollector cluster)
 
     /// <summary>How many units of volumes are on a disk; null if nobody tells.</summary>
     public async Task<int?> CountUnitsAsync(ulong disk, CancellationToken ct) =>
-        (await cluster.AskAsync(Endpoint.Disks, new ReadRound(), client => client.CountUnitsAsync(disk, ct)))
+        (await cluster.AskAsync(Endpoint.Disks, new ReadRound(), client => client.ListUnitsAsync(disk, ct)))
             ?.Value
-            ?.Count;
+            ?.Volumes
+            .Length;
 
     /// <summary>Reads whether proxies hold the volumes of a drop that does not advance.</summary>
     private async Task CollectActiveVolumesAsync(ReadRound round, CancellationToken ct)
@@ -271,8 +251,7 @@ public sealed class DiskCollector(ClusterCollector cluster)
             // The last batch still has a marker: only an empty batch ends the list. A marker that comes again would
             // return the same batches forever, and the rest of the list cannot be read.
             var ended = kind == DiskState.Dropping || batch.Disks.IsEmpty;
-            var limit = kind >= DiskState.Repaired ? MaxRowsOfOldDisks : Thresholds.MaxDiskRows;
-            if (ended || rows.Count > limit || !markers.Add(batch.Marker))
+            if (ended || rows.Count > Thresholds.MaxListedDisks || !markers.Add(batch.Marker))
             {
                 return (Outcome.Ok, new DiskList(at, rows.DrainToImmutable(), !ended) { Cuts = cuts });
             }

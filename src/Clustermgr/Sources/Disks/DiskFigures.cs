@@ -111,7 +111,7 @@ public static class DiskFigures
         {
             return Math.Max(
                 0,
-                disks.Disks.Count(disk => disk.State == kind && disk.Disk.Idc == idc.Idc) - (counted ?? 0)
+                disks.All.Count(disk => disk.State == kind && disk.Disk.Idc == idc.Idc) - (counted ?? 0)
             );
         }
     }

@@ -33,7 +33,7 @@ public sealed record DiskInventory(ImmutableArray<ListedDisk> Disks, HostChunks 
     public static DiskInventory Create(ClusterSnapshot snapshot, IEnumerable<DiskReading> normal, HostChunks hosts)
     {
         var isOut = CreateOutCheck(snapshot);
-        var others = snapshot.Disks.Disks.ToDictionary(record => record.Disk.Id);
+        var others = snapshot.Disks.All.ToDictionary(record => record.Disk.Id);
 
         return new(
             [

@@ -15,7 +15,13 @@ public sealed record DiskRecords
     public ImmutableSortedDictionary<DiskState, DiskList> Lists { get; init; } =
         ImmutableSortedDictionary<DiskState, DiskList>.Empty;
 
-    /// <summary>By ascending id, one row a disk, at most <see cref="Thresholds.MaxDiskRows"/>.</summary>
+    /// <summary>By ascending id, one row a disk.</summary>
+    public ImmutableArray<DiskRecord> All { get; private init; } = [];
+
+    /// <summary>The same, by the URL of their blobnode.</summary>
+    public ILookup<string, DiskRecord> ByHost => field ??= All.ToLookup(record => record.Disk.Host);
+
+    /// <summary>Those that are shown and followed: at most <see cref="Thresholds.MaxDiskRows"/>.</summary>
     public ImmutableArray<DiskRecord> Disks { get; init; } = [];
 
     /// <summary>The first list of which disks may be missing: there were more than the limit, or it did not end. Null
@@ -44,6 +50,9 @@ public sealed record DiskRecords
 
     public bool Has(DiskState kind) => Lists.ContainsKey(kind);
 
+    /// <summary>Whether <see cref="All"/> has every disk in that state.</summary>
+    public bool IsWhole(DiskState kind) => Lists.GetValueOrDefault(kind) is { Truncated: false };
+
     /// <summary>Whether the units on a disk are to be read again: a volume that was being created when the disk was
     /// repaired or dropped can have one there afterwards.</summary>
     public bool HasToBeRead(DiskRecord record, DateTimeOffset now) =>
@@ -66,12 +75,17 @@ public sealed record DiskRecords
     /// Applies the lists of one round. Broken and repairing disks are applied together or not at all, so that a disk
     /// that moves between the two lists does not disappear.
     /// </summary>
-    public DiskRecords Apply(IReadOnlyDictionary<DiskState, DiskList> round, DateTimeOffset at)
+    public DiskRecords Apply(
+        IReadOnlyDictionary<DiskState, DiskList> round,
+        DateTimeOffset at,
+        HostChunks? normal = null
+    )
     {
         var both = round.ContainsKey(DiskState.Broken) && round.ContainsKey(DiskState.Repairing);
         return WithLists(
             Lists.SetItems(round.Where(list => both || list.Key is not (DiskState.Broken or DiskState.Repairing))),
-            at
+            at,
+            normal
         );
     }
 
@@ -80,8 +94,7 @@ public sealed record DiskRecords
     /// <param name="added">Disks that were registered after those were listed.</param>
     public DiskRecords WithReplaced(HostChunks? normal, IEnumerable<DiskReading>? added = null)
     {
-        var newest = Disks
-            .Select(disk => disk.Disk)
+        var newest = All.Select(disk => disk.Disk)
             .Concat(added ?? [])
             .GroupBy(disk => (disk.Host, disk.Path))
             .ToDictionary(place => place.Key, place => place.Max(disk => disk.Id));
@@ -106,13 +119,18 @@ public sealed record DiskRecords
 
     /// <summary>Merges the lists. A disk in several lists (it moved between two requests, or is also dropping) gets the
     /// state that was read last; dropping is a flag, so any status takes precedence.</summary>
-    public DiskRecords WithLists(ImmutableSortedDictionary<DiskState, DiskList> lists, DateTimeOffset at)
+    /// <param name="normal">If there are more disks than are shown, those that it has replaced are left out
+    /// first.</param>
+    public DiskRecords WithLists(
+        ImmutableSortedDictionary<DiskState, DiskList> lists,
+        DateTimeOffset at,
+        HostChunks? normal
+    )
     {
         var states = new SortedDictionary<ulong, (DiskReading Disk, DiskState Kind)>();
-        DiskState? cut = null;
+
         foreach (var (kind, list) in lists)
         {
-            cut ??= list.Truncated ? kind : null;
             foreach (var disk in list.Rows)
             {
                 var seen = states.TryGetValue(disk.Id, out var other);
@@ -123,11 +141,6 @@ public sealed record DiskRecords
                 if (seen && other.Kind != DiskState.Dropping && lists[other.Kind].ReadAt > list.ReadAt)
                 {
                     continue;
-                }
-                if (!seen && states.Count >= Thresholds.MaxDiskRows)
-                {
-                    cut ??= kind;
-                    break;
                 }
                 states[disk.Id] = (disk, kind);
             }
@@ -140,6 +153,15 @@ public sealed record DiskRecords
                 FirstSeen.TryGetValue((entry.Disk.Id, entry.Kind), out var since) ? since : at
             )),
         ];
+        var wanted =
+            disks.Length <= Thresholds.MaxDiskRows
+                ? disks
+                :
+                [
+                    .. disks
+                        .Where(disk => disk.IsUnderWay || normal?.HasReplaced(disk.Disk) is not true)
+                        .OrderBy(disk => disk.State),
+                ];
         var unread = DiskStates.Listed.Where(kind => !lists.ContainsKey(kind)).ToHashSet();
         var remembered = FirstSeen
             .Where(seen => unread.Contains(seen.Key.State))
@@ -147,8 +169,13 @@ public sealed record DiskRecords
         return new DiskRecords
         {
             Lists = lists,
-            Disks = [.. disks],
-            FirstCut = cut,
+            All = [.. disks],
+            Disks = [.. wanted.Take(Thresholds.MaxDiskRows).OrderBy(disk => disk.Disk.Id)],
+            FirstCut = lists
+                .Where(list => list.Value.Truncated)
+                .Select(list => (DiskState?)list.Key)
+                .Append(wanted.ElementAtOrDefault(Thresholds.MaxDiskRows)?.State)
+                .Min(),
             FirstSeen = remembered.ToImmutableDictionary(),
             Replaced = Replaced,
             // Kept while a list is unknown, so that an outage does not reset how long a disk has stood still.

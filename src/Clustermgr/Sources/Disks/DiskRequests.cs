@@ -9,7 +9,7 @@ public static class DiskRequests
     private static readonly ResponseFormat<DiskBatch> Disks = new(DiskBatchParser.Parse);
     private static readonly ResponseFormat<DiskBatch> DisksWithChunks = new(DiskBatchParser.ParseWithChunks);
     private static readonly ResponseFormat<DiskJobs> Jobs = new(DiskJobsParser.Parse);
-    private static readonly ResponseFormat<RowCount> Units = new(RowCount.Of("volume_unit_infos"));
+    private static readonly ResponseFormat<UnitList> Units = new(UnitList.Parse);
 
     /// <summary>One batch of a list of disks. Dropping is a flag beside the status of a disk, and has a list of a
     /// single batch.</summary>
@@ -68,7 +68,7 @@ public static class DiskRequests
             ct
         );
 
-    public static Task<Answer<RowCount>> CountUnitsAsync(
+    public static Task<Answer<UnitList>> ListUnitsAsync(
         this ClustermgrClient client,
         ulong disk,
         CancellationToken ct

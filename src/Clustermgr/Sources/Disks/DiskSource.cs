@@ -47,11 +47,7 @@ internal sealed class DiskSource : Source
     public override async Task ReadOnceAsync(ClusterCollector cluster, CancellationToken ct)
     {
         await cluster.Disks.CollectAsync(ct);
-        if (await cluster.NormalDisks.CollectAsync(isUrgent: true, ct) && cluster.State.Snapshot.Disks.Truncated)
-        {
-            // Now it is known which disks were replaced, and need no room.
-            await cluster.Disks.CollectAsync(ct);
-        }
+        await cluster.NormalDisks.CollectAsync(isUrgent: true, ct);
     }
 
     internal override ClusterSnapshot DropStale(ClusterSnapshot snapshot)
@@ -67,7 +63,7 @@ internal sealed class DiskSource : Source
             ? snapshot
             : snapshot with
             {
-                Disks = snapshot.Disks.WithLists(lists.RemoveRange(old), snapshot.At),
+                Disks = snapshot.Disks.WithLists(lists.RemoveRange(old), snapshot.At, snapshot.HostChunks),
             };
     }
 }

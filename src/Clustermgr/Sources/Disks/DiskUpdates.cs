@@ -8,7 +8,7 @@ public static class DiskUpdates
     public static ClusterSnapshot Apply(this ClusterSnapshot before, IReadOnlyDictionary<DiskState, DiskList> lists) =>
         before with
         {
-            Disks = before.Disks.Apply(lists, before.At).WithReplaced(before.HostChunks),
+            Disks = before.Disks.Apply(lists, before.At, before.HostChunks).WithReplaced(before.HostChunks),
             DisksAttempted = true,
         };
 
@@ -18,7 +18,9 @@ public static class DiskUpdates
             {
                 At = hosts.At,
                 HostChunks = hosts,
-                Disks = before.Disks.WithReplaced(hosts),
+                Disks = (
+                    before.Disks.Truncated ? before.Disks.WithLists(before.Disks.Lists, hosts.At, hosts) : before.Disks
+                ).WithReplaced(hosts),
             }
         ).WithCompleteDisks();
 

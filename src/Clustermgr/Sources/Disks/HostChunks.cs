@@ -8,6 +8,8 @@ namespace Clustermgr.Sources.Disks;
 public sealed record HostSpace(string Host, string Idc, int Disks, long Free, long Used)
 {
     public ImmutableArray<DiskChunks> Listed { get; init; } = [];
+
+    public string Rack { get; init; } = "";
 }
 
 /// <summary>A normal disk, and its chunks.</summary>
@@ -74,7 +76,8 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
         var hosts = Hosts.ToBuilder();
         foreach (var disk in batch.Disks)
         {
-            var host = hosts.GetValueOrDefault(disk.Host) ?? new HostSpace(disk.Host, disk.Idc, 0, 0, 0);
+            var host =
+                hosts.GetValueOrDefault(disk.Host) ?? new HostSpace(disk.Host, disk.Idc, 0, 0, 0) { Rack = disk.Rack };
             hosts[disk.Host] = host with
             {
                 Disks = host.Disks + (disk.Readonly ? 0 : 1),
@@ -138,6 +141,8 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
 
     /// <summary>Whether every disk of an IDC tells its chunks.</summary>
     public bool Knows(string idc) => !Unknown.ContainsValue(idc);
+
+    public bool IsEachHostKnown => Unknown.IsEmpty;
 
     /// <summary>The newest one; 0 without any.</summary>
     public ulong NewestDisk =>

@@ -3,8 +3,6 @@ namespace Clustermgr.Sources.Disks;
 /// <summary>Scans the normal disks of a cluster, batch by batch.</summary>
 public sealed class NormalDiskCollector(ClusterCollector cluster)
 {
-    private const int MaxRemovedHosts = 1000;
-
     /// <summary>Failures after which the list is given up.</summary>
     private const int MaxDiskFailures = 3;
 
@@ -13,7 +11,7 @@ public sealed class NormalDiskCollector(ClusterCollector cluster)
     /// <returns>False when the list did not end.</returns>
     public async Task<bool> CollectAsync(bool isUrgent, CancellationToken ct)
     {
-        var (share, failures) = isUrgent ? (1, 1) : (ScanShare.Gentle, MaxDiskFailures);
+        var (share, failures) = isUrgent ? (ScanShare.Urgent, 1) : (ScanShare.Gentle, MaxDiskFailures);
         if (await CreateHostScanner(share, failures).ScanAsync(null, ct) is not { } hosts)
         {
             return false;
@@ -23,14 +21,16 @@ public sealed class NormalDiskCollector(ClusterCollector cluster)
     }
 
     /// <summary>Reads the disks that are not normal, and then all others.</summary>
+    /// <param name="share">One of <see cref="ScanShare"/>.</param>
     /// <param name="onProgress">Called with the number of disks so far.</param>
     /// <returns>Null when the list did not end.</returns>
-    public async Task<DiskInventory?> ListDisksAsync(Action<int> onProgress, CancellationToken ct)
+    public async Task<DiskInventory?> ListDisksAsync(double share, Action<int> onProgress, CancellationToken ct)
     {
         await cluster.Services.CollectAsync(ct);
-        var isComplete = await cluster.Disks.CollectAsync(ct) && !cluster.State.Snapshot.Disks.Truncated;
+        var isComplete =
+            await cluster.Disks.CollectAsync(ct) && DiskStates.Listed.All(cluster.State.Snapshot.Disks.IsWhole);
         var disks = new List<DiskReading>();
-        var hosts = await CreateHostScanner(ScanShare.Patient, MaxDiskFailures)
+        var hosts = await CreateHostScanner(share, MaxDiskFailures)
             .ScanAsync(
                 (batch, _) =>
                 {
@@ -39,28 +39,12 @@ public sealed class NormalDiskCollector(ClusterCollector cluster)
                 },
                 ct
             );
-        return hosts is null
-            ? null
-            : DiskInventory.Create(cluster.State.Snapshot, disks, hosts) with
-            {
-                IsComplete = isComplete,
-            };
-    }
-
-    /// <summary>Returns the ids of the normal disks of blobnodes that accept no writes, without the disks of hosts that
-    /// cannot be read.</summary>
-    /// <param name="hosts">URLs, or host:port.</param>
-    public async Task<IReadOnlyList<ulong>> ListReadonlyDisksAsync(IEnumerable<string> hosts, CancellationToken ct)
-    {
-        var round = new ReadRound();
-        var found = new List<ulong>();
-        foreach (var host in hosts.Take(MaxRemovedHosts))
+        if (hosts is null)
         {
-            var url = host.Contains("://", StringComparison.Ordinal) ? host.TrimEnd('/') : $"http://{host}";
-            var listed = await cluster.AskAsync(Endpoint.Disks, round, client => client.ListNormalDisksAsync(url, ct));
-            found.AddRange(listed?.Value?.Disks.Where(disk => disk.Readonly).Select(disk => disk.Id) ?? []);
+            return null;
         }
-        return found;
+        cluster.State.Apply(before => before.Apply(hosts).WithLiveness());
+        return DiskInventory.Create(cluster.State.Snapshot, disks, hosts) with { IsComplete = isComplete };
     }
 
     private ListScanner<DiskBatch, HostChunks> CreateHostScanner(double share, int maxFailures) =>
@@ -84,7 +68,7 @@ public sealed class NormalDiskCollector(ClusterCollector cluster)
             null
         );
         var dropping = cluster
-            .State.Snapshot.Disks.Disks.Where(disk => disk.IsDropping)
+            .State.Snapshot.Disks.All.Where(disk => disk.IsDropping)
             .Select(disk => disk.Disk.Id)
             .ToHashSet();
         return answer.Value is not { } batch

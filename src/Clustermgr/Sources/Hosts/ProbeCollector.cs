@@ -49,13 +49,11 @@ public sealed class ProbeCollector(
         return true;
     }
 
-    /// <summary>Probes all of them, or those of one IDC, for a one-off check.</summary>
-    public async Task SweepAsync(CancellationToken ct, string? idc = null)
+    /// <summary>Probes all of them, for a one-off check.</summary>
+    public async Task SweepAsync(CancellationToken ct)
     {
         // Those with an expired heartbeat first: a deadline may end the sweep.
-        var hosts = GetProbed()
-            .Where(host => idc is null || host.Idc == idc)
-            .OrderBy(host => host.ExpiredSince is null);
+        var hosts = GetProbed().OrderBy(host => host.ExpiredSince is null);
         foreach (var batch in hosts.Chunk(ProbeBudget.MaxConcurrent))
         {
             await ProbeTwiceAsync([.. batch], ct);

@@ -3,7 +3,7 @@ namespace Clustermgr.Sources.Hosts;
 /// <summary>What blobnodes, proxies and schedulers answer themselves.</summary>
 internal sealed class ProbeSource : Source
 {
-    public override bool NeedsServices => true;
+    public override ReadStage Stage => ReadStage.AfterServices;
 
     public override IEnumerable<RepeatedRead> GetReads(ClusterCollector cluster, ExporterConfig config) =>
         cluster.Probes is { } probes ? [new(config.PollInterval, probes.CollectAsync, (_, _) => true)] : [];

@@ -3,7 +3,7 @@ namespace Clustermgr.Sources.Scheduler;
 /// <summary>What the schedulers say of the background tasks.</summary>
 internal sealed class SchedulerSource : Source
 {
-    public override bool NeedsServices => true;
+    public override ReadStage Stage => ReadStage.AfterServices;
 
     public override IEnumerable<RepeatedRead> GetReads(ClusterCollector cluster, ExporterConfig config) =>
         cluster.Schedulers is { } schedulers

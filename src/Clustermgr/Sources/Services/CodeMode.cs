@@ -9,6 +9,9 @@ namespace Clustermgr.Sources.Services;
 /// <param name="Azs">IDCs over which the units are spread evenly.</param>
 public sealed record CodeMode(int Number, string Name, int Data, int Parity, int LocalParity, int PutQuorum, int Azs)
 {
+    /// <summary>In place of the number, for a volume that was not read. CubeFS begins with 1.</summary>
+    public const int Unread = 0;
+
     // Stryker disable all: data that is read once, so every test would have to run for every entry
     private static readonly ImmutableSortedDictionary<int, CodeMode> All = new CodeMode[]
     {
@@ -48,7 +51,8 @@ public sealed record CodeMode(int Number, string Name, int Data, int Parity, int
     /// <summary>Share of raw space that holds user data.</summary>
     public double DataShare => (double)Data / Units;
 
-    public static string GetName(int number) => Find(number)?.Name ?? number.ToString(CultureInfo.InvariantCulture);
+    public static string GetName(int number) =>
+        number == Unread ? "unknown" : Find(number)?.Name ?? number.ToString(CultureInfo.InvariantCulture);
 
     /// <summary>Units that may be lost before data is lost.</summary>
     public int SurvivesLosses => Parity > 0 ? Parity : Data - 1;
@@ -60,6 +64,9 @@ public sealed record CodeMode(int Number, string Name, int Data, int Parity, int
     /// local parity, since it is unknown which kinds of units are missing.</summary>
     /// <param name="missing">Units that cannot be written now.</param>
     public int DataLeft(int missing) => Math.Max(-1, SurvivesLosses - missing);
+
+    /// <summary>Whether half of the parity is used up: from then on, unavailable disks page.</summary>
+    public bool IsHalfLost(int missing) => missing * 2 >= SurvivesLosses;
 
     /// <summary>Units that may still be lost before writes stop; -1 when they have stopped.</summary>
     public int WritesLeft(int missing) => Math.Max(-1, WritesThroughLosses - missing);

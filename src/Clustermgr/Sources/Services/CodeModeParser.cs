@@ -22,14 +22,23 @@ internal static class CodeModeParser
                 .EnumerateArray()
                 .Where(policy => policy.GetProperty("enable").GetBoolean())
                 .Select(policy => new CodeModePolicy(
-                    CodeMode.Find(policy.GetProperty("mode_name").GetString() ?? ""),
+                    ReadMode(policy),
                     ReadSize(policy, "min_size", 0),
                     ReadSize(policy, "max_size", long.MaxValue)
                 )),
         ])
         {
-            HasDisabled = policies.EnumerateArray().Any(policy => !policy.GetProperty("enable").GetBoolean()),
+            Disabled =
+            [
+                .. policies
+                    .EnumerateArray()
+                    .Where(policy => !policy.GetProperty("enable").GetBoolean())
+                    .Select(ReadMode),
+            ],
         };
+
+    private static CodeMode? ReadMode(JsonElement policy) =>
+        CodeMode.Find(policy.GetProperty("mode_name").GetString() ?? "");
 
     private static long ReadSize(JsonElement policy, string name, long otherwise) =>
         policy.TryGetProperty(name, out var size) && size.TryGetInt64(out var bytes) ? bytes : otherwise;

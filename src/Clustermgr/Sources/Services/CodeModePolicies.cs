@@ -10,8 +10,18 @@ public sealed record CodeModePolicies(ImmutableArray<CodeModePolicy> Enabled)
 {
     public static readonly CodeModePolicies None = new([]);
 
-    /// <summary>Whether there are others, with volumes that clients do not use any more.</summary>
-    public bool HasDisabled { get; init; }
+    /// <summary>Those with volumes that clients do not write to any more; null for one that is a site's own.</summary>
+    public ImmutableArray<CodeMode?> Disabled { get; init; } = [];
+
+    public bool HasDisabled => !Disabled.IsEmpty;
+
+    /// <summary>Those that a volume may have.</summary>
+    public ImmutableArray<CodeMode?> All => [.. Enabled.Select(policy => policy.Mode), .. Disabled];
+
+    public bool AreAllKnown => All is [_, ..] all && !all.Contains(null);
+
+    /// <summary>That of every volume; null if there are several.</summary>
+    public CodeMode? Only => All is [var only] ? only : null;
 
     public ImmutableArray<CodeMode> Known => [.. Enabled.Select(policy => policy.Mode).OfType<CodeMode>()];
 

@@ -12,15 +12,6 @@ public sealed class ServiceCollector(ClusterCollector cluster)
         return all;
     }
 
-    /// <summary>Returns the URLs of the registered blobnodes, by IDC; null when they cannot be read.</summary>
-    public async Task<ILookup<string, string>?> ListBlobnodesAsync(CancellationToken ct)
-    {
-        var listed = await cluster.AskAsync(Endpoint.Services, new ReadRound(), client => client.ListServicesAsync(ct));
-        return listed
-            ?.Value?.Instances.Where(instance => instance.Name.Equals("BLOBNODE", StringComparison.OrdinalIgnoreCase))
-            .ToLookup(instance => instance.Idc, instance => instance.Host, StringComparer.Ordinal);
-    }
-
     private async Task<bool> CollectAllAsync(CancellationToken ct)
     {
         var round = new ReadRound();

@@ -3,8 +3,9 @@ namespace Clustermgr.Sources.Volumes;
 /// <summary>Scans all volumes of a cluster, batch by batch.</summary>
 public sealed class VolumeCollector(ClusterCollector cluster)
 {
-    /// <summary>10,000 volumes. Of older ones hardly any has space left.</summary>
-    private const int MaxBatchesOfStock = 50;
+    /// <summary>10,000 volumes. Of older ones hardly any has space left: they are read slowly, and only while
+    /// clients may lack a volume.</summary>
+    private const int RecentBatches = 50;
 
     /// <returns>False when the list did not end.</returns>
     public async Task<bool> CollectAsync(CancellationToken ct)
@@ -37,7 +38,7 @@ public sealed class VolumeCollector(ClusterCollector cluster)
         var round = new ReadRound();
         // Volumes are numbered from 1, and stay.
         var last = (ulong)Math.Max(0, figures?.Volumes?.Total ?? 0);
-        for (var batches = 0; batches < MaxBatchesOfStock && !stock.IsWhole; batches++)
+        for (var batches = 1; ; batches++)
         {
             var from = last - Math.Min(last, ClustermgrClient.BatchSize);
             var answer = await cluster.AskAsync(
@@ -45,19 +46,37 @@ public sealed class VolumeCollector(ClusterCollector cluster)
                 round,
                 client => client.ListVolumesAsync(from, units: false, ct)
             );
-            if (answer?.Value is not { } batch)
+            if (answer is not { Value: { } batch, Took: var took })
             {
                 return false;
             }
             stock = stock.Add(batch, cluster.Clock.Now) with { IsWhole = from == 0 };
-            if (modes.All(mode => stock.Allocatable.Contains(mode.Number)))
+            var isOld = batches >= RecentBatches;
+            if (
+                stock.IsWhole
+                || modes.All(mode => stock.Allocatable.Contains(mode.Number))
+                || (isOld && !IsStillNeeded())
+            )
             {
                 break;
             }
+            if (batches == RecentBatches && cluster.State.Snapshot.VolumeStock is not { IsWhole: true })
+            {
+                cluster.State.Apply(before => before with { VolumeStock = stock });
+            }
             last = from;
+            await cluster.Clock.DelayAsync(ScanShare.GetPause(took, isOld ? ScanShare.Gentle : ScanShare.Patient), ct);
         }
+
         cluster.State.Apply(before => before with { VolumeStock = stock });
         return true;
+
+        // Volumes that are created meanwhile are found by the next read.
+        bool IsStillNeeded() =>
+            stock.IsUndecided(cluster.State.Snapshot.CodeModes)
+            && cluster.State.Snapshot.GetLeaderFigures() is var now
+            && now?.Volumes?.Total == figures?.Volumes?.Total
+            && !stock.IsOutdated(now);
     }
 
     /// <param name="units">True to read the units as well.</param>
@@ -79,15 +98,10 @@ public sealed class VolumeCollector(ClusterCollector cluster)
                     client => client.ListVolumesAsync(marker, units || isDistorted, ct),
                     null
                 );
-                var snapshot = cluster.State.Snapshot;
-                var failed = snapshot
-                    .Disks.Disks.Where(disk => disk.State is DiskState.Broken or DiskState.Repairing)
-                    .Select(disk => disk.Disk.Id)
-                    .Concat(snapshot.GetLostDisks().Select(lost => lost.Disk.Id));
                 return (units || isDistorted) && answer.Value is { } batch
                     ? answer with
                     {
-                        Value = batch.CountMissing(snapshot.Hosts.UnusableBlobnodes, failed.ToHashSet(), !isDistorted),
+                        Value = batch.CountMissing(cluster.State.Snapshot, !isDistorted),
                     }
                     : answer;
             },

@@ -23,14 +23,12 @@ public static class VolumeRequests
         this ClustermgrClient client,
         ulong marker,
         bool units,
-        CancellationToken ct
+        CancellationToken ct,
+        int count = ClustermgrClient.BatchSize
     ) =>
         client.AskAsync(
             units ? VolumesWithUnits : Volumes,
-            stop =>
-                client
-                    .Get<IVolumeReads>()
-                    .ListAsync(ClustermgrClient.BatchSize, ClustermgrClient.GetMarker(marker), stop),
+            stop => client.Get<IVolumeReads>().ListAsync(count, ClustermgrClient.GetMarker(marker), stop),
             ct
         );
 

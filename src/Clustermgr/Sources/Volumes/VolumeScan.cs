@@ -33,15 +33,16 @@ public sealed record VolumeBatch(ImmutableArray<VolumeRow> Volumes, ulong Marker
     /// <summary>Counts the units on silent hosts and on disks that are not normal, where clustermgr counts fewer: it
     /// takes every disk for live after it started, and leaves its health scores as they are when more than 2,000 fall
     /// silent at once.</summary>
-    /// <param name="silent">URLs of blobnodes.</param>
-    /// <param name="notNormal">Ids of disks.</param>
     /// <param name="trustsScores">False to count nothing but these.</param>
-    public VolumeBatch CountMissing(
-        IReadOnlySet<string> silent,
-        IReadOnlySet<ulong> notNormal,
-        bool trustsScores = true
-    ) =>
-        this with
+    public VolumeBatch CountMissing(ClusterSnapshot snapshot, bool trustsScores = true)
+    {
+        var hosts = snapshot.Hosts.UnusableBlobnodes;
+        var disks = snapshot
+            .Disks.All.Where(disk => disk.State is DiskState.Broken or DiskState.Repairing)
+            .Select(disk => disk.Disk.Id)
+            .Concat(snapshot.GetLostDisks().Select(lost => lost.Disk.Id))
+            .ToHashSet();
+        return this with
         {
             Volumes =
             [
@@ -50,12 +51,13 @@ public sealed record VolumeBatch(ImmutableArray<VolumeRow> Volumes, ulong Marker
                     {
                         Missing = Math.Max(
                             trustsScores ? volume.Missing : 0,
-                            volume.Units.Count(unit => silent.Contains(unit.Host) || notNormal.Contains(unit.DiskId))
+                            volume.Units.Count(unit => hosts.Contains(unit.Host) || disks.Contains(unit.DiskId))
                         ),
                     }
                 ),
             ],
         };
+    }
 }
 
 /// <summary>The result of a complete volume scan.</summary>
@@ -88,11 +90,19 @@ public sealed record VolumeScan(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
     /// <summary>Number of volumes with an unknown code mode.</summary>
     public long Unknown => Counts.Where(count => CodeMode.Find(count.Key.CodeMode) is null).Sum(count => count.Value);
 
+    /// <summary>Of the known code modes.</summary>
+    public IEnumerable<VolumeLoss> Losses =>
+        Counts
+            .Select(count =>
+                CodeMode.Find(count.Key.CodeMode) is { } mode
+                    ? new VolumeLoss(mode, count.Key.Missing, count.Value, IsBound: false)
+                    : null
+            )
+            .OfType<VolumeLoss>();
+
     /// <summary>Counts volumes by the number of units that may still be lost before data is lost.</summary>
     public long CountWithDataLeft(Func<int, bool> left) =>
-        Counts
-            .Where(count => CodeMode.Find(count.Key.CodeMode) is { } mode && left(mode.DataLeft(count.Key.Missing)))
-            .Sum(count => count.Value);
+        Losses.Where(loss => left(loss.Left)).Sum(loss => loss.Volumes);
 
     public VolumeScan Complete(DateTimeOffset at) => this with { At = at };
 

@@ -8,7 +8,7 @@ internal sealed class VolumeSource : Source
     /// <summary>The same while none is left.</summary>
     private static readonly TimeSpan EmptyStockInterval = TimeSpan.FromMinutes(1);
 
-    public override bool NeedsServices => true;
+    public override ReadStage Stage => ReadStage.AfterServices;
 
     public override IEnumerable<RepeatedRead> GetReads(ClusterCollector cluster, ExporterConfig config)
     {

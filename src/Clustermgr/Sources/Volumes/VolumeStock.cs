@@ -60,6 +60,13 @@ public sealed record VolumeStock(
             batch.Volumes.Where(holds).Select(volume => volume.CodeMode);
     }
 
+    /// <summary>Whether it depends on volumes that were not read: so far none can be allocated, of a code mode that is
+    /// used or of any.</summary>
+    public bool IsUndecided(CodeModePolicies policies) =>
+        !IsWhole
+        && policies.Known.RemoveAll(mode => Allocatable.Contains(mode.Number)) is var lacking
+        && (lacking.Length == policies.Known.Length || lacking.Any(mode => Used.Contains(mode.Number)));
+
     /// <summary>The enabled code modes to which clients cannot write for lack of a volume. Of one that nobody has used
     /// it matters only if there is no other.</summary>
     public ImmutableArray<CodeMode> FindExhausted(CodeModePolicies policies)

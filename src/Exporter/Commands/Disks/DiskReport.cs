@@ -18,17 +18,18 @@ internal sealed record DiskReport(
 )
 {
     /// <param name="newer">The disk that was registered later at the same place; null if there is none.</param>
+    /// <param name="say">Receives progress; null not to judge what the volumes of a disk in use would lose.</param>
     public static async Task<DiskReport> CreateAsync(
         ListedDisk listed,
         ListedDisk? newer,
         ClusterCollector collector,
-        Action<string> say,
+        Action<string>? say,
         CancellationToken ct
     )
     {
         var id = listed.Disk.Id;
         var units = await collector.Disks.CountUnitsAsync(id, ct);
-        await collector.Switches.CollectAsync(ct);
+
         var analysis = collector.State.Analysis;
         var snapshot = analysis.Snapshot;
         var progress = snapshot.Disks.Progress.GetValueOrDefault(id);
@@ -60,6 +61,7 @@ internal sealed record DiskReport(
             (_, 0) => (true, $"no unit of any volume is on it; {beforeStart}"),
             (DiskState.Broken or DiskState.Repairing, _) => (false, "its repair has not ended"),
             (DiskState.Dropping, _) => (false, "its units are still being moved"),
+            _ when say is null => (false, "it is in use"),
             _ => await JudgeRemovalAsync(),
         };
         return new(
@@ -67,7 +69,7 @@ internal sealed record DiskReport(
             snapshot.Cluster,
             new(listed),
             JsonText.FormatTime(
-                snapshot.ToWallClock(snapshot.Disks.Disks.FirstOrDefault(record => record.Disk.Id == id)?.Since)
+                snapshot.ToWallClock(snapshot.Disks.All.FirstOrDefault(record => record.Disk.Id == id)?.Since)
             ),
             units,
             progress is null || listed.State is DiskState.Repaired or DiskState.Dropped
@@ -94,11 +96,13 @@ internal sealed record DiskReport(
         }
     }
 
+    public string DescribeVerdict() => $"{(MayBePulled is { } may ? (may ? "yes" : "no") : "unknown")}: {Reason}";
+
     public string ToText() =>
         new PlainLines()
             .Add($"{Cluster}: disk {Disk.Id}")
             .AddTable([
-                ["may be pulled", $"{(MayBePulled is { } may ? (may ? "yes" : "no") : "unknown")}: {Reason}"],
+                ["may be pulled", DescribeVerdict()],
                 ["state", Disk.State],
                 .. Outlook.Length > 0 ? new[] { ImmutableArray.Create("outlook", Outlook) } : [],
                 ["units on it", ReportCell.Count(Units).Text],

@@ -9,7 +9,7 @@ internal static class DiskVerb
         new Command("disk", "Show the disks of a cluster, and take them out of use.")
         {
             List(),
-            Show(),
+            DiskShowVerb.Create(),
             DiskWriteVerbs.Broken(),
             DiskWriteVerbs.Readonly(),
             DiskWriteVerbs.Drop(),
@@ -46,7 +46,7 @@ internal static class DiskVerb
                 var options = flags.Read(values);
                 return async (session, view, json, ct) =>
                 {
-                    if (await ReadAsync(session, view, ct) is not { } inventory)
+                    if (await ReadAsync(session, view, ScanShare.Patient, ct) is not { } inventory)
                     {
                         return ExitCodes.CannotTell;
                     }
@@ -58,66 +58,17 @@ internal static class DiskVerb
         );
     }
 
-    private static Command Show()
-    {
-        var id = new Argument<string>("ID") { Description = "Id of the disk, as disk list shows it. Example: 5" };
-        var watch = Flag.Switch("--watch", "Follow its repair or drop until it is empty, or until Ctrl-C");
-        return AdminCommand.CreateRead(
-            "show",
-            $"""
-            Show one disk: where it is, what is still on it, and whether it may be pulled out.
-
-            Exit code: 0 it may be pulled out, 1 it may not, 2 unknown (no member answers, there is no such disk, or the
-            command line or the file is invalid).
-
-            Example: clustermgr-exporter disk show 5 --config.file=exporter.yaml --cluster=prod-z0
-            """,
-            [id, watch],
-            values =>
-            {
-                var disk = ReadId(values, values.Parse.GetValue(id) ?? "");
-                var watches = values.IsGiven(watch) && values.IsSet(watch);
-                return async (session, view, json, ct) =>
-                {
-                    if (watches && !await new DiskWatch(session, view, disk).WaitAsync(ct))
-                    {
-                        return ExitCodes.Findings;
-                    }
-                    if (await ReadAsync(session, view, ct) is not { } inventory)
-                    {
-                        return ExitCodes.CannotTell;
-                    }
-                    if (inventory.Disks.FirstOrDefault(listed => listed.Disk.Id == disk) is not { } found)
-                    {
-                        return session.Fail(
-                            inventory.IsComplete
-                                ? $"{view.Cluster.Name} has no disk {disk}; disk list shows all"
-                                : $"{view.Cluster.Name}: disk {disk} is none of those that could be listed"
-                        );
-                    }
-                    var newer = inventory
-                        .Disks.Where(one =>
-                            one.Disk.Id > disk && (one.Disk.Host, one.Disk.Path) == (found.Disk.Host, found.Disk.Path)
-                        )
-                        .MaxBy(one => one.Disk.Id);
-                    var report = await DiskReport.CreateAsync(found, newer, view.Collector, session.WriteError, ct);
-                    session.Out.Write(json ? CommandJson.Format(report) : report.ToText());
-                    return report.MayBePulled switch
-                    {
-                        true => ExitCodes.Done,
-                        false => ExitCodes.Findings,
-                        null => ExitCodes.CannotTell,
-                    };
-                };
-            }
-        );
-    }
-
     /// <summary>Returns null after saying why the disks are not known.</summary>
-    private static async Task<DiskInventory?> ReadAsync(AdminSession session, ClusterView view, CancellationToken ct)
+    public static async Task<DiskInventory?> ReadAsync(
+        AdminSession session,
+        ClusterView view,
+        double share,
+        CancellationToken ct
+    )
     {
         var said = 0;
         var inventory = await view.Collector.NormalDisks.ListDisksAsync(
+            share,
             listed =>
             {
                 if (listed / DisksPerLine > said)

@@ -2,15 +2,16 @@ namespace ClustermgrExporter.Commands.Disks;
 
 /// <summary>Shows the progress of a repair or drop on stderr: on a terminal in one line, else in a line for each
 /// change.</summary>
-internal sealed class DiskWatch(AdminSession session, ClusterView view, ulong disk)
+internal sealed class DiskWatch(AdminSession session, ClusterView view, DiskSubject subject)
 {
     private const int BarWidth = 20;
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
     private string _shown = "";
+    private ulong _disk;
 
-    /// <summary>Returns when the disk is empty, or nothing moves its units.</summary>
+    /// <summary>Returns when the disks are empty, or nothing moves their units.</summary>
     /// <returns>False if it was stopped before.</returns>
     public async Task<bool> WaitAsync(CancellationToken ct)
     {
@@ -45,28 +46,42 @@ internal sealed class DiskWatch(AdminSession session, ClusterView view, ulong di
         view.Collector.State.Apply(before => before with { Disks = before.Disks with { Progress = earlier } });
         if (!await view.Collector.Disks.CollectAsync(ct))
         {
-            return $"disk {disk}: no quorum answers; trying again";
+            return $"{subject}: no quorum answers; trying again";
         }
         await view.Collector.Switches.CollectAsync(ct);
         var analysis = view.Analysis;
-        var record = analysis.Snapshot.Disks.Disks.FirstOrDefault(one => one.Disk.Id == disk);
-        var progress = analysis.Snapshot.Disks.Progress.GetValueOrDefault(disk);
-        if (record is not { IsUnderWay: true } || progress is { IsDone: true })
+        var disks = analysis.Snapshot.Disks;
+        var waiting = disks
+            .All.Where(one =>
+                one.IsUnderWay
+                && subject.Means(one.Disk)
+                && disks.Progress.GetValueOrDefault(one.Disk.Id) is not { IsDone: true }
+            )
+            .ToList();
+        if (waiting.Count == 0)
         {
-            if (_shown.Length > 0 && progress is { IsDone: true, Total: > 0 })
+            if (disks.Progress.GetValueOrDefault(_disk) is { IsDone: true, Total: > 0 } done)
             {
-                Show(Describe(progress));
+                Show(Describe(done));
             }
             return null;
         }
-        if (progress is null)
+        // The one whose units move.
+        var record = waiting.MaxBy(one =>
+            (one.State == DiskState.Repairing, disks.Progress.GetValueOrDefault(one.Disk.Id)?.Done > 0)
+        )!;
+        _disk = record.Disk.Id;
+        var others = subject.Disk is null ? $"{Pluralizer.Count(waiting.Count, "disk")} left; " : "";
+        if (disks.Progress.GetValueOrDefault(_disk) is not { } progress)
         {
-            return $"disk {disk}: {record.State.Name}; its units are not counted yet";
+            return $"{others}disk {_disk}: {record.State.Name}; its units are not counted yet";
         }
+
         var end = ProgressFacts.EstimateRemaining(analysis, progress) is { TotalDays: < 1 } left
             ? string.Create(CultureInfo.InvariantCulture, $", done at {analysis.Snapshot.WallClockAt + left:HH:mm} UTC")
             : "";
-        return $"{Describe(progress)}; {ProgressFacts.DescribeOutlook(analysis, progress)}{end}";
+        var which = subject.Disk is null ? $"{others}disk {_disk}: " : "";
+        return $"{which}{Describe(progress)}; {ProgressFacts.DescribeOutlook(analysis, progress)}{end}";
     }
 
     private static string Describe(DiskProgress progress)

@@ -16,7 +16,7 @@ internal sealed record StatusOptions(
     bool Volumes = false
 )
 {
-    /// <summary>Whether all volumes are read, which only the members can tell.</summary>
+    /// <summary>Whether volumes are read, which only the members can tell.</summary>
     public bool Scans => Volumes || !SimulatedRemoval.IsEmpty;
 
     public Removal SimulatedRemoval { get; init; } = Removal.Nothing;
@@ -83,6 +83,11 @@ internal sealed class StatusFlags
         "The same for a disk. Example: --without-disk=5"
     );
 
+    private readonly Option<string[]> _withoutRack = Flag.Texts(
+        "--without-rack=[IDC/]RACK",
+        "The same for all blobnodes of a rack. Example: --without-rack=z0/rack1"
+    );
+
     private readonly Option<string[]> _withoutIdc = Flag.Texts(
         "--without-idc=IDC",
         "The same for all blobnodes of an IDC. Example: --without-idc=z0"
@@ -99,6 +104,7 @@ internal sealed class StatusFlags
             _volumes,
             _withoutHost,
             _withoutDisk,
+            _withoutRack,
             _withoutIdc,
             _color,
         ];
@@ -140,7 +146,10 @@ internal sealed class StatusFlags
                 [.. values.Texts(_withoutHost).Select(given => given.Text)],
                 [.. values.Texts(_withoutDisk).Select(given => Disk(given, values)).OfType<ulong>()],
                 [.. values.Texts(_withoutIdc).Select(given => given.Text)]
-            ),
+            )
+            {
+                Racks = [.. values.Texts(_withoutRack).Select(given => given.Text)],
+            },
         };
     }
 

@@ -81,7 +81,7 @@ internal sealed class StatusPoll(
         var progress = _progress.GetValueOrDefault(cluster.Name, ImmutableDictionary<ulong, DiskProgress>.Empty);
         collector.State.Apply(before => before with { Disks = before.Disks with { Progress = progress } });
         // The leader is known now, if at all, and these reads go to it first.
-        foreach (var sources in AllSources.All.GroupBy(source => source.NeedsServices).OrderBy(sources => sources.Key))
+        foreach (var sources in AllSources.All.GroupBy(source => source.Stage).OrderBy(sources => sources.Key))
         {
             await Task.WhenAll(
                 sources.Select(source =>
@@ -109,7 +109,14 @@ internal sealed class StatusPoll(
         var analysis = collector.State.Analysis;
         var report = new StatusReport(
             new(analysis),
-            [.. view.Missing, .. new[] { ForeignMembers.DescribeDoubt(analysis.Snapshot) }.OfType<string>()]
+            [
+                .. view.Missing,
+                .. new[]
+                {
+                    ForeignMembers.DescribeDoubt(analysis.Snapshot),
+                    DescribeStock(analysis.Snapshot),
+                }.OfType<string>(),
+            ]
         );
         if (Volumes || !SimulatedRemoval.IsEmpty)
         {
@@ -125,9 +132,15 @@ internal sealed class StatusPoll(
         }
     }
 
+    private static string? DescribeStock(ClusterSnapshot snapshot) =>
+        snapshot.VolumeStock?.IsUndecided(snapshot.CodeModes) is true
+            ? "whether clients get a volume is unknown: the newest ones cannot be allocated, and there was no time to "
+                + "read all; a running exporter reads on"
+            : null;
+
     private async Task<StatusReport> ScanAsync(ClusterCollector collector, StatusReport report, CancellationToken ct)
     {
-        var scan = new StatusScan(collector, SimulatedRemoval, Progress);
+        var scan = new StatusScan(collector, SimulatedRemoval, Progress) { ScansAll = Volumes };
         await RunGuardedAsync(scan.RunAsync, ct, ct);
         // A long scan makes everything else stale, so the judgement uses the values as they were read.
         var analysis = ClusterAnalysis.FromSnapshot(report.Analysis.Snapshot with { VolumeScan = scan.Scan });

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Commands.Status;
 
-/// <summary>One scan of all volumes of a cluster, on demand.</summary>
+/// <summary>Reads the volumes of a cluster on demand: all of them, or those that a removal affects.</summary>
 /// <param name="progress">Receives a line now and then; null for none.</param>
 internal sealed class StatusScan(ClusterCollector collector, Removal removal, Action<string>? progress)
 {
@@ -13,10 +13,13 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
 
     private long _seen;
 
+    /// <summary>Whether all volumes are to be scanned, whatever the removal needs.</summary>
+    public bool ScansAll { get; init; }
+
     /// <summary>Null when no removal is simulated, or the scan did not end.</summary>
     public RemovalImpact? Impact { get; private set; }
 
-    /// <summary>Null when the scan did not end.</summary>
+    /// <summary>Null when no scan was needed, or it did not end.</summary>
     public VolumeScan? Scan { get; private set; }
 
     /// <summary>True when a removal was to be simulated and its effect is unknown.</summary>
@@ -30,25 +33,33 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
 
     public async Task RunAsync(CancellationToken ct)
     {
-        var impact = await CreateImpactAsync(ct);
         // A long scan outlasts these figures.
         var before = collector.State.Analysis;
-        if (!await ScanVolumesAsync(impact, ct) || removal.IsEmpty)
+        var (impact, leaving) = CreateImpact(before.Snapshot);
+        var lacking = removal.IsEmpty ? [] : impact.FindShortIdcs(before);
+        if (!ScansAll && lacking.Count == 0 && AffectedVolumes.Choose(before.Snapshot, leaving) is { } affected)
+        {
+            if (!await affected.ReadAsync(collector, impact.Add, ct))
+            {
+                Notes.Add("the volumes are not known: the units of a disk cannot be listed");
+                return;
+            }
+        }
+        else if (!await ScanVolumesAsync(impact, ct) || removal.IsEmpty)
         {
             return;
         }
         Impact = impact;
-        foreach (var (idc, hosts) in impact.StopWritesWithoutSpareHosts(before, Scan!))
+        foreach (var (idc, hosts) in lacking)
         {
+            impact.StopWrites(Scan!);
+
             Remarks.Add(
                 $"{idc} would keep {hosts} live hosts, and a stripe needs "
                     + $"{before.Snapshot.WidestCodeMode!.HostsPerIdc}: with host_aware, all writes stop"
             );
         }
-        if (
-            before.Snapshot is { HostChunks: null } or { WidestCodeMode: null }
-            && !(removal.Hosts.IsEmpty && removal.Idcs.IsEmpty)
-        )
+        if (before.Snapshot is { HostChunks: null } or { WidestCodeMode: null } && removal.HasHosts)
         {
             Notes.Add(
                 "whether enough hosts would remain for writes is not known: the disks or code modes cannot be read"
@@ -71,44 +82,68 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
         }
     }
 
+    /// <param name="total">As it was before the scan: volumes are created meanwhile.</param>
+    public static string DescribeProgress(long seen, long? total) =>
+        $"{seen}{(total is { } all ? $" of {Math.Max(all, seen)}" : "")} volumes scanned";
+
     /// <summary>Finds out which hosts and disks the removal means.</summary>
-    private async Task<RemovalImpact> CreateImpactAsync(CancellationToken ct)
+    private (RemovalImpact Impact, HashSet<ulong> Disks) CreateImpact(ClusterSnapshot snapshot)
     {
-        IReadOnlyList<string> hosts = [];
-        var blobnodes = removal.IsEmpty ? null : await collector.Services.ListBlobnodesAsync(ct);
-        var snapshot = collector.State.Snapshot;
-        _registered.UnionWith(blobnodes?.SelectMany(idc => idc).Select(RemovalImpact.NormalizeHost) ?? []);
-        _registered.UnionWith(
-            snapshot
-                .Disks.Disks.Select(disk => disk.Disk.Id)
-                .Concat(snapshot.HostChunks?.Hosts.Values.SelectMany(host => host.Listed).Select(disk => disk.Id) ?? [])
-                .Select(disk => $"disk {disk}")
-        );
-        if (!removal.Idcs.IsEmpty)
-        {
-            hosts = [.. removal.Idcs.SelectMany(idc => blobnodes?[idc] ?? [])];
-            if (hosts.Count == 0)
-            {
-                Notes.Add($"no blobnode is registered in {string.Join(", ", removal.Idcs)}, or none can be listed");
-            }
-        }
-        string[] gone = [.. removal.Hosts.SelectMany(FindBlobnodes), .. hosts];
-        return new(
-            gone,
-            removal.Disks,
+        var blobnodes = snapshot.Hosts.All.Where(host => host.IsBlobnode).ToList();
+        var normal = snapshot.HostChunks?.Hosts.Values.ToList() ?? [];
+        var disks = normal
+            .SelectMany(host => host.Listed, (host, disk) => (disk.Id, host.Host, IsWritable: !disk.IsReadonly))
+            .Concat(snapshot.Disks.All.Select(record => (record.Disk.Id, record.Disk.Host, IsWritable: false)))
+            .ToList();
+        _registered.UnionWith(blobnodes.Select(host => RemovalImpact.NormalizeHost(host.Url)));
+        _registered.UnionWith(disks.Select(disk => $"disk {disk.Id}"));
+        List<string> gone =
+        [
+            .. removal.Hosts.SelectMany(FindHost),
+            .. removal.Idcs.SelectMany(FindIdc),
+            .. removal.Racks.SelectMany(FindRack),
+        ];
+        var names = gone.Select(RemovalImpact.NormalizeHost).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        return (
+            // Disks are often read-only before maintenance; their units cannot be written already.
+            new(
+                gone,
+                removal.Disks,
+                disks.Where(disk => !disk.IsWritable).Select(disk => disk.Id),
+                snapshot.Hosts.UnusableBlobnodes
+            ),
             [
-                .. snapshot.Disks.Disks.Select(disk => disk.Disk.Id),
-                // Disks are often read-only before maintenance; their units cannot be written already.
-                .. await collector.NormalDisks.ListReadonlyDisksAsync(gone, ct),
-            ],
-            snapshot.Hosts.UnusableBlobnodes
+                .. removal.Disks,
+                .. disks.Where(disk => names.Contains(RemovalImpact.NormalizeHost(disk.Host))).Select(disk => disk.Id),
+            ]
         );
 
-        IEnumerable<string> FindBlobnodes(string asked) =>
-            (blobnodes ?? Enumerable.Empty<IGrouping<string, string>>())
-                .SelectMany(idc => idc)
-                .Where(host => RemovalImpact.IsHost(host, asked))
-                .DefaultIfEmpty(asked);
+        IEnumerable<string> FindHost(string asked) =>
+            blobnodes.Select(host => host.Url).Where(url => RemovalImpact.IsHost(url, asked)).DefaultIfEmpty(asked);
+
+        IEnumerable<string> FindIdc(string idc) =>
+            Require(idc, [.. blobnodes.Where(host => host.Idc == idc).Select(host => host.Url)]);
+
+        IEnumerable<string> FindRack(string rack)
+        {
+            var hosts = normal.FindAll(host => rack == host.Rack || rack == $"{host.Idc}/{host.Rack}");
+            if (hosts.Select(host => $"{host.Idc}/{host.Rack}").Distinct().Order().ToList() is { Count: > 1 } racks)
+            {
+                Notes.Add(
+                    $"several IDCs have a rack {rack}, and all were counted; name one: {string.Join(", ", racks)}"
+                );
+            }
+            return Require($"rack {rack}", [.. hosts.Select(host => host.Host)]);
+        }
+
+        List<string> Require(string place, List<string> hosts)
+        {
+            if (hosts.Count == 0)
+            {
+                Notes.Add($"no blobnode is registered in {place}, or none can be listed");
+            }
+            return hosts;
+        }
     }
 
     /// <returns>Whether the scan came to its end; if not, <see cref="Notes"/> says why.</returns>
@@ -152,6 +187,6 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
         }
         var snapshot = collector.State.Snapshot;
         var total = collector.State.Analysis.Leader?.Reading?.Volumes?.Total;
-        progress?.Invoke($"{snapshot.Cluster}: {_seen}{(total is { } all ? $" of {all}" : "")} volumes scanned");
+        progress?.Invoke($"{snapshot.Cluster}: {DescribeProgress(_seen, total)}");
     }
 }

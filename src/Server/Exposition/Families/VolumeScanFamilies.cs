@@ -2,7 +2,7 @@ using static ClustermgrExporter.Exposition.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Exposition.Families;
 
-/// <summary>How many units volumes may still lose, and which hosts have few free chunks, by the last scan.</summary>
+/// <summary>How many units volumes may still lose, and which hosts have few free chunks.</summary>
 internal static class VolumeScanFamilies
 {
     private const string Absent =
@@ -20,10 +20,21 @@ internal static class VolumeScanFamilies
         Each(
             "clustermgr_volumes_degraded",
             "code_mode missing",
-            "Volumes with units that cannot be written, by code mode and number of such units.",
-            $"{Source} An unknown code mode is shown as its number. {Absent}",
-            analysis => GetCounts(analysis).Where(count => count.Key.Missing > 0),
+            "Volumes with units on unavailable disks, by code mode and number of such units.",
+            "/volume/unit/list of the disks that are broken, being repaired, lost or on a blobnode that is out. "
+                + "A site's own code mode is shown as its number, and one that was not read as unknown. While the "
+                + "units cannot be counted: the health scores of the last scan, or absent.",
+            GetDegraded,
             (lines, count) => lines.Add(count.Value, CodeMode.GetName(count.Key.CodeMode), $"{count.Key.Missing}")
+        ),
+        Each(
+            "clustermgr_worst_volume_units_left",
+            "kind",
+            "Units that the worst volume can still lose before data is lost; -1 if it has lost more.",
+            "kind is exact, or bound where too many disks are unavailable to read their units. Absent while no volume "
+                + "has lost a unit, and while the risk is unknown.",
+            analysis => analysis.Risk is { Doubt: null, Worst: { } worst } ? [worst] : Array.Empty<VolumeLoss>(),
+            (lines, worst) => lines.Add(worst.Left, worst.IsBound ? "bound" : "exact")
         ),
         Each(
             "clustermgr_volumes_tolerance",
@@ -136,6 +147,14 @@ internal static class VolumeScanFamilies
 
     private static IEnumerable<KeyValuePair<(int CodeMode, int Missing), long>> GetCounts(ClusterAnalysis analysis) =>
         analysis.Snapshot.VolumeScan?.Counts.AsEnumerable() ?? [];
+
+    private static IEnumerable<KeyValuePair<(int CodeMode, int Missing), long>> GetDegraded(ClusterAnalysis analysis) =>
+        analysis switch
+        {
+            { Risk: { Doubt: null, Disks.Count: 0 } } => [],
+            { Risk.Doubt: null, Snapshot.LostUnits: { BoundedIdcs: 0 } lost } => lost.Counts,
+            _ => GetCounts(analysis).Where(count => count.Key.Missing > 0),
+        };
 
     private static IEnumerable<IdcReserve> GetReserves(ClusterAnalysis analysis) =>
         analysis.Snapshot.HostChunks?.GetReserves(analysis.Snapshot.Hosts.UnusableBlobnodes) ?? [];

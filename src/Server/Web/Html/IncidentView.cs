@@ -63,7 +63,7 @@ internal static class IncidentView
             <p class="since quiet">{TimeText.For(page.Snapshot.ToWallClock(incident.Since))}{DescribePage(
                 page,
                 explained
-            )}</p>
+            )}</p>{(incident.Risk is null ? null : Markup.From($"<p class=\"risk\">{incident.Risk}</p>"))}
             {(incident.Remediation.IsEmpty ? null : RenderRemediation(page, incident))}
             {(explained.IsEmpty ? null : RenderExplained(page, explained))}
             </section>

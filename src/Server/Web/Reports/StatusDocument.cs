@@ -91,6 +91,10 @@ internal static class StatusDocument
             {
                 rows.Add(("also", $"{incident.Title}."));
             }
+            if (incident.Risk is not null && rows.TrueForAll(row => row.Word != "risk"))
+            {
+                rows.Add(("risk", $"{incident.Risk}"));
+            }
             foreach (var (index, step) in incident.Remediation.Index())
             {
                 rows.Add((index == 0 ? "do now" : "then", step.ToString()));

@@ -93,14 +93,14 @@ internal static class SummaryRows
             return NotKnown;
         }
         var states = kinds
-            .Select(state => (State: state, Disks: disks.Disks.Count(disk => disk.State == state)))
+            .Select(state => (State: state, Disks: disks.All.Count(disk => disk.State == state)))
             .Where(entry => entry.Disks > 0)
             .Select(entry => $"{Number(entry.Disks)} {entry.State.Name}");
-        var more = disks.Truncated ? " or more" : "";
+        var more = disks.Lists.Values.Any(list => list.Truncated) ? " or more" : "";
         var silent = ClusterFacts.Disks(analysis, idc => idc.Silent) is > 0 and { } count
             ? $"{count} without heartbeat; "
             : "";
-        return $"{silent}{Number(disks.Disks.Length)}{more} not normal{AppendList(": ", states)}"
+        return $"{silent}{Number(disks.All.Length)}{more} not normal{AppendList(": ", states)}"
             + AppendList("; not read: ", unread);
     }
 

@@ -1,7 +1,7 @@
 namespace Clustermgr.Tests.Parsing;
 
 /// <summary>A disk with 0 units may be pulled, so 0 must never stand for an answer that cannot be read.</summary>
-public sealed class RowCountTests
+public sealed class UnitListTests
 {
     [Theory]
     [InlineData("""{"volume_unit_infos":[{"vuid":1},{"vuid":2}]}""", 2)]
@@ -10,5 +10,5 @@ public sealed class RowCountTests
     [InlineData("""{"volume_unit_infos":7}""", null)]
     [InlineData("""{"volume_unit_infos":[{"vuid":1}""", null)]
     public void OnlyAWholeListIsCounted(string body, int? expected) =>
-        Assert.Equal(expected, RowCount.Of("volume_unit_infos")(Encoding.UTF8.GetBytes(body), out _)?.Count);
+        Assert.Equal(expected, UnitList.Parse(Encoding.UTF8.GetBytes(body), out _)?.Volumes.Length);
 }

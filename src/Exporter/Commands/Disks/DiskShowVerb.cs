@@ -1,0 +1,138 @@
+namespace ClustermgrExporter.Commands.Disks;
+
+internal static class DiskShowVerb
+{
+    public static Command Create()
+    {
+        var id = new Argument<string>("ID")
+        {
+            Description = "Id of the disk, as disk list shows it. Example: 5",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
+        var host = Flag.Text(
+            "--host=HOST",
+            "All disks of this blobnode, in place of ID. Example: --host=10.1.0.1:8889"
+        );
+        var watch = Flag.Switch("--watch", "Follow the repair or drop until the disks are empty, or until Ctrl-C");
+        return AdminCommand.CreateRead(
+            "show",
+            """
+            Show one disk, or all of a blobnode: where it is, what is still on it, and whether it may be pulled out.
+
+            Exit code: 0 it may be pulled out, 1 it may not, 2 unknown (no member answers, there is no such disk, or the
+            command line or the file is invalid).
+
+            Example: clustermgr-exporter disk show 5 --config.file=exporter.yaml --cluster=prod-z0
+            """,
+            [id, host, watch],
+            values =>
+            {
+                var (given, name) = (values.Parse.GetValue(id), values.IsGiven(host) ? values.Text(host)?.Text : null);
+                if (given is null == name is null)
+                {
+                    values.Errors.Add($"name either a disk, such as 5, or a blobnode with {host.Name}");
+                }
+                var subject = new DiskSubject(given is null ? null : DiskVerb.ReadId(values, given), name ?? "");
+                var watches = values.IsGiven(watch) && values.IsSet(watch);
+                return async (session, view, json, ct) =>
+                    watches && !await new DiskWatch(session, view, subject).WaitAsync(ct)
+                        ? ExitCodes.Findings
+                        : await ShowAsync(session, view, subject, json, ct);
+            }
+        );
+    }
+
+    private static async Task<int> ShowAsync(
+        AdminSession session,
+        ClusterView view,
+        DiskSubject subject,
+        bool json,
+        CancellationToken ct
+    )
+    {
+        if (await DiskVerb.ReadAsync(session, view, ScanShare.Urgent, ct) is not { } inventory)
+        {
+            return ExitCodes.CannotTell;
+        }
+        var found = inventory.Disks.Where(listed => subject.Means(listed.Disk)).OrderBy(one => one.Disk.Id).ToList();
+        if (found.Count == 0)
+        {
+            return session.Fail(
+                inventory.IsComplete
+                    ? $"{view.Cluster.Name} has no {subject}; disk list shows all"
+                    : $"{view.Cluster.Name}: {subject} is none of those that could be listed"
+            );
+        }
+        await view.Collector.Switches.CollectAsync(ct);
+        var reports = new List<DiskReport>();
+        foreach (var one in found)
+        {
+            var newer = inventory
+                .Disks.Where(other =>
+                    other.Disk.Id > one.Disk.Id && (other.Disk.Host, other.Disk.Path) == (one.Disk.Host, one.Disk.Path)
+                )
+                .MaxBy(other => other.Disk.Id);
+            // Of a host, only the disks that are there now.
+            if (subject.Disk is not null || newer is null)
+            {
+                reports.Add(
+                    await DiskReport.CreateAsync(
+                        one,
+                        newer,
+                        view.Collector,
+                        subject.Disk is null ? null : session.WriteError,
+                        ct
+                    )
+                );
+            }
+        }
+        var all = new HostDisksReport(CommandJson.AdminVersion, view.Cluster.Name, subject.Host, [.. reports]);
+        session.Out.Write(
+            subject.Disk is null ? (json ? CommandJson.Format(all) : all.ToText())
+            : json ? CommandJson.Format(reports[0])
+            : reports[0].ToText()
+        );
+        return all.MayBePulled switch
+        {
+            true => ExitCodes.Done,
+            false => ExitCodes.Findings,
+            null => ExitCodes.CannotTell,
+        };
+    }
+}
+
+/// <summary>One disk, or all of a host.</summary>
+/// <param name="Host">A URL, host:port or the host alone; "" for one disk.</param>
+internal sealed record DiskSubject(ulong? Disk, string Host)
+{
+    public bool Means(DiskReading disk) => Disk is { } id ? disk.Id == id : RemovalImpact.IsHost(disk.Host, Host);
+
+    public override string ToString() => Disk is { } id ? $"disk {id}" : $"blobnode {Host}";
+}
+
+/// <summary>What disk show prints of a host; its fields are those of the JSON.</summary>
+internal sealed record HostDisksReport(int Version, string Cluster, string Host, ImmutableArray<DiskReport> Disks)
+{
+    /// <summary>Whether all of them may be; null if that is not known.</summary>
+    public bool? MayBePulled => Disks.Aggregate((bool?)true, (all, disk) => all & disk.MayBePulled);
+
+    public string ToText() =>
+        new PlainLines()
+            .Add(
+                $"{Cluster}: {Disks.Count(disk => disk.MayBePulled is true)} of "
+                    + $"{Pluralizer.Count(Disks.Length, "disk")} of {Host} may be pulled"
+            )
+            .AddTable([
+                ["DISK", "PATH", "STATE", "UNITS", "MAY BE PULLED"],
+                .. Disks.Select(one =>
+                    ImmutableArray.Create(
+                        $"{one.Disk.Id}",
+                        one.Disk.Path,
+                        one.Disk.State,
+                        ReportCell.Count(one.Units).Text,
+                        one.DescribeVerdict()
+                    )
+                ),
+            ])
+            .ToString();
+}

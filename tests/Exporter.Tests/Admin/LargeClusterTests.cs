@@ -1,0 +1,141 @@
+using ClustermgrExporter.Tests.Cli;
+using SimulatedDiskStatus = ClustermgrSimulator.Storage.SimulatedDiskStatus;
+
+namespace ClustermgrExporter.Tests.Admin;
+
+/// <summary>Commands about a disk or a host read only what concerns it, and no limit gets in their way.</summary>
+public sealed class LargeClusterTests
+{
+    /// <summary>A scan of them takes 20 requests.</summary>
+    private static readonly SimulatorOptions ManyVolumes = new()
+    {
+        BlobnodesPerIdc = 40,
+        DisksPerBlobnode = 2,
+        Volumes = 4000,
+        Fill = 0.1,
+    };
+
+    [Theory]
+    [InlineData("", "10.1.0.1", false)]
+    [InlineData("", "10.1.0.1 10.1.1.1", true)]
+    [InlineData("host 41 off", "10.1.0.1", true)]
+    [InlineData("disk 81 readonly", "10.1.0.1", true)]
+    [InlineData("disk 1 readonly; disk 2 readonly", "10.1.0.1", false)]
+    public void WithoutAScanARemovalHasTheSameResult(string commands, string hosts, bool isHarmful)
+    {
+        using var cli = new AdminCliFixture(ManyVolumes);
+        cli.Break(commands);
+        cli.Pass(400);
+        var removal = new Removal([.. hosts.Split(' ')], [], []);
+
+        var (quick, scanned) = (Judge(cli, removal, scans: false), Judge(cli, removal, scans: true));
+
+        Assert.Null(quick.Analysis.Snapshot.VolumeScan);
+        Assert.Equal((isHarmful, false), (quick.Impact!.IsHarmful, quick.IsImpactUnknown));
+        Assert.Equal(scanned.Impact!.Describe(), quick.Impact.Describe());
+        Assert.Equal(scanned.Impact.Modes.Sum(mode => mode.Affected), quick.Impact.Modes.Sum(mode => mode.Affected));
+    }
+
+    [Theory]
+    [InlineData("z0/rack1", 1, "")]
+    [InlineData(
+        "rack1",
+        3,
+        "several IDCs have a rack rack1, and all were counted; name one: z0/rack1, z1/rack1, z2/rack1"
+    )]
+    [InlineData("rack9", 0, "no blobnode is registered in rack rack9, or none can be listed")]
+    public void ARackIsItsBlobnodes(string rack, int idcs, string note)
+    {
+        using var cli = new AdminCliFixture(new() { BlobnodesPerIdc = 7 });
+        string[] hosts =
+        [
+            .. from idc in Enumerable.Range(0, idcs) from host in (int[])[2, 4, 6] select $"10.1.{idc}.{host}",
+        ];
+
+        var report = Judge(cli, Removal.Nothing with { Racks = [rack] }, scans: false);
+
+        Assert.Equal(note, report.Notes.LastOrDefault(""));
+        Assert.Equal(Judge(cli, new([.. hosts], [], []), scans: true).Impact?.Modes ?? [], report.Impact!.Modes);
+    }
+
+    [Theory]
+    [InlineData("disk broken --host=10.1.0.1 --dry-run", 0, "units of volumes will be moved within z0")]
+    [InlineData("disk show 100", 1, "volumes would lack a unit, and none would lose data or writes")]
+    public void ACommandAboutAHostOrADiskScansNoVolumes(string command, int exit, string said)
+    {
+        using var cli = new AdminCliFixture(ManyVolumes);
+        List<string> requests = [];
+        cli.Network = cluster => new RequestRecorder(cluster) { Requests = requests };
+        cli.Break("host 1 off");
+        cli.Pass(400);
+
+        Assert.Equal(exit, cli.Run(command).Exit);
+
+        Assert.Contains(said, cli.Screen, StringComparison.Ordinal);
+        Assert.DoesNotContain(requests, path => path.StartsWith("/volume/list", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData(SimulatedDiskStatus.Repaired)]
+    [InlineData(SimulatedDiskStatus.Dropped)]
+    public void ManyRetiredDisksDoNotStopCommands(SimulatedDiskStatus state)
+    {
+        using var cli = new AdminCliFixture(
+            new()
+            {
+                BlobnodesPerIdc = 6,
+                DisksPerBlobnode = 40,
+                Volumes = 5,
+            }
+        );
+        foreach (var disk in Enumerable.Range(1, 720).Where(disk => disk % 4 != 0))
+        {
+            cli.Cluster.SetDisk((uint)disk, state);
+        }
+
+        cli.Pass(400);
+
+        Assert.True(cli.Run("disk readonly on 4 --yes").Exit == 0, cli.Screen);
+        cli.Run("disk show 719");
+        Assert.Matches($"state +{LabelNames.ToLabel(state)}", cli.Screen);
+    }
+
+    [Fact]
+    public void DiskShowFollowsAllDisksOfAHost()
+    {
+        using var cli = new AdminCliFixture(new() { SchedulersRun = true, Volumes = 12 });
+        cli.Break("disk 1 broken; disk 2 broken");
+
+        var (exit, output, error) = cli.Run("disk show --host=10.1.0.1 --watch");
+
+        Assert.Contains("2 disks left; disk ", error, StringComparison.Ordinal);
+        Assert.StartsWith("prod-z0: 2 of 3 disks of 10.1.0.1 may be pulled", output, StringComparison.Ordinal);
+        Assert.Equal(1, exit);
+    }
+
+    [Theory]
+    [InlineData("disk show")]
+    [InlineData("disk show 5 --host=10.1.0.1")]
+    public void DiskShowNeedsADiskOrAHost(string command)
+    {
+        using var cli = new AdminCliFixture();
+
+        Assert.Equal(2, cli.Run(command).Exit);
+        Assert.Contains(
+            "name either a disk, such as 5, or a blobnode with --host",
+            cli.Screen,
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public void ProgressNeverExceedsItsTotalWhileVolumesAreCreated() =>
+        Assert.Equal("46499 of 46499 volumes scanned", StatusScan.DescribeProgress(46499, 44720));
+
+    private static StatusReport Judge(AdminCliFixture cli, Removal removal, bool scans) =>
+        new StatusCliFixture(cli.Clock) { Scans = scans }.Judge(
+            _ => new SimulatorHandler([cli.Cluster], cli.Clock),
+            StatusCliFixture.Config(cli.Cluster),
+            removal
+        )[0];
+}
