@@ -87,6 +87,7 @@ public sealed record ClientWrites(WriteObstacle? Obstacle, ImmutableArray<string
                     !writes.IsFault ? false
                     : member.Reading!.Raft is { State: RaftState.Leader } or { Leader: 0 }
                     || writes.Obstacle is WriteObstacle.Volumes or WriteObstacle.Removed
+                    || snapshot.Hosts.GetOut(ServiceRecord.Blobnode).Any(host => writes.Idcs.Contains(host.Idc))
                     || snapshot.At - member.NoSpaceSince >= Thresholds.RefreshesWithin
                         ? true
                     : member.HadSpace ? false

@@ -73,6 +73,26 @@ public sealed class StorageConditionsTests
         Assert.Equal(ConditionState.No, GetState(snapshot.Says(1, full, at: 5), "clients_cannot_write"));
     }
 
+    /// <summary>The leader may compute its figures five minutes later.</summary>
+    [Fact]
+    public void AFollowerThatLacksAHostWhichIsDownTurnsClientsAwayForLong()
+    {
+        var idc = new IdcReading
+        {
+            Idc = "z0",
+            Available = 8,
+            Expired = 2,
+        };
+        var well = Follower(2, 5, 1).WithSpace(idc);
+        var snapshot = Healthy()
+            .Says(1, well)
+            .Says(1, well with { Blobnodes = well.Blobnodes! with { Writable = 0 } }, at: 5);
+        HostRecord down = new(ServiceRecord.Blobnode, "http://10.1.0.1:8889", "z0") { Liveness = Liveness.Down };
+
+        Assert.Equal(ConditionState.No, GetState(snapshot, "clients_cannot_write"));
+        Assert.Equal(ConditionState.Yes, GetState(snapshot with { Hosts = new([down], []) }, "clients_cannot_write"));
+    }
+
     [Fact]
     public void BeforeTheDisksAreListedTheRiskIsUnknown() =>
         Assert.Equal(ConditionState.Unknown, GetState(Healthy(), "volume_at_risk"));
