@@ -99,6 +99,7 @@ clusters:
   # stands for a member at each of its addresses (dns+http://clustermgr.prod.svc:9998), or at each of its SRV records
   # (dns+srv+http://_clustermgr._tcp.prod.svc); it is resolved again while the program runs.
   # An exporter beside one member needs no list: it has beside: http://127.0.0.1:9998 in place of members, and finds the others.
+  # discover_peers: false keeps it from that.
   members:
   - http://10.0.0.1:9998
   - http://10.0.0.2:9998

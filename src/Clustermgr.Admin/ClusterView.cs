@@ -158,7 +158,9 @@ public sealed class ClusterView(
         var isPortShared = Cluster.Members.All(member => member.Url.Port == own.Url.Port);
         var down = AssumesPeersDown && isPortShared ? peers.NotResponding : [];
         var isComplete = peers.Missing.Length == down.Length;
-        Missing = isComplete ? Missing : [.. Missing, .. peers.Missing];
+        Missing = isComplete
+            ? Missing
+            : [.. Missing, .. peers.Missing.Select(why => $"{why}; name it with --clustermgr.url")];
         var others = peers.Found.Select(peer => peer.Member).Concat(down).ToList();
         if (isComplete || others.Count > 0)
         {

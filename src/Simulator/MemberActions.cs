@@ -145,6 +145,10 @@ public static class MemberActions
         return id;
     }
 
+    /// <summary>Gives it another host under the same id, as removing and adding it again does.</summary>
+    public static void Move(this SimulatedCluster cluster, ulong member, string host) =>
+        cluster.UpdateMember(member, moved => (moved.HttpHost, moved.RaftHost) = ($"{host}:9998", $"{host}:10110"));
+
     /// <summary>Removes it from the list; its process goes on and keeps its last leader.</summary>
     public static void RemoveMember(this SimulatedCluster cluster, ulong member) =>
         cluster.UpdateMember(member, cluster.State.Raft.Remove);

@@ -48,6 +48,15 @@ spec:
             # Where links in alerts lead: your Ingress. By default they name the pod, which no browser finds.
             # - --web.external-url=https://clustermgr.example.com/
             - --storage.path=/var/lib/clustermgr-exporter
+          # For the commands that pages and alerts offer.
+          env:
+            - name: POD_NAME
+              valueFrom:
+                fieldRef: { fieldPath: metadata.name }
+            - name: POD_NAMESPACE
+              valueFrom:
+                fieldRef: { fieldPath: metadata.namespace }
+            - { name: CONTAINER_NAME, value: exporter }
           ports:
             - { name: http, containerPort: 19998 }
           # Ready once every cluster was polled or timed out once.

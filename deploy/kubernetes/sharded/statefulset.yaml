@@ -43,6 +43,15 @@ spec:
             # The shard number is the end of the pod's name.
             - --shard=auto
             - --total-shards=3
+          # For the commands that pages and alerts offer.
+          env:
+            - name: POD_NAME
+              valueFrom:
+                fieldRef: { fieldPath: metadata.name }
+            - name: POD_NAMESPACE
+              valueFrom:
+                fieldRef: { fieldPath: metadata.namespace }
+            - { name: CONTAINER_NAME, value: exporter }
           ports:
             - { name: http, containerPort: 19998 }
           # Ready once every cluster was polled or timed out once.

@@ -15,10 +15,17 @@ spec:
             # The same name for all sidecars of one cluster.
             - --clustermgr.cluster=prod-z0
             - --clustermgr.member=$(POD_NAME):9998
+            # Remembers the other members while its container restarts.
+            - --storage.path=/var/lib/clustermgr-exporter
+          # For the commands that pages and alerts offer.
           env:
             - name: POD_NAME
               valueFrom:
                 fieldRef: { fieldPath: metadata.name }
+            - name: POD_NAMESPACE
+              valueFrom:
+                fieldRef: { fieldPath: metadata.namespace }
+            - { name: CONTAINER_NAME, value: exporter }
           ports:
             - { name: exporter, containerPort: 19998 }
           readinessProbe:
@@ -38,3 +45,8 @@ spec:
             readOnlyRootFilesystem: true
             capabilities: { drop: [ALL] }
             seccompProfile: { type: RuntimeDefault }
+          volumeMounts:
+            - { name: exporter-state, mountPath: /var/lib/clustermgr-exporter }
+      volumes:
+        - name: exporter-state
+          emptyDir: { sizeLimit: 64Mi }

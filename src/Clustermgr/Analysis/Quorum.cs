@@ -54,6 +54,30 @@ public static class Quorum
         return (isQuorumProven ? Math.Max(answering!.Value, CountHeard(peers)) : answering) - quorum;
     }
 
+    /// <summary>Whether no peer of a sidecar answers it, and yet a read through its own member has reached a quorum
+    /// since: a firewall is in the way, and the cluster works.</summary>
+    public static bool IsOnlyViewImpaired(ClusterAnalysis analysis)
+    {
+        var snapshot = analysis.Snapshot;
+        if (
+            snapshot is not { Settings.Beside: { } own, LinearizableReadUp: true }
+            || snapshot.Members.FirstOrDefault(member => member.Name == own)
+                is not { Up: true, Reading.Raft: { Leader: not 0 } raft }
+        )
+        {
+            return false;
+        }
+        // Only a leader answers reads for a while without a majority.
+        var proof = raft.State == RaftState.Leader ? HeardFor : TimeSpan.FromSeconds(1);
+        return snapshot.Members.All(member =>
+                member.Name == own
+                || (
+                    member is { Up: false, Outcome: not Outcome.Auth }
+                    && member.Since + proof < snapshot.LinearizableReadAt
+                )
+            ) && snapshot.LastVoters is not { Voters.Length: 1 };
+    }
+
     /// <summary>Healthy voters: those that surely are, and with them those that may be. A member that never answered
     /// and may be dead may be any voter that is not polled here: a leader calls a dead one active for up to 20
     /// s.</summary>

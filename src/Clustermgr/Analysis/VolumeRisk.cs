@@ -51,7 +51,7 @@ public sealed record VolumeRisk(
             [.. losses.OfType<VolumeLoss>().OrderBy(loss => loss.Left)],
             doubt
                 ?? (
-                    !disks.Keys.All(counted.Disks.Contains) ? Messages.UnitsNotCounted
+                    !counted.Covers(disks) ? Messages.UnitsNotCounted
                     : losses.Contains(null) ? Messages.CodeModeUnknown
                     : null
                 )

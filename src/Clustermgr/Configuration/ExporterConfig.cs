@@ -149,6 +149,9 @@ public sealed record ClusterConfig
     /// <summary>One URL given by flag: the other members are unknown by design.</summary>
     public bool Sidecar { get; init; }
 
+    /// <summary>Whether a sidecar looks for the other members.</summary>
+    public bool DiscoversPeers { get; init; } = true;
+
     /// <summary>Name of the member beside which the exporter runs, if it has found the others.</summary>
     public string? Beside { get; init; }
 
@@ -157,6 +160,10 @@ public sealed record ClusterConfig
 
     /// <summary>Flags by which this program's own verbs reach the cluster; "" if they are not known.</summary>
     public string CommandFlags { get; init; } = "";
+
+    /// <summary>The member of a sidecar; null for another exporter.</summary>
+    public MemberConfig? OwnMember =>
+        Sidecar ? Members.FirstOrDefault() : Members.FirstOrDefault(member => member.Name == Beside);
 
     /// <summary>False for a loopback address of another machine.</summary>
     public bool CanReach(MemberUrl address) =>

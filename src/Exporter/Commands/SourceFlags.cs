@@ -40,6 +40,12 @@ internal sealed class SourceFlags
                 + "name of this machine)",
             "node-1:9998"
         ),
+        Setting(
+            "discover_peers",
+            "BOOL",
+            "Whether a sidecar finds and polls the other members (default: true)",
+            "false"
+        ),
         Setting("auth.secret_file", "FILE", "File with the auth secret of clustermgr", "/run/secrets/clustermgr"),
         Setting(
             "auth.secret_env",
@@ -81,7 +87,8 @@ internal sealed class SourceFlags
         All = [_configFile, _rules, _url, .. _settings.Select(setting => setting.Flag), _secret];
         foreach (var option in All)
         {
-            option.Hidden |= hidden || (asksOnce && option.Name == "--clustermgr.poll-interval");
+            option.Hidden |=
+                hidden || (asksOnce && option.Name is "--clustermgr.poll-interval" or "--clustermgr.discover-peers");
         }
         if (ofSite)
         {
@@ -147,10 +154,12 @@ internal sealed class SourceFlags
             }
             return new ConfigSource(null, source) { Rules = rules, Origin = urls[0].Origin };
         }
-        foreach (var lonely in source.Settings.Values)
+        foreach (var (key, lonely) in source.Settings)
         {
             // A variable may be set for a whole host or image; a flag was meant for this very run.
-            var text = $"{lonely.Origin} only goes with --clustermgr.url; in a file it has its own key";
+            var text =
+                $"{lonely.Origin} only goes with --clustermgr.url; in a file it has its own key"
+                + (key == "member" ? ": beside: { name, url }" : "");
             (lonely.ByFlag ? values.Errors : values.Warnings).Add(lonely.ByFlag ? text : $"{text}; it is ignored");
         }
         return file is not null

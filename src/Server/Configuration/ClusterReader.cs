@@ -21,6 +21,7 @@ internal sealed class ClusterReader(ConfigContext place, NameRegistry taken)
             Members = members,
             Sources = sources,
             Sidecar = reader.IsSidecar,
+            DiscoversPeers = section.Flag("discover_peers") ?? true,
             Secret = secret,
             Tls = tls,
             Labels = labels,
@@ -30,6 +31,10 @@ internal sealed class ClusterReader(ConfigContext place, NameRegistry taken)
             SchedulerSecret = AuthReader.Read(section, place, "scheduler_auth"),
             Canary = CanaryReader.Read(section, place),
         };
+        if (!cluster.DiscoversPeers && !cluster.Sidecar)
+        {
+            section.Warning("discover_peers", "has no effect: only a sidecar looks for members");
+        }
         var schemes = members.Select(member => member.Url.Scheme).Concat(sources.Select(source => source.Scheme));
         if (tls is not null && schemes.Distinct().ToList() is ["http"])
         {

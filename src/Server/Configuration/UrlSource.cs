@@ -44,6 +44,7 @@ internal sealed record UrlSource(ImmutableArray<FlagValue> Urls, string MachineN
         var cluster = CreateMap(
             ("name", CreateText(Settings.GetValueOrDefault("cluster")) ?? CreateText(DefaultCluster)),
             isOne ? ("beside", members.First()) : ("members", CreateList(members)),
+            ("discover_peers", CreateText(Settings.GetValueOrDefault("discover_peers"))),
             ("auth", CreateSection("auth.")),
             ("tls", CreateSection("tls."))
         );
@@ -110,7 +111,7 @@ internal sealed record UrlSource(ImmutableArray<FlagValue> Urls, string MachineN
             Urls.Select(url => $"--clustermgr.url={ShellText.Quote(url.Text)}")
                 .Concat(
                     Settings
-                        .Where(setting => setting.Key is not ("poll_interval" or "timeout"))
+                        .Where(setting => setting.Key is not ("poll_interval" or "timeout" or "discover_peers"))
                         .Select(setting =>
                             $"--clustermgr.{setting.Key.Replace('_', '-')}={ShellText.Quote(setting.Value.Text)}"
                         )

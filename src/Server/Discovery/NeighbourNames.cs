@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 
@@ -5,15 +6,20 @@ namespace ClustermgrExporter.Discovery;
 
 /// <summary>Asks the exporter beside a member for the member's name, so that all exporters of a cluster use the same
 /// one: the exporter that polls 127.0.0.1 names its member after the machine.</summary>
-internal static class NeighbourNames
+internal sealed class NeighbourNames
 {
     private const int MaxBytes = 4 << 20;
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
 
+    /// <summary>Those that need a login or a certificate. They are not asked again: each try fills their log.</summary>
+    private readonly ConcurrentDictionary<Uri, bool> _refusing = [];
+
+    public bool WasRefused => !_refusing.IsEmpty;
+
     /// <param name="exporter">URL of its pages.</param>
     /// <returns>Null if it does not answer, or does not know the member.</returns>
-    public static async Task<string?> FindAsync(
+    public async Task<string?> FindAsync(
         Uri exporter,
         string cluster,
         ulong node,
@@ -21,6 +27,10 @@ internal static class NeighbourNames
         CancellationToken ct
     )
     {
+        if (_refusing.ContainsKey(exporter))
+        {
+            return null;
+        }
         using var http = new HttpClient(connections, disposeHandler: false)
         {
             BaseAddress = exporter,
@@ -41,6 +51,14 @@ internal static class NeighbourNames
         catch (Exception e) when (HttpApi.IsFailure(e) || e is JsonException or InvalidOperationException)
         {
             ct.ThrowIfCancellationRequested();
+            if (
+                e
+                is HttpRequestException { StatusCode: HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden }
+                    or HttpRequestException { HttpRequestError: HttpRequestError.SecureConnectionError }
+            )
+            {
+                _refusing[exporter] = true;
+            }
             return null;
         }
     }

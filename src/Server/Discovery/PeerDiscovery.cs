@@ -20,12 +20,13 @@ internal sealed class PeerDiscovery(
 
     private readonly CancellationTokenSource _stop = new();
     private readonly CollectorFactory _collectors = new(time);
+    private readonly NeighbourNames _names = new();
+    private readonly HashSet<string> _warned = [];
     private Task? _running;
     private ExporterConfig? _config;
     private FoundPeers? _found;
     private long? _askedAt;
     private string _unfound = "";
-    private string _warned = "";
 
     /// <summary>URL of this exporter's pages; those of the exporters beside other members have the same port and path.
     /// Null if it serves none.</summary>
@@ -35,7 +36,7 @@ internal sealed class PeerDiscovery(
     public ExporterConfig Expand(ExporterConfig config)
     {
         _config = config;
-        if (config.Clusters.FirstOrDefault(cluster => cluster.Sidecar) is not { Members: [var own] } sidecar)
+        if (FindSidecar(config) is not { Members: [var own] } sidecar)
         {
             return config;
         }
@@ -44,18 +45,8 @@ internal sealed class PeerDiscovery(
             _found = file?.Load(own);
             _running = new PollScheduler(time, log).RunAsync(FirstInterval, FirstInterval, PollAsync, _stop.Token);
         }
-        var expanded =
-            _found?.Own == $"{own.Url}"
-                ? AddOthers(sidecar, own, _found.Others)
-                : sidecar with
-                {
-                    UnfoundMembers = _unfound,
-                };
-        return config with { Clusters = config.Clusters.Replace(sidecar, expanded) };
-    }
-
-    private static ClusterConfig AddOthers(ClusterConfig sidecar, MemberConfig own, ImmutableArray<FoundPeer> others) =>
-        sidecar with
+        var others = GetKnown(own);
+        var expanded = sidecar with
         {
             // All exporters use the same order, so that their texts are equal.
             Members =
@@ -65,9 +56,12 @@ internal sealed class PeerDiscovery(
                     .Append(own)
                     .OrderBy(member => member.Name, StringComparer.Ordinal),
             ],
-            Sidecar = false,
-            Beside = own.Name,
+            Sidecar = others.IsEmpty,
+            Beside = others.IsEmpty ? null : own.Name,
+            UnfoundMembers = _unfound,
         };
+        return config with { Clusters = config.Clusters.Replace(sidecar, expanded) };
+    }
 
     public async ValueTask DisposeAsync()
     {
@@ -76,93 +70,131 @@ internal sealed class PeerDiscovery(
         _stop.Dispose();
     }
 
+    private static ClusterConfig? FindSidecar(ExporterConfig config) =>
+        config.Clusters.FirstOrDefault(cluster => cluster is { Sidecar: true, DiscoversPeers: true });
+
+    private ImmutableArray<FoundPeer> GetKnown(MemberConfig own) => _found?.Own == $"{own.Url}" ? _found.Others : [];
+
     private async Task PollAsync(CancellationToken ct)
     {
         if (
             _config is not { } config
-            || config.Clusters.FirstOrDefault(one => one.Sidecar) is not { } cluster
+            || FindSidecar(config) is not { Members: [var own] } cluster
             || registry.Find(cluster.Name) is not { PolledOnce: true } poller
-            || (_askedAt is { } asked && time.GetElapsedTime(asked) < Interval)
         )
         {
             return;
         }
-        using var connections = registry.Connect(cluster, config);
-        var others = await FindAsync(
-            cluster,
-            poller,
-            member => _collectors.CreateClient(member, cluster, config, connections),
-            ct
-        );
-        others = [.. await Task.WhenAll(others.Select(peer => NameAsync(cluster.Name, peer, connections, ct)))];
-        var own = cluster.Members[0];
-        if (others.Select(peer => peer.Name).Append(own.Name).Distinct().Count() <= others.Length)
+        var known = GetKnown(own);
+        if (Quorum.IsOnlyViewImpaired(poller.Publication.Analysis))
         {
-            WarnOnce("two exporters use the same name for their members; set --clustermgr.member");
+            await UseAsync(own, [], Describe(known.Select(peer => (peer.Node, peer.Name))));
         }
-        else if (!others.IsEmpty && _found?.Others.SequenceEqual(others) is not true)
+        else if (_askedAt is not { } asked || time.GetElapsedTime(asked) >= Interval)
         {
-            _found = new(PeerFile.Version, $"{own.Url}", others);
-            file?.Save(_found);
-            await onChanged();
+            using var connections = registry.Connect(cluster, config);
+            await FindAsync(
+                cluster,
+                poller,
+                connections,
+                member => _collectors.CreateClient(member, cluster, config, connections),
+                ct
+            );
         }
     }
 
-    /// <returns>Empty while no leader answers, or if one of them is not found.</returns>
-    private async Task<ImmutableArray<FoundPeer>> FindAsync(
+    private async Task FindAsync(
         ClusterConfig cluster,
         ClusterPoller poller,
+        HttpMessageHandler connections,
         Func<MemberConfig, ClustermgrClient> createClient,
         CancellationToken ct
     )
     {
-        var analysis = poller.Publication.Analysis;
+        var (analysis, own) = (poller.Publication.Analysis, cluster.Members[0]);
+        var known = GetKnown(own);
+        var member = analysis.Snapshot.Members.First(one => one.Name == own.Name);
         var leader = analysis.Leader is { Up: true, Reading.Raft: var polled }
             ? polled
             : (await LeaderLocator.FindAsync(poller.Cluster, analysis, createClient, ct)).Raft;
-        var own = cluster.Members[0];
-        var node = analysis.Snapshot.Members.First(member => member.Name == own.Name).NodeId;
-        var known = _found?.Others ?? [];
         // A member that was removed keeps the list that it had.
-        if (leader is null || leader.Peers.All(peer => peer.Id != node))
+        if (leader is null || leader.Peers.All(peer => peer.Id != member.NodeId))
         {
-            return known;
+            if (
+                leader is null
+                && known.IsEmpty
+                && _unfound.Length == 0
+                && member is { Up: true, Reading: { Raft.Leader: not 0 and var named, LeaderHost: var host } }
+            )
+            {
+                await UseAsync(own, [], Describe([(named, host)]));
+            }
+            return;
         }
         _askedAt = time.GetTimestamp();
-        if (
-            leader
-                .Peers.Select(peer => peer.Id)
-                .Where(id => id != node)
-                .ToHashSet()
-                .SetEquals(known.Select(peer => peer.Node))
-        )
-        {
-            return known;
-        }
-        var peers = await PeerLocator.FindAsync(cluster, own, leader, peer => peer == node, createClient, ct);
+        var listed = leader.Peers.RemoveAll(peer => peer.Id == member.NodeId);
+        var kept = known.RemoveAll(one =>
+            !listed.Any(peer => peer.Id == one.Node && $"{PeerLocator.GetAddress(cluster, own, peer)?.Url}" == one.Url)
+        );
+        var peers = await PeerLocator.FindAsync(
+            cluster,
+            own,
+            leader,
+            node => node == member.NodeId || kept.Any(one => one.Node == node),
+            createClient,
+            ct
+        );
         if (!peers.Missing.IsEmpty)
         {
-            WarnOnce($"not all members of {cluster.Name} are found: {string.Join("; ", peers.Missing)}");
-            var unfound = string.Join(
-                ", ",
-                leader
-                    .Peers.Where(peer => peer.Id != node && peers.Found.All(one => one.Node != peer.Id))
-                    .Select(peer => $"node {peer.Id} ({peer.Host})")
+            WarnOnce(
+                $"not all members of {cluster.Name} are found: {string.Join("; ", peers.Missing)}; "
+                    + "list all members, or set discover_peers: false"
             );
-            if (_found is null && unfound != _unfound)
-            {
-                _unfound = unfound;
-                await onChanged();
-            }
-            return [];
         }
-        return
-        [
-            .. peers.Found.Select(peer =>
-                known.FirstOrDefault(one => one.Node == peer.Node && one.Url == $"{peer.Member.Url}")
-                ?? new(peer.Node, peer.Member.Name, $"{peer.Member.Url}")
-            ),
-        ];
+        var others = await Task.WhenAll(
+            kept.Concat(peers.Found.Select(peer => new FoundPeer(peer.Node, peer.Member.Name, $"{peer.Member.Url}")))
+                .OrderBy(peer => peer.Node)
+                .Select(peer => NameAsync(cluster.Name, peer, connections, ct))
+        );
+        var address = PeerLocator.GetHost(leader.Peers.First(peer => peer.Id == member.NodeId)) + $":{own.Url.Port}";
+        if (_names.WasRefused && own.Name != address)
+        {
+            WarnOnce(
+                "the other sidecars need a login or a private certificate, so they call this member "
+                    + $"{address}, not {own.Name}; {DescribeName(address, own)}"
+            );
+        }
+        if (others.Select(peer => peer.Name).Append(own.Name).Distinct().Count() <= others.Length)
+        {
+            WarnOnce(
+                $"two sidecars use the same name for their members; give each its own: {DescribeName(address, own)}"
+            );
+            return;
+        }
+        var unfound = listed.Where(peer => others.All(one => one.Node != peer.Id)).Select(peer => (peer.Id, peer.Host));
+        await UseAsync(own, [.. others], Describe(unfound));
+    }
+
+    private static string DescribeName(string name, MemberConfig own) =>
+        $"set beside: {{ name: \"{name}\", url: \"{own.Url.GetLeftPart(UriPartial.Authority)}\" }}, "
+        + $"or without a file --clustermgr.member={name}";
+
+    private static string Describe(IEnumerable<(ulong Node, string Host)> peers) =>
+        string.Join(", ", peers.Select(peer => $"node {peer.Node} ({peer.Host})"));
+
+    private async Task UseAsync(MemberConfig own, ImmutableArray<FoundPeer> others, string unfound)
+    {
+        var haveChanged = !GetKnown(own).SequenceEqual(others);
+        if (haveChanged)
+        {
+            _found = new(PeerFile.Version, $"{own.Url}", others);
+            file?.Save(_found);
+        }
+        if (haveChanged || unfound != _unfound)
+        {
+            _unfound = unfound;
+            await onChanged();
+        }
     }
 
     private async Task<FoundPeer> NameAsync(
@@ -177,16 +209,15 @@ internal sealed class PeerDiscovery(
             return peer;
         }
         var exporter = new UriBuilder(own) { Host = new Uri(peer.Url).Host }.Uri;
-        var name = await NeighbourNames.FindAsync(exporter, cluster, peer.Node, connections, ct);
+        var name = await _names.FindAsync(exporter, cluster, peer.Node, connections, ct);
         return name is null ? peer : peer with { Name = name };
     }
 
     private void WarnOnce(string text)
     {
-        if (text != _warned)
+        if (_warned.Add(text))
         {
             log.Warning("{Warning:l}", text);
         }
-        _warned = text;
     }
 }

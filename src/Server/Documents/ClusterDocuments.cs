@@ -19,6 +19,9 @@ internal class ClusterSummary(ClusterPage page, int maxFindings, string runbooks
     public bool PolledOnce => Analysis.Snapshot.PolledOnce;
     public bool Sidecar => Analysis.Snapshot.Settings.Sidecar;
 
+    /// <summary>Name of a sidecar's own member; null for another exporter.</summary>
+    public string? Beside => Sidecar ? Analysis.Snapshot.Members[0].Name : Analysis.Snapshot.Settings.Beside;
+
     /// <summary>healthy, alerts or unknown. An alert that is due in days is a alert too.</summary>
     public string Verdict => LabelNames.ToLabel(Judge());
 
@@ -163,7 +166,8 @@ internal sealed class ClusterListEntry(ClusterPage page, string runbooks)
     : ClusterSummary(page, maxFindings: 20, runbooks)
 {
     [JsonPropertyOrder(1)]
-    public IEnumerable<string> MemberNames => Analysis.Snapshot.Members.Select(member => member.Name);
+    public IEnumerable<string> MemberNames =>
+        Analysis.Snapshot.Members.Select(member => member.Name).OrderBy(name => name != Beside);
 }
 
 /// <summary>Everything that is currently known about one cluster.</summary>
@@ -188,7 +192,9 @@ internal class ClusterDetail(ClusterPage page, string runbooks) : ClusterSummary
 
     [JsonPropertyOrder(1)]
     public IEnumerable<MemberDocument> MemberList =>
-        Snapshot.Members.Select((_, index) => new MemberDocument(Analysis, index));
+        Snapshot
+            .Members.Select((_, index) => new MemberDocument(Analysis, index))
+            .OrderBy(member => member.Name != Beside);
 
     [JsonPropertyOrder(1)]
     public IEnumerable<PeerDocument> Peers => Analysis.Peers.Select(peer => new PeerDocument(peer));

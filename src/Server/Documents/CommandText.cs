@@ -68,8 +68,12 @@ internal static partial class CommandText
         {
             return Program;
         }
-        var space = environment("POD_NAMESPACE") is { Length: > 0 } name ? $"-n {name} " : "";
-        return $"kubectl exec -it {space}{machineName} -- {Program}";
+        // With hostNetwork, the machine's name is that of the node.
+        var pod = environment("POD_NAME") is { Length: > 0 } name ? name : machineName;
+        return $"kubectl exec -it {Flag("-n", "POD_NAMESPACE")}{Flag("-c", "CONTAINER_NAME")}{pod} -- {Program}";
+
+        string Flag(string flag, string variable) =>
+            environment(variable) is { Length: > 0 } value ? $"{flag} {value} " : "";
     }
 
     [GeneratedRegex($"^{Program}(?= )", RegexOptions.Multiline)]

@@ -193,7 +193,7 @@ internal sealed class ClusterRegistry(
     {
         var same =
             (!cluster.Sources.IsEmpty && before?.Cluster.Sources.SequenceEqual(cluster.Sources) is true)
-            || (before is { Cluster.Sidecar: true } && cluster.Members.Contains(before.Cluster.Members[0]));
+            || (before?.Cluster.OwnMember is { } own && cluster.Members.Contains(own));
         var start = _collectors.CreateSnapshot(cluster, config, before?.Publication.Snapshot, out var continues, same);
         var history = continues ? before!.Publication.History : new ClusterHistory(cluster.Name, _events);
         var publication = new ClusterPublication(

@@ -28,8 +28,11 @@ internal sealed class Member(ulong id, string httpHost, string raftHost)
     public string HttpHost { get; set; } = httpHost;
 
     /// <summary>On loopback, where members differ by their ports, it names no other machine.</summary>
-    public string RaftHost =>
-        IsLocal(HttpHost) && !IsLocal(raftHost) ? $"{HttpHost[..HttpHost.IndexOf(':')]}:{10109 + Id}" : raftHost;
+    public string RaftHost
+    {
+        get => IsLocal(HttpHost) && !IsLocal(field) ? $"{HttpHost[..HttpHost.IndexOf(':')]}:{10109 + Id}" : field;
+        set;
+    } = raftHost;
 
     public static bool IsLocal(string host) => host.StartsWith("127.", StringComparison.Ordinal);
 

@@ -14,6 +14,7 @@ public sealed class RestartedExporterTests
         "an-idc-is-dark-and-another-one-seems-so",
         "all-proxies-die-and-the-exporter-restarts",
         "a-proxy-hangs",
+        "blobnodes-accept-no-connections",
         "the-scheduler-that-leads-hangs",
     ];
 

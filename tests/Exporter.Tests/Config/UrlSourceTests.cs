@@ -39,17 +39,24 @@ public sealed class UrlSourceTests(ConfigFolder folder) : IClassFixture<ConfigFo
             .Root.Concat(KnownKeys.Auth.Select(key => $"auth.{key}"))
             .Concat(KnownKeys.Tls.Select(key => $"tls.{key}"))
             .Append("cluster")
-            .Append("member");
+            .Append("member")
+            .Append("discover_peers");
         var flags = new SourceFlags()
             .All.Select(option => option.Name)
             .Where(name => name.StartsWith("--clustermgr.", StringComparison.Ordinal))
             .Where(name => name is not ("--clustermgr.url" or "--clustermgr.auth.secret"))
             .Select(name => name["--clustermgr.".Length..].Replace('-', '_'))
             .ToList();
-        Assert.Equal(11, flags.Count);
+        Assert.Equal(12, flags.Count);
         Assert.Subset(keys.ToHashSet(), flags.ToHashSet());
         Assert.Subset(flags.ToHashSet(), keys.Where(key => key.Contains('.')).ToHashSet());
     }
+
+    [Fact]
+    public void AFlagTurnsDiscoveryOff() =>
+        Assert.False(
+            Cluster("--clustermgr.url=http://127.0.0.1:9998", "--clustermgr.discover-peers=false").DiscoversPeers
+        );
 
     [Fact]
     public void NamesByFlagWin()

@@ -21,17 +21,19 @@ public sealed partial class DeployTests
     }
 
     [Theory]
-    [InlineData("kubernetes/central/deployment.yaml", 0)]
-    [InlineData("kubernetes/central-alerting/statefulset.yaml", 0)]
-    [InlineData("kubernetes/sharded/statefulset.yaml", 0)]
-    [InlineData("kubernetes/sidecar/statefulset-patch.yaml", 1)]
-    public void TheProgramTakesTheArgumentsOfAPod(string file, int env)
+    [InlineData("kubernetes/central/deployment.yaml")]
+    [InlineData("kubernetes/central-alerting/statefulset.yaml")]
+    [InlineData("kubernetes/sharded/statefulset.yaml")]
+    [InlineData("kubernetes/sidecar/statefulset-patch.yaml")]
+    public void TheProgramTakesTheArgumentsOfAPod(string file)
     {
         var container = (YamlMappingNode)Yaml(file).Map("spec").Map("template").Map("spec").List("containers").Single();
         var arguments = container.Words("args").ToList();
         Assert.NotEmpty(arguments);
         Assert.Equal("", CommandCalls.Complaint(string.Join(' ', arguments)));
-        Assert.Equal(env, container.List("env").Count());
+        var env = container.List("env").Cast<YamlMappingNode>().ToList();
+        Assert.Equal(["POD_NAME", "POD_NAMESPACE", "CONTAINER_NAME"], env.Select(variable => variable.Text("name")));
+        Assert.Equal(container.Text("name"), env[^1].Text("value"));
     }
 
     [Fact]

@@ -1,4 +1,6 @@
+using System.Net.Sockets;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using ClustermgrExporter.Documents;
 using ClustermgrExporter.Hosting;
 using ClustermgrExporter.Tests.Exposition;
@@ -12,10 +14,14 @@ public sealed class PeerDiscoveryTests : IDisposable
     private readonly ManualClock _clock = new();
     private readonly RecordedLog _log = new();
     private readonly SimulatedCluster _cluster;
+    private readonly List<Uri> _asked = [];
+
+    /// <summary>What the network does with a request before it gets there; null to pass it on.</summary>
+    private Func<Uri, HttpResponseMessage?> _between = _ => null;
 
     public PeerDiscoveryTests()
     {
-        _cluster = new(new SimulatorOptions { FirstLeader = 1 }, _clock);
+        _cluster = new(new SimulatorOptions { FirstLeader = 1, FirstTerm = 7 }, _clock);
     }
 
     public void Dispose() => _cluster.Dispose();
@@ -99,26 +105,182 @@ public sealed class PeerDiscoveryTests : IDisposable
         await registry.StopAsync();
     }
 
-    [Fact]
-    public async Task OneThatCannotFindAllSaysWhichAndWatchesItsMember()
+    [Theory]
+    [InlineData(9, 1, "at 10.0.0.3:9998 node 3 answers, in term 9")]
+    [InlineData(7, 2, "at 10.0.0.3:9998 a member of cluster 2 answers, and this is cluster 1")]
+    public async Task AMemberOfAnotherClusterIsNamedAndNotWatched(ulong term, uint clusterId, string why)
     {
-        using var strangers = new SimulatedCluster(new SimulatorOptions { FirstLeader = 1, FirstTerm = 9 }, _clock);
+        using var strangers = new SimulatedCluster(
+            new()
+            {
+                FirstLeader = 1,
+                FirstTerm = term,
+                ClusterId = clusterId,
+            },
+            _clock
+        );
         var (config, registry) = await StartAsync(1, stranger: strangers);
         await using var _ = config;
 
-        await RunUntilAsync(registry, _ => _log.Lines.Any(line => line.Contains("not all members", default)));
+        var analysis = await RunUntilAsync(registry, analysis => analysis.Holds(ConditionKind.VoterMismatch));
 
         Assert.Contains(
-            "Warning: not all members of prod are found: node 3 (raft 10.0.0.3:10110) was not polled: at 10.0.0.3:9998 node 3 "
-                + "answers, in term 9; name it with --clustermgr.url",
+            $"Warning: not all members of prod are found: node 3 (raft 10.0.0.3:10110) was not polled: {why}; list all "
+                + "members, or set discover_peers: false",
             _log.Lines
         );
-        var alone = await RunUntilAsync(registry, analysis => analysis.Holds(ConditionKind.VoterMismatch));
-        Assert.Single(alone.Snapshot.Members);
+        Assert.Equal(["10.0.0.2:9998", "cm-1:9998"], analysis.Snapshot.Members.Select(member => member.Name));
+        await registry.StopAsync();
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task AMemberThatKeepsItsIdIsFollowedToItsNewAddress(bool whileStopped)
+    {
+        using var folder = new TempFolder();
+        var (config, registry) = await StartAsync(1, storage: folder.Path);
+        await RunUntilAsync(registry, analysis => analysis.QuorumMargin == 1);
+        if (whileStopped)
+        {
+            await config.DisposeAsync();
+            await registry.StopAsync();
+        }
+
+        _cluster.Move(2, "10.0.0.22");
+        (config, registry) = whileStopped ? await StartAsync(1, storage: folder.Path) : (config, registry);
+        await using var _ = config;
+
+        var analysis = await RunUntilAsync(
+            registry,
+            analysis => analysis.Snapshot.Members.Any(member => member is { Name: "10.0.0.22:9998", Up: true })
+        );
+        Assert.Equal(3, analysis.Snapshot.Members.Length);
+        await registry.StopAsync();
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task APodThatIsDownAtTheStartIsAMemberThatIsDown(bool hasMesh)
+    {
+        _cluster.Kill(3);
+        _clock.Advance(TimeSpan.FromMinutes(1));
+        _between = url =>
+            url.Host != "10.0.0.3" ? null
+            : hasMesh ? new(HttpStatusCode.ServiceUnavailable)
+            : throw new HttpRequestException(
+                HttpRequestError.NameResolutionError,
+                "no such host",
+                new SocketException((int)SocketError.HostNotFound)
+            );
+        var (config, registry) = await StartAsync(1);
+        await using var _ = config;
+
+        await RunUntilAsync(
+            registry,
+            analysis => analysis.Holds(ConditionKind.MemberDown, new(Member: "10.0.0.3:9998"))
+        );
+        _cluster.Kill(2);
+
+        var lost = await RunUntilAsync(registry, analysis => analysis.Holds(ConditionKind.QuorumLost));
         Assert.Equal(
-            "The exporter beside cm-1:9998 watches this member alone: it does not find node 3 (10.0.0.3:10110). Configure "
-                + "all members there, or let them answer on the same port.",
-            alone.Conditions.Single(one => one.Kind == ConditionKind.VoterMismatch).Text
+            ["10.0.0.2:9998", "10.0.0.3:9998"],
+            lost.Incidents[0].Remediation.SelectMany(step => step.Targets).Order()
+        );
+        await registry.StopAsync();
+    }
+
+    [Theory]
+    [InlineData(1, true)]
+    [InlineData(2, true)]
+    [InlineData(1, false)]
+    [InlineData(2, false)]
+    public async Task AFirewallBeforeThePeersImpairsOnlyTheView(int beside, bool isFromTheStart)
+    {
+        var isClosed = isFromTheStart;
+        _between = url =>
+            isClosed && url.Port == 9998 && url.Host != $"10.0.0.{beside}"
+                ? throw new HttpRequestException("refused", new SocketException((int)SocketError.ConnectionRefused))
+                : null;
+        var (config, registry) = await StartAsync(beside);
+        await using var _ = config;
+        await RunUntilAsync(registry, analysis => isClosed || analysis.QuorumMargin == 1);
+        isClosed = true;
+        var closedAt = _clock.GetUtcNow();
+
+        var alone = await RunUntilAsync(registry, analysis => analysis.Holds(ConditionKind.VoterMismatch));
+
+        // NoLeader fires after 45 s.
+        Assert.InRange((_clock.GetUtcNow() - closedAt).TotalSeconds, 0, beside == 1 ? 75 : 45);
+        Assert.Empty(alone.Incidents);
+        Assert.StartsWith(
+            $"The sidecar of cm-{beside}:9998 cannot reach node {3 - beside} (10.0.0.{3 - beside}:",
+            alone.Conditions.Single(one => one.Kind == ConditionKind.VoterMismatch).Text,
+            StringComparison.Ordinal
+        );
+        isClosed = false;
+        await RunUntilAsync(
+            registry,
+            analysis =>
+                analysis is { QuorumMargin: 1, Snapshot.Members.Length: 3 }
+                && !analysis.Holds(ConditionKind.VoterMismatch)
+        );
+        await registry.StopAsync();
+    }
+
+    [Fact]
+    public async Task WithoutDiscoveryNoPeerIsAsked()
+    {
+        var (config, registry) = await StartAsync(1, discovers: false);
+        await using var _ = config;
+
+        var analysis = await RunUntilAsync(registry, _ => _cluster.Age > TimeSpan.FromSeconds(40));
+
+        Assert.DoesNotContain(_asked, url => url is { Port: 9998, Host: not "10.0.0.1" });
+        Assert.False(analysis.Holds(ConditionKind.VoterMismatch));
+        await registry.StopAsync();
+    }
+
+    [Fact]
+    public async Task SidecarsThatNeedALoginAreAskedOnceAndTheLogSaysWhatToSet()
+    {
+        _between = url => url.Port == 19998 ? new(HttpStatusCode.Unauthorized) : null;
+        var (config, registry) = await StartAsync(1);
+        await using var _ = config;
+        config.Peers.OwnPages = new("http://here:19998/");
+
+        await RunUntilAsync(registry, _ => _cluster.Age > TimeSpan.FromSeconds(80));
+
+        Assert.Equal(2, _asked.Count(url => url.Port == 19998));
+        Assert.Single(
+            _log.Lines,
+            line =>
+                line.Contains(
+                    """set beside: { name: "10.0.0.1:9998", url: "http://10.0.0.1:9998" }""",
+                    StringComparison.Ordinal
+                )
+        );
+        await registry.StopAsync();
+    }
+
+    [Fact]
+    public async Task AFollowersSidecarNamesItsMemberFirstAndSaysWhetherItMayRestart()
+    {
+        var (config, registry) = await StartAsync(2);
+        await using var _ = config;
+        await RunUntilAsync(registry, analysis => analysis.QuorumMargin == 1);
+
+        var cluster = JsonNode.Parse(Web.ApiAnswers.AskCluster(registry, "/api/v1/clusters/prod"))!["cluster"]!;
+
+        Assert.Equal(
+            ("cm-2:9998", "cm-2:9998"),
+            ((string?)cluster["beside"], (string?)cluster["memberList"]![0]!["name"])
+        );
+        Assert.Contains(
+            """clustermgr_member_safe_to_restart{cluster="prod",member="cm-2:9998"} 1""",
+            Encoding.UTF8.GetString(Samples.Bytes(new MetricsBody(registry.Pages, Samples.NoOwnLines))),
+            StringComparison.Ordinal
         );
         await registry.StopAsync();
     }
@@ -129,12 +291,14 @@ public sealed class PeerDiscoveryTests : IDisposable
         int beside,
         ClusterRegistry? neighbour = null,
         SimulatedCluster? stranger = null,
-        string? storage = null
+        string? storage = null,
+        bool discovers = true
     )
     {
         var registry = new ClusterRegistry(
             (_, _) =>
                 new Network(
+                    this,
                     new SimulatorHandler([_cluster], _clock, (ulong)beside),
                     new SimulatorHandler([stranger ?? _cluster], _clock, (ulong)beside),
                     neighbour
@@ -147,6 +311,7 @@ public sealed class PeerDiscoveryTests : IDisposable
             Name = "prod",
             Members = [new($"cm-{beside}:9998", new($"http://10.0.0.{beside}:9998"))],
             Sidecar = true,
+            DiscoversPeers = discovers,
         };
         var config = new ActiveConfig(new() { Clusters = [given] }, registry, null, _clock, _log.Logger, storage);
         await config.StartAsync(null);
@@ -167,8 +332,12 @@ public sealed class PeerDiscoveryTests : IDisposable
         throw new TimeoutException(string.Join('\n', _log.Lines));
     }
 
-    private sealed class Network(HttpMessageHandler members, HttpMessageHandler third, ClusterRegistry? neighbour)
-        : HttpMessageHandler
+    private sealed class Network(
+        PeerDiscoveryTests test,
+        HttpMessageHandler members,
+        HttpMessageHandler third,
+        ClusterRegistry? neighbour
+    ) : HttpMessageHandler
     {
         private readonly HttpMessageInvoker _members = new(members),
             _third = new(third);
@@ -176,7 +345,12 @@ public sealed class PeerDiscoveryTests : IDisposable
         protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken ct)
         {
             var url = request.RequestUri!;
-            return url.Port != 19998 ? (url.Host == "10.0.0.3" ? _third : _members).SendAsync(request, ct)
+            lock (test._asked)
+            {
+                test._asked.Add(url);
+            }
+            return test._between(url) is { } answer ? Task.FromResult(answer)
+                : url.Port != 19998 ? (url.Host == "10.0.0.3" ? _third : _members).SendAsync(request, ct)
                 : neighbour is null || url.Host != "10.0.0.3" ? throw new HttpRequestException("refused")
                 : Task.FromResult(Show(neighbour.Find(url.Segments[^1])!.Publication));
         }

@@ -51,6 +51,11 @@ public sealed class CommandTextTests
             "kubectl exec -it -n monitoring pod-1 -- clustermgr-exporter",
             CommandText.GetCall(environment.GetValueOrDefault, "pod-1")
         );
+        (environment["POD_NAME"], environment["CONTAINER_NAME"]) = ("clustermgr-0", "exporter");
+        Assert.Equal(
+            "kubectl exec -it -n monitoring -c exporter clustermgr-0 -- clustermgr-exporter",
+            CommandText.GetCall(environment.GetValueOrDefault, "node-7")
+        );
         Assert.Equal("clustermgr-exporter", CommandText.GetCall(_ => null, "host"));
     }
 }

@@ -183,13 +183,15 @@ internal static class QuorumConditions
 
     private static Condition FindVoterMismatch(ClusterSnapshot snapshot)
     {
-        if (snapshot.Settings is { Sidecar: true, UnfoundMembers: not "" and var unfound })
+        if (snapshot.Settings.UnfoundMembers is not "" and var unfound)
         {
             return ConditionKind.VoterMismatch.Yes(
-                $"The exporter beside {snapshot.Members[0].Name} watches this member alone: it does not find {unfound}. "
-                    + "Configure all members there, or let them answer on the same port."
+                $"The sidecar of {snapshot.Settings.Beside ?? snapshot.Members[0].Name} cannot reach {unfound} "
+                    + "on its own member's port, so its view is incomplete. Open that port, list all members, or set "
+                    + "discover_peers: false."
             );
         }
+
         if (snapshot.Settings.Sidecar || snapshot.LastVoters is not { } list || snapshot.IsBlind)
         {
             return ConditionKind.VoterMismatch.Unknown;

@@ -12,6 +12,10 @@ public sealed record LostUnits(
 )
 {
     public static readonly LostUnits None = new([], ImmutableSortedDictionary<(int, int), long>.Empty, 0);
+
+    /// <summary>Whether it was counted for exactly these disks.</summary>
+    public bool Covers(IReadOnlyDictionary<ulong, string> disks) =>
+        disks.Count == Disks.Count && disks.Keys.All(Disks.Contains);
 }
 
 /// <summary>Counts lost units from the unit lists of the unavailable disks. A healthy cluster costs no
@@ -28,19 +32,11 @@ public sealed class LostUnitCollector(ClusterCollector cluster)
     private readonly Dictionary<ulong, int> _modes = [];
 
     /// <summary>Whether other disks are unavailable than were counted, or units have moved.</summary>
-    public bool IsDue
-    {
-        get
-        {
-            var (snapshot, disks) = (cluster.State.Snapshot, cluster.State.Analysis.Risk.Disks);
-            return !snapshot.CodeModes.All.IsEmpty
-                && (
-                    disks.Count != snapshot.LostUnits.Disks.Count
-                    || !disks.Keys.All(snapshot.LostUnits.Disks.Contains)
-                    || cluster.Units.Lists.Keys.Any(HasMoved)
-                );
-        }
-    }
+    public bool IsDue =>
+        (
+            !cluster.State.Snapshot.LostUnits.Covers(cluster.State.Analysis.Risk.Disks)
+            || cluster.Units.Lists.Keys.Any(HasMoved)
+        ) && !cluster.State.Snapshot.CodeModes.All.IsEmpty;
 
     /// <returns>False if a read failed.</returns>
     public async Task<bool> CollectAsync(CancellationToken ct)
@@ -61,7 +57,7 @@ public sealed class LostUnitCollector(ClusterCollector cluster)
         var isRead = await cluster.Units.ReadListsAsync(listed, ct);
 
         var lost = lists.Values.SelectMany(list => list).CountBy(volume => volume).ToDictionary();
-        var hasChanged = !cluster.State.Snapshot.LostUnits.Disks.SetEquals(disks.Keys);
+        var hasChanged = !cluster.State.Snapshot.LostUnits.Covers(disks);
         var only = cluster.State.Snapshot.CodeModes.Only;
         isRead &= only is not null || !hasChanged || await ReadModesAsync(lost, ct);
         var counted = new LostUnits(

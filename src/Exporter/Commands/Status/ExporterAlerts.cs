@@ -119,7 +119,7 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
     /// <summary>Reads its view of all clusters at once: of hundreds, a limit of its requests would refuse
     /// some.</summary>
     /// <param name="asked">Those that are to be shown as it sees them.</param>
-    private async Task<ExporterAlerts> ReadClustersAsync(
+    internal async Task<ExporterAlerts> ReadClustersAsync(
         HttpClient http,
         ImmutableArray<string> asked,
         CancellationToken ct
@@ -130,20 +130,37 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
             await http.GetByteArrayAsync($"{ApiEndpoints.Clusters.TrimStart('/')}{query}", ct)
         )!;
         var watching = this with { Clusters = [.. answer["clusters"]!.AsArray().Select(one => (string)one!["name"]!)] };
+        var pages = answer["reports"]?.AsArray().ToList() ?? [];
+        // 1.1.0 has a report of one cluster at a time.
+        foreach (
+            var cluster in asked.Where(name =>
+                answer["reports"] is null && query.Length > 0 && watching.Clusters.Contains(name)
+            )
+        )
+        {
+            using var one = await http.GetAsync(
+                $"{ApiEndpoints.Clusters.TrimStart('/')}/{Uri.EscapeDataString(cluster)}{query}",
+                ct
+            );
+            if (!one.IsSuccessStatusCode)
+            {
+                break;
+            }
+            pages.Add(JsonNode.Parse(await one.Content.ReadAsByteArrayAsync(ct)));
+        }
         return watching with
         {
-            Reports = ReadReports(answer, watching)
+            Reports = ReadReports(pages, watching)
                 .Where(one => asked.Contains(one.Cluster))
                 .ToImmutableDictionary(one => one.Cluster, StringComparer.Ordinal),
         };
     }
 
-    /// <summary>An exporter of an older version tells none of all clusters. One beside a member does not see the
-    /// others.</summary>
-    private static IEnumerable<WatchedCluster> ReadReports(JsonNode answer, ExporterAlerts alerts) =>
-        from page in answer["reports"]?.AsArray() ?? []
+    /// <summary>A sidecar that polls one member does not see the others.</summary>
+    private static IEnumerable<WatchedCluster> ReadReports(List<JsonNode?> pages, ExporterAlerts alerts) =>
+        from page in pages
         let facts = page["cluster"]!.AsObject()
-        where !(bool)facts["sidecar"]!
+        where !(bool)facts["sidecar"]! && page["report"] is not null
         select new WatchedCluster(
             facts,
             page["report"]!.Deserialize(CommandJsonContext.Default.ReportDocument)!,

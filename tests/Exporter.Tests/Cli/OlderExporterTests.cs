@@ -1,0 +1,26 @@
+using System.Text.Json.Nodes;
+using ClustermgrExporter.Tests.Web;
+
+namespace ClustermgrExporter.Tests.Cli;
+
+public sealed class OlderExporterTests
+{
+    /// <summary>As 1.1.0 answers.</summary>
+    [Fact]
+    public async Task WithoutReportsInItsListEachClusterIsAskedFor()
+    {
+        await using var site = await StatusSite.StartAsync(clock => new SimulatedCluster(new(), clock), 30);
+        var list = JsonNode.Parse(await site.TextAsync("/api/v1/clusters"))!.AsObject();
+        list.Remove("reports");
+        using var older = new RequestRecorder(new SocketsHttpHandler())
+        {
+            Instead = path => path.EndsWith("/clusters?report", StringComparison.Ordinal) ? list.ToJsonString() : null,
+        };
+        using var http = new HttpClient(older) { BaseAddress = site.Http.BaseAddress };
+        var alerts = new ExporterAlerts(new("2026-01-01T00:00:30Z", null, []), null);
+
+        var told = await alerts.ReadClustersAsync(http, ["prod-z0"], TestContext.Current.CancellationToken);
+
+        Assert.Equal(VerdictKind.Healthy, told.Reports["prod-z0"].Kind);
+    }
+}
