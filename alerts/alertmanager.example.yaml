@@ -94,7 +94,7 @@ inhibit_rules:
       - alertname =~ "Clustermgr(NoLeader|ClientsCannotWrite|LeaderFlapping|NoQuorumMargin|PeerLagging|PeerNotReplicating|PeerSnapshot|LearnerStuck|ExpiredSurge|DisksSilent|BrokenInTwoIdcs)"
     equal: [cluster, exported_cluster, rehearsal]
 
-  # A member hangs, and keeps the heartbeats of live hosts, until no client can write.
+  # A member hangs, and blocks heartbeats, until no client can write.
   - source_matchers:
       - alertname = "ClustermgrMemberHangs"
     target_matchers:
@@ -136,10 +136,7 @@ inhibit_rules:
       - alertname =~ "Clustermgr(DiskBroken|RepairStalled)"
     equal: [cluster, exported_cluster, rehearsal]
 
-# Placeholders on this machine. Replace each webhook_configs by, or combine it with:
-#   pagerduty_configs: [{ routing_key_file: /etc/alertmanager/pagerduty.key }]
-#   slack_configs: [{ api_url_file: /etc/alertmanager/slack.url, channel: '#storage' }]
-#   email_configs: [{ to: storage@example.com, from: alertmanager@example.com, smarthost: 'mail.example.com:587' }]
+# Placeholders on this machine. receivers.example.yaml has Slack, PagerDuty, Opsgenie, e-mail, Telegram and WeChat.
 # The annotations summary, description, runbook_url and dashboard_url are in every alert; command, the next step, in some.
 receivers:
   - name: others

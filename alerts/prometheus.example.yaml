@@ -61,7 +61,7 @@ scrape_configs:
     # to exported_cluster, and the alerts would name the wrong cluster.
     honor_labels: true
     # Protects Prometheus if something else answers instead of the exporter: far above the size of a thousand clusters
-    # (about 300 series and 30 kB each; no label of ours has more than 256 bytes). Above the limit the scrape fails, and
+    # (about 300 series and 30 kB each; no label of ours has more than 1,024 bytes). Above the limit the scrape fails, and
     # ClustermgrExporterAbsent fires.
     sample_limit: 500000
     label_value_length_limit: 1024

@@ -1,5 +1,7 @@
 # Alertmanager of compose.yaml: it groups and inhibits alerts, but notifies nobody. alerts/alertmanager.example.yaml has
-# the routes of pages and tickets.
+# the routes of pages and tickets, and alerts/receivers.example.yaml has receivers that use the template.
+templates: [clustermgr.tmpl]
+
 route:
   receiver: nobody
   group_by: [cluster]

@@ -39,6 +39,7 @@ services:
     command: [--config.file=/etc/alertmanager/alertmanager.yaml]
     volumes:
       - ./alertmanager.yaml:/etc/alertmanager/alertmanager.yaml:ro
+      - ../../alerts/clustermgr.tmpl:/etc/alertmanager/clustermgr.tmpl:ro
     ports: ["127.0.0.1:9093:9093"]
     restart: unless-stopped
 

@@ -40,6 +40,8 @@ put exporter.example.yaml usr/share/doc/clustermgr-exporter/examples/exporter.ya
 put alerts/prometheus.example.yaml usr/share/doc/clustermgr-exporter/examples/prometheus.yaml
 put alerts/clustermgr.rules.yaml usr/share/doc/clustermgr-exporter/examples/clustermgr.rules.yaml
 put alerts/alertmanager.example.yaml usr/share/doc/clustermgr-exporter/examples/alertmanager.yaml
+put alerts/receivers.example.yaml usr/share/doc/clustermgr-exporter/examples/receivers.yaml
+put alerts/clustermgr.tmpl usr/share/doc/clustermgr-exporter/examples/clustermgr.tmpl
 put deploy/deb/copyright usr/share/doc/clustermgr-exporter/copyright
 put deploy/deb/lintian-overrides usr/share/lintian/overrides/clustermgr-exporter
 "$tool" man | packed usr/share/man/man1/clustermgr-exporter.1.gz

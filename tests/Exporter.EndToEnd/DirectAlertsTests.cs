@@ -46,9 +46,9 @@ public sealed class DirectAlertsTests
                 ["alertname", "cluster", "condition", "datacenter", "severity"],
                 alert.Labels.Keys.Order(StringComparer.Ordinal)
             );
-            Assert.Equal("no-quorum: Writes fail soon: only 1 of 3 members answers", alert.Annotations["summary"]);
+            Assert.Equal("no-quorum: Writes at risk: only 1 of 3 members answers", alert.Annotations["summary"]);
             Assert.StartsWith(
-                "Writes fail soon: only 1 of 3 members answers. ",
+                "Writes at risk: only 1 of 3 members answers. ",
                 alert.Annotations["description"],
                 StringComparison.Ordinal
             );

@@ -276,7 +276,7 @@ public sealed class NightTests
                     page.Alerts.Where(alert => alert.Firing)
                         .Select(alert => $"{alert.Annotations["summary"]} {alert.Annotations["description"]}")
                 )
-                .Replace("Writes fail soon:", "No client can write:", StringComparison.Ordinal);
+                .Replace("Writes at risk:", "No client can write:", StringComparison.Ordinal);
     }
 
     /// <summary>Null if it does not come in time.</summary>

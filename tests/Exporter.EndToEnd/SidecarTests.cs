@@ -138,7 +138,9 @@ public sealed class SidecarTests
                     "the text of the alert names those that are dead",
                     page =>
                         page.All("clustermgr_condition_info", "condition=quorum_lost")
-                            .Any(info => info.Label("text").Contains("Start cm-2:9998, cm-3:9998.", default)),
+                            .Any(info =>
+                                info.Label("text").Contains("Start clustermgr on cm-2:9998, cm-3:9998.", default)
+                            ),
                     Ct
                 );
             }

@@ -152,10 +152,10 @@ public sealed class StatusPageAccessTests(
 
         await opened.Page.GetByRole(AriaRole.Link, new() { Name = "prod-disk" }).ClickAsync();
         var detail = await opened.MainAsync();
-        Assert.Contains("Less redundancy: disk ", detail, StringComparison.Ordinal);
+        Assert.Contains("Degraded: disk ", detail, StringComparison.Ordinal);
         Assert.Contains("Do now", detail, StringComparison.Ordinal);
 
-        await opened.Page.GetByText("1 alert of it, with runbooks").First.ClickAsync();
+        await opened.Page.GetByText("1 related alert, with its runbook").First.ClickAsync();
         await opened.Page.GetByRole(AriaRole.Link, new() { Name = "runbook of DiskBroken" }).First.ClickAsync();
         await Assertions.Expect(opened.Page.Locator(":target")).ToContainTextAsync("ClustermgrDiskBroken");
         opened.AssertQuiet();
@@ -205,7 +205,7 @@ public sealed class StatusPageAccessTests(
         await copy.ClickAsync();
         await Assertions.Expect(opened.Page.Locator("[role=status]")).ToHaveTextAsync("Copied.");
         var text = await opened.Page.EvaluateAsync<string>("() => navigator.clipboard.readText()");
-        Assert.StartsWith("prod-disk: Less redundancy: disk ", text, StringComparison.Ordinal);
+        Assert.StartsWith("prod-disk: Degraded: disk ", text, StringComparison.Ordinal);
         Assert.Matches(
             @"(?m)^page    DiskBroken: Broken disks: 1 blobnode disk in z0\. .*Since 20\d\d-\d\d-\d\dT[0-9:.]+Z, (will page|may have paged) .+\.$",
             text
@@ -242,7 +242,7 @@ public sealed class StatusPageAccessTests(
         await opened.Page.GetByRole(AriaRole.Button, new() { Name = "Copy as text" }).ClickAsync();
         await Assertions.Expect(opened.Page.Locator("[role=status]")).ToHaveTextAsync("Copied.");
         Assert.StartsWith(
-            "prod-disk: Less redundancy: disk ",
+            "prod-disk: Degraded: disk ",
             await opened.Page.EvaluateAsync<string>("() => window.copied"),
             StringComparison.Ordinal
         );

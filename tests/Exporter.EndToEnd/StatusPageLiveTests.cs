@@ -201,7 +201,7 @@ public sealed class StatusPageLiveTests(Chromium chromium, ITestOutputHelper out
         await opened.Page.Clock.RunForAsync(61_000);
         await Assertions
             .Expect(opened.Page)
-            .ToHaveTitleAsync(new Regex("^(writes fail soon|no client can write): only 1 of 3 members answers · prod"));
+            .ToHaveTitleAsync(new Regex("^(writes at risk|no client can write): only 1 of 3 members answers · prod"));
         await Assertions
             .Expect(opened.Page.Locator("link[rel=icon]"))
             .ToHaveAttributeAsync("href", "assets/icon-page.svg");

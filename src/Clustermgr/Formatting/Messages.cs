@@ -36,9 +36,9 @@ public static class Messages
     public static Message DoNow => Of($"Do now");
     public static Message Never => Of($"Never");
     public static Message FixedWhen => Of($"Fixed when");
-    public static Message OneAlertOfIt => Of($"1 alert of it, with runbooks");
+    public static Message OneAlertOfIt => Of($"1 related alert, with its runbook");
 
-    public static Message AlertsOfIt(string count) => Of($"{count} alerts of it, with runbooks");
+    public static Message AlertsOfIt(string count) => Of($"{count} related alerts, with runbooks");
 
     public static Message WillPageIn(string time) => Of($"· will page in {time}");
 
@@ -58,7 +58,8 @@ public static class Messages
     public static Message ClientsCanWrite => Of($"Clients can write");
     public static Message ClientsCanRead => Of($"Clients can read");
     public static Message MembersUp => Of($"Members up");
-    public static Message SpareMembers => Of($"Spare members");
+    public static Message FaultTolerance => Of($"Fault tolerance");
+    public static Message QuorumIsLost => Of($"quorum lost");
     public static Message QuorumReads => Of($"Quorum reads");
     public static Message BrokenDisks => Of($"Broken disks");
     public static Message SwitchesOn => Of($"Switches on");
@@ -68,8 +69,8 @@ public static class Messages
     public static Message RecentReads => Of($"Reads, last 6 h");
     public static Message Yes => Of($"yes");
     public static Message No => Of($"no");
-    public static Message SoonNot => Of($"soon not");
-    public static Message OnAndOff => Of($"on and off");
+    public static Message SoonNot => Of($"at risk");
+    public static Message OnAndOff => Of($"intermittently");
 
     public static Message NotIn(string idcs) => Of($"not in {idcs}");
 
@@ -91,7 +92,7 @@ public static class Messages
 
     public static Message Voters(int voters, int quorum) => Of($"{voters} voters, {quorum} needed");
 
-    public static Message ExpiredDisks(object count) => Of($"{count} silent (no heartbeat)");
+    public static Message ExpiredDisks(object count) => Of($"{count} with an expired heartbeat");
 
     public static Message WritableShare(string? percent, string capacity) =>
         Of($"{percent} of the {capacity} that user data can fill");
@@ -188,12 +189,12 @@ public static class Messages
     public static Message SomeClientsCannotWriteOrRead => Of($"Some clients can neither write nor read");
     public static Message SomeClientsCannotWrite => Of($"Some clients cannot write");
     public static Message SomeClientsCannotRead => Of($"Some clients cannot read");
-    public static Message SomeClientsAffected => Of($"Some clients are cut off");
-    public static Message WritesAtRisk => Of($"Writes fail soon");
-    public static Message WritesMayBeAtRisk => Of($"Writes may fail soon");
+    public static Message SomeClientsAffected => Of($"Some clients are affected");
+    public static Message WritesAtRisk => Of($"Writes at risk");
+    public static Message WritesMayBeAtRisk => Of($"Writes may be at risk");
     public static Message VolumesMayGetLocked => Of($"Volumes may get locked");
-    public static Message Degraded => Of($"Less redundancy");
-    public static Message NoImpactYet => Of($"No harm yet");
+    public static Message Degraded => Of($"Degraded");
+    public static Message NoImpactYet => Of($"No client impact yet");
     public static Message NoClientImpact => Of($"No client impact");
     public static Message TheExporterIsBlind => Of($"The exporter is blind");
     public static Message OnlyMonitoringIsAffected => Of($"Only monitoring is affected");
@@ -201,13 +202,13 @@ public static class Messages
     // Why clients cannot write
     public static Message NoQuorum => Of($"no leader reaches a quorum");
 
-    public static Message HungMemberBlocks(string members) =>
-        Of($"{members} hangs, and keeps the heartbeats of live hosts");
+    public static Message HungMemberBlocks(string members) => Of($"{members} hangs, and blocks heartbeats");
 
     public static Message UnreachableMemberBlocks(string members) =>
-        Of($"{members} has vanished, and the heartbeats of live hosts wait for it");
+        Of($"host {members} is unreachable, and blocks heartbeats");
 
-    public static Message PartitionedFromMembers(string members) => Of($"{members} is cut off from the other members");
+    public static Message PartitionedFromMembers(string members) =>
+        Of($"{members} is partitioned from the other members");
 
     public static Message RemovedProcessRuns(string members) =>
         Of($"{members} was removed, and its process still runs");
@@ -216,19 +217,19 @@ public static class Messages
 
     public static Message TooFewLiveHosts(string idcs) => Of($"too few live hosts in {idcs}");
 
-    public static Message HostsCountedSoon => Of($"the hosts are back, and counted within 5 minutes");
+    public static Message HostsCountedSoon => Of($"recovering: clustermgr refreshes disk status within 5 minutes");
     public static Message DisksFull => Of($"the disks are full");
     public static Message AllDisksReadOnly => Of($"every disk is read-only");
     public static Message NoWritableVolume => Of($"there is no volume that can be written");
 
     public static Message NoVolumeWithout(string idcs) =>
-        Of($"no volume can be allocated without the silent disks in {idcs}");
+        Of($"no volume can be allocated without the expired disks in {idcs}");
 
     public static Message ProxiesHaveNoVolume => Of($"the proxies have no volume to write to");
     public static Message AllProxiesOffline => Of($"all proxies are offline");
 
     // Causes
-    public static Message MostClustersUnreachable => Of($"most clusters fell silent together");
+    public static Message MostClustersUnreachable => Of($"most clusters stopped responding at once");
     public static Message SecretRejected => Of($"the members reject the exporter's secret");
     public static Message NoMemberAnswers => Of($"no member answers");
 
@@ -237,15 +238,15 @@ public static class Messages
     public static Message FewMembersAnswer(int up, int all) => Of($"only {up} of {all} members answer");
 
     public static Message ReadsReachNoQuorum => Of($"reads reach no quorum");
-    public static Message NoMemberLeads => Of($"no member leads");
+    public static Message NoMemberLeads => Of($"no leader is elected");
 
     public static Message FindsNoMajority(string member) => Of($"{member} finds no majority");
 
-    public static Message MemberHostUnreachable(string member) => Of($"the machine of {member} has vanished");
+    public static Message MemberHostUnreachable(string member) => Of($"host {member} is unreachable");
 
     public static Message Hangs(string name) => Of($"{name} hangs");
 
-    public static Message Partitioned(string member) => Of($"{member} is cut off from the others");
+    public static Message Partitioned(string member) => Of($"{member} is partitioned from the other members");
 
     public static Message RemovedAndRuns(string member) => Of($"{member} was removed, and still runs");
 
@@ -300,13 +301,13 @@ public static class Messages
 
     public static Message NoCauseFound => Of($"no cause was found");
 
-    public static Message IdcExpired(string idcs) => Of($"all blobnodes in {idcs} are silent");
+    public static Message IdcExpired(string idcs) => Of($"all blobnodes in {idcs} are down");
 
     public static Message ProxiesDown(string idc) => Of($"all proxies in {idc} are down");
 
     public static Message KafkaUnreachable => Of($"the proxies reach no Kafka, so nothing is deleted");
 
-    public static Message HostsRecovering => Of($"hosts are back, and not counted yet");
+    public static Message HostsRecovering => Of($"recovering, waiting for a refresh of disk status");
 
     public static Message RepairOff(string task) => Of($"disks are broken, and {task} is off");
 
@@ -327,8 +328,8 @@ public static class Messages
     public static Message DropWaits(ulong disk, long volumes) =>
         Of($"the drop of disk {disk} waits for {volumes} active volumes");
 
-    public static Message SchedulerDown => Of($"the scheduler that leads is down, and nothing is repaired");
-    public static Message RepairStalled => Of($"a repair or drop stands still");
+    public static Message SchedulerDown => Of($"the leading scheduler is down, and nothing is repaired");
+    public static Message RepairStalled => Of($"a repair or drop is stalled");
 
     public static Message DiskBroken(ulong disk, string host) => Of($"disk {disk} of {host} is broken");
 
@@ -339,19 +340,20 @@ public static class Messages
     // Remediation
     public static Message AndMore(string names, int more) => Of($"{names} and {more} more");
 
-    public static Message StopMember(Message names) => Of($"Stop the process of {names}.");
+    public static Message StopMember(Message names) => Of($"Stop clustermgr on {names}.");
 
     public static Message StartOtherMembers => Of($"If other members are down, start them.");
 
-    public static Message StartMember(Message names) => Of($"Start {names}.");
+    public static Message StartMember(Message names) => Of($"Start clustermgr on {names}.");
 
-    public static Message PowerMember(Message names) => Of($"Bring back the machine of {names}.");
+    public static Message PowerMember(Message names) => Of($"Check power and network of host {names}.");
 
-    public static Message ConnectMember(Message name) => Of($"Mend the network between {name} and the other members.");
+    public static Message ConnectMember(Message name) =>
+        Of($"Restore connectivity between {name} and the other members.");
 
-    public static Message ConnectMembers(Message names) => Of($"Mend the network between {names}.");
+    public static Message ConnectMembers(Message names) => Of($"Restore connectivity between {names}.");
 
-    public static Message ReachMember(Message names) => Of($"Mend what keeps the exporter from {names}.");
+    public static Message ReachMember(Message names) => Of($"Restore connectivity from the exporter to {names}.");
 
     public static Message OpenMembers(Message names) =>
         Of($"Set readonly to false in the files of {names}, and restart one after the other.");
@@ -359,7 +361,7 @@ public static class Messages
     public static Message OpenMember(Message name) =>
         Of($"Set readonly to false in the file of {name}, and restart it.");
 
-    public static Message ConnectExporter => Of($"Mend the exporter's own network.");
+    public static Message ConnectExporter => Of($"Check the exporter's own network.");
 
     public static Message GiveSecret(Message names) => Of($"Give the exporter the secret of {names}.");
 
@@ -378,7 +380,7 @@ public static class Messages
 
     public static Message RestartLeadingScheduler =>
         Of($"Check that Kafka answers, and restart the leading scheduler.");
-    public static Message StartKafka => Of($"Start the brokers of Kafka.");
+    public static Message StartKafka => Of($"Start the Kafka brokers.");
 
     public static Message Enable(Message task) => Of($"Enable {task}.");
 
@@ -431,7 +433,7 @@ public static class Messages
     public static Message WaitForSafeRestart => Of($"clearing readonly takes a restart, which is not safe yet");
     public static Message WaitForVolumeRelease => Of($"units move once the proxies release their volumes");
     public static Message WaitForElection => Of($"an election takes up to 40 s");
-    public static Message WaitForRefresh => Of($"members count them within 5 minutes");
+    public static Message WaitForRefresh => Of($"clustermgr refreshes disk status within 5 minutes");
     public static Message WaitForRepair => Of($"the scheduler repairs one disk at a time");
 
     // What makes an incident worse, after the word "never"
@@ -440,7 +442,8 @@ public static class Messages
     public static Message NeverRestartMember => Of($"restart a member meanwhile");
     public static Message NeverRestartAnotherMember => Of($"restart another member meanwhile");
     public static Message NeverRestartMemberOrBlobnode => Of($"restart another member, or a blobnode");
-    public static Message NeverTouchHealthyBlobnodes => Of($"restart a blobnode, or set a disk broken: they are well");
+    public static Message NeverTouchHealthyBlobnodes =>
+        Of($"restart a blobnode, or set a disk broken: they are healthy");
     public static Message NeverTouchWaitingBlobnodes =>
         Of($"restart a blobnode, or set a disk broken: they are back within 15 minutes by themselves");
     public static Message NeverSetBrokenEarly =>

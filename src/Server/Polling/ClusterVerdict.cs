@@ -33,7 +33,7 @@ internal sealed record ClusterVerdict(VerdictKind Kind, string Text)
             return new(
                 VerdictKind.Healthy,
                 rules.Alerts is { IsEmpty: false, Length: var distant }
-                        ? $"nothing wrong now, {Pluralizer.Count(distant, "alert")} may follow"
+                        ? $"nothing wrong now, {Pluralizer.Count(distant, "alert")} pending"
                     : sidecar ? FormatNoFinding(analysis.Snapshot.Members.Length)
                     : $"{Messages.Healthy}"
             );
@@ -59,7 +59,7 @@ internal sealed record ClusterVerdict(VerdictKind Kind, string Text)
                 "not healthy",
                 now,
                 soon == 0 ? "" : $"{Pluralizer.Count(soon, "alert")} pending",
-                later == 0 ? "" : $"{Pluralizer.Count(later, "alert")} may follow"
+                later == 0 ? "" : $"{Pluralizer.Count(later, "alert")} pending"
             )
         );
     }

@@ -29,7 +29,7 @@ public sealed class CanaryVerdictTests
     [InlineData("", 400, "yes")]
     [InlineData("++++", 400, "yes")]
     [InlineData("++++--", 400, "no: z0 answers: broken")]
-    [InlineData("++++--+", 400, "on and off: z0 answers: broken")]
+    [InlineData("++++--+", 400, "intermittently: z0 answers: broken")]
     [InlineData("", 0, "no: too few hosts have free chunks")]
     [InlineData("+", 0, "yes")] // who writes knows better
     [InlineData("--", 0, "no: too few hosts have free chunks; z0 answers: broken")]
@@ -43,7 +43,7 @@ public sealed class CanaryVerdictTests
 
     /// <summary>Only some writes meet a member that turns clients away.</summary>
     [Theory]
-    [InlineData("++++", "on and off: b is read-only")]
+    [InlineData("++++", "intermittently: b is read-only")]
     [InlineData("++++++++++++", "yes")]
     public void AFewWritesDoNotDisproveWhatSomeMeet(string writes, string text)
     {

@@ -27,7 +27,7 @@ public sealed class ClientWritesTests
 
         Assert.Equal((ClientCan.Yes, "yes"), Judge(Leading(), Following(2), partitioned));
         Assert.Equal(
-            (ClientCan.Sometimes, "on and off: c is cut off from the other members"),
+            (ClientCan.Sometimes, "intermittently: c is partitioned from the other members"),
             Judge(Leading(), Following(2), Full(partitioned))
         );
     }
@@ -36,7 +36,7 @@ public sealed class ClientWritesTests
     [Fact]
     public void ItIsToBlameForTheHostsThatExpireOnTheOthers() =>
         Assert.Equal(
-            (ClientCan.Sometimes, "on and off: c is cut off from the other members"),
+            (ClientCan.Sometimes, "intermittently: c is partitioned from the other members"),
             Judge(
                 Full(Leading().WithSpace(Silent)),
                 Full(Following(2).WithSpace(Silent)),
@@ -134,7 +134,7 @@ public sealed class ClientWritesTests
 
     /// <summary>writable_space even rises when a whole IDC dies.</summary>
     [Theory]
-    [InlineData(0, 8, "no: no volume can be allocated without the silent disks in z1")]
+    [InlineData(0, 8, "no: no volume can be allocated without the expired disks in z1")]
     [InlineData(0, 0, "yes")] // the proxies go on with the volumes that they hold
     [InlineData(5, 8, "yes")]
     public void ADeadIdcShowsInTheVolumesOfTheLeader(long allocatable, long expired, string text)
@@ -157,7 +157,7 @@ public sealed class ClientWritesTests
     [Fact]
     public void AReadOnlyMemberTurnsClientsAway() =>
         Assert.Equal(
-            (ClientCan.Sometimes, "on and off: b is read-only"),
+            (ClientCan.Sometimes, "intermittently: b is read-only"),
             Judge(Leading(), Following(2) with { ReadOnly = true }, Following(3))
         );
 
@@ -239,21 +239,21 @@ public sealed class ClientWritesTests
 
         Assert.Equal((ClientCan.Yes, "yes"), Judge(Leading(), Following(2), removed));
         Assert.Equal(
-            (ClientCan.Sometimes, "on and off: c was removed, and its process still runs"),
+            (ClientCan.Sometimes, "intermittently: c was removed, and its process still runs"),
             Judge(Leading(), Following(2), Full(removed))
         );
     }
 
     /// <summary>The proxies keep their volumes. Heartbeats of disks are lost, until no member reports space.</summary>
     [Theory]
-    [InlineData(0, "soon not: no leader reaches a quorum")]
-    [InlineData(1, "on and off: no leader reaches a quorum")]
+    [InlineData(0, "at risk: no leader reaches a quorum")]
+    [InlineData(1, "intermittently: no leader reaches a quorum")]
     [InlineData(3, "no: no leader reaches a quorum")]
     public void ClientsWriteForAWhileWithoutALeader(int withoutSpace, string text) =>
         Assert.Equal(text, Judge(WithoutSpace(withoutSpace, leader: 0)).Text);
 
     [Theory]
-    [InlineData(0, "soon not: no leader reaches a quorum")]
+    [InlineData(0, "at risk: no leader reaches a quorum")]
     [InlineData(3, "no: no leader reaches a quorum")]
     public void ALeaderWithoutAQuorumMayGoOnAnswering(int withoutSpace, string text) =>
         Assert.Equal(

@@ -15,7 +15,7 @@ public sealed class ConditionsTests
     public void WithoutOneOfThreeTheMajorityIsBare() =>
         AssertHolds(
             Down(2),
-            "no_quorum_margin: 2 of 3 voters work together: a bare majority. c is silent.",
+            "no_quorum_margin: 2 of 3 voters work together: a bare majority. c is not responding.",
             "member_down: c does not answer: as seen."
         );
 
@@ -31,7 +31,7 @@ public sealed class ConditionsTests
         }
 
         Assert.Equal(
-            "2 of 3 voters work together: a bare majority. Node 4 (d:10110) is silent.",
+            "2 of 3 voters work together: a bare majority. Node 4 (d:10110) is not responding.",
             Find(replaced).Single(one => one.Kind == ConditionKind.NoQuorumMargin).Text
         );
     }
@@ -40,7 +40,7 @@ public sealed class ConditionsTests
     public void WithoutTwoOfThreeTheQuorumIsLost() =>
         AssertHolds(
             Down(1, 2),
-            $"quorum_lost: Only 1 of 3 voters answers; 2 are needed. b is silent. c is silent. {Lost}",
+            $"quorum_lost: Only 1 of 3 voters answers; 2 are needed. b is not responding. c is not responding. {Lost}",
             "member_down: b does not answer: as seen.",
             "member_down: c does not answer: as seen."
         );
@@ -168,7 +168,7 @@ public sealed class ConditionsTests
         five = five.Says(1, Follower(2, 5, 1), at: 80);
 
         Assert.StartsWith(
-            "Only 2 of 5 voters answer; 3 are needed. c is silent.",
+            "Only 2 of 5 voters answer; 3 are needed. c is not responding.",
             Find(five).Single(one => one.Kind == ConditionKind.QuorumLost).Text,
             StringComparison.Ordinal
         );
@@ -178,7 +178,8 @@ public sealed class ConditionsTests
     public void ALeaderThatIsNamedAndSilentIsNone() =>
         AssertHolds(
             Down(0),
-            $"no_leader: a is silent. b names a leader that does not answer. c names a leader that does not answer. {Lost}",
+            $"no_leader: a is not responding. b names a leader that does not answer. "
+                + $"c names a leader that does not answer. {Lost}",
             "member_down: a does not answer: as seen."
         );
 
@@ -187,7 +188,8 @@ public sealed class ConditionsTests
     public void WhileReadsReachAQuorumASilentLeaderWorks() =>
         AssertHolds(
             Down(0).ApplyQuorum(true),
-            "no_leader: a is silent. b names a leader that does not answer. c names a leader that does not answer. "
+            "no_leader: a is not responding. b names a leader that does not answer. "
+                + "c names a leader that does not answer. "
                 + "Reads reach a quorum all the same: a leader works, and only its answers are missing here.",
             "member_down: a does not answer: as seen."
         );
@@ -226,7 +228,7 @@ public sealed class ConditionsTests
     [Fact]
     public void ALeaderWhoseFollowersAreDeadNamesThem() =>
         Assert.Equal(
-            $"Only 1 of 3 voters answers; 2 are needed. b is silent. c is silent. {Lost}",
+            $"Only 1 of 3 voters answers; 2 are needed. b is not responding. c is not responding. {Lost}",
             ClusterAnalysis
                 .FromSnapshot(
                     Healthy()
@@ -254,7 +256,7 @@ public sealed class ConditionsTests
 
         Assert.Equal(ClientCan.No, analysis.Reads?.Answer);
         Assert.Equal(
-            "Only 1 of 3 voters answers; 2 are needed. b is silent. c is silent.",
+            "Only 1 of 3 voters answers; 2 are needed. b is not responding. c is not responding.",
             analysis.Conditions.Single(condition => condition.Kind == ConditionKind.QuorumLost).Text
         );
     }
@@ -295,7 +297,7 @@ public sealed class ConditionsTests
 
         AssertHolds(
             snapshot,
-            "no_quorum_margin: 2 of 3 voters work together: a bare majority. Node 3 (c:10110) is silent.",
+            "no_quorum_margin: 2 of 3 voters work together: a bare majority. Node 3 (c:10110) is not responding.",
             "voter_mismatch: The leader lists 3 voters, and 2 members are watched. Without all voters the quorum cannot be "
                 + "evaluated.",
             "peer_not_replicating: Node 3 (c:10110): the leader does not hear it."
@@ -313,7 +315,7 @@ public sealed class ConditionsTests
     public void AFollowerWithoutALeaderIsIsolated() =>
         AssertHolds(
             Healthy().Says(2, Follower(3, 5, 0)),
-            "member_isolated: c is cut off from a, which leads. Clients that ask it do not write."
+            "member_isolated: c is partitioned from a, which leads. Clients that ask it do not write."
         );
 
     [Fact]

@@ -7,10 +7,10 @@ namespace Clustermgr.Tests.Analysis;
 public sealed class LoneMemberTests
 {
     private const string Rejoin =
-        "If other members are down, start them. Mend the network between a and the other members.";
+        "If other members are down, start them. Restore connectivity between a and the other members.";
 
     [Theory]
-    [InlineData(0, 1000, "no member leads. Wait: an election takes up to 40 s. " + Rejoin)]
+    [InlineData(0, 1000, "no leader is elected. Wait: an election takes up to 40 s. " + Rejoin)]
     [InlineData(45, 1000, "a finds no majority. " + Rejoin)]
     [InlineData(0, 0, "a finds no majority. " + Rejoin)]
     public void BothAreMended(double seconds, long writable, string expected)

@@ -6,12 +6,12 @@ namespace Clustermgr.Tests.Analysis;
 public sealed class RecordedWritesTests
 {
     [Theory]
-    [InlineData("follower-cut-off", "0 yes", "48 on and off: 28003 is cut off from the other members")]
+    [InlineData("follower-cut-off", "0 yes", "48 intermittently: 28003 is partitioned from the other members")]
     [InlineData(
         "follower-cut-off-then-stopped",
-        "0 on and off: 28003 is cut off from the other members",
+        "0 intermittently: 28003 is partitioned from the other members",
         "2 no: too few live hosts in z0, z1",
-        "6 no: the hosts are back, and counted within 5 minutes",
+        "6 no: recovering: clustermgr refreshes disk status within 5 minutes",
         "26 yes"
     )]
     [InlineData(
@@ -20,7 +20,7 @@ public sealed class RecordedWritesTests
         "42 no: too few live hosts in z1",
         "52 no: too few live hosts in z0, z1, z2"
     )]
-    [InlineData("idc-dead", "0 yes", "90 no: no volume can be allocated without the silent disks in z1")]
+    [InlineData("idc-dead", "0 yes", "90 no: no volume can be allocated without the expired disks in z1")]
     public void TheVerdictFollowsTheMembersAnswers(string recording, params string[] expected) =>
         Assert.Equal(expected, Replay(recording));
 

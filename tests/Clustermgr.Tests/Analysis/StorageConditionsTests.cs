@@ -21,14 +21,8 @@ public sealed class StorageConditionsTests
 
     [Theory]
     [InlineData("z0", "No client in z0 can write or read: all proxies in z0 are down")]
-    [InlineData(
-        "region-one-zone-a",
-        "No client in region-one-zone-a can write or read: all proxies in region-one-zon…"
-    )]
-    [InlineData(
-        "a-name-that-is-longer-than-any-title-can-be-and-nobody-would-choose-it-for-an-idc",
-        "No client in a-name-that-is-longer-than-any-title-can-be-and-nobody-would-choos…"
-    )]
+    [InlineData("region-one-zone-a", "No client in region-one-zone-a can write or read: all proxies in…")]
+    [InlineData("a-name-that-is-longer-than-any-title-can-be-and-nobody-would-choose-it-for-an-idc", "No client in…")]
     public void ATitleNamesTheIdcInAtMost80Characters(string idc, string title)
     {
         ServiceInstance[] proxies = [new("PROXY", "http://10.3.0.1", idc), new("PROXY", "http://10.3.1.1", "z1")];

@@ -71,7 +71,7 @@ internal static class FleetFacts
             .Within(Filling, 1200, 5400)
             .None(Blind)
             .Query("K")
-            .Is(RepairOff, 2, ("title", "Less redundancy: disks are broken, and disk_repair is off"))
+            .Is(RepairOff, 2, ("title", "Degraded: disks are broken, and disk_repair is off"))
             .None(Healthy)
             .Panel("Firing alerts")
             .Within("", 4, 40, ("severity", "page"))

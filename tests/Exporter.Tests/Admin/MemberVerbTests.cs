@@ -288,7 +288,7 @@ public sealed class MemberVerbTests : IDisposable
                 AdminResult.Done,
                 """
                 prod-z0: node 1 (10.0.0.1:9998) leads in term 7; 3 voters, quorum 2
-                from a minute after the removal until its process is stopped, clients' writes fail on and off
+                from a minute after the removal until its process is stopped, clients' writes fail intermittently
                 to remove: node 3 (10.0.0.3:9998), a healthy voter
                 addresses from --clustermgr.url
                 to be sent, once:
@@ -296,7 +296,7 @@ public sealed class MemberVerbTests : IDisposable
                   {"peer_id":3}
                 sent: 200
                 done: the leader no longer lists node 3 (10.0.0.3:9998); now node 1 (10.0.0.1:9998) leads in term 7; 2 voters, quorum 2
-                next: stop its process, or clients' writes fail on and off from about a minute after the removal; then take it out of the configuration of all services and of the exporter
+                next: stop its process, or clients' writes fail intermittently from about a minute after the removal; then take it out of the configuration of all services and of the exporter
 
                 """,
                 "warning: 2 voters remain: an even number; replace the member soon\n"

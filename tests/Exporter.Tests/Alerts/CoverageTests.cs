@@ -257,7 +257,11 @@ public sealed partial class CoverageTests
             output,
             StringComparison.Ordinal
         );
-        Assert.Contains("10.0.0.2:9998 is silent. 10.0.0.3:9998 is silent.", output, StringComparison.Ordinal);
+        Assert.Contains(
+            "10.0.0.2:9998 is not responding. 10.0.0.3:9998 is not responding.",
+            output,
+            StringComparison.Ordinal
+        );
     }
 
     [GeneratedRegex("""^\s+Annotations:\{(.*)\}$""", RegexOptions.Multiline)]

@@ -29,7 +29,7 @@ public sealed class LeaderLocatorTests
         _asked.Clock.Advance(TimeSpan.FromMinutes(1));
         var findings = Ask(cluster, 1).Page.Evaluated!.Alerts;
         Assert.Equal(["NoQuorumMargin", "MemberDown"], findings.Select(finding => finding.Name));
-        Assert.StartsWith("Less redundancy: 10.0.0.3:9998 is down. ", findings[1].Sentence, StringComparison.Ordinal);
+        Assert.StartsWith("Degraded: 10.0.0.3:9998 is down. ", findings[1].Sentence, StringComparison.Ordinal);
     }
 
     [Fact]

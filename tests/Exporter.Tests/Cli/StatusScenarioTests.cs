@@ -282,7 +282,7 @@ public sealed class StatusScenarioTests
             Alerts = await ExporterAlerts.FetchAsync(address, [], [], TestContext.Current.CancellationToken),
         };
 
-        Assert.Equal("nothing wrong in one look; the exporter does not answer", report.Verdict.Text);
+        Assert.Equal("nothing wrong in a one-off check; the exporter does not answer", report.Verdict.Text);
         Assert.Equal(ExitCodes.Done, new ExitRule(Severity.Ticket).GetCode(report));
     }
 
@@ -325,7 +325,7 @@ public sealed class StatusScenarioTests
         Assert.Equal(ExitCodes.Findings, exit.GetCode(report));
         var text = StatusText.Format([report], TerminalFormat.Pipe);
         Assert.StartsWith(
-            "prod-z0: not healthy, 1 alert may follow\n  later  DiskNotReplaced  ",
+            "prod-z0: not healthy, 1 alert pending\n  later  DiskNotReplaced  ",
             text,
             StringComparison.Ordinal
         );
@@ -371,7 +371,7 @@ public sealed class StatusScenarioTests
 
         Assert.Equal(ExitCodes.Findings, new ExitRule(Severity.Ticket).GetCode(report));
         Assert.StartsWith(
-            "prod-z0: not healthy, 1 alert may follow\n  later  DiskNotReplaced  ",
+            "prod-z0: not healthy, 1 alert pending\n  later  DiskNotReplaced  ",
             StatusText.Format([report], TerminalFormat.Pipe),
             StringComparison.Ordinal
         );

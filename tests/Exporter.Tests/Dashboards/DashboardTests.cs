@@ -63,7 +63,7 @@ public sealed class DashboardTests
         string[] answers =
         [
             "Leader",
-            "Spare members",
+            "Fault tolerance",
             "IDCs with lost disks",
             "Disk repair",
             "Tasks not running",

@@ -20,7 +20,7 @@ public sealed class ThresholdTests
             ),
             new("Quorum reads", 1, "QuorumLost", "condition=\"quorum_lost\"", "linearizable_read_up == 0"),
             new(
-                "Spare members",
+                "Fault tolerance",
                 1,
                 "NoQuorumMargin",
                 "condition=\"no_quorum_margin\"",

@@ -74,4 +74,17 @@ public sealed class LabelTextTests
     private static string Valid(string value) => Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(value));
 
     private static string Write(string value) => Valid(LabelText.Escape(value));
+
+    [Fact]
+    public void ALongTextLosesWholeSentencesUntilItFitsTheExampleLimit()
+    {
+        var sentence = $"{new string('x', 300)}.";
+
+        Assert.Equal(
+            string.Join(' ', Enumerable.Repeat(sentence, 3)),
+            ClustermgrExporter.Exposition.Families.ConditionFamilies.Shorten(
+                string.Join(' ', Enumerable.Repeat(sentence, 5))
+            )
+        );
+    }
 }

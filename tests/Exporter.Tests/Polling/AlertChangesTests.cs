@@ -17,7 +17,7 @@ public sealed class AlertChangesTests
         );
         Assert.Empty(AlertChanges.Between(fires, fires));
         Assert.Equal(
-            ("finding", "DiskBroken", false, "no longer: A disk is broken."),
+            ("finding", "DiskBroken", false, "DiskBroken resolved"),
             Describe(Assert.Single(AlertChanges.Between(fires, AlertList.None)))
         );
 

@@ -60,8 +60,8 @@ public sealed class ClusterRegistryTests
 
     /// <summary>Twelve incidents of one minute are one: the exporter's own network.</summary>
     [Theory]
-    [InlineData(3, "exporter_cut_off The exporter is blind: most clusters fell silent together")]
-    [InlineData(2, "cluster_silent Writes may fail soon: no member answers")]
+    [InlineData(3, "exporter_cut_off The exporter is blind: most clusters stopped responding at once")]
+    [InlineData(2, "cluster_silent Writes may be at risk: no member answers")]
     public void MostClustersThatFallSilentTogetherAreNotWhatIsBroken(int silent, string expected)
     {
         var clock = new ManualClock();
@@ -84,7 +84,7 @@ public sealed class ClusterRegistryTests
         polled.Run(60);
 
         Assert.Equal(
-            [.. Enumerable.Repeat(expected, silent), "service_down Less redundancy: proxy p2 expired (unverified)"],
+            [.. Enumerable.Repeat(expected, silent), "service_down Degraded: proxy p2 expired (unverified)"],
             polled.Registry.Clusters.Select(poller =>
                 string.Join(
                     "; ",

@@ -25,7 +25,7 @@ public sealed class ClusterVerdictTests
         );
         Assert.Equal((VerdictKind.Findings, "not healthy, 1 alert pending"), Verdict(Judged(soon)));
         var distant = Ticket with { FiresAt = Start.AddHours(72) };
-        Assert.Equal((VerdictKind.Healthy, "nothing wrong now, 1 alert may follow"), Verdict(Judged(distant)));
+        Assert.Equal((VerdictKind.Healthy, "nothing wrong now, 1 alert pending"), Verdict(Judged(distant)));
         // As after a restart of the exporter.
         Assert.Equal(VerdictKind.Healthy, Verdict(Judged(distant with { MayBeOlder = true })).Item1);
         var once = Judged(distant);
@@ -66,7 +66,7 @@ public sealed class ClusterVerdictTests
     {
         var healthy = AlertList.None;
         var none = Of("a", "b").Fails(0, Outcome.Refused).Fails(1, Outcome.Timeout);
-        Assert.Equal((VerdictKind.Unknown, "writes may fail soon: no member answers"), Verdict(PageOf(none, healthy)));
+        Assert.Equal((VerdictKind.Unknown, "writes may be at risk: no member answers"), Verdict(PageOf(none, healthy)));
         var some = PageOf(Of("a", "b").Says(0, Leader(1, 5, [1, 2])), null);
         Assert.Equal(
             (VerdictKind.Unknown, "cannot tell, not every member could be polled in time"),

@@ -27,7 +27,7 @@ public sealed class WriteIncidentTests
         );
 
         Assert.Equal((0, "yes"), verdicts[0]);
-        Assert.Equal("no: no volume can be allocated without the silent disks in z1", At(90, verdicts[^1]));
+        Assert.Equal("no: no volume can be allocated without the expired disks in z1", At(90, verdicts[^1]));
     }
 
     /// <summary>Once its process is stopped, all is well within half a minute.</summary>
@@ -43,7 +43,7 @@ public sealed class WriteIncidentTests
         );
 
         Assert.Equal((0, "yes"), verdicts[0]);
-        Assert.Equal("on and off: 10.0.0.3:9998 is cut off from the other members", At(48, verdicts[1]));
+        Assert.Equal("intermittently: 10.0.0.3:9998 is partitioned from the other members", At(48, verdicts[1]));
         Assert.Equal("yes", verdicts[^1].Text);
         Assert.InRange(verdicts[^1].At, Stopped, Stopped + 24 + Tolerance);
     }

@@ -21,7 +21,7 @@ public sealed class ApiTests
         );
         var first = list.GetProperty("clusters")[0];
         Assert.Equal(
-            ("findings", "less redundancy: proxy p2 expired (unverified)"),
+            ("findings", "degraded: proxy p2 expired (unverified)"),
             (first.GetProperty("verdict").GetString(), first.GetProperty("words").GetString())
         );
         Assert.Equal(

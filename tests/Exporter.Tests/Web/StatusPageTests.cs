@@ -23,7 +23,7 @@ public sealed partial class StatusPageTests
         );
         Assert.Contains("<h1 tabindex=\"-1\">Clusters</h1>", page, StringComparison.Ordinal);
         Assert.Contains("<a href=\"?cluster=prod\">prod</a></th>", page, StringComparison.Ordinal);
-        Assert.Contains("<span>Less redundancy: proxy p2 expired (unverified)</span>", page, StringComparison.Ordinal);
+        Assert.Contains("<span>Degraded: proxy p2 expired (unverified)</span>", page, StringComparison.Ordinal);
         Assert.Contains("<link rel=\"icon\" href=\"assets/icon-ticket.svg\"", page);
         Assert.Contains("data-of=\"Members up\">3 of 3</td>", page, StringComparison.Ordinal);
     }
@@ -117,14 +117,14 @@ public sealed partial class StatusPageTests
         site.Polled.Run(60);
         var page = await site.TextAsync("/");
         Assert.Contains(
-            "<title>less redundancy: disk 5 of 10.1.0.2:8889 is broken &#xB7; prod-z0",
+            "<title>degraded: disk 5 of 10.1.0.2:8889 is broken &#xB7; prod-z0",
             page,
             StringComparison.Ordinal
         );
         Assert.Contains("<h1 tabindex=\"-1\">prod-z0</h1>", page, StringComparison.Ordinal);
         Assert.DoesNotContain("All clusters", page, StringComparison.Ordinal); // there is no other
         Assert.Contains("<b>DiskBroken</b>\n<span class=\"sentence\">Broken disks: ", page, StringComparison.Ordinal);
-        Assert.Contains("<li>Start 10.0.0.3:9998.</li>", page, StringComparison.Ordinal);
+        Assert.Contains("<li>Start clustermgr on 10.0.0.3:9998.</li>", page, StringComparison.Ordinal);
         Assert.Contains("<caption>Disks that are not normal</caption>", page, StringComparison.Ordinal);
         Assert.Matches(
             """>5</th><td [^>]*data-of="State"><span class="bad">broken</span></td><td [^>]*data-of="Since"><time """
@@ -412,7 +412,7 @@ public sealed partial class StatusPageTests
         Assert.Equal(["silent", "c10", "c9", "B"], Rows(await site.TextAsync("/?sort=<script>"))); // no error
         var page = await site.TextAsync("/?sort=margin&q=c");
         Assert.Equal(1, Regex.Count(page, "aria-sort="));
-        Assert.Contains("aria-sort=\"ascending\"><a href=\"?q=c&amp;sort=-margin\">Spare members</a></th>", page);
+        Assert.Contains("aria-sort=\"ascending\"><a href=\"?q=c&amp;sort=-margin\">Fault tolerance</a></th>", page);
         Assert.Contains("<a href=\"?q=c&amp;sort=cluster\">Cluster</a>", page);
         Assert.Contains("<input type=\"hidden\" name=\"sort\" value=\"margin\">", page);
     }

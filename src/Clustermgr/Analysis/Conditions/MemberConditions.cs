@@ -37,7 +37,7 @@ internal static class MemberConditions
                     && (snapshot.Settings.Sidecar || analysis.Leader is { Up: true }),
                 _ =>
                     analysis.Leader is { } leader
-                        ? $"is cut off from {leader.Name}, which leads. Clients that ask it do not write"
+                        ? $"is partitioned from {leader.Name}, which leads. Clients that ask it do not write"
                         : "answers but knows no leader"
             ),
             .. FindMembers(

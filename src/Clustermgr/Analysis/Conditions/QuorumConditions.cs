@@ -95,7 +95,7 @@ internal static class QuorumConditions
     {
         var snapshot = analysis.Snapshot;
         var members = snapshot.Members.Select(member =>
-            !member.Up ? $"{member.Name} is silent. "
+            !member.Up ? $"{member.Name} is not responding. "
             : member.Reading?.Raft.Leader is null or 0 ? $"{member.Name} knows no leader. "
             : $"{member.Name} names a leader that does not answer. "
         );
@@ -261,13 +261,13 @@ internal static class QuorumConditions
                     .Except(hanging)
                     .Select(member => member.Name)
                     .Concat(unwatched.Select(peer => $"Node {peer.Row.Id} ({peer.Row.Host})")),
-                "is silent"
+                "is not responding"
             )
             + ConditionText.Each(
                 snapshot
                     .Members.Where(member => member.Up && Leadership.HasLostLeader(snapshot, member))
                     .Select(member => member.Name),
-                "is cut off from the leader"
+                "is partitioned from the leader"
             );
     }
 }

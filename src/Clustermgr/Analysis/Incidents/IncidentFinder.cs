@@ -178,11 +178,15 @@ internal static partial class IncidentFinder
         if (clauses.Length > most)
         {
             var clause = ClauseEnd().Matches(clauses[..most]).LastOrDefault()?.Index ?? 0;
-            clauses = clause > most / 2 ? clauses[..clause] : $"{clauses[..(most - 1)]}…";
+            clauses = clause > most / 2 ? clauses[..clause] : CutAtWord(clauses, most);
         }
         var title = $"{start}{clauses}{end}";
-        return title.Length <= Incident.MaxTitle ? title : $"{title[..(Incident.MaxTitle - 1)]}…";
+        return title.Length <= Incident.MaxTitle ? title : CutAtWord(title, Incident.MaxTitle);
     }
+
+    /// <summary>Inside a word only if the first one is too long.</summary>
+    private static string CutAtWord(string text, int most) =>
+        $"{text[..(text.LastIndexOf(' ', most - 1) is > 0 and var end ? end : most - 1)]}…";
 
     /// <summary>The colon of a URL is none.</summary>
     [GeneratedRegex("[,:;] ")]

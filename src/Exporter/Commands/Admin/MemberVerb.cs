@@ -75,7 +75,7 @@ internal static class MemberVerb
             "remove",
             $"""
             Remove a member from the cluster. Stop its process afterwards: after a minute it tells clients that there is
-            no space, and their writes fail on and off.
+            no space, and their writes fail intermittently.
 
             {ExitCodes.ChangeHelp}
 
@@ -143,7 +143,11 @@ internal static class MemberVerb
             [
                 $"{analysis.Snapshot.Cluster}: {PeerLookup.Summarize(analysis)}",
                 .. PeerView.FindMember(analysis.Snapshot, id) is { Up: true }
-                    ? ["from a minute after the removal until its process is stopped, clients' writes fail on and off"]
+                    ?
+                    [
+                        "from a minute after the removal until its process is stopped, clients' writes fail "
+                            + "intermittently",
+                    ]
                     : (string[])[],
             ],
             Subject = $"to remove: {name}, {DescribeHealth(analysis, id)}",
@@ -154,8 +158,8 @@ internal static class MemberVerb
                     ? new Observation(true, $"the leader no longer lists {name}; now {PeerLookup.Summarize(now)}")
                     : new Observation(false, IsListKnown(now) ? $"the leader still lists {name}" : "no leader answers"),
             NextStep =
-                "next: stop its process, or clients' writes fail on and off from about a minute after the removal; then "
-                + "take it out of the configuration of all services and of the exporter",
+                "next: stop its process, or clients' writes fail intermittently from about a minute after the removal; "
+                + "then take it out of the configuration of all services and of the exporter",
             FollowUpVerb = "member list",
         };
     }

@@ -21,7 +21,7 @@ internal static class AlertingVerb
         // Accepted, as older scripts have it: the alert always stays.
         var keep = new Option<bool>("--keep") { Hidden = true };
         var output = OutputFlag.Create();
-        return new Command("alerting", "Send a test alert to every configured Alertmanager.")
+        return new Command("alerting", "Test the delivery of alerts, or print the notification template.")
         {
             new Verb(
                 "test",
@@ -44,6 +44,21 @@ internal static class AlertingVerb
                     }
                     return ct => RunAsync(path, values.Parse.GetValue(severity) ?? "ticket", json, session, ct);
                 }
+            ),
+            new Verb(
+                "template",
+                """
+                Print the notification template for Alertmanager; receivers.example.yaml shows how receivers use it.
+
+                Example: clustermgr-exporter alerting template > /etc/alertmanager/clustermgr.tmpl
+                """,
+                [],
+                (_, session) =>
+                    _ =>
+                    {
+                        session.Out.Write(Assets.ReadText("clustermgr.tmpl", typeof(AlertingVerb)));
+                        return Task.FromResult(ExitCodes.Done);
+                    }
             ),
         };
     }

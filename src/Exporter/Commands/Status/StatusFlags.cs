@@ -38,7 +38,7 @@ internal sealed class StatusFlags
 
     private readonly WordOption _failOn = Flag.Word(
         "--fail-on=SEVERITY",
-        "What ends with exit code 1. ticket: a ticket or a page; page: a page; both count also if they may follow within "
+        "What exits with 1. ticket: a ticket or a page; page: a page; both count also if they may follow within "
             + "an hour. now: a ticket or a page that fires now. firing: a page that fires now, as the exporter says "
             + "(default: ticket). Example: --fail-on=page",
         ["ticket", "page", "now", "firing"]

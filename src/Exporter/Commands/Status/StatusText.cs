@@ -7,7 +7,7 @@ internal static class StatusText
 
     private const string HistoryNote =
         RunbookNote
-        + "this was one look; alerts that need a history, such as a stalled repair, are on\n"
+        + "this was a one-off check; alerts that need a history (stalled repairs) are on\n"
         + "the exporter's page, and here with --exporter=URL\n";
 
     /// <param name="watched">True when polls repeat, so that the start times of alerts are meaningful.</param>
@@ -58,7 +58,7 @@ internal static class StatusText
         {
             (unknown, "cannot be judged"),
             (reports.Count - unknown - well.Count, "not healthy"),
-            (well.Count - healthy, "with nothing wrong in one look"),
+            (well.Count - healthy, "with nothing wrong in a one-off check"),
             (healthy, "healthy"),
         };
         var told = parts.Where(part => part.Count > 0).Select(part => $"{part.Count} {part.Words}");

@@ -33,7 +33,7 @@ internal static class ConditionFamilies
                 var analysis = seen.Whole ?? seen;
                 foreach (var one in analysis.Holding.Where(one => one.Text.Length > 0))
                 {
-                    lines.Add(true, [.. GetLabels(one), analysis.Describe(one)]);
+                    lines.Add(true, [.. GetLabels(one), Shorten(analysis.Describe(one))]);
                 }
                 foreach (var (one, _, at) in analysis.NoLongerKnown.Where(past => past.Condition.Text.Length > 0))
                 {
@@ -70,7 +70,7 @@ internal static class ConditionFamilies
             "clustermgr_incident",
             "cause harm title",
             "What is broken, and how much it harms, from 1 to 6.",
-            "6: data is at risk, 5: no client can write or read, 4: some cannot, 3: clients soon, 2: less redundancy, 1: no "
+            "6: data is at risk, 5: no client can write or read, 4: some cannot, 3: clients soon, 2: degraded, 1: no "
                 + "harm. One for each cause; absent while nothing is wrong.",
             analysis => analysis.Snapshot.PolledOnce ? (analysis.Whole ?? analysis).Incidents : [],
             (lines, one) =>
@@ -104,5 +104,19 @@ internal static class ConditionFamilies
     {
         var (member, peer, host, idc, task, disk) = condition.Subject;
         return [condition.Kind.Name, member, peer, host, idc, task, disk];
+    }
+
+    /// <summary>Drops the last sentences: a label above Prometheus' label_value_length_limit fails the whole
+    /// scrape.</summary>
+    internal static string Shorten(string text)
+    {
+        const int MaxBytes = 1024;
+        while (Encoding.UTF8.GetByteCount(text) > MaxBytes)
+        {
+            text = text[
+                ..(text.LastIndexOf(". ", StringComparison.Ordinal) is > 0 and var end ? end + 1 : MaxBytes / 4)
+            ];
+        }
+        return text;
     }
 }

@@ -34,7 +34,7 @@ internal static class QuorumFamilies
         PerCluster("clustermgr_cluster_quorum", "Majority of the voters.", Absent, analysis => analysis.Quorum),
         PerCluster(
             "clustermgr_cluster_quorum_margin",
-            "Spare members: voters that answer and are not cut off, minus the majority.",
+            "Fault tolerance: voters that answer and are not cut off, minus the majority.",
             $"Negative: no quorum. {AbsentToo}",
             analysis => analysis.QuorumMargin
         ),
@@ -71,7 +71,7 @@ internal static class QuorumFamilies
         ),
         PerCluster(
             "clustermgr_cluster_can_write",
-            "1 if clients can write to the cluster, 0 if not, 0.5 if on and off, or not in every IDC.",
+            "1 if clients can write to the cluster, 0 if not, 0.5 if intermittently, or not in every IDC.",
             "What a canary has tried, else what follows from the members' answers and the proxies. Absent while neither is "
                 + "known, and if the exporter polls only one member.",
             analysis =>
@@ -89,7 +89,8 @@ internal static class QuorumFamilies
             "clustermgr_client_write_obstacle_info",
             "member kind idc",
             "Why a client that asks the member would not write.",
-            "kind is no_quorum (no member leads), cut_off (the member is cut off from the others), removed (the "
+            "kind is no_quorum (no leader is elected), cut_off (the member is partitioned from the other "
+                + "members), removed (the "
                 + "leader does not list it), hosts (an IDC has fewer live hosts than a stripe needs), space (the disks "
                 + "are full), read_only_disks (all are), volumes (none can be allocated, and disks are silent), "
                 + "no_volume (there is none, or all are locked), or read_only. idc says where hosts or disks are "

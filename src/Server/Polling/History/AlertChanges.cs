@@ -17,7 +17,15 @@ internal static class AlertChanges
         }
         foreach (var (key, alert) in was.Where(one => !isNow.ContainsKey(one.Key)))
         {
-            yield return new("finding", alert.Name, false, $"no longer: {alert.Sentence}") { Part = key.Key };
+            yield return new(
+                "finding",
+                alert.Name,
+                false,
+                $"{alert.Name} resolved{(alert.Subject.Length > 0 ? $": {alert.Subject}" : "")}"
+            )
+            {
+                Part = key.Key,
+            };
         }
     }
 

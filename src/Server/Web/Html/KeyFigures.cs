@@ -76,8 +76,8 @@ internal static class KeyFigures
     private static Markup Margin(ClusterAnalysis analysis)
     {
         return Tile(
-            Messages.SpareMembers,
-            HtmlText.Count(analysis.QuorumMargin),
+            Messages.FaultTolerance,
+            analysis.QuorumMargin < 0 ? Markup.From($"{Messages.QuorumIsLost}") : HtmlText.Count(analysis.QuorumMargin),
             analysis is not { Voters: { } voters, Quorum: { } quorum } ? null
                 : voters == 1 ? Messages.OneVoter(quorum)
                 : Messages.Voters(voters, quorum),

@@ -56,7 +56,7 @@ internal static class ListRow
         ),
         new(
             "margin",
-            ReportColumn.From(Messages.SpareMembers, isNumeric: true),
+            ReportColumn.From(Messages.FaultTolerance, isNumeric: true),
             false,
             page => SortValue.From(page.Analysis.QuorumMargin)
         ),

@@ -27,7 +27,7 @@ public sealed class RehearsalTests
         var now = time.GetUtcNow();
         var alert = new AlertMessage(
             [new("alertname", "QuorumLost")],
-            [new("summary", "Writes fail soon")],
+            [new("summary", "Writes at risk")],
             now,
             now + AlertDispatcher.Expiry,
             Resolved: false
@@ -40,7 +40,7 @@ public sealed class RehearsalTests
         status = 200;
         await outbox.SendAsync([alert], "quorum-lost", TimeSpan.FromSeconds(10));
         Assert.True(outbox.HasDeliveredAll);
-        Assert.Contains("\"summary\":\"REHEARSAL: Writes fail soon\"", bodies.Last(), StringComparison.Ordinal);
+        Assert.Contains("\"summary\":\"REHEARSAL: Writes at risk\"", bodies.Last(), StringComparison.Ordinal);
         await outbox.SendAsync([], "quorum-lost", TimeSpan.FromSeconds(20));
         Assert.True(outbox.HasDeliveredAll);
         Assert.Contains("\"endsAt\":\"1970-01-02T00:00:00.000Z\"", bodies.Last(), StringComparison.Ordinal);

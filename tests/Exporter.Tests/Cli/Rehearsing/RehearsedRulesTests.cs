@@ -22,7 +22,7 @@ public sealed class RehearsedRulesTests
         var fired = Assert.Single(Run(registry, 30));
 
         Assert.Equal("QuorumLost", fired.Rule.ShortName);
-        Assert.Equal("prod-z0: Writes fail soon: only 1 of 3 members answers", fired.Message.Summary);
+        Assert.Equal("prod-z0: Writes at risk: only 1 of 3 members answers", fired.Message.Summary);
         Assert.Equal(
             [
                 ("alertname", "ClustermgrQuorumLost"),

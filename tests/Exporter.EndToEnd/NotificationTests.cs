@@ -1,0 +1,140 @@
+using System.Collections.Concurrent;
+using System.Net.Http.Json;
+using Microsoft.AspNetCore.Http;
+
+namespace ClustermgrExporter.EndToEnd;
+
+/// <summary>What the example receivers get from a real Alertmanager with the shipped template.</summary>
+[Trait("Run", "always")]
+public sealed partial class NotificationTests
+{
+    /// <summary>By host: the fields with text, and the most bytes that the last may
+    /// have.</summary>
+    private static readonly (string Host, string[] Fields, int Limit)[] Receivers =
+    [
+        ("hooks.slack.com", ["attachments.0.title", "attachments.0.text"], 3000),
+        ("events.pagerduty.com", ["payload.summary", "payload.custom_details.firing"], 4096),
+        ("api.opsgenie.com", ["message", "description"], 15_000),
+        ("api.telegram.org", ["text"], 4096),
+        ("qyapi.weixin.qq.com", ["text.content"], 2048),
+    ];
+
+    private readonly ConcurrentQueue<(string Path, JsonNode Body)> _posted = [];
+
+    private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task EachReceiverGetsTheWorstIncidentOnceAndWithinItsLimit()
+    {
+        Programs.Need(AlertmanagerProcess.Program, AlertmanagerProcess.Program);
+        await using var server = await LoopbackServer.StartAsync(ReceiveAsync, Ct);
+        await using var alertmanager = await AlertmanagerProcess.StartAsync(CreateConfig(server.Root), Ct);
+        using var http = new HttpClient { BaseAddress = alertmanager.Url };
+
+        var firing = await NotifyAsync(http, endsAt: "2999-01-01T00:00:00Z");
+        var resolved = await NotifyAsync(http, endsAt: "2026-01-01T00:12:30Z");
+
+        GoldenFile.AssertMatches("tests/Exporter.EndToEnd/notifications.txt", firing + resolved);
+    }
+
+    [Fact]
+    public async Task TheProgramPrintsTheTemplate()
+    {
+        var printed = await ExporterProcess.RunAsync(["alerting", "template"], Ct);
+
+        Assert.Equal((0, await File.ReadAllTextAsync(GetShipped("clustermgr.tmpl"), Ct), ""), printed);
+    }
+
+    private static string GetShipped(string name) => Path.Combine(ProgramUnderTest.Repository, "alerts", name);
+
+    /// <summary>Without e-mail, which needs a mail server.</summary>
+    private static string CreateConfig(Uri server) =>
+        Email()
+            .Replace(File.ReadAllText(GetShipped("receivers.example.yaml")), "")
+            .Replace("https://", $"{server}", StringComparison.Ordinal)
+            .Replace("[clustermgr.tmpl]", $"['{GetShipped("clustermgr.tmpl")}']", StringComparison.Ordinal)
+        + "route: { receiver: clustermgr-pages, group_by: [cluster], group_wait: 1s, group_interval: 1s }\n";
+
+    /// <summary>Sends 50 alerts, of which the last is the worst.</summary>
+    private async Task<string> NotifyAsync(HttpClient http, string endsAt)
+    {
+        const string Title = "No client can write: blobnode <!channel>:8889 is down";
+        _posted.Clear();
+        var alerts = Enumerable
+            .Range(1, 49)
+            .Select(host =>
+                CreateAlert(host % 2 == 0 ? "BlobnodeDown" : "DiskBroken", $"{host}", "Degraded: a disk is broken")
+            )
+            .Append(CreateAlert("ClientsCannotWrite", "", Title));
+        (await http.PostAsync("/api/v2/alerts", JsonContent.Create(alerts), Ct)).EnsureSuccessStatusCode();
+        var isResolved = endsAt.StartsWith("2026", StringComparison.Ordinal);
+        var text = new StringBuilder();
+        foreach (var (host, fields, limit) in Receivers)
+        {
+            // Opsgenie closes an alert without a text.
+            if (isResolved && host == "api.opsgenie.com")
+            {
+                continue;
+            }
+            var texts = await Eventually.FindAsync(
+                ExporterProcess.Patience,
+                $"{host} is notified of all alerts",
+                _ =>
+                    Task.FromResult(
+                        _posted
+                            .Where(one => one.Path.StartsWith($"/{host}", StringComparison.Ordinal))
+                            .Select(one => fields.Select(field => Read(one.Body, field)).ToList())
+                            .FirstOrDefault(one =>
+                                one[^1].Contains(isResolved ? "Resolved after" : "50 alerts", StringComparison.Ordinal)
+                            )
+                    ),
+                () => string.Join('\n', _posted),
+                Ct
+            );
+            Assert.InRange(Encoding.UTF8.GetByteCount(texts[^1]), 1, limit);
+            text.Append(CultureInfo.InvariantCulture, $"== {host}\n{string.Join('\n', texts)}\n\n");
+        }
+        return text.ToString();
+
+        object CreateAlert(string name, string host, string title) =>
+            new
+            {
+                labels = new
+                {
+                    alertname = $"Clustermgr{name}",
+                    cluster = "prod",
+                    severity = "page",
+                    host = host.Length > 0 ? host : "none",
+                },
+                annotations = new
+                {
+                    summary = $"prod: {title}",
+                    description = $"{title}. Start it. {string.Concat(Enumerable.Repeat("One more detail. ", 300))}",
+                    runbook_url = $"http://exporter:19998/runbooks.md#clustermgr{name.ToLowerInvariant()}",
+                    dashboard_url = "http://exporter:19998/?cluster=prod",
+                },
+                startsAt = "2026-01-01T00:00:00Z",
+                endsAt,
+            };
+    }
+
+    private static string Read(JsonNode body, string field) =>
+        (string?)field.Split('.').Aggregate((JsonNode?)body, (node, key) => key == "0" ? node?[0] : node?[key]) ?? "";
+
+    private async Task ReceiveAsync(HttpContext context)
+    {
+        if (HttpMethods.IsPost(context.Request.Method))
+        {
+            _posted.Enqueue(
+                (context.Request.Path, (await JsonNode.ParseAsync(context.Request.Body, cancellationToken: Ct))!)
+            );
+        }
+        await context.Response.WriteAsync(
+            """{"ok":true,"result":{"message_id":1,"chat":{"id":1}},"access_token":"t","errcode":0}""",
+            Ct
+        );
+    }
+
+    [GeneratedRegex(@" +email_configs:\n(?: {6}.*\n)+")]
+    private static partial Regex Email();
+}
