@@ -4,7 +4,7 @@
 #   clustermgr-exporter --config.file=exporter.yaml                    runs with it
 #
 # A # in the first column before an indented key disables an optional setting: remove it to use the setting. Durations
-# are whole numbers with units, 500ms, 5s or 1m30s, from 100ms to 1h. Relative file names start from the folder of this
+# are whole numbers with units, 500ms, 5s or 1m30s, from 100ms to 1h. Relative file names start from the directory of this
 # file. An unknown key is an error. All errors are shown at once, each with its line.
 
 # How often /stat of every member is polled. Default: 5s.
@@ -98,7 +98,7 @@ clusters:
   # Every clustermgr of the cluster: scheme://host:port. The member label is host:port as written here. A DNS name
   # stands for a member at each of its addresses (dns+http://clustermgr.prod.svc:9998), or at each of its SRV records
   # (dns+srv+http://_clustermgr._tcp.prod.svc); it is resolved again while the program runs.
-  # An exporter beside one member needs no list: it has beside: http://127.0.0.1:9998 in place of members, and finds the others.
+  # A sidecar needs no list: it has beside: http://127.0.0.1:9998 in place of members, and finds the others.
   # discover_peers: false keeps it from that.
   members:
   - http://10.0.0.1:9998

@@ -56,8 +56,9 @@ route:
           # Long enough for all alerts of one evaluation to arrive, including an inhibiting one.
           group_wait: 10s
           # How long the second page of a cluster waits after the first was sent. The default of 5m would be too late.
-          # "Resolved" waits for it too.
-          group_interval: 30s
+          # "Resolved" waits for it too. Prometheus repeats resolved alerts every 70 s, for 15 minutes: with a shorter
+          # interval, those of an earlier incident make each flush a new notification.
+          group_interval: 70s
           repeat_interval: 1h
 
 # Days and times are UTC, whatever the machine's time zone, unless a location is given. A location follows daylight
@@ -108,11 +109,18 @@ inhibit_rules:
       - alertname =~ "Clustermgr(ClientsCannotWrite|LeaderFlapping|TermChurn|PeerLagging)"
     equal: [cluster, exported_cluster, rehearsal]
 
-  # Clients cannot write, and the alert says why: hosts are silent, disks are full, or a member is cut off.
+  # Clients cannot write, and the alert says why: hosts are down, disks are full, or a member is partitioned.
   - source_matchers:
       - alertname = "ClustermgrClientsCannotWrite"
     target_matchers:
       - alertname =~ "Clustermgr(ExpiredSurge|DisksSilent|NoAllocatableVolumes|WritableSpaceCritical|WritableSpaceRunway|MemberIsolated|NoSpareHost|ConnectionsBlocked)"
+    equal: [cluster, exported_cluster, rehearsal]
+
+  # Reads fail already, and the alert names the proxies.
+  - source_matchers:
+      - alertname = "ClustermgrClientsCannotRead"
+    target_matchers:
+      - alertname = "ClustermgrProxiesDown"
     equal: [cluster, exported_cluster, rehearsal]
 
   # The page names the same disks.

@@ -1,11 +1,11 @@
 # A Prometheus that scrapes clustermgr-exporter, evaluates its rules and sends the alerts. Complete: it runs unchanged
-# with clustermgr.rules.yaml in the same folder. To change severities or thresholds, replace that file:
+# with clustermgr.rules.yaml in the same directory. To change severities or thresholds, replace that file:
 #
 #   clustermgr-exporter rules --severity=page=critical --output=clustermgr.rules.yaml
 #   promtool check config prometheus.example.yaml
 #   prometheus --config.file=prometheus.example.yaml --rules.alert.for-grace-period=1m
 #
-# Without that flag a restart of Prometheus ends alerts that go on: see docs/alerting.md.
+# Without that flag a restart of Prometheus resolves alerts that still hold: see docs/alerting.md.
 # Prometheus 2.42 or later: the rules use keep_firing_for.
 
 global:
@@ -69,7 +69,7 @@ scrape_configs:
     static_configs:
       - targets: ['127.0.0.1:19998']
 
-  # Sidecar: one exporter beside each member, started with --clustermgr.url=http://127.0.0.1:9998 and the same
+  # Sidecar: one exporter on the host of each member, started with --clustermgr.url=http://127.0.0.1:9998 and the same
   # --clustermgr.cluster on all members of a cluster: without it every cluster is called clustermgr, and the members of
   # two clusters would count as one cluster.
   # - job_name: clustermgr-sidecar

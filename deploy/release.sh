@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds all files of a release, reproducibly: the same commit gives the same bytes.
-#   deploy/release.sh [DIR]      DIR is artifacts/release unless given
+#   deploy/release.sh [DIR]      DIR is artifacts/release by default
 # It builds archives of the program for x64 and arm64, Debian packages, a .NET tool, a bill of materials (CycloneDX) and
 # checksums.
 # The version is that of Directory.Build.props. Needs the tools that tests/release.sh installs.

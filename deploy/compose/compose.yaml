@@ -1,7 +1,7 @@
 # Exporter, Prometheus, Alertmanager and Grafana, provisioned, on a simulated cluster that can be broken.
 #   docker compose -f deploy/compose/compose.yaml up --build
 # Grafana: http://127.0.0.1:3000 (admin, admin), the exporter's page: http://127.0.0.1:19998, Prometheus: http://127.0.0.1:9090.
-# For your own clusters: uncomment the other command of the service exporter, and edit exporter.yaml in this folder.
+# For your own clusters: uncomment the other command of the service exporter, and edit exporter.yaml in this directory.
 name: clustermgr
 
 services:

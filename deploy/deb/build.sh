@@ -2,7 +2,7 @@
 # Builds the Debian package of a published program.
 #   deploy/deb/build.sh PROGRAM VERSION DIR [ARCH [TOOL]]
 # PROGRAM is the output of `dotnet publish src/Exporter -c Release -r linux-x64`, VERSION its version, DIR the output
-# folder, ARCH amd64 unless given. TOOL prints the manual page and the completions if PROGRAM is for another
+# directory, ARCH amd64 by default. TOOL prints the manual page and the completions if PROGRAM is for another
 # architecture.
 # The same commit gives the same bytes: times are those of SOURCE_DATE_EPOCH, or of the commit.
 set -euo pipefail
@@ -23,7 +23,7 @@ debian=${debian/-/\~}
 glibc=$(grep -aoE 'GLIBC_2\.[0-9]+' "$program" | sort -uV | tail -1)
 
 root=$(mktemp -d)
-chmod 755 "$root" # the folder into which dpkg-deb -x unpacks gets this mode
+chmod 755 "$root" # the directory into which dpkg-deb -x unpacks gets this mode
 trap 'rm -rf "$root"' EXIT
 
 put() { install -D -m "${3:-644}" "$1" "$root/$2"; }

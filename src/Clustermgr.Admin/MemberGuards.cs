@@ -168,7 +168,7 @@ public static class MemberGuards
                 + (
                     known.Row.Learner is true && !member.Learner
                         ? ", as a learner, and a learner is never promoted: remove it, empty its "
-                            + "metadata folders, and add it under a new id"
+                            + "metadata directories, and add it under a new id"
                         : "; take an id that no member ever had"
                 );
         }

@@ -39,7 +39,7 @@ public sealed record SimulatorOptions
 
     public IReadOnlyList<string> Idcs { get; init; } = ["z0", "z1", "z2"];
 
-    /// <summary>With as many as a stripe has units in an IDC (four), one silent host stops all writes.</summary>
+    /// <summary>With as many as a stripe has units in an IDC (four), one failed host stops all writes.</summary>
     public int BlobnodesPerIdc { get; init; } = 5;
 
     public int DisksPerBlobnode { get; init; } = 3;

@@ -46,9 +46,12 @@ public sealed class DirectAlertsTests
                 ["alertname", "cluster", "condition", "datacenter", "severity"],
                 alert.Labels.Keys.Order(StringComparer.Ordinal)
             );
-            Assert.Equal("no-quorum: Writes at risk: only 1 of 3 members answers", alert.Annotations["summary"]);
+            Assert.Equal(
+                "no-quorum: Writes at risk: quorum lost, 2 of 3 members are down",
+                alert.Annotations["summary"]
+            );
             Assert.StartsWith(
-                "Writes at risk: only 1 of 3 members answers. ",
+                "Writes at risk: quorum lost, 2 of 3 members are down. ",
                 alert.Annotations["description"],
                 StringComparison.Ordinal
             );

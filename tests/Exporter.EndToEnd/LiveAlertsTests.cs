@@ -22,7 +22,10 @@ public sealed class LiveAlertsTests(LiveIncidents incidents) : IClassFixture<Liv
             StringComparison.Ordinal
         );
         Assert.EndsWith("/?cluster=demo-2", await OpenAsync("dashboard_url"), StringComparison.Ordinal);
-        Assert.Matches("^demo-2: .+: only 1 of 3 members answers", incident.Page.Alerts[0].Annotations["summary"]);
+        Assert.Matches(
+            "^demo-2: .+: quorum lost, 2 of 3 members are down",
+            incident.Page.Alerts[0].Annotations["summary"]
+        );
 
         async Task<string> OpenAsync(string annotation)
         {

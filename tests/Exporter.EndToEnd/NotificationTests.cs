@@ -6,7 +6,7 @@ namespace ClustermgrExporter.EndToEnd;
 
 /// <summary>What the example receivers get from a real Alertmanager with the shipped template.</summary>
 [Trait("Run", "always")]
-public sealed partial class NotificationTests
+public sealed class NotificationTests
 {
     /// <summary>By host: the fields with text, and the most bytes that the last may
     /// have.</summary>
@@ -15,6 +15,7 @@ public sealed partial class NotificationTests
         ("hooks.slack.com", ["attachments.0.title", "attachments.0.text"], 3000),
         ("events.pagerduty.com", ["payload.summary", "payload.custom_details.firing"], 4096),
         ("api.opsgenie.com", ["message", "description"], 15_000),
+        ("mail.example.com", ["subject", "text"], 15_000),
         ("api.telegram.org", ["text"], 4096),
         ("qyapi.weixin.qq.com", ["text.content"], 2048),
     ];
@@ -28,7 +29,14 @@ public sealed partial class NotificationTests
     {
         Programs.Need(AlertmanagerProcess.Program, AlertmanagerProcess.Program);
         await using var server = await LoopbackServer.StartAsync(ReceiveAsync, Ct);
-        await using var alertmanager = await AlertmanagerProcess.StartAsync(CreateConfig(server.Root), Ct);
+        using var mail = new MailReceiver(
+            (subject, text) =>
+                _posted.Enqueue(("/mail.example.com", new JsonObject { ["subject"] = subject, ["text"] = text }))
+        );
+        await using var alertmanager = await AlertmanagerProcess.StartAsync(
+            CreateConfig(server.Root, mail.Address),
+            Ct
+        );
         using var http = new HttpClient { BaseAddress = alertmanager.Url };
 
         var firing = await NotifyAsync(http, endsAt: "2999-01-01T00:00:00Z");
@@ -47,10 +55,10 @@ public sealed partial class NotificationTests
 
     private static string GetShipped(string name) => Path.Combine(ProgramUnderTest.Repository, "alerts", name);
 
-    /// <summary>Without e-mail, which needs a mail server.</summary>
-    private static string CreateConfig(Uri server) =>
-        Email()
-            .Replace(File.ReadAllText(GetShipped("receivers.example.yaml")), "")
+    private static string CreateConfig(Uri server, EndPoint mail) =>
+        File.ReadAllText(GetShipped("receivers.example.yaml"))
+            .Replace("mail.example.com:587", $"{mail}", StringComparison.Ordinal)
+            .Replace("require_tls: true", "require_tls: false", StringComparison.Ordinal)
             .Replace("https://", $"{server}", StringComparison.Ordinal)
             .Replace("[clustermgr.tmpl]", $"['{GetShipped("clustermgr.tmpl")}']", StringComparison.Ordinal)
         + "route: { receiver: clustermgr-pages, group_by: [cluster], group_wait: 1s, group_interval: 1s }\n";
@@ -134,7 +142,4 @@ public sealed partial class NotificationTests
             Ct
         );
     }
-
-    [GeneratedRegex(@" +email_configs:\n(?: {6}.*\n)+")]
-    private static partial Regex Email();
 }

@@ -61,7 +61,7 @@ public sealed class RealClusterTests
                 async () =>
                     (await ClusterAsync(exporter))["events"]!
                         .ToJsonString()
-                        .Contains("was repairing (seen for ", default),
+                        .Contains("was repairing (for at least ", default),
                 cluster
             );
 

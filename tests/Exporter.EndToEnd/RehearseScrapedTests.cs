@@ -20,7 +20,7 @@ public sealed class RehearseScrapedTests
         Assert.Equal(("pages", "prod-z0-rehearsal"), (page.Receiver, page.Cluster));
         Assert.All(page.Alerts, alert => Assert.Equal("true", alert.Labels["rehearsal"]));
         Assert.Contains(
-            "  QuorumLost (page) should fire: prod-z0-rehearsal: Writes at risk: only 1 of 3 members answers\n",
+            "  QuorumLost (page) should fire: prod-z0-rehearsal: Writes at risk: quorum lost, 2 of 3 members are down\n",
             rehearsal.Child.Output,
             StringComparison.Ordinal
         );

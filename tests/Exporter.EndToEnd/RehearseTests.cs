@@ -38,7 +38,10 @@ public sealed class RehearseTests
             },
             alert.Labels
         );
-        Assert.Equal($"REHEARSAL: {Name}: Writes at risk: only 1 of 3 members answers", alert.Annotations["summary"]);
+        Assert.Equal(
+            $"REHEARSAL: {Name}: Writes at risk: quorum lost, 2 of 3 members are down",
+            alert.Annotations["summary"]
+        );
         Assert.EndsWith(
             "This is a rehearsal of the scenario quorum-lost: nothing is broken.",
             alert.Annotations["description"],

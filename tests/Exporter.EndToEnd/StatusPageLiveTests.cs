@@ -201,7 +201,9 @@ public sealed class StatusPageLiveTests(Chromium chromium, ITestOutputHelper out
         await opened.Page.Clock.RunForAsync(61_000);
         await Assertions
             .Expect(opened.Page)
-            .ToHaveTitleAsync(new Regex("^(writes at risk|no client can write): only 1 of 3 members answers · prod"));
+            .ToHaveTitleAsync(
+                new Regex("^(writes at risk|no client can write): quorum lost, 2 of 3 members are down · prod")
+            );
         await Assertions
             .Expect(opened.Page.Locator("link[rel=icon]"))
             .ToHaveAttributeAsync("href", "assets/icon-page.svg");

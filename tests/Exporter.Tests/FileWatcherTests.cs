@@ -112,7 +112,7 @@ public sealed class FileWatcherTests : IDisposable
             file,
             rules[..rules.LastIndexOf("    - alert: ClustermgrWatchdog", StringComparison.Ordinal)]
         );
-        await PollAsync(() => _log.Lines.Any(line => line.Contains("may be cut off", StringComparison.Ordinal)));
+        await PollAsync(() => _log.Lines.Any(line => line.Contains("may be truncated", StringComparison.Ordinal)));
         File.WriteAllText(file, rules + "# mended\n");
         await PollAsync(() => _log.Lines.Any(line => line.EndsWith("; other rules apply", StringComparison.Ordinal)));
     }

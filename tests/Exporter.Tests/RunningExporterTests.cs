@@ -26,7 +26,7 @@ public sealed class RunningExporterTests
             await PageAsync(running, "metrics"),
             StringComparison.Ordinal
         );
-        const string Notice = "The configuration was changed and is not valid";
+        const string Notice = "The new configuration is not valid";
         Assert.Contains(Notice, await PageAsync(running, ""), StringComparison.Ordinal);
 
         await Bounded(running.ReloadAsync(() => new ConfigResult(Config("b", "c"), [], [])));

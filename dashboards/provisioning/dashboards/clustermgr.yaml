@@ -1,4 +1,4 @@
-# Grafana reads the dashboards from this folder and follows changes of the files. dashboards/README.md explains it.
+# Grafana reads the dashboards from this directory and follows changes of the files. dashboards/README.md explains it.
 apiVersion: 1
 
 providers:

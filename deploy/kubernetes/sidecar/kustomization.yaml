@@ -1,4 +1,4 @@
-# An exporter beside each member of a clustermgr that runs in Kubernetes. Add to the kustomization that has its StatefulSet:
+# A sidecar for each member of a clustermgr that runs in Kubernetes. Add to the kustomization that has its StatefulSet:
 #   components: [.../deploy/kubernetes/sidecar]
 # The name below must be that of your StatefulSet: if none has it, kustomize silently patches nothing.
 # The rules and dashboards are not included: install them once for all clusters, with `clustermgr-exporter rules

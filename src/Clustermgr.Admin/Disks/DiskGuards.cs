@@ -51,7 +51,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
         [
             _order.Change == DiskChange.Broken ? FindSignOfLife() : null,
             _order.Change == DiskChange.Drop && _targets[0].IsExpired
-                ? $"{First.Host} is silent: start it, or set its disks broken if it is lost for good"
+                ? $"{First.Host} has an expired heartbeat: start it, or set its disks broken if it is lost for good"
                 : null,
             FindStoppedWrites(),
             _order.MovesUnits ? FindSwitchOff(task) : null,
@@ -87,7 +87,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
         }
         if (_order.IsOfShardnode is true)
         {
-            yield return "clustermgr does not tell which shardnode is silent, nor whether its shards have other copies";
+            yield return "clustermgr does not tell which shardnode has expired, nor whether its shards have other copies";
         }
         else if (_order.Change != DiskChange.Broken && survey.Namesake is { } namesake)
         {
@@ -118,7 +118,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
                 ?.Expired;
             if (!(expired >= _targets.Length))
             {
-                return $"shardnode {First.Host} may answer: clustermgr counts {expired ?? 0} silent disks of "
+                return $"shardnode {First.Host} may answer: clustermgr counts {expired ?? 0} expired disks of "
                     + $"shardnodes in {First.Idc}, every five minutes";
             }
         }
@@ -134,7 +134,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
                 { Liveness: Liveness.Hung } => $"{First.Host} hangs: restart it",
                 { Liveness: Liveness.Down or Liveness.HostDown or Liveness.NotAccepting } =>
                     $"{First.Host} accepts no connections, but its heartbeat is live: it may be restarting",
-                _ => $"{First.Host} answers: only a disk that is silent or fails is set broken, and a healthy one "
+                _ => $"{First.Host} answers: only a disk that has expired or fails is set broken, and a healthy one "
                     + "is dropped",
             };
         }
@@ -224,7 +224,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
             var named = units.Unreadable.Intersect(_order.LostVolumes).Concat(lost.Take(MaxNames));
             yield return new(
                 $"too few units would be left to read {Pluralizer.Count(lost.Count, "volume")}: their data would "
-                    + "be lost for good. Start silent hosts "
+                    + "be lost for good. Start the hosts that are down "
                     + $"first; to give up the data, add --lose-volumes={string.Join(',', named)}"
                     + (lost.Count > MaxNames ? ", and the next ones will be named" : "")
             );

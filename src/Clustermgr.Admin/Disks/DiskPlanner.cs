@@ -83,7 +83,7 @@ public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Acti
     private string Describe(ListedDisk one) =>
         $"disk {one.Disk.Id}: {one.Disk.Path} on {(order.IsOfShardnode is true ? "shardnode" : "blobnode")} "
         + $"{one.Disk.Host} in {one.Disk.Idc}, "
-        + $"{one.State.Name}{(one.IsExpired ? ", silent" : "")}";
+        + $"{one.State.Name}{(one.IsExpired ? ", heartbeat expired" : "")}";
 
     private string DescribeNextStep(ImmutableArray<ListedDisk> targets) =>
         order switch

@@ -31,7 +31,7 @@ public enum WriteObstacle
 
     ReadOnlyDisks,
 
-    /// <summary>No volume can be allocated, and those that the proxies hold have silent disks.</summary>
+    /// <summary>No volume can be allocated, and those that the proxies hold have expired disks.</summary>
     Volumes,
 
     /// <summary>There is none, or all are locked.</summary>

@@ -125,7 +125,9 @@ public sealed record ClusterAnalysis
 
     /// <summary>The text of a condition that holds. It begins with what is broken, and what to do about it.</summary>
     public string Describe(Condition condition) =>
-        FindIncident(condition) is { What: not "" } incident ? $"{incident.Lead} {condition.Text}" : condition.Text;
+        FindIncident(condition) is { Fault: not null } incident
+            ? incident.Describe(condition.Text)
+            : Incident.Shorten(condition.Text);
 
     /// <summary>The analysis of all members, if this is of one alone.</summary>
     public ClusterAnalysis? Whole { get; private init; }

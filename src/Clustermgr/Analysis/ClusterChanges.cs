@@ -4,13 +4,13 @@ namespace Clustermgr.Analysis;
 /// <param name="Kind">leader, member, quorum, disk, switch or finding.</param>
 /// <param name="Subject">The member, disk or switch; "" for the cluster.</param>
 /// <param name="Bad">True for a loss; false for a recovery or a neutral change.</param>
-/// <param name="Words">What happened; for a disk, words that follow its id.</param>
-public sealed record ClusterChange(string Kind, string Subject, bool Bad, string Words)
+/// <param name="Text">What happened; for a disk, words that follow its id.</param>
+public sealed record ClusterChange(string Kind, string Subject, bool Bad, Message Text)
 {
     public const string Disk = "disk";
 
     /// <summary>What happened, in words that need no subject.</summary>
-    public string Sentence => Kind == Disk ? $"disk {Words}" : Words;
+    public string Sentence => Kind == Disk ? $"disk {Text}" : $"{Text}";
 
     /// <summary>Which part of the subject changed, when several parts change independently.</summary>
     public string Part { get; init; } = "";
@@ -57,20 +57,20 @@ public static class ClusterChanges
                 now.Name,
                 false,
                 lasted is null
-                    ? $"member up as node {now.NodeId}"
-                    : $"member up again as node {now.NodeId} after {lasted} ({LabelNames.ToLabel(old.Outcome!.Value)})"
+                    ? Messages.MemberUp(now.NodeId)
+                    : Messages.MemberUpAgain(now.NodeId, lasted, LabelNames.ToLabel(old.Outcome!.Value))
             );
         }
         var why = $"{LabelNames.ToLabel(now.Outcome.Value)}: {now.Detail}";
         if (old.ReportedOutcome is not null and not Outcome.Ok)
         {
-            return new("member", now.Name, true, $"member still down after {lasted}, now {why}");
+            return new("member", now.Name, true, Messages.MemberStillDown(lasted, why));
         }
         return new(
             "member",
             now.Name,
             true,
-            lasted is null ? $"member down from the start, {why}" : $"member down after {lasted} up, {why}"
+            lasted is null ? Messages.MemberNeverUp(why) : Messages.MemberWentDown(lasted, why)
         );
     }
 
@@ -82,8 +82,8 @@ public static class ClusterChanges
                 now.Name,
                 true,
                 first.Kind == SchemaFindingKind.UnknownField
-                    ? $"its answer to /stat has an unknown field, {first.Path}"
-                    : $"its answer to /stat lacks {first.Path}, or has another type there"
+                    ? Messages.UnknownField(first.Path)
+                    : Messages.MissingField(first.Path)
             )
             {
                 Part = "schema",
@@ -98,7 +98,7 @@ public static class ClusterChanges
         var was = old.LastNamedLeader is { } before and not 0 ? FormatName(old, before) : null;
         if (leader == 0)
         {
-            return new("leader", "", true, was is null ? "no leader" : $"no leader, was {was}");
+            return new("leader", "", true, was is null ? Messages.NoLeader : Messages.LeaderLost(was));
         }
         var term = Leadership.HighestTerm(now);
         return new(
@@ -106,16 +106,16 @@ public static class ClusterChanges
             "",
             false,
             was is null
-                ? $"leader is {FormatName(now, leader)} in term {term}"
-                : $"leader changed from {was} to {FormatName(now, leader)} in term {term}"
+                ? Messages.LeaderIs(FormatName(now, leader), term)
+                : Messages.LeaderChanged(was, FormatName(now, leader), term)
         );
     }
 
     private static ClusterChange? QuorumChange(bool? wasUp, bool? isUp) =>
         (wasUp, isUp) switch
         {
-            (not false, false) => new("quorum", "", true, "linearizable reads reach no quorum"),
-            (false, true) => new("quorum", "", false, "linearizable reads reach a quorum again"),
+            (not false, false) => new("quorum", "", true, Messages.QuorumReadsFail),
+            (false, true) => new("quorum", "", false, Messages.QuorumReadsWork),
             _ => null,
         };
 
@@ -128,16 +128,25 @@ public static class ClusterChanges
             {
                 continue;
             }
-            var from =
-                other is null ? ""
-                : record.State is DiskState.Repaired or DiskState.Dropped
-                    ? $", was {other.State.Name} (seen for {DurationText.FormatRough(record.Since - other.Since)})"
-                : $", was {other.State.Name}";
+            var state = Message.ForState(record.State.Name);
+            if (other is not null)
+            {
+                state = Messages.StateWas(
+                    state,
+                    record.State is DiskState.Repaired or DiskState.Dropped
+                        ? Messages.ForAtLeast(
+                            Message.ForState(other.State.Name),
+                            DurationText.FormatRough(record.Since - other.Since)
+                        )
+                        : Message.ForState(other.State.Name)
+                );
+            }
+
             yield return new(
                 ClusterChange.Disk,
                 $"{record.Disk.Id}",
                 record.State is DiskState.Broken or DiskState.Repairing,
-                $"is {record.State.Name}{from}: {record.Disk.Host} {record.Disk.Path} in {record.Disk.Idc}"
+                Messages.DiskIs(state, record.Disk.Host, record.Disk.Path, record.Disk.Idc)
             );
         }
         if (now.Truncated)
@@ -151,7 +160,7 @@ public static class ClusterChanges
                 ClusterChange.Disk,
                 $"{record.Disk.Id}",
                 false,
-                $"is no longer {record.State.Name}: {record.Disk.Host} {record.Disk.Path}"
+                Messages.DiskIsNoLonger(Message.ForState(record.State.Name), record.Disk.Host, record.Disk.Path)
             );
         }
     }
@@ -170,20 +179,25 @@ public static class ClusterChanges
         {
             return null; // the initial state is not a change
         }
-        var from = first ? "" : $", was {LabelNames.ToLabel(TaskSwitches.GetState(now.Key, old.LastKnown))}";
+        var text = Messages.SwitchIs(Message.ForState(LabelNames.ToLabel(state)), raw);
         return new(
             "switch",
             now.Key,
             state == SwitchState.Ineffective,
-            $"switch is {LabelNames.ToLabel(state)}{raw}{from}"
+            first
+                ? text
+                : Messages.StateWas(
+                    text,
+                    Message.ForState(LabelNames.ToLabel(TaskSwitches.GetState(now.Key, old.LastKnown)))
+                )
         );
     }
 
-    private static string FormatName(ClusterSnapshot snapshot, ulong node)
+    private static Message FormatName(ClusterSnapshot snapshot, ulong node)
     {
         var name =
             snapshot.Members.FirstOrDefault(member => member.NodeId == node)?.Name
             ?? snapshot.Members.FirstOrDefault(member => member.Reading?.Raft.Leader == node)?.Reading!.LeaderHost;
-        return string.IsNullOrEmpty(name) ? $"node {node}" : $"{name} (node {node})";
+        return string.IsNullOrEmpty(name) ? Messages.NodeId(node) : Messages.NamedNode(name, node);
     }
 }

@@ -49,20 +49,25 @@ public static class ProgressFacts
             .Where(other => other.Task == disk.Task)
             .All(other => analysis.Snapshot.At - other.AdvancedAt >= Thresholds.StalledAfter);
 
-    public static string DescribeOutlook(ClusterAnalysis analysis, DiskProgress disk)
+    public static Message DescribeOutlook(ClusterAnalysis analysis, DiskProgress disk)
     {
-        var off = DescribeSwitch(analysis, disk);
+        var off = DescribeSwitch(analysis, disk) is { } state ? Message.ForState(state) : null;
         return disk switch
         {
-            { IsDone: true } when off is not null =>
-                $"the disk is empty; the last step waits for {disk.Task}, which is {off}",
-            { IsDone: true } => "the disk is empty; the last step remains",
-            _ when off is not null => $"{(IsStalled(analysis, disk) ? "stalled" : "waiting")}: {disk.Task} is {off}",
-            { WaitsForActiveVolumes: true } => $"waits for {Pluralizer.Count(disk.Left, "active volume")}",
-            _ when IsStalled(analysis, disk) => "stalled",
-            _ when EstimateRemaining(analysis, disk) is { } left => $"{FormatApproximate(left)} left",
-            _ when FindDiskBefore(analysis, disk) is { } other => $"waits for disk {other.Disk}: one disk at a time",
-            _ => "remaining time not known yet",
+            { IsDone: true } when off is not null => Messages.LastStepWaits(disk.Task, off),
+            { IsDone: true } => Messages.LastStepRemains,
+            _ when off is not null => Messages.TaskIs(
+                Message.ForState(IsStalled(analysis, disk) ? "stalled" : "waiting"),
+                disk.Task,
+                off
+            ),
+            { WaitsForActiveVolumes: true } => Messages.WaitsFor(
+                Message.ForCount(disk.Left, "active volume", Pluralizer.Count(disk.Left, "active volume"))
+            ),
+            _ when IsStalled(analysis, disk) => Message.ForState("stalled"),
+            _ when EstimateRemaining(analysis, disk) is { } left => Messages.Left(FormatApproximate(left)),
+            _ when FindDiskBefore(analysis, disk) is { } other => Messages.WaitsForDisk(other.Disk),
+            _ => Messages.RemainingUnknown,
         };
     }
 
@@ -80,12 +85,14 @@ public static class ProgressFacts
             : null;
 
     /// <summary>"about 1h20m".</summary>
-    public static string FormatApproximate(TimeSpan time) =>
+    public static Message FormatApproximate(TimeSpan time) =>
         time switch
         {
-            { TotalDays: >= 2 } => string.Create(CultureInfo.InvariantCulture, $"about {time.TotalDays:0} days"),
-            { TotalHours: >= 1 } => $"about {(int)time.TotalHours}h{time.Minutes:00}m",
-            { TotalMinutes: >= 1 } => $"about {(int)Math.Ceiling(time.TotalMinutes)}m",
-            _ => "less than a minute",
+            { TotalDays: >= 2 } => Messages.About(
+                Messages.Days((int)Math.Round(time.TotalDays, MidpointRounding.AwayFromZero))
+            ),
+            { TotalHours: >= 1 } => Messages.About($"{(int)time.TotalHours}h{time.Minutes:00}m"),
+            { TotalMinutes: >= 1 } => Messages.About($"{(int)Math.Ceiling(time.TotalMinutes)}m"),
+            _ => Messages.UnderAMinute,
         };
 }

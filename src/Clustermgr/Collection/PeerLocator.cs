@@ -52,7 +52,7 @@ public static class PeerLocator
         var answer = await createClient(address).GetStatAsync(ct);
         if (answer.Value is { Raft: var found })
         {
-            // One that is cut off follows nobody, and the leader does not hear it.
+            // One that is cut off follows nobody, and the leader gets no response from it.
             var belongs =
                 found.Leader == leader.NodeId
                     ? found.Term == leader.Term

@@ -20,14 +20,14 @@ public static class Messages
     public static Message CopyAsText => Of($"Copy as text");
     public static Message Copy => Of($"Copy");
     public static Message SearchClusters => Of($"Search clusters");
-    public static Message OnlyThoseWithFindings => Of($"Only those with findings");
+    public static Message OnlyThoseWithFindings => Of($"Only clusters with problems");
     public static Message Show => Of($"Show");
     public static Message Previous => Of($"Previous");
     public static Message Next => Of($"Next");
     public static Message AllOnOnePage => Of($"all on one page");
     public static Message NoClusterMatches => Of($"No cluster matches.");
-    public static Message Urgent => Of($"urgent");
-    public static Message ToLookAt => Of($"to look at");
+    public static Message Urgent => Of($"critical");
+    public static Message ToLookAt => Of($"warning");
     public static Message NotKnown => Of($"not known");
     public static Message Healthy => Of($"healthy");
     public static Message NotPolledYet => Of($"not polled yet");
@@ -40,15 +40,13 @@ public static class Messages
 
     public static Message AlertsOfIt(string count) => Of($"{count} related alerts, with runbooks");
 
-    public static Message WillPageIn(string time) => Of($"· will page in {time}");
+    public static Message WillPageIn(Message time) => Of($"· will page in {time}");
 
     public static Message WillPageSoon => Of($"· will page within a minute");
 
-    public static Message WillFireIn(string time) => Of($"· will fire in {time}");
+    public static Message WillFireIn(Message time) => Of($"· will fire in {time}");
 
     public static Message WillFireSoon => Of($"· will fire within a minute");
-    public static Message MayHavePaged => Of($"· may have paged already");
-    public static Message MayHaveFired => Of($"· may have fired already");
     public static Message Page => Of($"page");
     public static Message Ticket => Of($"ticket");
 
@@ -86,7 +84,7 @@ public static class Messages
 
     public static Message NodeAndTerm(ulong node, ulong term) => Of($"node {node}, term {term}");
 
-    public static Message DoesNotAnswer(Message leader) => Of($"{leader}, does not answer");
+    public static Message DoesNotAnswer(object leader) => Of($"{leader}, does not answer");
 
     public static Message OneVoter(int quorum) => Of($"1 voter, {quorum} needed");
 
@@ -97,7 +95,7 @@ public static class Messages
     public static Message WritableShare(string? percent, string capacity) =>
         Of($"{percent} of the {capacity} that user data can fill");
 
-    public static Message FullIn(Message share, string time) => Of($"{share}; full in {time} at the last hour's rate");
+    public static Message FullIn(Message share, Message time) => Of($"{share}; full in {time} at the last hour's rate");
 
     // Sections and tables
     public static Message Members => Of($"Members");
@@ -229,13 +227,13 @@ public static class Messages
     public static Message AllProxiesOffline => Of($"all proxies are offline");
 
     // Causes
+    public static Message QuorumLostOne(int all) => Of($"quorum lost, 1 of {all} members is down");
+
+    public static Message QuorumLost(int down, int all) => Of($"quorum lost, {down} of {all} members are down");
+
     public static Message MostClustersUnreachable => Of($"most clusters stopped responding at once");
     public static Message SecretRejected => Of($"the members reject the exporter's secret");
     public static Message NoMemberAnswers => Of($"no member answers");
-
-    public static Message OneMemberAnswers(int all) => Of($"only 1 of {all} members answers");
-
-    public static Message FewMembersAnswer(int up, int all) => Of($"only {up} of {all} members answer");
 
     public static Message ReadsReachNoQuorum => Of($"reads reach no quorum");
     public static Message NoMemberLeads => Of($"no leader is elected");
@@ -338,6 +336,8 @@ public static class Messages
     public static Message DisksBroken(int count) => Of($"{count} disks are broken");
 
     // Remediation
+    public static Message RestartMember(Message names) => Of($"Restart clustermgr on {names}.");
+
     public static Message AndMore(string names, int more) => Of($"{names} and {more} more");
 
     public static Message StopMember(Message names) => Of($"Stop clustermgr on {names}.");
@@ -479,4 +479,287 @@ public static class Messages
     public static Message FixedFast => Of($"five answers in a row take less than 1 s");
     public static Message FixedDiskLoaded => Of($"the blobnode lists the disk again, or the disk is repaired");
     public static Message FixedMemberFollows => Of($"it answers, and follows the leader");
+
+    // Events
+    public static Message MemberUp(ulong? node) => Of($"member up as node {node}");
+
+    public static Message MemberUpAgain(ulong? node, string time, string outcome) =>
+        Of($"member up again as node {node} after {time} ({outcome})");
+
+    public static Message MemberStillDown(string? time, string reason) =>
+        Of($"member still down after {time}, now {reason}");
+
+    public static Message MemberNeverUp(string reason) => Of($"member down from the start, {reason}");
+
+    public static Message MemberWentDown(string time, string reason) => Of($"member down after {time} up, {reason}");
+
+    public static Message UnknownField(string path) => Of($"its answer to /stat has an unknown field, {path}");
+
+    public static Message MissingField(string path) =>
+        Of($"its answer to /stat lacks {path}, or has another type there");
+
+    public static Message NoLeader => Of($"no leader");
+
+    public static Message LeaderLost(Message was) => Of($"no leader, was {was}");
+
+    public static Message LeaderIs(Message leader, ulong? term) => Of($"leader is {leader} in term {term}");
+
+    public static Message LeaderChanged(Message was, Message leader, ulong? term) =>
+        Of($"leader changed from {was} to {leader} in term {term}");
+
+    public static Message QuorumReadsFail => Of($"linearizable reads reach no quorum");
+    public static Message QuorumReadsWork => Of($"linearizable reads reach a quorum again");
+
+    public static Message StateWas(Message state, Message was) => Of($"{state}, was {was}");
+
+    public static Message ForAtLeast(Message state, string time) => Of($"{state} (for at least {time})");
+
+    public static Message DiskIs(Message state, string host, string path, string idc) =>
+        Of($"is {state}: {host} {path} in {idc}");
+
+    public static Message DiskIsNoLonger(Message state, string host, string path) =>
+        Of($"is no longer {state}: {host} {path}");
+
+    public static Message SwitchIs(Message state, string value) => Of($"switch is {state}{value}");
+
+    public static Message NodeId(ulong node) => Of($"node {node}");
+
+    public static Message NamedNode(string name, ulong node) => Of($"{name} (node {node})");
+
+    public static Message AlertResolved(string alert, string subject) => Of($"{alert} resolved{subject}");
+
+    public static Message EventsBegin(object time) => Of($"Events begin at {time}.");
+
+    public static Message NoEvents => Of($"Nothing has changed since the exporter was started.");
+
+    public static Message OldestEvent(object time) => Of($"Times are UTC. Oldest event: {time}.");
+
+    public static Message DiskId(string disk) => Of($"disk {disk}");
+
+    // Verdicts and notices
+    public static Message CannotTell(Message reason) => Of($"cannot tell, {reason}");
+
+    public static Message NothingWrongNow(Message pending) => Of($"nothing wrong now, {pending}");
+
+    public static Message OthersUnknown(Message members) =>
+        Of($"nothing wrong at the {members} polled; the others are unknown");
+
+    public static Message And(Message first, Message second) => Of($"{first} and {second}");
+
+    public static Message List(Message first, Message second) => Of($"{first}, {second}");
+
+    public static Message RecoveredStillFiring(Message alerts) => Of($"recovered, {alerts} still firing");
+
+    public static Message NotHealthy => Of($"not healthy");
+
+    public static Message AlertsPending(Message alerts) => Of($"{alerts} pending");
+
+    public static Message MemberDoesNotAnswer => Of($"the member does not answer");
+    public static Message NotPolledInTime => Of($"not every member could be polled in time");
+    public static Message RulesNotEvaluated => Of($"the alert rules were not evaluated yet");
+
+    public static Message RuleFailed(string error) => Of($"a rule failed: {error}");
+
+    public static Message NoQuorumUnpolled => Of($"reads reach no quorum, and not every member was polled");
+    public static Message VoterUnpolled => Of($"not every voter is polled");
+    public static Message ExporterPartitioned =>
+        Of($"Most clusters stopped responding within the same minute. Check the exporter's own network first.");
+    public static Message ReloadFailed =>
+        Of($"The new configuration is not valid: the previous one stays in force. The log names each error.");
+
+    public static Message CannotEvaluate(string error) =>
+        Of(
+            $"This exporter cannot evaluate the rules: {error}. The alerts below are old, and it sends none. Restart it, and report this."
+        );
+
+    public static Message RulesSkipped(Message rules) =>
+        Of(
+            $"{rules} of the rules file cannot be evaluated here, and the alerts below lack what only Prometheus sees. The exporter's log names them."
+        );
+
+    public static Message SendsAlerts => Of($"This exporter sends the alerts to Alertmanager.");
+    public static Message SendsNoAlerts => Of($"This exporter is scraped, and sends no alerts itself.");
+
+    public static Message OwnEvaluation(int firing, int pending) =>
+        Of($"By its own evaluation of all clusters: {firing} firing, {pending} pending");
+
+    public static Message DidYouMean(object name) => Of($"Did you mean {name}?");
+
+    public static Message NoSuchCluster => Of($"No such cluster");
+
+    public static Message ClusterNotConfigured(string name) => Of($"No cluster {name} is configured");
+
+    public static Message PolledElsewhere(object links) => Of($"Another exporter may poll it: {links}.");
+
+    public static Message SinceTime => Of($"since ");
+    public static Message ReplaceName => Of($"Replace NAME yourself, with shell quoting.");
+
+    public static Message LeaderWhenLoaded(string leader) => Of($"Its leader was {leader} when this page was loaded.");
+
+    public static Message ReplaceLeader => Of($"Replace LEADER yourself: no leader is known.");
+    public static Message ReplaceLeaderBehindProxy => Of($"Replace LEADER yourself: its URL has https or a path.");
+
+    public static Message CommandsAreFor(string cluster, string members) =>
+        Of($"The commands below are for cluster {cluster}, with the members {members}.");
+
+    // Details of a cluster
+    public static Message TabTitle(Message verdict, string cluster) => Of($"{verdict} · {cluster}");
+
+    public static Message AsOf(object time) => Of($"As of {time}.");
+
+    public static Message Paged(object time) => Of($"· paged {time}");
+
+    public static Message RecoveredAt(object time, object title) =>
+        Of($"Recovered at {time}: {title}. The alert resolves within minutes.");
+
+    public static Message LastIncident(object title, object from, object to) =>
+        Of($"Last incident: {title}, {from} to {to}.");
+
+    public static Message DistantTickets(Message tickets, double hours, string names) =>
+        Of($"{tickets} pending, due in {hours} h or more: {names}");
+
+    public static Message FiringFor(object time) => Of($"active {time}");
+
+    public static Message PendingFor(object time) => Of($"pending {time}");
+
+    public static Message Original(object text) => Of($"{text}");
+
+    public static Message OriginalText => Of($"Original text");
+    public static Message BeganEarlier => Of($"· since the exporter's start, so Prometheus can fire it sooner");
+
+    public static Message Minutes(double number) => Of($"{number} min");
+
+    public static Message Hours(double number) => Of($"{number} h");
+
+    public static Message Days(int number) => Of($"{number} days");
+
+    public static Message HoursAndMinutes(int hours, int minutes) => Of($"{hours} h {minutes} min");
+
+    public static Message OfAlert(string alert) => Of($"of {alert}");
+
+    public static Message Leader => Of($"Leader");
+
+    public static Message PartOf(object part, object whole) => Of($"{part} of {whole}");
+
+    public static Message InState(object count, Message state) => Of($"{count} {state}");
+
+    public static Message NoDiskYet => Of($"no disk yet");
+    public static Message OverAYear => Of($"more than a year");
+    public static Message UnderAnHour => Of($"less than an hour");
+    public static Message NeedsLeader => Of($"Not known: no member answers as leader.");
+    public static Message DiskStatesUnknown => Of($"Which disks are not normal is not known.");
+
+    public static Message AllDisksNormal(object ago) =>
+        Of($"No disk was broken, in repair or dropped when last read, {ago}.");
+
+    public static Message FirstDisks(string count) =>
+        Of($"The first {count} disks that are not normal; there are more");
+
+    public static Message NoDiskRegistered(string type) => Of($"No disk of a {type} is registered.");
+
+    public static Message NodesByIdc(string type, Message counts) => Of($"{type}s: {counts}, by IDC");
+
+    public static Message ByIdc(string type) => Of($"{type}s, by IDC");
+
+    public static Message InStateOf(object count, Message state, object total) => Of($"{count} {state} of {total}");
+
+    public static Message ChunksFree(string free, string all) => Of($"{free} of {all} chunks free");
+
+    public static Message NotKnownYet => Of($"Not known yet.");
+    public static Message NoBlobnode => Of($"No blobnode is registered.");
+
+    public static Message FullestHosts(int shown, string all) =>
+        Of($"The {shown} fullest of {all} hosts; disk list shows all");
+
+    public static Message DisksOf(string host) => Of($"Disks of {host}, the fullest first");
+
+    public static Message SwitchesUnknown => Of($"Unknown, since no recent read was answered:");
+    public static Message SwitchesNotRead => Of($"The switches were not read yet.");
+    public static Message ServicesNotRead => Of($"The services were not read yet.");
+
+    public static Message NoService(object ago) => Of($"No service was registered {ago}.");
+
+    public static Message ServicesStale(object ago) => Of($"The services are not known: they were last read {ago}.");
+
+    public static Message VolumesNeedLeader => Of($"Volumes are not known: no member answers as leader.");
+
+    public static Message SchedulerForwards(string? host) => Of($"{host} forwards to the leading scheduler");
+
+    public static Message SchedulerLeads(string? host) => Of($"{host} leads");
+
+    public static Message SchedulerLeaderDown =>
+        Of($"the leading scheduler does not answer: nothing is repaired, because no other takes over");
+
+    public static Message SchedulerDoesNotAnswer(string error) => Of($"does not answer ({error})");
+
+    public static Message VolumesWhole(Message volumes, object ago) =>
+        Of($"All {volumes} were whole when last scanned, {ago}.");
+
+    public static Message ScanCaption => Of($"How many more units each volume can lose");
+
+    public static Message VolumesDegraded(string count, Message all, object ago, string worst) =>
+        Of($"{count} of {all} lack units, scanned {ago}. Worst first: volumes {worst}.");
+
+    public static Message WritableExplained =>
+        Of(
+            $"Writable: the user data that still fits, as clustermgr calculates it. The rest of the free space is for parity, or on disks that no new stripe can use."
+        );
+
+    public static Message TotalOf(string type) => Of($"{type}s, total");
+
+    public static Message NoRecentData => Of($"No recent data.");
+
+    public static Message Ago(Message time) => Of($"{time} ago");
+
+    public static Message Now => Of($"now");
+    public static Message Match => Of($"Match");
+
+    public static Message Behind(string entries) => Of($"{entries} behind");
+
+    public static Message SnapshotPending(ulong index) => Of($"snapshot {index} pending");
+
+    public static Message Left(object amount) => Of($"{amount} left");
+
+    public static Message CodeMode => Of($"Code");
+    public static Message UnitsMissing => Of($"Units missing");
+    public static Message Volumes => Of($"Volumes");
+    public static Message CanLoseData => Of($"Can lose without data loss");
+    public static Message CanLoseWrites => Of($"Can lose and stay writable");
+
+    public static Message LastStepWaits(string task, Message state) =>
+        Of($"the disk is empty; the last step waits for {task}, which is {state}");
+
+    public static Message LastStepRemains => Of($"the disk is empty; the last step remains");
+
+    public static Message TaskIs(Message progress, string task, Message state) => Of($"{progress}: {task} is {state}");
+
+    public static Message WaitsFor(Message what) => Of($"waits for {what}");
+
+    public static Message WaitsForDisk(ulong disk) => Of($"waits for disk {disk}: one disk at a time");
+
+    public static Message RemainingUnknown => Of($"remaining time not known yet");
+
+    public static Message About(object time) => Of($"about {time}");
+
+    public static Message UnderAMinute => Of($"less than a minute");
+
+    // The list of clusters
+    public static Message NoCluster => Of($"No cluster is configured yet");
+
+    public static Message AllHealthy(Message clusters) => Of($"{clusters}, all healthy");
+
+    public static Message SomeNotHealthy(string count, Message clusters) => Of($"{count} of {clusters} not healthy");
+
+    public static Message Range(string first, string last, Message all) => Of($"{first} to {last} of {all}");
+
+    public static Message PageOf(int page, int pages) => Of($"Page {page} of {pages}");
+
+    public static Message MoreIncidents(int count) => Of($"and {count} more");
+
+    public static Message Matches(string names) => Of($"matches {names}");
+
+    // Past incidents
+    public static Message NoFailureKnown => Of($"no failure is known in the last six hours");
+
+    public static Message FailedFor(string time) => Of($"failed in up to {time} of the last six hours");
 }

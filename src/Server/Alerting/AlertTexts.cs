@@ -29,7 +29,7 @@ internal sealed record AlertTexts(ImmutableArray<KeyValuePair<string, string>> A
 {
     /// <summary>The description of an alert that goes on although its rule no longer holds: nobody must act on
     /// it.</summary>
-    public const string Ending = "This is over. The alert ends within minutes, unless it comes back.";
+    public const string Ending = "Recovered. The alert resolves within minutes unless the fault returns.";
 
     private const string CommandAnnotation = "command";
     private const string DescriptionAnnotation = "description";

@@ -187,7 +187,7 @@ internal static partial class SiteRules
         {
             problems.Warning(
                 0,
-                "ends without ClustermgrWatchdog, the last rule: if it was cut off, alerts are missing; print it again "
+                "ends without ClustermgrWatchdog, the last rule: if it was truncated, alerts are missing; print it again "
                     + "with clustermgr-exporter rules, and add yours"
             );
         }
@@ -195,7 +195,7 @@ internal static partial class SiteRules
         {
             problems.Warning(
                 0,
-                "is older than this exporter: alerts are missing, or stay silent; print the rules of today with "
+                "is older than this exporter: alerts are missing, or cannot fire; print the rules of today with "
                     + "clustermgr-exporter rules, and add yours"
             );
         }

@@ -47,7 +47,7 @@ internal static class ClusterFiles
             {
                 place.Problems.Error(
                     node.Line,
-                    $"{path} has a pattern in a folder; only the last part may have one, as clusters.d/*.yaml"
+                    $"{path} has a pattern in a directory; only the last part may have one, as clusters.d/*.yaml"
                 );
             }
             else if (Path.GetFileName(text).Length == 0)
@@ -97,11 +97,11 @@ internal static class ClusterFiles
         }
         catch (DirectoryNotFoundException)
         {
-            return ("is in a folder that is not there; make it first", "");
+            return ("is in a directory that does not exist; create it first", "");
         }
         catch (UnauthorizedAccessException)
         {
-            return ("is in a folder that this user may not read", "");
+            return ("is in a directory that this user may not read", "");
         }
         catch (Exception e) when (e is IOException or ArgumentException)
         {

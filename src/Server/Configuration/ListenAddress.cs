@@ -64,7 +64,7 @@ internal sealed record ListenAddress(ImmutableArray<IPEndPoint> EndPoints, int P
             : Encoding.UTF8.GetByteCount(path) > MaxSocketPathBytes
                 ? $"{Quoted.From(path)} has more than {MaxSocketPathBytes} bytes, which no socket's path may have"
             : !Directory.Exists(Path.GetDirectoryName(path))
-                ? $"{Quoted.From(path)} is in a folder that is not there; make it first"
+                ? $"{Quoted.From(path)} is in a directory that does not exist; create it first"
             : "";
         return error.Length > 0 ? null : new ListenAddress([], 0) { SocketPath = path };
     }

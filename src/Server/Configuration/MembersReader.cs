@@ -48,7 +48,7 @@ internal sealed class MembersReader(ConfigSection cluster, NameRegistry taken, s
         }
         if (taken.TryClaim(Beside, "", new(cluster.Problems.Source, path, node.Line)) is { } first)
         {
-            cluster.Error(Beside, $"is already given by {first}; an exporter is beside one member");
+            cluster.Error(Beside, $"is already given by {first}; a sidecar has one member");
         }
         ReadMember(node, path);
         if (_sources.Count > 0)

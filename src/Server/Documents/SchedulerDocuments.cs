@@ -59,5 +59,5 @@ internal sealed class DiskProgressDocument(ClusterAnalysis analysis, DiskProgres
     public string AdvancedAt => JsonText.FormatTime(analysis.Snapshot.ToWallClock(disk.AdvancedAt));
 
     /// <summary>The estimate in a few words.</summary>
-    public string Outlook => ProgressFacts.DescribeOutlook(analysis, disk);
+    public string Outlook => $"{ProgressFacts.DescribeOutlook(analysis, disk)}";
 }

@@ -247,7 +247,9 @@ internal sealed class ActiveConfig : IAsyncDisposable
         {
             return new(
                 result.Warnings,
-                ["no cluster is left, which is only applied at a restart: a folder that is not mounted looks the same"]
+                [
+                    "no cluster is left, which is only applied at a restart: a directory that is not mounted looks the same",
+                ]
             );
         }
         var (rules, sent, wereFilesValid) = (_config.Rules, _alerting is not null, _files.IsValid);

@@ -26,12 +26,9 @@ internal sealed record ClusterPage(ClusterAnalysis Analysis, RenderFault? Fault 
     public ClusterVerdict Verdict => ClusterVerdict.FromPage(this);
 
     /// <summary>The verdict for people; before the first one it says so.</summary>
-    public string VerdictText => IsJudged ? Verdict.Text : $"{Messages.NotPolledYet}";
+    public Message VerdictMessage => IsJudged ? Verdict.Words : Messages.NotPolledYet;
 
-    public Message VerdictMessage =>
-        !IsJudged ? Messages.NotPolledYet
-        : Verdict.Text == $"{Messages.Healthy}" ? Messages.Healthy
-        : Message.Verbatim(Verdict.Text);
+    public string VerdictText => $"{VerdictMessage}";
 
     /// <summary>How many alerts wake somebody, now or soon.</summary>
     public int Pages => Alerts.Count(alert => alert.Severity == Severity.Page);
@@ -74,7 +71,36 @@ internal sealed record ClusterPage(ClusterAnalysis Analysis, RenderFault? Fault 
 
     public static int GetUrgency(Impact impact) => 1000 * (1 + (int)Impact.None - (int)impact);
 
+    /// <summary>Those that are not due for hours, and follow from no incident: they share one line.</summary>
+    public ImmutableArray<Alert> DistantTickets =>
+        [
+            .. Alerts.Where(alert =>
+                alert.Severity == Severity.Ticket
+                && alert.IsDistant(Snapshot.WallClockAt)
+                && Analysis.FindIncident(alert.Condition) is null
+            ),
+        ];
+
+    /// <summary>"3 tickets pending, the first fires in 23 h: TaskSwitchOff (blob_delete, …)".</summary>
+    public Message DescribeDistant(ImmutableArray<Alert> tickets) =>
+        Messages.DistantTickets(
+            Message.ForCount(tickets.Length, "ticket", Pluralizer.Count(tickets.Length, "ticket")),
+            Math.Round((tickets.Min(ticket => ticket.FiresAt)!.Value - Snapshot.WallClockAt).TotalHours),
+            string.Join(
+                ", ",
+                tickets
+                    .GroupBy(ticket => ticket.Name, ticket => ticket.Subject)
+                    .Select(same =>
+                        $"{same.Key} ({string.Join(", ", same)})".Replace(" ()", "", StringComparison.Ordinal)
+                    )
+            )
+        );
+
     /// <summary>The text of an alert, where the title and the advice of its incident are shown too.</summary>
     public string GetDetail(Alert alert) =>
-        Analysis.FindIncident(alert.Condition)?.Shorten(alert.Sentence) ?? alert.Sentence;
+        Analysis.FindIncident(alert.Condition) is { Fault: not null } incident
+        && alert.Sentence.StartsWith(incident.Title, StringComparison.Ordinal)
+        && Analysis.Holding.FirstOrDefault(alert.Condition!.IsSameAs) is { Text.Length: > 0 } condition
+            ? condition.Text.Trim()
+            : alert.Sentence;
 }

@@ -176,7 +176,7 @@ internal sealed class ClusterRegistry(
     {
         log.ForContext("cluster", last.Snapshot.Cluster)
             .Warning(
-                "no longer watched, by the new configuration, with {Findings:l}; their alerts end, and nothing of "
+                "no longer watched, by the new configuration, with {Findings:l}; their alerts resolve, and nothing of "
                     + "it is known to be fixed",
                 string.Join(", ", last.Alerts.Select(alert => alert.Name).Distinct(StringComparer.Ordinal))
             );

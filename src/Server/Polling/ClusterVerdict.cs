@@ -12,8 +12,14 @@ internal enum VerdictKind
 }
 
 /// <summary>The verdict on one cluster, as a value for scripts and as text for people.</summary>
-internal sealed record ClusterVerdict(VerdictKind Kind, string Text)
+internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
 {
+    /// <summary>For the command line, which is not translated.</summary>
+    public ClusterVerdict(VerdictKind kind, string text)
+        : this(kind, Message.Verbatim(text)) { }
+
+    public string Text => $"{Words}";
+
     /// <summary>Whether a cluster can be judged is a fact, whatever the rules say.</summary>
     public static ClusterVerdict FromPage(ClusterPage page)
     {
@@ -23,66 +29,56 @@ internal sealed record ClusterVerdict(VerdictKind Kind, string Text)
         var alerts = rules.Alerts.RemoveAll(alert =>
             !rules.IsOneOffCheck && alert.IsDistant(analysis.Snapshot.WallClockAt)
         );
-        var worst = analysis.Incidents.FirstOrDefault();
+        var worst = analysis.Incidents is [var first, ..] ? first.Headline.WithEnglish(first.InSentence) : null;
         if (FindDoubt(page, sidecar, alerts.IsEmpty) is { } doubt)
         {
-            return new(VerdictKind.Unknown, worst?.InSentence ?? $"cannot tell, {doubt}");
+            return new(VerdictKind.Unknown, worst ?? Messages.CannotTell(doubt));
         }
         if (alerts.IsEmpty)
         {
             return new(
                 VerdictKind.Healthy,
-                rules.Alerts is { IsEmpty: false, Length: var distant }
-                        ? $"nothing wrong now, {Pluralizer.Count(distant, "alert")} pending"
-                    : sidecar ? FormatNoFinding(analysis.Snapshot.Members.Length)
-                    : $"{Messages.Healthy}"
+                rules.Alerts is { IsEmpty: false, Length: var distant } ? Messages.NothingWrongNow(Pending(distant))
+                    : sidecar ? Messages.OthersUnknown(Counted(analysis.Snapshot.Members.Length, "member"))
+                    : Messages.Healthy
             );
         }
         if (worst is not null)
         {
-            return new(VerdictKind.Findings, worst.InSentence);
+            return new(VerdictKind.Findings, worst);
         }
         var firing = rules.Alerts.RemoveAll(alert => alert.FiresAt is not null);
         var pages = firing.Count(alert => alert.Severity == Severity.Page);
-        var now = Join(" and ", FormatCount(pages, "page"), FormatCount(firing.Length - pages, "ticket"));
+        var tickets = firing.Length - pages;
+        var now =
+            pages > 0 && tickets > 0 ? Messages.And(Counted(pages, "page"), Counted(tickets, "ticket"))
+            : pages > 0 ? Counted(pages, "page")
+            : tickets > 0 ? Counted(tickets, "ticket")
+            : null;
         if (page.IsOver)
         {
-            return new(VerdictKind.Findings, $"over, {now} still firing");
+            return new(VerdictKind.Findings, Messages.RecoveredStillFiring(now!));
         }
-        // "May follow" is said only of what takes more than an hour, by one look and by an exporter.
-        var later = rules.Alerts.Count(alert => alert.IsDistant(analysis.Snapshot.WallClockAt));
-        var soon = rules.Alerts.Length - firing.Length - later;
-        return new(
-            VerdictKind.Findings,
-            Join(
-                ", ",
-                "not healthy",
-                now,
-                soon == 0 ? "" : $"{Pluralizer.Count(soon, "alert")} pending",
-                later == 0 ? "" : $"{Pluralizer.Count(later, "alert")} pending"
-            )
-        );
+        var pending = rules.Alerts.Length - firing.Length;
+        Message?[] parts = [now, pending == 0 ? null : Pending(pending)];
+        return new(VerdictKind.Findings, parts.OfType<Message>().Aggregate(Messages.NotHealthy, Messages.List));
     }
 
-    private static string Join(string between, params IEnumerable<string> parts) =>
-        string.Join(between, parts.Where(part => part.Length > 0));
+    private static Message Counted(int number, string noun) =>
+        Message.ForCount(number, noun, Pluralizer.Count(number, noun));
+
+    private static Message Pending(int alerts) => Messages.AlertsPending(Counted(alerts, "alert"));
 
     /// <summary>Why the cluster cannot be judged; null if it can.</summary>
-    private static string? FindDoubt(ClusterPage page, bool sidecar, bool isNothingFound) =>
-        page.Analysis.Snapshot.IsBlind ? (sidecar ? "the member does not answer" : "no member answers")
-        : !page.Snapshot.PolledOnce ? "not every member could be polled in time"
-        : page.Evaluated is not { } rules ? "the alert rules were not evaluated yet"
-        : rules.Failure.Length > 0 ? $"a rule failed: {rules.Failure}"
+    private static Message? FindDoubt(ClusterPage page, bool sidecar, bool isNothingFound) =>
+        page.Analysis.Snapshot.IsBlind ? (sidecar ? Messages.MemberDoesNotAnswer : Messages.NoMemberAnswers)
+        : !page.Snapshot.PolledOnce ? Messages.NotPolledInTime
+        : page.Evaluated is not { } rules ? Messages.RulesNotEvaluated
+        : rules.Failure.Length > 0 ? Messages.RuleFailed(rules.Failure)
         : !isNothingFound ? null
-        : sidecar && page.Snapshot.LinearizableReadUp is false
-            ? "reads reach no quorum, and not every member was polled"
+        : sidecar && page.Snapshot.LinearizableReadUp is false ? Messages.NoQuorumUnpolled
         : !sidecar && page.Analysis is { Leader.Up: true, QuorumMargin: null, Peers.IsEmpty: false }
-            ? "not every voter is polled"
-        : ForeignMembers.DescribeDoubt(page.Snapshot);
-
-    private static string FormatNoFinding(int asked) =>
-        $"nothing wrong at the {(asked == 1 ? "one member that was" : $"{asked} members that were")} polled; the "
-        + "others are unknown";
-
-    private static string FormatCount(int number, string noun) => number == 0 ? "" : Pluralizer.Count(number, noun);
+            ? Messages.VoterUnpolled
+        : ForeignMembers.DescribeDoubt(page.Snapshot) is { } foreign ? Message.Verbatim(foreign)
+        : null;
 }

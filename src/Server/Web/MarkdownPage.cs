@@ -34,15 +34,15 @@ internal sealed partial class MarkdownPage(string file, string telemetryPath, Cl
         var note =
             wanted.Length == 0 || !HasCommands ? null
             : registry.Find(wanted) is { } poller ? Fill(poller.Publication.Page, poller.Cluster, member, ref html)
-            : Markup.From($"""<p class="quiet">No cluster {Quoted.From(wanted)} is configured.</p>""");
+            : Markup.From($"""<p class="quiet">{Messages.ClusterNotConfigured(Quoted.From(wanted))}.</p>""");
         return new(telemetryPath)
         {
             Title = file switch
             {
-                PagePaths.RunbooksFile => isChinese ? "告警处理手册" : "Runbooks",
-                PagePaths.OperationsFile => "Operations",
-                "alerting.md" => "Alerting",
-                _ => "Metrics reference",
+                PagePaths.RunbooksFile => Messages.Runbooks,
+                PagePaths.OperationsFile => Message.Verbatim("Operations"),
+                "alerting.md" => Messages.Alerting,
+                _ => Message.Verbatim("Metrics reference"),
             },
             Language = isChinese ? Language.Chinese : Language.English,
             Main = Markup.From($"{Links(isChinese, wanted, member)}{note}{Markup.FromHtml(html)}"),
@@ -80,10 +80,10 @@ internal sealed partial class MarkdownPage(string file, string telemetryPath, Cl
     private static Markup Fill(ClusterPage page, ClusterConfig cluster, string member, ref string html)
     {
         var filler = new RunbookFiller(page.Analysis, cluster, member);
-        var name = cluster.Name;
+        var (name, members) = (cluster.Name, string.Join(", ", cluster.Members.Select(one => one.Address)));
         if (!filler.IsPlain)
         {
-            return Markup.From($"""<p class="quiet">Its name is not filled in: quote it yourself.</p>""");
+            return Markup.From($"""<p class="quiet">{Messages.ReplaceName}</p>""");
         }
         html = Command()
             .Replace(
@@ -92,16 +92,14 @@ internal sealed partial class MarkdownPage(string file, string telemetryPath, Cl
                     code.Groups["open"].Value
                     + WebUtility.HtmlEncode(filler.Fill(WebUtility.HtmlDecode(code.Groups["text"].Value)))
             );
-        var ofLeader = filler.Leader is { } leader
-            ? $"Its leader is {leader}, as of when this page was loaded."
-            : "LEADER stays: the leader is unknown, or cannot be reached by plain http without a path.";
+        var ofLeader =
+            filler.Leader is { } leader ? Messages.LeaderWhenLoaded(leader)
+            : page.Analysis.Leader is null ? Messages.ReplaceLeader
+            : Messages.ReplaceLeaderBehindProxy;
         return Markup.From(
             $"""
             {page.Incidents.Select(incident => IncidentView.RenderAlone(page, incident))}
-            <p class="quiet">Commands name {name}. {ofLeader} Its members: {string.Join(
-                ", ",
-                cluster.Members.Select(one => one.Address)
-            )}.</p>
+            <p class="quiet">{Messages.CommandsAreFor(name, members)} {ofLeader}</p>
 
             """
         );

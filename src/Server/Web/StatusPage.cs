@@ -65,8 +65,7 @@ internal sealed class StatusPage(
         {
             notices.Add(
                 $"""
-                <p class="notice page">Most clusters stopped answering within the same minute. Probably it is the
-                exporter's own network: check that first.</p>
+                <p class="notice page">{Messages.ExporterPartitioned}</p>
 
                 """
             );
@@ -75,8 +74,7 @@ internal sealed class StatusPage(
         {
             notices.Add(
                 $"""
-                <p class="notice">The configuration was changed and is not valid: the previous one stays in force. The
-                exporter's log names each error.</p>
+                <p class="notice">{Messages.ReloadFailed}</p>
 
                 """
             );
@@ -85,8 +83,7 @@ internal sealed class StatusPage(
         {
             notices.Add(
                 $"""
-                <p class="notice">This exporter cannot evaluate the rules: {failure}. The alerts below are old, and it
-                sends none. Restart it, and report this.</p>
+                <p class="notice">{Messages.CannotEvaluate(failure)}</p>
 
                 """
             );
@@ -99,8 +96,7 @@ internal sealed class StatusPage(
         {
             notices.Add(
                 $"""
-                <p class="notice">{HtmlText.Count(skipped, "rule")} of the rules file cannot be evaluated here, and the
-                alerts below lack what only Prometheus sees. The exporter's log names them.</p>
+                <p class="notice">{Messages.RulesSkipped(HtmlText.Counted(skipped, "rule"))}</p>
 
                 """
             );
@@ -115,16 +111,12 @@ internal sealed class StatusPage(
         {
             return null;
         }
-        var who = sends
-            ? "This exporter sends the alerts to Alertmanager"
-            : "This exporter is scraped, and sends no alerts itself";
+        var who = sends ? Messages.SendsAlerts : Messages.SendsNoAlerts;
         return Markup.From(
             $"""
 
-            <p class="alerting">{who}. By the exporter's own evaluation{(
-                registry.Clusters.Skip(1).Any() ? " of all clusters" : ""
-            )}: {view.Firing} firing,
-            {view.Alerts.Length - view.Firing} pending (<a href="api/v1/alerts">list</a>).</p>
+            <p class="alerting">{who} {Messages.OwnEvaluation(view.Firing, view.Alerts.Length - view.Firing)}
+            (<a href="api/v1/alerts">JSON</a>).</p>
             """
         );
     }
@@ -134,16 +126,16 @@ internal sealed class StatusPage(
         var nearest = WordSuggestion.Find(wanted, clusters.Select(poller => poller.Cluster.Name));
         var hint = nearest is null
             ? null
-            : Markup.From($"""<p>Did you mean <a href="?cluster={Uri.EscapeDataString(nearest)}">{nearest}</a>?</p>""");
+            : Markup.From($"""<a href="?cluster={Uri.EscapeDataString(nearest)}">{nearest}</a>""");
         return new(telemetryPath)
         {
-            Title = "No such cluster",
+            Title = Messages.NoSuchCluster,
             Links = LinkList.Render(registry.Links, peers, null),
             Main = Markup.From(
                 $"""
                 <p class="up"><a href="./">{Messages.AllClusters}</a></p>
-                <h1 tabindex="-1">No cluster {Quoted.From(wanted)} is configured</h1>
-                {hint}
+                <h1 tabindex="-1">{Messages.ClusterNotConfigured(Quoted.From(wanted))}</h1>
+                {(hint is null ? null : Markup.From($"<p>{Messages.DidYouMean(hint)}</p>"))}
                 {(peers.IsEmpty ? null : Elsewhere(wanted))}
                 """
             ),
@@ -157,6 +149,6 @@ internal sealed class StatusPage(
         var links = peers.Select(peer =>
             Markup.From($"""<a href="{peer.AbsoluteUri}?cluster={Uri.EscapeDataString(wanted)}">{peer.Authority}</a>""")
         );
-        return Markup.From($"""<p>Another exporter may poll it: {Markup.Join(links, ", ")}.</p>""");
+        return Markup.From($"""<p>{Messages.PolledElsewhere(Markup.Join(links, ", "))}</p>""");
     }
 }

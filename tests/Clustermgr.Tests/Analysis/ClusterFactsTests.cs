@@ -83,5 +83,5 @@ public sealed class ClusterFactsTests
     [InlineData(80, "about 1h20m")]
     [InlineData(2880, "about 2 days")]
     public void ATimeThatIsLeftIsRounded(double minutes, string text) =>
-        Assert.Equal(text, ProgressFacts.FormatApproximate(TimeSpan.FromMinutes(minutes)));
+        Assert.Equal(text, ProgressFacts.FormatApproximate(TimeSpan.FromMinutes(minutes)).ToString());
 }

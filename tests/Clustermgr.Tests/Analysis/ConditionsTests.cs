@@ -15,7 +15,7 @@ public sealed class ConditionsTests
     public void WithoutOneOfThreeTheMajorityIsBare() =>
         AssertHolds(
             Down(2),
-            "no_quorum_margin: 2 of 3 voters work together: a bare majority. c is not responding.",
+            "no_quorum_margin: 2 of 3 voters are in the quorum: no fault tolerance. c is not responding.",
             "member_down: c does not answer: as seen."
         );
 
@@ -31,7 +31,7 @@ public sealed class ConditionsTests
         }
 
         Assert.Equal(
-            "2 of 3 voters work together: a bare majority. Node 4 (d:10110) is not responding.",
+            "2 of 3 voters are in the quorum: no fault tolerance. Node 4 (d:10110) is not responding.",
             Find(replaced).Single(one => one.Kind == ConditionKind.NoQuorumMargin).Text
         );
     }
@@ -297,10 +297,10 @@ public sealed class ConditionsTests
 
         AssertHolds(
             snapshot,
-            "no_quorum_margin: 2 of 3 voters work together: a bare majority. Node 3 (c:10110) is not responding.",
+            "no_quorum_margin: 2 of 3 voters are in the quorum: no fault tolerance. Node 3 (c:10110) is not responding.",
             "voter_mismatch: The leader lists 3 voters, and 2 members are watched. Without all voters the quorum cannot be "
                 + "evaluated.",
-            "peer_not_replicating: Node 3 (c:10110): the leader does not hear it."
+            "peer_not_replicating: Node 3 (c:10110): the leader gets no response from it."
         );
     }
 
@@ -330,7 +330,7 @@ public sealed class ConditionsTests
     public void AMemberThatTheLeaderDoesNotListIsAStranger() =>
         AssertHolds(
             Healthy().Says(0, Leader(1, 5, [1, 2])),
-            "no_quorum_margin: Only two of 3 members vote, and both are needed. Add another one.",
+            "no_quorum_margin: Only two of 3 members vote, and both are needed. Add a voter.",
             "voter_mismatch: c is watched, and is no member of this cluster any more."
         );
 

@@ -13,7 +13,7 @@ internal static class FleetFacts
             .Within("", 2, 6)
             .Panel("No leader")
             .Is("", 2)
-            .Panel("No spare member")
+            .Panel("No fault tolerance")
             .Is("", 3)
             .Panel("With broken disks")
             .Is("", 3)

@@ -101,7 +101,7 @@ public sealed class DiskVerbTests
         var (exit, output, _) = acted.Run("disk show 1");
 
         Assert.Equal(ExitCodes.Findings, exit);
-        Assert.Contains("; its host is silent: start it\n", output, StringComparison.Ordinal);
+        Assert.Contains("; its heartbeat has expired: start its host\n", output, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -108,7 +108,7 @@ public class DiskWriteTests : IDisposable
     }
 
     [Theory]
-    [InlineData("", "broken 1", "http://10.1.0.1:8889 answers: only a disk that is silent or fails")]
+    [InlineData("", "broken 1", "http://10.1.0.1:8889 answers: only a disk that has expired or fails")]
     [InlineData(
         "host 1 off; switch disk_repair Enable",
         "broken 1",
@@ -136,7 +136,7 @@ public class DiskWriteTests : IDisposable
         "drop 1",
         "disk_drop is disabled, so nothing would be moved"
     )]
-    [InlineData("disk 1 readonly; host 1 off", "drop 1", "http://10.1.0.1:8889 is silent: start it")]
+    [InlineData("disk 1 readonly; host 1 off", "drop 1", "http://10.1.0.1:8889 has an expired heartbeat: start it")]
     [InlineData("disk 1 readonly; host 2 off; host 3 off", "drop 1", "z0 has no free chunk for ")]
     [InlineData(
         "host 2 off",

@@ -129,7 +129,7 @@ public sealed class MemberVerbTests : IDisposable
             send it? [y/N] y
             sent: 200
             done: the leader lists node 4 (10.0.0.4:10110) as a voter; now node 1 (10.0.0.1:9998) leads in term 7; 4 voters, quorum 3
-            next: start its process with nodeId 4, empty metadata folders (db_path, raft_wal_dir) and a raft_node_config.members of exactly the present members, itself included; watch its lag with member list; and add it to the exporter's configuration
+            next: start its process with nodeId 4, empty metadata directories (db_path, raft_wal_dir) and a raft_node_config.members of exactly the present members, itself included; watch its lag with member list; and add it to the exporter's configuration
 
             """,
             _acted.Screen
@@ -158,7 +158,7 @@ public sealed class MemberVerbTests : IDisposable
     [InlineData(
         "--peer=5 --host=10.0.0.4:10110 --node-host=10.0.0.4:9998",
         "node 5 (10.0.0.5:10110) is listed already, as a learner, and a learner is never promoted: remove it, empty "
-            + "its metadata folders, and add it under a new id"
+            + "its metadata directories, and add it under a new id"
     )]
     [InlineData(
         "--peer=4 --host=10.0.0.2:10110 --node-host=10.0.0.4:9998",

@@ -98,7 +98,7 @@ public sealed class AdviceTests
         Assert.Equal(RemediationAction.Wait, Assert.Single(incident.Remediation).Action);
         Assert.Matches(
             @"^waits for \d+ active volumes",
-            ProgressFacts.DescribeOutlook(analysis, ProgressFacts.GetDisksInProgress(analysis).Single())
+            ProgressFacts.DescribeOutlook(analysis, ProgressFacts.GetDisksInProgress(analysis).Single()).ToString()
         );
     }
 

@@ -26,10 +26,7 @@ public sealed partial class CatalogTests
                 ConditionKind.AnotherDiskBroken,
             ]
         ),
-        (
-            "It says which clients are affected, which no other page does.",
-            [ConditionKind.ClientsCannotRead, ConditionKind.ProxiesDown]
-        ),
+        ("It says which clients are affected, which no other page does.", []),
         (
             "It needs its own remediation, also during another incident.",
             [

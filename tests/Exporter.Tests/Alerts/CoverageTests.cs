@@ -253,7 +253,7 @@ public sealed partial class CoverageTests
         );
 
         Assert.Contains(
-            """summary="a\"b\\\n{{c}}: No client can write: only 1 of 3 members answers""",
+            """summary="a\"b\\\n{{c}}: No client can write: quorum lost, 2 of 3 members are down""",
             output,
             StringComparison.Ordinal
         );

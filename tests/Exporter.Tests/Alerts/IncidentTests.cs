@@ -27,6 +27,22 @@ public sealed class IncidentTests
                     incident => Assert.InRange(incident.Title.Length, 10, Incident.MaxTitle)
                 );
 
+                foreach (var condition in analysis.Holding.Where(one => one.Text.Length > 0))
+                {
+                    var description = analysis.Describe(condition);
+                    Assert.InRange(description.Length, 1, 400);
+                    Assert.False(
+                        condition.Kind.Role == ConditionRole.ClientImpact
+                            && description.StartsWith("Degraded", StringComparison.Ordinal),
+                        description
+                    );
+                    Assert.Contains(
+                        $"{analysis.FindIncident(condition)?.Never}",
+                        description,
+                        StringComparison.Ordinal
+                    );
+                }
+
                 var now = string.Concat(analysis.Incidents.Select(incident => Describe(incident, analysis)));
                 if (now != before)
                 {
@@ -134,7 +150,7 @@ public sealed class IncidentTests
             .Distinct();
         return $"""
               {incident.Impact}: {incident.Title}
-                do now: {string.Join(' ', incident.Remediation)}
+                do now: {string.Join(' ', incident.Instructions)}
                 never: {incident.Never}
                 fixed when: {incident.FixedWhen}
                 explains: {string.Join(", ", explained)}

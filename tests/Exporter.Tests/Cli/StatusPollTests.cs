@@ -37,7 +37,7 @@ public sealed class StatusPollTests
             TerminalFormat.Pipe
         );
         Assert.StartsWith("prod: healthy\n", output, StringComparison.Ordinal);
-        Assert.Contains("\n  switches  0 off; not read: balance\n", output, StringComparison.Ordinal);
+        Assert.Contains("\n  switches   0 off; not read: balance\n", output, StringComparison.Ordinal);
         Assert.Equal(9, _asked.Took.TotalSeconds, 1); // each of the three members was asked
     }
 
@@ -71,7 +71,7 @@ public sealed class StatusPollTests
             _asked.Judge(_ => members, PollingFixture.Cluster("prod", "abc")),
             TerminalFormat.Pipe
         );
-        Assert.Contains("\n  disks     0 not normal; not read: dropping\n", output, StringComparison.Ordinal);
+        Assert.Contains("\n  disks      0 not normal; not read: dropping\n", output, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -325,7 +325,7 @@ public sealed class StatusScenarioTests
         Assert.Equal(ExitCodes.Findings, exit.GetCode(report));
         var text = StatusText.Format([report], TerminalFormat.Pipe);
         Assert.StartsWith(
-            "prod-z0: not healthy, 1 alert pending\n  later  DiskNotReplaced  ",
+            "prod-z0: not healthy, 1 alert pending\n  pending  DiskNotReplaced  ",
             text,
             StringComparison.Ordinal
         );
@@ -371,7 +371,7 @@ public sealed class StatusScenarioTests
 
         Assert.Equal(ExitCodes.Findings, new ExitRule(Severity.Ticket).GetCode(report));
         Assert.StartsWith(
-            "prod-z0: not healthy, 1 alert pending\n  later  DiskNotReplaced  ",
+            "prod-z0: not healthy, 1 alert pending\n  pending  DiskNotReplaced  ",
             StatusText.Format([report], TerminalFormat.Pipe),
             StringComparison.Ordinal
         );

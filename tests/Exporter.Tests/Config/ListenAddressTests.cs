@@ -23,7 +23,11 @@ public sealed class ListenAddressTests
         "\"x.sock\" is not an absolute path; write one such as unix:/run/clustermgr-exporter.sock"
     )]
     [InlineData("unix:", null, "\"\" is not an absolute path; write one such as unix:/run/clustermgr-exporter.sock")]
-    [InlineData("unix:/nowhere/x.sock", null, "\"/nowhere/x.sock\" is in a folder that is not there; make it first")]
+    [InlineData(
+        "unix:/nowhere/x.sock",
+        null,
+        "\"/nowhere/x.sock\" is in a directory that does not exist; create it first"
+    )]
     public void AUnixSocketIsAWholePath(string text, string? expected, string error)
     {
         Assert.Equal((expected, error), (Parse(text, out var said)?.ToString(), said));

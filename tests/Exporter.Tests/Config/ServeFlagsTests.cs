@@ -119,7 +119,7 @@ public sealed class ServeFlagsTests
         Assert.Equal(
             [
                 "no cluster is named; give --config.file=exporter.yaml for many clusters, "
-                    + "--clustermgr.url=http://127.0.0.1:9998 for the member beside this process, "
+                    + "--clustermgr.url=http://127.0.0.1:9998 for a sidecar, "
                     + "or run clustermgr-exporter demo to look around without a cluster",
             ],
             Read([]).Errors
@@ -216,7 +216,7 @@ public sealed class ServeFlagsTests
     {
         var result = Read(["--storage.path=/none/of these"]);
         Assert.Equal(
-            ["--storage.path \"/none/of these\" is not a folder; make it: mkdir -p '/none/of these'"],
+            ["--storage.path \"/none/of these\" is not a directory; make it: mkdir -p '/none/of these'"],
             result.Errors.Where(error => error.StartsWith("--storage", StringComparison.Ordinal))
         );
     }

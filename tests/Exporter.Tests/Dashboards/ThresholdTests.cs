@@ -40,7 +40,7 @@ public sealed class ThresholdTests
             new("Writable share", 0.05, "WritableSpaceCritical", "ratio < 0.05"),
             new("Writable share", 0.3, "WritableSpaceRunway", "ratio < 0.3"),
             new("Free chunks by IDC", 0.1, "IdcBottleneck", "ratio < 0.1"),
-            new("Disks by IDC/silent", 0.1, "ExpiredSurge", ">= 0.1"),
+            new("Disks by IDC/expired", 0.1, "ExpiredSurge", ">= 0.1"),
             new("Disks by IDC/broken", 1, "DiskBroken", "condition=\"disk_broken\"", "broken > 0"),
             new("Time since the last progress", 3600, "RepairStalled", ") > 3600") { Continuous = true },
             new("Time since the last progress", 3600, "DropStalled", ") > 3600") { Continuous = true },
@@ -56,7 +56,7 @@ public sealed class ThresholdTests
         ["fleet"] =
         [
             new(
-                "Clusters/spare members",
+                "Clusters/fault tolerance",
                 1,
                 "NoQuorumMargin",
                 "condition=\"no_quorum_margin\"",
@@ -89,7 +89,7 @@ public sealed class ThresholdTests
         ("fleet", "No member answers", "red", "== 0"),
         ("fleet", "Clients cannot write", "red", "< 1"),
         ("fleet", "No leader", "red", "== 0"),
-        ("fleet", "No spare member", "red", "<= 0"),
+        ("fleet", "No fault tolerance", "red", "<= 0"),
         ("fleet", "With broken disks", "red", "> 0"),
         ("fleet", "Repair off with broken disks", "red", "== -1"),
         ("fleet", "Nearly full", "red", "< 0.05"),

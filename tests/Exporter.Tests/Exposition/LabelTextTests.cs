@@ -82,9 +82,7 @@ public sealed class LabelTextTests
 
         Assert.Equal(
             string.Join(' ', Enumerable.Repeat(sentence, 3)),
-            ClustermgrExporter.Exposition.Families.ConditionFamilies.Shorten(
-                string.Join(' ', Enumerable.Repeat(sentence, 5))
-            )
+            Incident.Shorten(string.Join(' ', Enumerable.Repeat(sentence, 5)), 1024)
         );
     }
 }

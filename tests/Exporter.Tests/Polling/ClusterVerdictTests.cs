@@ -44,7 +44,7 @@ public sealed class ClusterVerdictTests
             Condition = new(ConditionKind.NoLeader, Subject.Cluster, ConditionState.Yes),
             FiredAt = Start,
         };
-        Assert.Equal((VerdictKind.Findings, "over, 2 pages still firing"), Verdict(Judged(ended, ended)));
+        Assert.Equal((VerdictKind.Findings, "recovered, 2 pages still firing"), Verdict(Judged(ended, ended)));
         var ofRule = ended with { Condition = new(ConditionKind.LeaderFlapping, Subject.Cluster, ConditionState.Yes) };
         Assert.Equal((VerdictKind.Findings, "not healthy, 2 pages"), Verdict(Judged(ended, ofRule)));
         var unread = ended with { Condition = new(ConditionKind.ProxiesDown, Subject.Cluster, ConditionState.Yes) };
@@ -90,7 +90,7 @@ public sealed class ClusterVerdictTests
         var beside = Of(Clustermgr.Tests.Analysis.Cluster.Rules with { Sidecar = true }, "a")
             .Says(0, Follower(1, 5, 2));
         Assert.Equal(
-            (VerdictKind.Healthy, "nothing wrong at the one member that was polled; the others are unknown"),
+            (VerdictKind.Healthy, "nothing wrong at the 1 member polled; the others are unknown"),
             Verdict(PageOf(beside, AlertList.None))
         );
         Assert.Equal(

@@ -1,3 +1,4 @@
+using Clustermgr.Formatting;
 using ClustermgrExporter.Polling.History;
 using ClustermgrExporter.Tests.Admin;
 
@@ -31,7 +32,7 @@ public sealed class HistoryTests
         for (var i = 0; i < 500; i++)
         {
             history.Add(
-                new ClusterChange("disk", $"{i}{new string('…', 5000)}", true, new string('x', 5000)),
+                new ClusterChange("disk", $"{i}{new string('…', 5000)}", true, Message.Verbatim(new string('x', 5000))),
                 StartTime.AddSeconds(i)
             );
         }
@@ -40,7 +41,7 @@ public sealed class HistoryTests
             Enumerable.Range(300, 200).Select(i => (StartTime.AddSeconds(i), $"{i}{new string('…', 118)}")),
             kept.Select(entry => (entry.At, entry.Change.Subject))
         );
-        Assert.All(kept, entry => Assert.Equal(new string('x', 480) + "…", entry.Change.Words));
+        Assert.All(kept, entry => Assert.Equal(new string('x', 480) + "…", $"{entry.Change.Text}"));
         Assert.Equal(kept.Skip(190), history.Events(after: kept[189].Id));
     }
 

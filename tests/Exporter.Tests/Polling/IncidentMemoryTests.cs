@@ -8,7 +8,7 @@ public sealed class IncidentMemoryTests
 {
     [Theory]
     [InlineData("a-follower-hangs", "No client can write: 10.0.0.3:9998 hangs")]
-    [InlineData("scenario-quorum-lost", "Writes at risk: only 1 of 3 members answers")]
+    [InlineData("scenario-quorum-lost", "Writes at risk: quorum lost, 2 of 3 members are down")]
     [InlineData("one-of-five-killed", null)] // it hurt nobody
     public void TheLastIncidentIsCalledByItsCause(string incident, string? title)
     {

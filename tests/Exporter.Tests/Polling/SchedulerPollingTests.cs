@@ -47,12 +47,15 @@ public sealed class SchedulerPollingTests : IDisposable
         Assert.InRange(left.TotalSeconds, disk.Left * 7, disk.Left * 14);
         Assert.Equal(
             $"about {Math.Ceiling(left.TotalMinutes)}m left",
-            ProgressFacts.DescribeOutlook(polled.Analysis, disk)
+            ProgressFacts.DescribeOutlook(polled.Analysis, disk).ToString()
         );
 
         polled.Run(400);
         Assert.Empty(ProgressFacts.GetDisksInProgress(polled.Analysis));
-        Assert.Contains(polled.Log.Lines, line => line.Contains("disk is repaired, was repairing (seen for ", default));
+        Assert.Contains(
+            polled.Log.Lines,
+            line => line.Contains("disk is repaired, was repairing (for at least ", default)
+        );
     }
 
     [Fact]
@@ -67,7 +70,7 @@ public sealed class SchedulerPollingTests : IDisposable
         Assert.True(disk.IsDone);
         Assert.Equal(
             "the disk is empty; the last step waits for disk_repair, which is disabled",
-            ProgressFacts.DescribeOutlook(polled.Analysis, disk)
+            ProgressFacts.DescribeOutlook(polled.Analysis, disk).ToString()
         );
         _cluster.SetSwitch("disk_repair", "true");
         polled.Run(90);
@@ -83,7 +86,7 @@ public sealed class SchedulerPollingTests : IDisposable
         _cluster.SetRepairStalled(true);
         polled.Run(700);
         var disk = Assert.Single(ProgressFacts.GetDisksInProgress(polled.Analysis));
-        Assert.Equal("stalled", ProgressFacts.DescribeOutlook(polled.Analysis, disk));
+        Assert.Equal("stalled", ProgressFacts.DescribeOutlook(polled.Analysis, disk).ToString());
         Assert.Null(ProgressFacts.EstimateRemaining(polled.Analysis, disk));
     }
 
@@ -116,7 +119,7 @@ public sealed class SchedulerPollingTests : IDisposable
         polled.Run(100);
         Assert.Equal(["10.2.0.1:9800", "10.2.1.1:9800"], _asked.Distinct());
         Assert.Equal(8, _asked.Count);
-        Assert.Equal("http://10.2.0.1:9800 leads", polled.Analysis.Snapshot.Scheduler.Describe());
+        Assert.Equal("http://10.2.0.1:9800 leads", polled.Analysis.Snapshot.Scheduler.Describe().ToString());
         _cluster.SetService("SCHEDULER", online: false, "z0");
         _asked.Clear();
         polled.Run(60);
@@ -148,7 +151,10 @@ public sealed class SchedulerPollingTests : IDisposable
         var since = Assert.Single(ProgressFacts.GetDisksInProgress(polled.Analysis)).AdvancedAt;
         polled.Run(700);
         var disk = Assert.Single(ProgressFacts.GetDisksInProgress(polled.Analysis));
-        Assert.Equal((since, "stalled"), (disk.AdvancedAt, ProgressFacts.DescribeOutlook(polled.Analysis, disk)));
+        Assert.Equal(
+            (since, "stalled"),
+            (disk.AdvancedAt, ProgressFacts.DescribeOutlook(polled.Analysis, disk).ToString())
+        );
     }
 
     /// <summary>Registered schedulers are read with a quorum; without one, the known schedulers are still
@@ -179,7 +185,7 @@ public sealed class SchedulerPollingTests : IDisposable
         var scheduler = polled.Analysis.Snapshot.Scheduler;
         Assert.Equal((null, outcome), (scheduler.Reading, scheduler.Outcome));
         Assert.Equal(["repairing"], polled.Analysis.Snapshot.Disks.Disks.Select(disk => disk.State.Name));
-        Assert.StartsWith("does not answer (", scheduler.Describe(), StringComparison.Ordinal);
+        Assert.StartsWith("does not answer (", scheduler.Describe().ToString(), StringComparison.Ordinal);
         Assert.DoesNotContain(_asked, host => host == "10.9.9.9:9800");
         Assert.DoesNotContain("clustermgr_task_enabled", polled.Page, StringComparison.Ordinal);
     }
@@ -244,7 +250,10 @@ public sealed class SchedulerPollingTests : IDisposable
         Assert.Equal([4UL, 7], disks.Select(disk => disk.Disk));
         Assert.True(disks[0].Done > 0);
         Assert.Equal((0, false), (disks[1].Done, disks[1].IsDone));
-        Assert.Equal("waits for disk 4: one disk at a time", ProgressFacts.DescribeOutlook(polled.Analysis, disks[1]));
+        Assert.Equal(
+            "waits for disk 4: one disk at a time",
+            ProgressFacts.DescribeOutlook(polled.Analysis, disks[1]).ToString()
+        );
     }
 
     private PollingFixture Polled(

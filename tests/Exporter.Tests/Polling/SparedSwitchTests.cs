@@ -101,7 +101,7 @@ public sealed class SparedSwitchTests : IDisposable
 
         var told = Regex.Match(polled.Page, "task=\"balance\",disk_id=\"\",text=\"(.*)\"} 1\n").Groups[1].Value;
         Assert.StartsWith("The value of balance is stored, but only the exact value true enables it", told, default);
-        Assert.Matches(@" This was so at \d\d:\d\d UTC; it may be over\.$", told);
+        Assert.Matches(@" Last confirmed at \d\d:\d\d UTC\.$", told);
     }
 
     [Fact]

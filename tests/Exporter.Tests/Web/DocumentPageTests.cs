@@ -96,8 +96,8 @@ public sealed class DocumentPageTests
     /// <summary>A configured name is not an address. If the members are not reached by plain http, the commands would
     /// not work.</summary>
     [Theory]
-    [InlineData("http://a:7777", "http://a:7777/member/remove", "Its leader is a:7777")]
-    [InlineData("https://a:7777", "http://LEADER/member/remove", "LEADER stays")]
+    [InlineData("http://a:7777", "http://a:7777/member/remove", "Its leader was a:7777")]
+    [InlineData("https://a:7777", "http://LEADER/member/remove", "Replace LEADER yourself")]
     public async Task TheLeaderIsNamedByItsAddressAndNotByItsLabel(string url, string command, string said)
     {
         var polled = new PollingFixture
@@ -163,7 +163,7 @@ public sealed class DocumentPageTests
         await using var site = await StatusSite.StartAsync("prod", name);
         var page = await site.TextAsync($"/runbooks?cluster={Uri.EscapeDataString(name)}");
         Assert.Contains("--cluster=NAME", page);
-        Assert.Contains("Its name is not filled in", page);
+        Assert.Contains("Replace NAME yourself", page);
     }
 
     [Fact]

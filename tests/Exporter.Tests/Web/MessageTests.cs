@@ -17,7 +17,30 @@ public sealed class MessageTests
 
         Assert.All(messages, message => Assert.True(table.ContainsKey(message.Key), $"Add {message.Key} to zh.txt."));
         Assert.All(messages, message => Assert.Equal(GetArguments(message.English), GetArguments(table[message.Key])));
-        Assert.Empty(table.Keys.Except(messages.Select(message => message.Key)));
+        Assert.Empty(
+            table
+                .Keys.Where(key => !key.Contains('.', StringComparison.Ordinal))
+                .Except(messages.Select(message => message.Key))
+        );
+    }
+
+    [Fact]
+    public void EachAlertAndEachStateOfAProcessOrSwitchHasAChineseText()
+    {
+        IEnumerable<Message> messages =
+        [
+            .. DirectRules
+                .LoadShipped()
+                .All.Where(rule => rule.IsAlert)
+                .Select(rule => Message.ForAlert(rule.ShortName, "", "")),
+            .. Enum.GetValues<Liveness>().Select(state => Message.ForState(LabelNames.ToLabel(state))),
+            .. Enum.GetValues<SwitchState>().Select(state => Message.ForState(LabelNames.ToLabel(state))),
+        ];
+
+        Assert.All(
+            messages,
+            message => Assert.True(Language.Chinese.Table.ContainsKey(message.Key), $"Add {message.Key} to zh.txt.")
+        );
     }
 
     [Fact]

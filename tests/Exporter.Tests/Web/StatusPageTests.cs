@@ -48,6 +48,34 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
+    public void TicketsThatAreNotDueForHoursShareOneLine()
+    {
+        var asked = new StatusCliFixture();
+        using var cluster = asked.Simulated();
+        cluster.SetSwitch("blob_delete", "false");
+        cluster.SetSwitch("shard_repair", "false");
+        var polled = new PollingFixture(
+            transport: _ => new SimulatorHandler([cluster], asked.Clock),
+            clock: asked.Clock
+        )
+        {
+            Config = new() { Clusters = [StatusCliFixture.Config(cluster)] },
+        }.Start();
+        polled.Run(20);
+        var page = polled.Analysis.Evaluated();
+        const string Line = "2 tickets pending, due in 24 h or more: TaskSwitchOff (blob_delete, shard_repair)";
+
+        var report = ClustermgrExporter.Web.Reports.StatusDocument.Create(page, "", null, [], null, showsSince: false);
+
+        Assert.Equal(Line, Assert.Single(report.FindTable("findings")!.Rows).Cells[^1].Text);
+        Assert.Contains(
+            $"<summary>{Line}</summary>",
+            $"{ClustermgrExporter.Web.Html.IncidentView.Render(page, null)}",
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
     public async Task LabelsOfAClusterAreShownAndFound()
     {
         var labelled = PollingFixture.Cluster("prod", "abc") with
@@ -75,8 +103,8 @@ public sealed partial class StatusPageTests
         };
         await using var sends = await StatusSite.StartAsync(polled, alerting: Exposition.Samples.Alerting);
         Assert.Contains(
-            "<p class=\"alerting\">This exporter sends the alerts to Alertmanager. By the exporter's own evaluation: "
-                + "1 firing,\n2 pending (",
+            "<p class=\"alerting\">This exporter sends the alerts to Alertmanager. By its own evaluation of all clusters: "
+                + "1 firing, 2 pending (",
             await sends.TextAsync("/"),
             StringComparison.Ordinal
         );
@@ -116,11 +144,7 @@ public sealed partial class StatusPageTests
         });
         site.Polled.Run(60);
         var page = await site.TextAsync("/");
-        Assert.Contains(
-            "<title>degraded: disk 5 of 10.1.0.2:8889 is broken &#xB7; prod-z0",
-            page,
-            StringComparison.Ordinal
-        );
+        Assert.Contains("<title>degraded: disk 5 of 10.1.0.2:8889 is broken · prod-z0", page, StringComparison.Ordinal);
         Assert.Contains("<h1 tabindex=\"-1\">prod-z0</h1>", page, StringComparison.Ordinal);
         Assert.DoesNotContain("All clusters", page, StringComparison.Ordinal); // there is no other
         Assert.Contains("<b>DiskBroken</b>\n<span class=\"sentence\">Broken disks: ", page, StringComparison.Ordinal);
@@ -434,7 +458,7 @@ public sealed partial class StatusPageTests
         var polled = Healthy("one", "two", "three");
         await using var site = await StatusSite.StartAsync(polled);
         var page = await site.TextAsync("/?findings=1");
-        Assert.Contains("<p class=\"none\">All 3 clusters are healthy.</p>", page);
+        Assert.Contains("<p class=\"none\">3 clusters, all healthy</p>", page);
         Assert.Contains("<title>3 clusters, all healthy · ", page);
         Assert.Contains("href=\"assets/icon-good.svg\"", page);
         Assert.Contains("<p class=\"none\">No cluster matches.</p>", await site.TextAsync("/?findings=1&q=nosuch"));

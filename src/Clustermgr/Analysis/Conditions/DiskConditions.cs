@@ -206,7 +206,7 @@ internal static class DiskConditions
             isKnown,
             (scarce.IsEmpty || ClusterFacts.GetSpareHosts(analysis).Any() ? [] : scarce).Select(idc => new Finding(
                 new(Idc: idc.Idc),
-                $"{idc.Idc} has no disk to spare: {Pluralizer.Count(idc.Available!.Value, "disk", "is")} "
+                $"{idc.Idc} has no spare disk: {Pluralizer.Count(idc.Available!.Value, "disk", "is")} "
                     + $"writable, and {mode!.Name} needs {mode.HostsPerIdc}."
             ))
         );

@@ -63,7 +63,7 @@ internal static class MemberConditions
                 member =>
                     $"knows {member.Reading!.Volumes!.Total} volumes, and the leader "
                     + $"{analysis.Leader!.Reading!.Volumes!.Total}, although it has applied the same log. It must not "
-                    + "become leader: remove it, and add it again under a new id, with empty metadata folders"
+                    + "become leader: remove it, and add it again under a new id, with empty metadata directories"
             ),
             .. FindMembers(
                 snapshot,
@@ -79,7 +79,7 @@ internal static class MemberConditions
                 peer => peer.IsVoter && (peer.Active is false || peer.Row.State == PeerState.Probe),
                 peer =>
                     DescribeWrongId(analysis, peer)
-                    ?? (peer.Active is false ? "the leader does not hear it" : "the leader only probes it")
+                    ?? (peer.Active is false ? "the leader gets no response from it" : "the leader only probes it")
             ),
             .. FindPeers(
                 analysis,
@@ -168,7 +168,7 @@ internal static class MemberConditions
                     .Select(member => new Finding(
                         new(Member: member.First.Name),
                         $"{member.First.Name} accepts connections and answers none. Heartbeats that were sent to it wait, and "
-                            + "live hosts fall silent one after the other."
+                            + "running hosts expire one after the other."
                     ))
             )
             .Concat(

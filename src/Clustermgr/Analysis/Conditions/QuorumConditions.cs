@@ -134,9 +134,9 @@ internal static class QuorumConditions
                 isKnown ? isBare && (following < voters || isReduced) : null,
                 () =>
                     isReduced
-                        ? $"Only two of {snapshot.Members.Length} members vote, and both are needed. Add another one."
+                        ? $"Only two of {snapshot.Members.Length} members vote, and both are needed. Add a voter."
                         : (
-                            $"{following} of {voters} voters work together: a bare majority. "
+                            $"{following} of {voters} voters are in the quorum: no fault tolerance. "
                             + DescribeMissing(analysis, analysis.Peers)
                         ).TrimEnd()
             ),

@@ -68,7 +68,7 @@ internal static class StorageConditions
                 () =>
                     (
                         DescribeFailing(writes!, "Writes")
-                        + (writes!.Conclusion is not null ? $"The members say: {writes.Conclusion}. " : "")
+                        + (writes!.Conclusion is not null ? $"Cause: {writes.Conclusion}. " : "")
                         + HostConditions.Describe(snapshot.Hosts.GetOut(ServiceRecord.Blobnode))
                     ).TrimEnd()
             ),
@@ -123,7 +123,7 @@ internal static class StorageConditions
                 ConditionText
                     .Each(
                         refused.Select(canary => canary.Access),
-                        "refuses a path to the canary: allow /alloc, /putat and /access/status on the way there, beside /put, /get "
+                        "refuses a path to the canary: allow /alloc, /putat and /access/status on the way there, in addition to /put, /get "
                             + "and /delete"
                     )
                     .TrimEnd()
@@ -175,7 +175,7 @@ internal static class StorageConditions
                         ? $"No volume of {JoinNames(snapshot.CodeModes)} can be "
                             + "allocated, whatever clustermgr counts. "
                         : $"None of {volumes!.Total} volumes can be allocated. "
-                ) + "Writes fail with error 917 once the volumes that the proxies hold are full or have silent disks."
+                ) + "Writes fail with error 917 once the volumes that the proxies hold are full or have expired disks."
         );
     }
 

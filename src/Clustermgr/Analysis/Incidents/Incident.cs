@@ -14,7 +14,7 @@ public enum Impact
     /// <summary>Clients feel it within minutes.</summary>
     ClientsSoon,
 
-    /// <summary>Nobody yet; the next failure hurts.</summary>
+    /// <summary>No client impact until the next failure.</summary>
     LessRedundancy,
 
     None,
@@ -42,11 +42,17 @@ public sealed record Incident(
 {
     public const int MaxTitle = 80;
 
+    /// <summary>In bytes: what a phone shows, and below any usual label_value_length_limit.</summary>
+    public const int MaxDescription = 400;
+
     /// <summary>The headline in English.</summary>
     public string Title { get; } = $"{Headline}";
 
-    /// <summary>The cause alone: "cm-1 hangs"; "" if the title is a condition's own text.</summary>
-    public string What { get; init; } = "";
+    /// <summary>The cause alone: "cm-1 hangs"; null if the title is a condition's own text.</summary>
+    public Message? Fault { get; init; }
+
+    /// <summary>The same in English; "" for none.</summary>
+    public string What => $"{Fault}";
 
     /// <inheritdoc cref="Incidents.Cause.IsRecovery"/>
     public bool IsRecovery { get; init; }
@@ -63,16 +69,61 @@ public sealed record Incident(
     /// <summary>The title after a colon: a word begins in lower case, and EC6P6 stays.</summary>
     public string InSentence => char.IsUpper(Title[1]) ? Title : char.ToLowerInvariant(Title[0]) + Title[1..];
 
-    /// <summary>Title, risk and advice: the first words of every alert about it.</summary>
-    public string Lead =>
-        string.Join(
-            ' ',
-            new object?[] { $"{Title}.", Risk }
-                .OfType<object>()
-                .Concat(Remediation.Where(step => !step.CanWait))
-        );
+    /// <summary>The remediation for people, who read "stop it, start it" as a restart.</summary>
+    public IEnumerable<RemediationStep> Instructions =>
+        Remediation
+            is [
+                { Action: RemediationAction.StopMember } stop,
+                { Action: RemediationAction.StartMember } start,
+                .. var rest,
+            ]
+        && stop.Targets.All(start.Targets.Contains)
+            ?
+            [
+                start with
+                {
+                    Targets = stop.Targets,
+                    IsRestart = true,
+                },
+                .. start.Targets.RemoveRange(stop.Targets) is [_, ..] others
+                    ? [start with { Targets = others }]
+                    : ImmutableArray<RemediationStep>.Empty,
+                .. rest,
+            ]
+            : Remediation;
 
-    /// <summary>A sentence of an alert without the words that all of them begin with.</summary>
-    public string Shorten(string sentence) =>
-        sentence.StartsWith(Lead, StringComparison.Ordinal) ? sentence[Lead.Length..].TrimStart() : sentence;
+    /// <summary>The description of an alert about it: title, risk, what to do and what not, then the details that fit
+    /// and are new.</summary>
+    public string Describe(string details)
+    {
+        var never = Never is null ? "" : $" Never {Never}.";
+        var lead = new object?[] { $"{Title}.", Risk }
+            .OfType<object>()
+            .Concat(Instructions.Where(step => !step.CanWait));
+        var news = details
+            .Split(". ", StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
+            .Select(sentence => sentence.TrimEnd('.'))
+            .Where(sentence =>
+                !sentence.Contains(What, StringComparison.Ordinal)
+                && !What.Contains(sentence.Replace("http://", "", StringComparison.Ordinal), StringComparison.Ordinal)
+            );
+        return Shorten(
+            Shorten(string.Join(' ', lead), MaxDescription - never.Length)
+                + never
+                + string.Concat(news.Select(sentence => $" {sentence}."))
+        );
+    }
+
+    /// <summary>Drops the last sentences; of a single one, the last words.</summary>
+    public static string Shorten(string text, int maxBytes = MaxDescription)
+    {
+        while (Encoding.UTF8.GetByteCount(text) > maxBytes)
+        {
+            text =
+                text.LastIndexOf(". ", StringComparison.Ordinal) is > 0 and var sentence ? text[..(sentence + 1)]
+                : text.LastIndexOf(' ') is > 0 and var word ? $"{text[..word]}…"
+                : $"{text[..(maxBytes / 4)]}…";
+        }
+        return text;
+    }
 }

@@ -91,7 +91,7 @@ internal static partial class IncidentFinder
             GetBegin(analysis, explained)
         )
         {
-            What = $"{fault.What}",
+            Fault = fault.What,
             IsRecovery = cause.IsRecovery,
             Risk = cause.StatesRisk ? analysis.RiskText : null,
             Explains = one => cause.IsExplained(fault, one),
@@ -103,11 +103,15 @@ internal static partial class IncidentFinder
     {
         var kind = same[0].Kind;
         var others = same.Count == 1 ? "" : $", and {same.Count - 1} more";
+        ImmutableArray<string> subjects =
+        [
+            .. same.Select(one => one.Subject.Member + one.Subject.Idc).Where(subject => subject.Length > 0),
+        ];
         return new(
             kind.Name,
-            [.. same.Select(one => one.Subject.Member + one.Subject.Idc).Where(subject => subject.Length > 0)],
+            subjects,
             kind == ConditionKind.VolumeAtRisk ? Impact.DataAtRisk : Impact.LessRedundancy,
-            Message.Verbatim(Cut(GetFirst(same[0].Text), end: others)),
+            Message.ForAlert(kind.Name, Cut(GetFirst(same[0].Text), end: others), string.Join(", ", subjects)),
             [],
             null,
             null,
@@ -135,7 +139,7 @@ internal static partial class IncidentFinder
             analysis.GetBegin(ConditionKind.ClientsCannotWrite)
         )
         {
-            What = $"{why}",
+            Fault = why,
             Explains = one => one.Kind.Role == ConditionRole.ClientImpact,
         };
     }

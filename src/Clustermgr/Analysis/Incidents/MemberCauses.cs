@@ -84,12 +84,9 @@ internal static class MemberCauses
         && !(IsAlone(analysis) && analysis.WritesByMember[0]?.Obstacle == WriteObstacle.CutOff);
 
     private static Message DescribeAnswering(int up, int all) =>
-        up switch
-        {
-            0 => Messages.NoMemberAnswers,
-            1 => Messages.OneMemberAnswers(all),
-            _ => Messages.FewMembersAnswer(up, all),
-        };
+        up == 0 ? Messages.NoMemberAnswers
+        : all - up == 1 ? Messages.QuorumLostOne(all)
+        : Messages.QuorumLost(all - up, all);
 
     /// <summary>While one of its polls times out, a slow member looks down, and a slow leader looks lost.</summary>
     public static IEnumerable<Fault> FindSlow(ClusterAnalysis analysis) =>

@@ -95,6 +95,9 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
     /// <summary>Whether it is needed only if the step before it fails.</summary>
     public bool IsFallback { get; init; }
 
+    /// <inheritdoc cref="Incident.Instructions"/>
+    internal bool IsRestart { get; init; }
+
     /// <summary>Whether it is for later, or only if the steps before it fail: the first words of an alert leave it
     /// out.</summary>
     public bool CanWait =>
@@ -115,11 +118,12 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
 
     // Without a default arm, an action that has no sentence fails the build.
 #pragma warning disable CS8524
-    /// <summary>"Stop the process of cm-1."</summary>
+    /// <summary>"Stop clustermgr on cm-1."</summary>
     public Message Sentence =>
         Action switch
         {
             RemediationAction.StopMember => Messages.StopMember(Names),
+            RemediationAction.StartMember when IsRestart => Messages.RestartMember(Names),
             RemediationAction.StartMember when Targets.IsEmpty => Messages.StartOtherMembers,
             RemediationAction.StartMember => Messages.StartMember(Names),
             RemediationAction.PowerMember => Messages.PowerMember(Names),

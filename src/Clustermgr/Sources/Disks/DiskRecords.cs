@@ -61,15 +61,25 @@ public sealed record DiskRecords
         || (readAt < record.SettledAt && now >= record.SettledAt);
 
     /// <summary>The state of a disk in a few words: "repaired, 3 units left".</summary>
-    public string Describe(DiskRecord record) =>
-        // The progress of the others has a table of its own.
-        record.IsUnderWay
-            ? record.State.Name
-        : Replaced.GetValueOrDefault(record.Disk.Id) ? $"{record.State.Name}, replaced"
-        : Progress.GetValueOrDefault(record.Disk.Id) is { } progress
-            ? $"{record.State.Name}, {(progress.IsDone ? "empty" : $"{Pluralizer.Count(progress.Left, "unit")} left")}"
-        : record.IsRepaired ? $"{record.State.Name}, not replaced"
-        : record.State.Name;
+    public Message Describe(DiskRecord record)
+    {
+        var state = Message.ForState(record.State.Name);
+        // The progress of those under way has a separate table.
+        var more =
+            record.IsUnderWay ? null
+            : Replaced.GetValueOrDefault(record.Disk.Id) ? Message.ForState("replaced")
+            : Progress.GetValueOrDefault(record.Disk.Id) is { } progress
+                ? (
+                    progress.IsDone
+                        ? Message.ForState("empty")
+                        : Messages.Left(
+                            Message.ForCount(progress.Left, "unit", Pluralizer.Count(progress.Left, "unit"))
+                        )
+                )
+            : record.IsRepaired ? Message.ForState("not replaced")
+            : null;
+        return more is null ? state : Messages.List(state, more);
+    }
 
     /// <summary>
     /// Applies the lists of one round. Broken and repairing disks are applied together or not at all, so that a disk

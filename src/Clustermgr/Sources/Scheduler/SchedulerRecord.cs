@@ -35,14 +35,15 @@ public sealed record SchedulerRecord
     public DateTimeOffset? ReadAt { get; init; }
 
     /// <summary>Which scheduler leads, in a few words.</summary>
-    public string Describe() =>
+    public Message Describe() =>
         LeaderAnswers switch
         {
-            true => IsForwarded ? $"{Host} forwards to the leading scheduler" : $"{Host} leads",
-            false => "the leading scheduler does not answer: nothing is repaired, because no other takes over",
-            null when Outcome is { } outcome =>
-                $"does not answer ({(Detail.Length > 0 ? Detail : LabelNames.ToLabel(outcome))})",
-            null => Detail.Length > 0 ? Detail : "not polled yet",
+            true => IsForwarded ? Messages.SchedulerForwards(Host) : Messages.SchedulerLeads(Host),
+            false => Messages.SchedulerLeaderDown,
+            null when Outcome is { } outcome => Messages.SchedulerDoesNotAnswer(
+                Detail.Length > 0 ? Detail : LabelNames.ToLabel(outcome)
+            ),
+            null => Detail.Length > 0 ? Message.Verbatim(Detail) : Messages.NotPolledYet,
         };
 
     /// <summary>Returns the record after a failed round; earlier values stay until they are stale.</summary>

@@ -45,7 +45,7 @@ internal static class MemberVerb
         return AdminCommand.CreateWrite(
             "add",
             $"""
-            Add a member to the cluster. Start its process afterwards, with all its metadata folders empty.
+            Add a member to the cluster. Start its process afterwards, with all its metadata directories empty.
             Both addresses are asked for /stat first, also with --dry-run, to see whether they are swapped.
 
             {ExitCodes.ChangeHelp}
@@ -116,7 +116,7 @@ internal static class MemberVerb
                     )
                     : new Observation(false, $"the leader does not list node {member.Id}"),
             NextStep =
-                $"next: start its process with nodeId {member.Id}, empty metadata folders (db_path, raft_wal_dir) and a "
+                $"next: start its process with nodeId {member.Id}, empty metadata directories (db_path, raft_wal_dir) and a "
                 + "raft_node_config.members of exactly the present members, itself included; watch its lag with member "
                 + "list; and add it to the exporter's configuration",
             FollowUpVerb = "member list",

@@ -28,8 +28,8 @@ internal static class AlertingVerb
                 """
                 Send one test alert to each Alertmanager of the configuration, and print the answers.
 
-                Its labels are alertname="ClustermgrTest", cluster="test", the severity, and your external_labels. It ends
-                by itself after 15 minutes: Alertmanager notifies your receiver once the group_wait of its route is over.
+                Its labels are alertname="ClustermgrTest", cluster="test", the severity, and your external_labels. It
+                resolves after 15 minutes: Alertmanager notifies your receiver once the group_wait of its route is over.
 
                 Exit code: 0 every Alertmanager took it, 1 not all did, or the file is invalid, 2 a flag is invalid.
                 """,

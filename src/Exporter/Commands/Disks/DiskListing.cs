@@ -107,7 +107,7 @@ internal sealed class DiskListing(string cluster, DiskInventory inventory, DiskL
         var hosts = disks.DistinctBy(one => one.Disk.Host).Count();
         return silent == 0 ? words
             : hosts == 1 ? $"silent; {words}"
-            : $"{silent} of {hosts} hosts silent; {words}";
+            : $"{silent} of {hosts} hosts expired; {words}";
     }
 
     /// <summary>The fullest and the emptiest disk of each IDC, and the hosts that are short of chunks.</summary>

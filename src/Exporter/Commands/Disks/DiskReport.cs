@@ -74,7 +74,7 @@ internal sealed record DiskReport(
             units,
             progress is null || listed.State is DiskState.Repaired or DiskState.Dropped
                 ? ""
-                : ProgressFacts.DescribeOutlook(analysis, progress),
+                : $"{ProgressFacts.DescribeOutlook(analysis, progress)}",
             mayBePulled,
             reason
         );
@@ -89,7 +89,7 @@ internal sealed record DiskReport(
                 return (null, scan.Notes.FirstOrDefault("its volumes cannot be scanned now"));
             }
             var next =
-                listed.IsExpired ? "; its host is silent: start it"
+                listed.IsExpired ? "; its heartbeat has expired: start its host"
                 : impact.IsHarmful ? ""
                 : "; drop it first";
             return (false, impact.Describe() + next);
@@ -106,7 +106,7 @@ internal sealed record DiskReport(
                 ["state", Disk.State],
                 .. Outlook.Length > 0 ? new[] { ImmutableArray.Create("outlook", Outlook) } : [],
                 ["units on it", ReportCell.Count(Units).Text],
-                ["host", Disk.Silent ? $"{Disk.Host}, silent" : Disk.Host],
+                ["host", Disk.Silent ? $"{Disk.Host}, heartbeat expired" : Disk.Host],
                 ["path", Disk.Path],
                 ["place", $"{Disk.Idc}{(Disk.Rack.Length > 0 ? $", rack {Disk.Rack}" : "")}"],
                 [

@@ -58,7 +58,7 @@ internal static partial class DashboardsVerb
                 string[] names = chosen is null ? Names : [chosen];
                 if (target is null && options.Kubernetes is null && names.Length > 1)
                 {
-                    values.Errors.Add($"name one of {string.Join(", ", names)}, or a folder for all: --output=DIR");
+                    values.Errors.Add($"name one of {string.Join(", ", names)}, or a directory for all: --output=DIR");
                 }
                 return _ => Task.FromResult(Print(names, options, target, session));
             }
@@ -81,7 +81,7 @@ internal static partial class DashboardsVerb
         {
             if (Path.GetDirectoryName(Path.GetFullPath(folder)) is { } parent && !Directory.Exists(parent))
             {
-                session.WriteError($"--output {folder}: there is no folder {parent}");
+                session.WriteError($"--output {folder}: there is no directory {parent}");
                 return ExitCodes.Failed;
             }
             Directory.CreateDirectory(folder);
@@ -92,7 +92,7 @@ internal static partial class DashboardsVerb
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            var advice = e is UnauthorizedAccessException ? "; name a folder that this user may write to" : "";
+            var advice = e is UnauthorizedAccessException ? "; name a directory that this user may write to" : "";
             session.WriteError($"--output {folder}: {e.Message.TrimEnd('.')}{advice}");
             return ExitCodes.Failed;
         }

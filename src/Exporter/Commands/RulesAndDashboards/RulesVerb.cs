@@ -116,7 +116,7 @@ internal static class RulesVerb
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
         {
             session.WriteError(
-                $"--output {file}: {(e is DirectoryNotFoundException ? "there is no such folder" : e.Message.TrimEnd('.'))}"
+                $"--output {file}: {(e is DirectoryNotFoundException ? "there is no such directory" : e.Message.TrimEnd('.'))}"
             );
             return ExitCodes.Failed;
         }

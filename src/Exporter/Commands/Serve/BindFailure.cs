@@ -21,7 +21,7 @@ internal static class BindFailure
         if (listen.SocketPath is { } path && failure is IOException or SocketException or UnauthorizedAccessException)
         {
             return $"cannot listen at {listen}: {(failure.InnerException ?? failure).Message}; choose a path in a "
-                + $"folder that this user may write, where no file is, and see what is there: ls -l {path}";
+                + $"directory that this user may write, where no file is, and see what is there: ls -l {path}";
         }
         // The server wraps AddressInUseException and passes the other socket errors through.
         var code = failure switch

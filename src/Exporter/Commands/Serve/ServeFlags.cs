@@ -24,7 +24,7 @@ internal sealed class ServeFlags
 
     private readonly Option<string> _storage = Flag.Text(
         "--storage.path=DIR",
-        "Folder that keeps pending and firing alerts, and the members that a sidecar has found, over a restart "
+        "Directory that keeps alerts, incidents and the peers of a sidecar across restarts "
             + "(default: none). Example: --storage.path=/var/lib/clustermgr-exporter"
     );
 
@@ -95,7 +95,7 @@ internal sealed class ServeFlags
 
     private const string NoSource =
         "no cluster is named; give --config.file=exporter.yaml for many clusters, "
-        + "--clustermgr.url=http://127.0.0.1:9998 for the member beside this process, "
+        + "--clustermgr.url=http://127.0.0.1:9998 for a sidecar, "
         + "or run clustermgr-exporter demo to look around without a cluster";
 
     private LogEventLevel LogLevel(FlagValues values) =>

@@ -34,7 +34,7 @@ internal static partial class StorageFolder
     private static string Explain(string folder, Exception e)
     {
         var (name, user) = (ShellText.Quote(folder), FindOwner("/proc/self"));
-        return !Directory.Exists(folder) ? $"is not a folder; make it: mkdir -p {name}"
+        return !Directory.Exists(folder) ? $"is not a directory; make it: mkdir -p {name}"
             : e is UnauthorizedAccessException && user is not null && FindOwner(folder) is { } owner && owner != user
                 ? $"belongs to user {owner}, and this program runs as user {user}; as root: chown {user} {name}"
             : $"cannot be written to: {TextSanitizer.Clean(e.Message)}";

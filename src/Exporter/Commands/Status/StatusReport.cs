@@ -89,7 +89,7 @@ internal sealed record StatusReport(ClusterPage Page, ImmutableArray<string> Not
                 : GetWorst(onlyNow: false) is not null
                     ? new(VerdictKind.Findings, "nothing wrong now, but the exporter has alerts")
                 : Alerts is { IsRefused: true } ? new(VerdictKind.Unknown, $"cannot tell, {Gap}")
-                : Gap is { } gap ? polled with { Text = $"nothing wrong in a one-off check; {gap}" }
+                : Gap is { } gap ? polled with { Words = Message.Verbatim($"nothing wrong in a one-off check; {gap}") }
                 : polled;
             return Impact is null || now.Kind == VerdictKind.Unknown
                 ? now

@@ -25,7 +25,7 @@ internal static class ConditionFamilies
                 "clustermgr_condition_info",
                 "cluster condition member peer host idc task disk_id text",
                 "What is wrong, in words.",
-                "Absent while nothing is. If it is not known any more, the last words, with their time.",
+                "Absent while nothing is. If it is not known any more, the last text, with its time.",
                 MetricType.Gauge
             ),
             (lines, seen) =>
@@ -33,12 +33,13 @@ internal static class ConditionFamilies
                 var analysis = seen.Whole ?? seen;
                 foreach (var one in analysis.Holding.Where(one => one.Text.Length > 0))
                 {
-                    lines.Add(true, [.. GetLabels(one), Shorten(analysis.Describe(one))]);
+                    lines.Add(true, [.. GetLabels(one), analysis.Describe(one)]);
                 }
                 foreach (var (one, _, at) in analysis.NoLongerKnown.Where(past => past.Condition.Text.Length > 0))
                 {
                     var time = analysis.Snapshot.ToWallClock(at).ToString("HH:mm", CultureInfo.InvariantCulture);
-                    var text = $"{one.Text.TrimEnd()} This was so at {time} UTC; it may be over.";
+                    var note = $" Last confirmed at {time} UTC.";
+                    var text = Incident.Shorten(one.Text.TrimEnd(), Incident.MaxDescription - note.Length) + note;
                     lines.Add(true, [.. GetLabels(one), text]);
                 }
             }
@@ -69,9 +70,9 @@ internal static class ConditionFamilies
         Each(
             "clustermgr_incident",
             "cause harm title",
-            "What is broken, and how much it harms, from 1 to 6.",
-            "6: data is at risk, 5: no client can write or read, 4: some cannot, 3: clients soon, 2: degraded, 1: no "
-                + "harm. One for each cause; absent while nothing is wrong.",
+            "What is broken, and its impact (the label harm), from 1 to 6.",
+            "6: data is at risk, 5: no client can write or read, 4: some cannot, 3: clients are at risk, 2: degraded, 1: no "
+                + "client impact. One for each cause; absent while nothing is wrong.",
             analysis => analysis.Snapshot.PolledOnce ? (analysis.Whole ?? analysis).Incidents : [],
             (lines, one) =>
                 lines.Add(
@@ -85,8 +86,8 @@ internal static class ConditionFamilies
             "clustermgr_named_leader_info",
             "member leader_node raft_term raft_role",
             "The leader that the member names, by node id.",
-            "raft_role is leader if the member leads itself, else follower. Exporters beside members tell each other in this way "
-                + "whether their members agree. Absent where all members are polled.",
+            "raft_role is leader if the member leads itself, else follower. The rules tell from it, across sidecars, "
+                + "whether the members agree. Absent where all members are polled.",
             analysis =>
                 analysis.Snapshot.Members.Where(member =>
                     analysis.Snapshot.Settings.Sidecar && member is { Up: true, Reading.Raft.Leader: not 0 }
@@ -104,19 +105,5 @@ internal static class ConditionFamilies
     {
         var (member, peer, host, idc, task, disk) = condition.Subject;
         return [condition.Kind.Name, member, peer, host, idc, task, disk];
-    }
-
-    /// <summary>Drops the last sentences: a label above Prometheus' label_value_length_limit fails the whole
-    /// scrape.</summary>
-    internal static string Shorten(string text)
-    {
-        const int MaxBytes = 1024;
-        while (Encoding.UTF8.GetByteCount(text) > MaxBytes)
-        {
-            text = text[
-                ..(text.LastIndexOf(". ", StringComparison.Ordinal) is > 0 and var end ? end + 1 : MaxBytes / 4)
-            ];
-        }
-        return text;
     }
 }

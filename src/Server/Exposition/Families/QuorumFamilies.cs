@@ -34,7 +34,7 @@ internal static class QuorumFamilies
         PerCluster("clustermgr_cluster_quorum", "Majority of the voters.", Absent, analysis => analysis.Quorum),
         PerCluster(
             "clustermgr_cluster_quorum_margin",
-            "Fault tolerance: voters that answer and are not cut off, minus the majority.",
+            "Fault tolerance: voters that answer and are not partitioned, minus the majority.",
             $"Negative: no quorum. {AbsentToo}",
             analysis => analysis.QuorumMargin
         ),
@@ -92,7 +92,7 @@ internal static class QuorumFamilies
             "kind is no_quorum (no leader is elected), cut_off (the member is partitioned from the other "
                 + "members), removed (the "
                 + "leader does not list it), hosts (an IDC has fewer live hosts than a stripe needs), space (the disks "
-                + "are full), read_only_disks (all are), volumes (none can be allocated, and disks are silent), "
+                + "are full), read_only_disks (all are), volumes (none can be allocated, and disks have expired), "
                 + "no_volume (there is none, or all are locked), or read_only. idc says where hosts or disks are "
                 + "missing, a line for each. Absent while clients can write.",
             analysis => analysis.Snapshot.Members.Zip(analysis.WritesByMember),
@@ -120,7 +120,7 @@ internal static class QuorumFamilies
     ];
 
     private const string Absent =
-        "Absent until a leader has listed the voters. An exporter beside one member has it only while that member leads.";
+        "Absent until a leader has listed the voters. A sidecar has it only while that member leads.";
 
     private const string AbsentToo = Absent + " Also absent while no member answers.";
 }

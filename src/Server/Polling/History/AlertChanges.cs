@@ -13,7 +13,10 @@ internal static class AlertChanges
         var isNow = GetLogged(after);
         foreach (var (key, alert) in isNow.Where(one => !was.ContainsKey(one.Key)))
         {
-            yield return new("finding", alert.Name, true, alert.Sentence) { Part = key.Key };
+            yield return new("finding", alert.Name, true, Message.ForAlert(alert.Name, alert.Sentence, alert.Subject))
+            {
+                Part = key.Key,
+            };
         }
         foreach (var (key, alert) in was.Where(one => !isNow.ContainsKey(one.Key)))
         {
@@ -21,7 +24,7 @@ internal static class AlertChanges
                 "finding",
                 alert.Name,
                 false,
-                $"{alert.Name} resolved{(alert.Subject.Length > 0 ? $": {alert.Subject}" : "")}"
+                Messages.AlertResolved(alert.Name, alert.Subject.Length > 0 ? $": {alert.Subject}" : "")
             )
             {
                 Part = key.Key,

@@ -32,7 +32,9 @@ internal sealed class ClusterHistory(string cluster, EventSequence sequence)
         var kept = change with
         {
             Subject = Truncate(change.Subject, MaxSubjectLength),
-            Words = Truncate(change.Words, MaxSentenceLength),
+            Text = $"{change.Text}" is { Length: > MaxSentenceLength } text
+                ? Message.Verbatim(Truncate(text, MaxSentenceLength))
+                : change.Text,
         };
         lock (sequence.Gate)
         {

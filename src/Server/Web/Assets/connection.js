@@ -1,6 +1,6 @@
 // Shows the age of the page. When the page is no longer kept up to date, it turns grey, and the tab says so too.
 
-import { clock, span } from './times.js';
+import { clock, pick, span } from './times.js';
 
 /** Without new data for this many poll intervals, and at least this time, the exporter itself has a problem. */
 const [LATE_INTERVALS, LATE_MS] = [4, 60_000];
@@ -37,26 +37,26 @@ export class Connection {
     const before = this.#failure !== null;
     this.#failure = result.failure ?? null;
     this.#show();
-    if (before !== (this.#failure !== null)) this.#announce([before ? 'The exporter answers again.' : this.#failure]);
+    if (before !== (this.#failure !== null)) this.#announce([before ? pick('The exporter answers again.', 'exporter 已恢复应答。') : this.#failure]);
   }
 
   #show() {
     const now = this.#feed?.now ?? null;
     const [known, age] = [now !== null && !Number.isNaN(this.#at), now - this.#at];
-    this.#freshness.textContent = known ? `As of ${clock(this.#at, now)} UTC` : '';
-    const reason = this.#failure ?? (known && this.#late ? 'The exporter answers, but has not polled lately.' : null);
+    this.#freshness.textContent = known ? pick(`As of ${clock(this.#at, now)} UTC`, `数据截至 ${clock(this.#at, now)} UTC`) : '';
+    const reason = this.#failure ?? (known && this.#late ? pick('The exporter answers, but has not polled lately.', 'exporter 有应答，但近期未轮询。') : null);
     this.#lost.hidden = reason === null;
     document.documentElement.classList.toggle('stale', reason !== null);
     this.#tab();
     if (reason === null) return;
-    const since = known ? ` What is shown is stale since ${clock(this.#at, now)} UTC, for ${span(age)}.` : '';
-    this.#lost.textContent = `${reason}${since}${this.#failure === null ? '' : ' Trying again.'}`;
+    const since = known ? pick(` What is shown is stale since ${clock(this.#at, now)} UTC, for ${span(age)}.`, `所示数据自 ${clock(this.#at, now)} UTC 起未更新，已有 ${span(age)}。`) : '';
+    this.#lost.textContent = `${reason}${since}${this.#failure === null ? '' : pick(' Trying again.', '正在重试。')}`;
   }
 
   #tab() {
     const stale = !this.#lost.hidden;
     const { title: last, icon: known } = this.#shown;
-    const [title, icon] = stale ? [`Stale! was ${last}`, 'assets/icon-unknown.svg'] : [last, known];
+    const [title, icon] = stale ? [pick(`Stale! was ${last}`, `已过时！原为 ${last}`), 'assets/icon-unknown.svg'] : [last, known];
     if (document.title !== title) document.title = title;
     if (this.#icon.getAttribute('href') !== icon) this.#icon.setAttribute('href', icon);
   }

@@ -1,5 +1,7 @@
 // Fetches one page repeatedly: only when it has changed, and rarely while the tab is hidden.
 
+import { pick } from './times.js';
+
 const RETRY_SECONDS = 5;
 /** A hidden tab still shows the state in its title and icon. */
 const HIDDEN_SECONDS = 60;
@@ -62,7 +64,7 @@ export class Feed {
     try {
       result = await this.#ask(reading.signal);
     } catch {
-      result = { failure: 'Cannot reach the exporter.' };
+      result = { failure: pick('Cannot reach the exporter.', '无法连接 exporter。') };
     }
     clearTimeout(deadline);
     if (this.#reading !== reading) return; // stopped or restarted meanwhile
@@ -81,7 +83,7 @@ export class Feed {
     if (answer.status === 304) return this.#told(answer, { same: true });
     const page = readPage(await answer.text());
     // A page of the exporter itself says if there is no such cluster; a proxy in between may answer anything.
-    if (page === null) return { failure: answer.ok ? 'Something else answers than the exporter.' : `The exporter answers with ${answer.status}.` };
+    if (page === null) return { failure: answer.ok ? pick('Something else answers than the exporter.', '应答的不是 exporter。') : pick(`The exporter answers with ${answer.status}.`, `exporter 返回 ${answer.status}。`) };
     this.#tag = answer.ok ? answer.headers.get('ETag') : null;
     this.seconds = page.every;
     return this.#told(answer, { page });

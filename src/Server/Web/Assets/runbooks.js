@@ -1,6 +1,7 @@
 // Adds a copy button to each code block of the runbooks.
 
 import { say, writeToClipboard } from './copy.js';
+import { pick } from './times.js';
 
 // Grafana cannot write an alert's name in lower case.
 const anchor = location.hash.toLowerCase();
@@ -17,14 +18,14 @@ for (const block of document.querySelectorAll('.runbooks pre')) {
   const button = document.createElement('button');
   button.type = 'button';
   button.className = 'copy';
-  button.textContent = 'Copy';
+  button.textContent = pick('Copy', '复制');
   const around = document.createElement('div');
   around.className = 'block';
   block.replaceWith(around);
   around.append(block, button);
   button.addEventListener('click', async () => {
     const done = await writeToClipboard(block.textContent);
-    say(button, done ? 'Copied' : 'Not copied');
-    voice.textContent = done ? 'Copied.' : 'Not copied: this browser does not let a page copy.';
+    say(button, done ? pick('Copied', '已复制') : pick('Not copied', '未复制'));
+    voice.textContent = done ? pick('Copied.', '已复制。') : pick('Not copied: this browser does not let a page copy.', '未复制：浏览器不允许页面复制。');
   });
 }

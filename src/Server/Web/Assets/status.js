@@ -6,7 +6,7 @@ import { Feed } from './feed.js';
 import { List } from './list.js';
 import { keepingFocus, morph } from './morph.js';
 import { Press } from './press.js';
-import { tellTimes } from './times.js';
+import { pick, tellTimes } from './times.js';
 
 const main = document.getElementById('status');
 const voice = document.querySelector('[role=status]');
@@ -110,14 +110,14 @@ document.addEventListener('click', async ({ target }) => {
     ? button.previousElementSibling.textContent
     : textOf(main, location.href, lost.hidden ? '' : lost.textContent);
   const done = await writeToClipboard(text);
-  announce([done ? 'Copied.' : 'Not copied: this browser does not let a page copy.']);
-  say(button, done ? 'Copied' : 'Not copied');
+  announce([done ? pick('Copied.', '已复制。') : pick('Not copied: this browser does not let a page copy.', '未复制：浏览器不允许页面复制。')]);
+  say(button, done ? pick('Copied', '已复制') : pick('Not copied', '未复制'));
 });
 
 document.addEventListener('click', event => {
   const link = event.target.closest?.('a[href]');
   const elsewhere = event.button !== 0 || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey;
-  if (!link || elsewhere || event.defaultPrevented || shown === null) return;
+  if (!link || link.hreflang || elsewhere || event.defaultPrevented || shown === null) return;
   const to = new URL(link.href);
   if (to.origin !== location.origin || to.pathname !== location.pathname || to.hash !== '') return;
   event.preventDefault();

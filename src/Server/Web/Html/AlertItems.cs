@@ -22,23 +22,23 @@ internal static class AlertItems
                 : alert.Severity == Severity.Page ? Messages.Page
                 : Messages.Ticket;
             var style = alert.FiresAt is null ? severity : $"{severity} pending";
-            var seen = alert.MayBeOlder ? "seen " : "";
+            var detail = page.GetDetail(alert);
             html.Add(
                 $"""
                 <li class="{style}" data-key="{alert.Name} {severity} {alert.Key}">
                 <strong class="severity">{label}</strong>
                 <b>{alert.Name}</b>
-                <span class="sentence">{page.GetDetail(alert)}</span>
+                <span class="sentence">{Message.ForAlert(alert.Name, detail, alert.Subject)}</span>
                 {(
                     alert.Since is { } since
-                        ? Markup.From($"""<span class="quiet">{seen}{TimeText.For(since)}</span>""")
+                        ? Markup.From($"""<span class="quiet">{Describe(alert, TimeText.For(since))}</span>""")
                         : null
                 )}
                 {(alert.FiresAt is { } at ? RenderPending(alert, at, page.Snapshot.WallClockAt) : null)}
                 <a class="runbook" href="{Runbook(page.Snapshot, alert)}">{Messages.Runbook}<span
-                class="spoken"> of {alert.Name}</span></a>{(
+                class="spoken"> {Messages.OfAlert(alert.Name)}</span></a>{(
                     CommandText.HasOwnFix(alert, page) ? RenderNextStep(alert, page.Snapshot) : null
-                )}
+                )}{RenderOriginal(detail)}
                 </li>
 
                 """
@@ -47,17 +47,32 @@ internal static class AlertItems
         return html;
     }
 
+    private static Message Describe(Alert alert, Markup time) =>
+        alert.FiresAt is null ? Messages.FiringFor(time) : Messages.PendingFor(time);
+
+    /// <summary>Other languages have a summary of the alert, so they offer its sentence too.</summary>
+    private static Message RenderOriginal(string sentence) =>
+        Messages
+            .Original(
+                Markup.From(
+                    $"""<details><summary>{Messages.OriginalText}</summary><p lang="en">{sentence}</p></details>"""
+                )
+            )
+            .WithEnglish("");
+
     /// <summary>Says when a pending alert begins to fire: "will page in 9 min".</summary>
     public static Markup RenderPending(Alert alert, DateTimeOffset at, DateTimeOffset now)
     {
         var isPage = alert.Severity == Severity.Page;
         var left = at - now;
         var time =
-            left < TimeSpan.FromHours(2) ? $"{Math.Round(left.TotalMinutes)} min" : $"{Math.Round(left.TotalHours)} h";
+            left < TimeSpan.FromHours(2)
+                ? Messages.Minutes(Math.Round(left.TotalMinutes))
+                : Messages.Hours(Math.Round(left.TotalHours));
         var text =
             // Prometheus may have watched it for longer.
             alert.MayBeOlder
-                ? (isPage ? Messages.MayHavePaged : Messages.MayHaveFired)
+                ? Messages.BeganEarlier
             : left < TimeSpan.FromMinutes(1) ? (isPage ? Messages.WillPageSoon : Messages.WillFireSoon)
             : isPage ? Messages.WillPageIn(time)
             : Messages.WillFireIn(time);

@@ -41,9 +41,7 @@ internal static class ClientBars
             from = sample.At;
         }
         var words =
-            failed == TimeSpan.Zero
-                ? "no failure is known in the last six hours"
-                : $"failed in up to {DurationText.FormatRough(failed)} of the last six hours";
+            failed == TimeSpan.Zero ? Messages.NoFailureKnown : Messages.FailedFor(DurationText.FormatRough(failed));
         return Markup.From(
             $"""
             <div><dt>{name}</dt><dd>{Bar.Render(

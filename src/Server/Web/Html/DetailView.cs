@@ -2,7 +2,7 @@ namespace ClustermgrExporter.Web.Html;
 
 internal static class DetailView
 {
-    public static string Title(ClusterPage page) => $"{page.VerdictText} · {page.Snapshot.Cluster}";
+    public static Message Title(ClusterPage page) => Messages.TabTitle(page.VerdictMessage, page.Snapshot.Cluster);
 
     /// <param name="alone">No other cluster is watched: there is no list to go back to.</param>
     /// <param name="range">What the plots show.</param>
@@ -34,7 +34,7 @@ internal static class DetailView
 
     /// <summary>Shows the age of the page where scripts do not run; where they do, the header shows it.</summary>
     public static Markup RenderAge(ClusterSnapshot snapshot) =>
-        Markup.From($"""<p class="quiet plain">As of {TimeText.At(snapshot.WallClockAt)}.</p>""");
+        Markup.From($"""<p class="quiet plain">{Messages.AsOf(TimeText.At(snapshot.WallClockAt))}</p>""");
 
     /// <summary>The script announces a change of this; empty before the first poll.</summary>
     private static string GetVerdict(ClusterPage page) =>

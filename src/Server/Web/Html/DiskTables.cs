@@ -18,7 +18,7 @@ internal static class DiskTables
     {
         var types = ClusterFacts.NodeTypes(analysis.Leader?.Reading).ToList();
         return types.Count == 0
-            ? Markup.From($"""<p class="none">Not known: no member answers as leader.</p>""")
+            ? Markup.From($"""<p class="none">{Messages.NeedsLeader}</p>""")
             : Markup.Join(types.Where(IsInUse).Select(ByIdc));
     }
 
@@ -37,22 +37,18 @@ internal static class DiskTables
         var disks = snapshot.Disks;
         if (snapshot.ToWallClock(disks.ReadAt) is not { } read)
         {
-            return Markup.From($"""<p class="none" data-key="list">Which disks are not normal is not known.</p>""");
+            return Markup.From($"""<p class="none" data-key="list">{Messages.DiskStatesUnknown}</p>""");
         }
         if (disks.Disks.IsEmpty)
         {
             return Markup.From(
                 $"""
-                <p class="none" data-key="list">No disk was broken, in repair or dropped when last read, {TimeText.Ago(
-                    read
-                )}.</p>
+                <p class="none" data-key="list">{Messages.AllDisksNormal(TimeText.Ago(read))}</p>
                 """
             );
         }
         var caption = disks.Truncated
-            ? Message.Verbatim(
-                $"The first {HtmlText.Count(disks.Disks.Length)} disks that are not normal; there are more"
-            )
+            ? Messages.FirstDisks(HtmlText.Count(disks.Disks.Length))
             : Messages.DisksThatAreNotNormal;
         return Markup.From(
             $"""
@@ -69,18 +65,19 @@ internal static class DiskTables
         var (type, space) = node;
         if (space.Idcs.IsEmpty)
         {
-            return Markup.From($"""<p class="none" data-key="{type}">No disk of a {type} is registered.</p>""");
+            return Markup.From($"""<p class="none" data-key="{type}">{Messages.NoDiskRegistered(type)}</p>""");
         }
-        string?[] counts =
+        Message?[] counts =
         [
-            space.Nodes is { } nodes ? HtmlText.Count(nodes, "node") : null,
-            space.Disks is { } disks ? HtmlText.Count(disks, "disk") : null,
+            space.Nodes is { } nodes ? HtmlText.Counted(nodes, "node") : null,
+            space.Disks is { } disks ? HtmlText.Counted(disks, "disk") : null,
         ];
-        var known = string.Join(", ", counts.Where(count => count is not null));
-        var title = known.Length > 0 ? $"{type}s: {known}" : $"{type}s";
+        var known = counts.OfType<Message>().ToList();
+        var title = known.Count > 0 ? Messages.NodesByIdc(type, known.Aggregate(Messages.List)) : Messages.ByIdc(type);
+
         return Markup.From(
             $"""
-            <table class="idcs" data-key="{type}"><caption>{title}, by IDC</caption>
+            <table class="idcs" data-key="{type}"><caption>{title}</caption>
             <thead class="spoken"><tr><th scope="col">IDC</th><th scope="col">{Messages.Disks}</th></tr></thead>
             <tbody>{space.Idcs.Select(idc =>
                 Markup.From(
@@ -127,30 +124,32 @@ internal static class DiskTables
     private static Markup RenderAsText(IdcReading idc)
     {
         var usable = ClusterFacts.Usable(idc);
+        var count = Markup.From($"<b>{HtmlText.Count(usable ?? idc.Available)}</b>");
+        var state = Message.ForState(usable is null ? "available" : "usable");
         List<Markup> parts =
         [
             Markup.From(
                 $"""
-                {Key("data")}<b>{HtmlText.Count(usable ?? idc.Available)}</b> {(
-                    usable is null ? "available" : "usable"
-                )} of {HtmlText.Count(idc.Total)}
+                {Key("data")}{Messages.InStateOf(count, state, HtmlText.Count(idc.Total))}
                 """
             ),
         ];
         foreach (
-            var (state, count, className) in ((string, Func<IdcReading, long?>, string)[])
+            var (name, get, className) in ((string, Func<IdcReading, long?>, string)[])
                 [("expired", idc => idc.Expired, "warn"), .. OtherStates]
         )
         {
-            if (count(idc) is null or > 0)
+            if (get(idc) is null or > 0)
             {
-                parts.Add(Markup.From($"{Key(className)}{HtmlText.Count(count(idc))} {state}"));
+                parts.Add(
+                    Markup.From($"{Key(className)}{Messages.InState(HtmlText.Count(get(idc)), Message.ForState(name))}")
+                );
             }
         }
         if (idc.Reserve is { Usable: var free, Used: var used })
         {
             var chunks = long.CreateSaturating((Int128)free + used);
-            parts.Add(Markup.From($"{HtmlText.Count(free)} of {HtmlText.Count(chunks)} chunks free"));
+            parts.Add(Markup.From($"{Messages.ChunksFree(HtmlText.Count(free), HtmlText.Count(chunks))}"));
         }
         return Markup.Join(
             parts.Select((part, i) => Markup.From($"<span>{part}{(i < parts.Count - 1 ? ", " : "")}</span>"))

@@ -10,7 +10,7 @@ internal static class HostTable
     {
         if (snapshot.HostChunks is not { Hosts.IsEmpty: false } chunks)
         {
-            var none = snapshot.HostChunks is null ? "Not known yet." : "No blobnode is registered.";
+            var none = snapshot.HostChunks is null ? Messages.NotKnownYet : Messages.NoBlobnode;
             return Markup.From($"""<p class="none" data-key="list">{none}</p>""");
         }
         var unhealthy = snapshot.Hosts.Unhealthy.Select(host => host.Url).ToHashSet();
@@ -20,9 +20,7 @@ internal static class HostTable
             .ThenBy(host => host.Host, StringComparer.Ordinal);
         var caption =
             chunks.Hosts.Count > MaxHosts
-                ? Message.Verbatim(
-                    $"The {MaxHosts} fullest of {HtmlText.Count(chunks.Hosts.Count)} hosts; disk list shows all"
-                )
+                ? Messages.FullestHosts(MaxHosts, HtmlText.Count(chunks.Hosts.Count))
                 : Messages.HostsCaption;
         var updated = Messages.Updated(TimeText.Ago(snapshot.ToWallClock(chunks.At)));
         var disks = chunks.Hosts.TryGetValue(chosen, out var one) ? Disks(one) : null;
@@ -75,7 +73,7 @@ internal static class HostTable
 
     private static ReportCell State(Liveness? liveness) =>
         liveness is { } known
-            ? ReportCell.From(Message.Verbatim(LabelNames.ToLabel(known)), isOdd: known != Liveness.Healthy)
+            ? ReportCell.From(Message.ForState(LabelNames.ToLabel(known)), isOdd: known != Liveness.Healthy)
             : ReportCell.Unknown;
 
     /// <summary>Not those that wait for their first probe.</summary>
@@ -94,7 +92,7 @@ internal static class HostTable
 
     private static Markup Disks(HostSpace host) =>
         Table.Render(
-            Message.Verbatim($"Disks of {host.Host}, the fullest first"),
+            Messages.DisksOf(host.Host),
             new(
                 "disks",
                 [ReportColumn.From(Messages.Disk), ReportColumn.From(Messages.Path), .. Columns],

@@ -11,7 +11,7 @@ internal sealed class HtmlPage(string telemetryPath)
         + "base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
 
     /// <summary>Begins with the state, since a tab shows no more.</summary>
-    public required string Title { get; init; }
+    public required Message Title { get; init; }
 
     public required Markup Main { get; init; }
 
@@ -30,7 +30,7 @@ internal sealed class HtmlPage(string telemetryPath)
     /// <summary>Links to the same cluster in other programs.</summary>
     public Markup? Links { get; init; }
 
-    /// <summary>Script in the folder of assets.</summary>
+    /// <summary>Script in the directory of assets.</summary>
     public string Script { get; init; } = "status.js";
 
     public int Status { get; init; } = StatusCodes.Status200OK;
@@ -40,7 +40,8 @@ internal sealed class HtmlPage(string telemetryPath)
         context.Response.Headers.ContentSecurityPolicy = Policy;
         context.Response.Headers["Referrer-Policy"] = "no-referrer";
         var language = Language ?? Language.Negotiate(context);
-        var html = Render(language.Code).Render(language);
+        var html = Render(language.Code, Language is null ? language.RenderSwitch(context.Request) : null)
+            .Render(language);
 
         return new StaticResponse("text/html; charset=utf-8", Encoding.UTF8.GetBytes(html))
         {
@@ -50,7 +51,7 @@ internal sealed class HtmlPage(string telemetryPath)
 
     private string Icon => Level is { } level ? $"icon-{VerdictText.GetCssClass(level)}.svg" : "icon.svg";
 
-    private Markup Render(string language) =>
+    private Markup Render(string language, Markup? other) =>
         Markup.From(
             $"""
             <!doctype html>
@@ -74,7 +75,7 @@ internal sealed class HtmlPage(string telemetryPath)
             <li><a href="metrics.md">{Messages.Reference}</a></li>
             <li><a href=".{telemetryPath}">{Messages.Metrics}</a></li>
             <li><a href="api/v1/openapi.yaml">API</a></li>
-            {Links}</ul></nav>
+            {Links}{other}</ul></nav>
             {(Refresh is null ? null : PageRefresh.Freshness)}
             </header>
             {(Refresh is null ? null : PageRefresh.Banner)}

@@ -18,7 +18,8 @@ internal static class HtmlText
         where T : struct, IFormattable => OrUnknown(number, Count);
 
     /// <summary>1 disk, 1,234 disks.</summary>
-    public static string Count(long number, string noun) => $"{Count(number)} {noun}{(number == 1 ? "" : "s")}";
+    public static Message Counted(long number, string noun) =>
+        Message.ForCount(Count(number), noun, $"{Count(number)} {noun}{(number == 1 ? "" : "s")}");
 
     /// <summary>95.3 TiB.</summary>
     public static Markup Bytes(long? bytes) => OrUnknown(bytes, ByteSizeText.Format);
@@ -58,7 +59,7 @@ internal static class HtmlText
 
     public static Markup Highlight(Message text) => Highlight(true, Markup.FromText(text));
 
-    public static Markup Quiet(string text) => Markup.From($"""<span class="quiet">{text}</span>""");
+    public static Markup Quiet(Message text) => Markup.From($"""<span class="quiet">{text}</span>""");
 }
 
 /// <summary>Points in time by the exporter's clock, in UTC as in logs. The script turns them into ages and keeps those
@@ -66,17 +67,17 @@ internal static class HtmlText
 internal static class TimeText
 {
     /// <summary>2026-11-24 21:30:05 UTC, or "4 s ago".</summary>
-    public static Markup Ago(DateTimeOffset time) => Element(time, "ago", "");
+    public static Markup Ago(DateTimeOffset time) => Element(time, "ago", Message.Verbatim(""));
 
     public static Markup Ago(DateTimeOffset? time) => HtmlText.OrUnknown(time, Ago);
 
     /// <summary>The start of a state: "since 2026-11-24 21:30:05 UTC", or "for 4 s".</summary>
-    public static Markup For(DateTimeOffset time) => Element(time, "for", "since ");
+    public static Markup For(DateTimeOffset time) => Element(time, "for", Messages.SinceTime);
 
     /// <summary>2026-11-24 21:30:05 UTC, or the time of the day where it is today.</summary>
-    public static Markup At(DateTimeOffset time) => Element(time, "at", "");
+    public static Markup At(DateTimeOffset time) => Element(time, "at", Message.Verbatim(""));
 
-    private static Markup Element(DateTimeOffset time, string form, string before)
+    private static Markup Element(DateTimeOffset time, string form, Message before)
     {
         var utc = time.UtcDateTime;
         var iso = JsonText.FormatTime(time);

@@ -19,7 +19,11 @@ internal static class IncidentView
                 .ToImmutableArray();
             told.Add(Render(page, incident, explained, isFirst: i == 0));
         }
-        var others = alerts.Where(alert => analysis.FindIncident(alert.Condition) is null).ToImmutableArray();
+        var distant = page.DistantTickets;
+        var others = alerts
+            .Where(alert => analysis.FindIncident(alert.Condition) is null)
+            .Except(distant)
+            .ToImmutableArray();
         // An alert that began later is about something else.
         var isOver = page.IsOver && alerts.Any(alert => alert.Since <= last?.To);
         return Markup.From(
@@ -38,10 +42,19 @@ internal static class IncidentView
                         )}</ul>
                         """
                     )
-            )}
+            )}{(distant.IsEmpty ? null : RenderDistant(page, distant))}
             """
         );
     }
+
+    private static Markup RenderDistant(ClusterPage page, ImmutableArray<Alert> tickets) =>
+        Markup.From(
+            $"""
+
+            <details class="panel" data-key="distant"><summary>{page.DescribeDistant(tickets)}</summary>
+            <ul class="findings">{AlertItems.Render(page, tickets)}</ul></details>
+            """
+        );
 
     /// <summary>Beside an entry of the runbooks.</summary>
     public static Markup RenderAlone(ClusterPage page, Incident incident) =>
@@ -76,7 +89,7 @@ internal static class IncidentView
         Markup.From(
             $"""
             <div class="now"><h3>{Messages.DoNow}</h3>
-            <ol>{incident.Remediation.Select(remedy =>
+            <ol>{incident.Instructions.Select(remedy =>
                 Markup.From($"<li>{remedy.Sentence}{RenderCommand(page, remedy)}</li>")
             )}</ol>
             <dl>{Term(Messages.Never, incident.Never)}{Term(Messages.FixedWhen, incident.FixedWhen)}</dl></div>
@@ -109,7 +122,7 @@ internal static class IncidentView
     private static Markup? DescribePage(ClusterPage page, ImmutableArray<Alert> explained)
     {
         var pages = explained.Where(alert => alert.Severity == Severity.Page).ToList();
-        return pages.Min(page => page.FiredAt) is { } fired ? Markup.From($" · paged {TimeText.At(fired)}")
+        return pages.Min(page => page.FiredAt) is { } fired ? Markup.From($" {Messages.Paged(TimeText.At(fired))}")
             : pages.MinBy(page => page.FiresAt) is { FiresAt: { } fires } next
                 ? Markup.From($" {AlertItems.RenderPending(next, fires, page.Snapshot.WallClockAt)}")
             : null;
@@ -120,12 +133,8 @@ internal static class IncidentView
             $"""
             <p class="over panel quiet" data-key="over">{(
                 isOver
-                    ? Markup.From(
-                        $"Over since {TimeText.At(last.To)}: {last.Title}. The alert ends within minutes."
-                    )
-                    : Markup.From(
-                        $"Last incident: {last.Title}, {TimeText.At(last.From)} to {TimeText.At(last.To)}."
-                    )
+                    ? Messages.RecoveredAt(TimeText.At(last.To), last.Title)
+                    : Messages.LastIncident(last.Title, TimeText.At(last.From), TimeText.At(last.To))
             )}</p>
             """
         );

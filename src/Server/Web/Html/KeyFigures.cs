@@ -16,7 +16,10 @@ internal static class KeyFigures
         var broken = ClusterFacts.CountBroken(analysis);
         var silent = ClusterFacts.Disks(analysis, idc => idc.Silent);
         var reads = analysis.Snapshot.LinearizableReadUp;
-        var quorum = HtmlText.OrUnknown(reads, up => up ? Markup.FromText("ok") : Markup.FromText(Messages.Failing));
+        var quorum = HtmlText.OrUnknown(
+            reads,
+            up => up ? Markup.FromText(Message.ForState("ok")) : Markup.FromText(Messages.Failing)
+        );
         return Markup.From(
             $"""
             <dl class="essentials" data-key="essentials">
@@ -24,7 +27,7 @@ internal static class KeyFigures
                 analysis.Reads is { } answer ? Clients(Messages.ClientsCanRead, analysis, answer) : null
             )}
             {Leader(ClusterFacts.Leader(analysis))}
-            {Tile(Messages.MembersUp, Markup.FromText($"{up} of {members}"), null, up < members)}
+            {Tile(Messages.MembersUp, Markup.FromText(Messages.PartOf(up, members)), null, up < members)}
             {Margin(analysis)}
             {Tile(Messages.QuorumReads, quorum, null, reads == false)}
             {Tile(
@@ -61,13 +64,13 @@ internal static class KeyFigures
     {
         if (leader is null)
         {
-            return Tile(Message.Verbatim("Leader"), Markup.FromText(Messages.NoneKnown), null, highlight: true);
+            return Tile(Messages.Leader, Markup.FromText(Messages.NoneKnown), null, highlight: true);
         }
         var where = Messages.NodeAndTerm(leader.NodeId, leader.Term);
         var silent = leader.Answers == false;
         return Tile(
-            Message.Verbatim("Leader"),
-            leader.Member is { } member ? HtmlText.Address(member) : Markup.FromText($"node {leader.NodeId}"),
+            Messages.Leader,
+            leader.Member is { } member ? HtmlText.Address(member) : Markup.FromText(Messages.NodeId(leader.NodeId)),
             silent ? Messages.DoesNotAnswer(where) : where,
             silent
         );
@@ -97,11 +100,13 @@ internal static class KeyFigures
         }
         var rest = Enum.GetValues<SwitchState>()
             .Where(state => state != SwitchState.Enabled && states.Contains(state))
-            .Select(state => $"{states.Count(other => other == state)} {LabelNames.ToLabel(state)}");
+            .Select(state =>
+                Messages.InState(states.Count(other => other == state), Message.ForState(LabelNames.ToLabel(state)))
+            );
         return Tile(
             Messages.SwitchesOn,
-            Markup.FromText($"{states.Count(state => state == SwitchState.Enabled)} of {states.Count}"),
-            Message.Verbatim(string.Join(", ", rest)),
+            Markup.FromText(Messages.PartOf(states.Count(state => state == SwitchState.Enabled), states.Count)),
+            rest.DefaultIfEmpty(Message.Verbatim("")).Aggregate(Messages.List),
             states.Contains(SwitchState.Ineffective)
         );
     }
@@ -110,7 +115,7 @@ internal static class KeyFigures
     {
         var space = analysis.Leader?.Reading?.Blobnodes;
         var share =
-            space is { Total: 0 } ? Message.Verbatim("no disk yet")
+            space is { Total: 0 } ? Messages.NoDiskYet
             : ClusterFacts.GetCapacity(analysis) is { } capacity && space?.Writable is { } writable
                 ? Messages.WritableShare(HtmlText.Percent(writable, capacity), ByteSizeText.Format(capacity))
             : Message.Verbatim("");
@@ -144,11 +149,11 @@ internal static class KeyFigures
         return TimeSpan.FromSeconds(Math.Min(writable / perSecond, MaxTimeLeft.TotalSeconds));
     }
 
-    private static string FormatTimeLeft(TimeSpan left) =>
-        left >= MaxTimeLeft ? "more than a year"
-        : left.TotalHours < 1 ? "less than an hour"
-        : left.TotalHours < 48 ? $"{(int)left.TotalHours} h"
-        : $"{(int)left.TotalDays} days";
+    private static Message FormatTimeLeft(TimeSpan left) =>
+        left >= MaxTimeLeft ? Messages.OverAYear
+        : left.TotalHours < 1 ? Messages.UnderAnHour
+        : left.TotalHours < 48 ? Messages.Hours((int)left.TotalHours)
+        : Messages.Days((int)left.TotalDays);
 
     private static Markup Tile(Message label, Markup value, Message? more, bool highlight, bool isDetailOdd = false)
     {

@@ -27,18 +27,38 @@ internal sealed class Language
     /// <summary>Composite formats by key.</summary>
     public IReadOnlyDictionary<string, string> Table => _table.Value;
 
-    /// <summary>The one that the address asks for, else the browser's first choice among those that exist.</summary>
+    /// <summary>The one that the address asks for, which a cookie then keeps; else the browser's first choice among
+    /// those that exist.</summary>
     public static Language Negotiate(HttpContext context)
     {
-        context.Response.Headers.Vary = "Accept-Language";
-        var code = context.Request.Query["lang"].ToString() is { Length: > 0 } asked
-            ? asked
-            : context
+        const string Cookie = "clustermgr_lang";
+        context.Response.Headers.Vary = "Accept-Language, Cookie";
+        if (Find(context.Request.Query["lang"]) is { } asked)
+        {
+            // Without a path it holds for this directory, whatever prefix a proxy adds.
+            context.Response.Headers.SetCookie = $"{Cookie}={asked.Code}; Max-Age=31536000; SameSite=Lax; HttpOnly";
+            return asked;
+        }
+        return Find(context.Request.Cookies[Cookie])
+            ?? context
                 .Request.GetTypedHeaders()
                 .AcceptLanguage.OrderByDescending(language => language.Quality ?? 1)
-                .Select(language => $"{language.Value}".Split('-')[0].ToLowerInvariant())
-                .FirstOrDefault(language => language == Chinese.Code || language == English.Code);
-        return code == Chinese.Code ? Chinese : English;
+                .Select(language => Find($"{language.Value}".Split('-')[0].ToLowerInvariant()))
+                .FirstOrDefault(language => language is not null)
+            ?? English;
+
+        static Language? Find(string? code) =>
+            code == Chinese.Code ? Chinese
+            : code == English.Code ? English
+            : null;
+    }
+
+    /// <summary>An item of a list that links to the same page in the other language.</summary>
+    public Markup RenderSwitch(HttpRequest request)
+    {
+        var (code, name) = this == Chinese ? (English.Code, "English") : (Chinese.Code, "中文");
+        var query = QueryString.Create(request.Query.Where(one => one.Key != "lang")).Add("lang", code);
+        return Markup.From($"""<li><a href="{query.Value}" lang="{code}" hreflang="{code}">{name}</a></li>""");
     }
 
     public string GetFormat(Message message) => Table.GetValueOrDefault(message.Key, message.English);

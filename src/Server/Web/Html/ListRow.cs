@@ -43,7 +43,12 @@ internal static class ListRow
             Descending: true,
             page => SortValue.From((int?)page.Analysis.Writes?.Answer)
         ),
-        new("leader", new("Leader"), false, page => SortValue.From(GetLeaderName(ClusterFacts.Leader(page.Analysis)))),
+        new(
+            "leader",
+            ReportColumn.From(Messages.Leader),
+            false,
+            page => SortValue.From(GetLeaderName(ClusterFacts.Leader(page.Analysis)))
+        ),
         new(
             "members",
             ReportColumn.From(Messages.MembersUp, isNumeric: true),
@@ -120,7 +125,7 @@ internal static class ListRow
                     $"""
                     <ul class="findings">{more.Select(incident => Markup.From($"<li>{incident.Headline}</li>"))}{(
                         page.Incidents.Length - 1 - more.Length is > 0 and var rest
-                            ? Markup.From($"<li>and {rest} more</li>")
+                            ? Markup.From($"<li>{Messages.MoreIncidents(rest)}</li>")
                             : null
                     )}</ul>
                     """
@@ -133,10 +138,14 @@ internal static class ListRow
             ),
             HtmlText.Highlight(analysis.Writes?.Obstacle is not null, HtmlText.OrUnknown(analysis.Writes?.Word)),
             Leader(ClusterFacts.Leader(analysis)),
-            HtmlText.Highlight(up < members, Markup.FromText($"{up} of {members}")),
+            HtmlText.Highlight(up < members, Markup.FromText(Messages.PartOf(up, members))),
             HtmlText.OrUnknown(
                 analysis.QuorumMargin,
-                margin => HtmlText.Highlight(KeyFigures.IsMarginLow(margin, members), HtmlText.Count((int?)margin))
+                margin =>
+                    HtmlText.Highlight(
+                        KeyFigures.IsMarginLow(margin, members),
+                        margin < 0 ? Markup.FromText(Messages.QuorumIsLost) : HtmlText.Count((int?)margin)
+                    )
             ),
             HtmlText.OrUnknown(
                 ClusterFacts.CountBroken(analysis),
@@ -156,12 +165,12 @@ internal static class ListRow
         snapshot.Settings.Labels.Remove("simulated").Select(label => $"{label.Key}: {label.Value}");
 
     /// <summary>Explains why a row is found that does not show the searched words.</summary>
-    private static string DescribeMatch(ClusterPage page, ImmutableArray<string> words)
+    private static Message DescribeMatch(ClusterPage page, ImmutableArray<string> words)
     {
         var seen = string.Join('\n', GetVisibleText(page)).ToLowerInvariant();
         var unseen = words.Where(word => !seen.Contains(word, StringComparison.Ordinal)).ToList();
         var matches = GetHiddenText(page).Where(line => unseen.Exists(line.ToLowerInvariant().Contains)).ToList();
-        return matches.Count == 0 ? "" : $"matches {string.Join(", ", matches)}";
+        return matches.Count == 0 ? Message.Verbatim("") : Messages.Matches(string.Join(", ", matches));
     }
 
     /// <summary>The verdict names the first one.</summary>
@@ -187,7 +196,7 @@ internal static class ListRow
             return HtmlText.Highlight(Messages.NoneKnown);
         }
         return leader!.Answers == false
-            ? Markup.From($"{HtmlText.Address(name)}{HtmlText.Highlight(", does not answer")}")
+            ? HtmlText.Highlight(Messages.DoesNotAnswer(HtmlText.Address(name)))
             : HtmlText.Address(name);
     }
 

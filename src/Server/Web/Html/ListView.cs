@@ -11,18 +11,16 @@ internal static class ListView
         (StatusLevel.Good, Messages.Healthy),
     ];
 
-    private const string NoCluster = "No cluster is configured yet";
-
     /// <summary>2 of 40 clusters not healthy.</summary>
-    public static string Title(ImmutableArray<ClusterPage> clusters)
+    public static Message Title(ImmutableArray<ClusterPage> clusters)
     {
         if (clusters.IsEmpty)
         {
-            return NoCluster;
+            return Messages.NoCluster;
         }
         var ill = clusters.Count(one => VerdictText.GetLevel(one) != StatusLevel.Good);
-        var all = HtmlText.Count(clusters.Length, "cluster");
-        return ill == 0 ? $"{all}, all healthy" : $"{HtmlText.Count(ill)} of {all} not healthy";
+        var all = HtmlText.Counted(clusters.Length, "cluster");
+        return ill == 0 ? Messages.AllHealthy(all) : Messages.SomeNotHealthy(HtmlText.Count(ill), all);
     }
 
     public static Markup Render(ImmutableArray<ClusterPage> clusters, ListQuery query)
@@ -72,20 +70,11 @@ internal static class ListView
     private static Markup None(ImmutableArray<ClusterPage> clusters, ListQuery query)
     {
         var reason =
-            clusters.IsEmpty ? Message.Verbatim($"{NoCluster}.")
-            : query is { OnlyFindings: true, Text.Length: 0 }
-                ? Message.Verbatim($"{Everyone(clusters.Length)} healthy.")
-            : Messages.NoClusterMatches;
+            clusters.IsEmpty || query is { OnlyFindings: true, Text.Length: 0 }
+                ? Title(clusters)
+                : Messages.NoClusterMatches;
         return Markup.From($"""<p class="none">{reason}</p>""");
     }
-
-    private static string Everyone(int clusters) =>
-        clusters switch
-        {
-            1 => "The only cluster is",
-            2 => "Both clusters are",
-            _ => $"All {HtmlText.Count(clusters)} clusters are",
-        };
 
     private static Markup Summary(ImmutableArray<ClusterPage> clusters)
     {
@@ -107,18 +96,13 @@ internal static class ListView
         );
     }
 
-    private static string FormatCount(int first, int last, int found, int all)
-    {
-        if (last - first < found)
-        {
-            return $"{HtmlText.Count(first + 1)} to {HtmlText.Count(last)} of {HtmlText.Count(found, "cluster")}";
-        }
-        return found == all
-            ? HtmlText.Count(all, "cluster")
-            : $"{HtmlText.Count(found)} of {HtmlText.Count(all, "cluster")}";
-    }
+    private static Message FormatCount(int first, int last, int found, int all) =>
+        last - first < found
+            ? Messages.Range(HtmlText.Count(first + 1), HtmlText.Count(last), HtmlText.Counted(found, "cluster"))
+        : found == all ? HtmlText.Counted(all, "cluster")
+        : Messages.PartOf(HtmlText.Count(found), HtmlText.Counted(all, "cluster"));
 
-    private static Markup Search(ListQuery query, string shown)
+    private static Markup Search(ListQuery query, Message shown)
     {
         var isChecked = query.OnlyFindings ? Markup.From($" checked") : null;
         return Markup.From(
@@ -151,7 +135,7 @@ internal static class ListView
         return Markup.From(
             $"""
             <nav class="pages" aria-label="Pages of the list">
-            <p>{previous}Page {page} of {pages}{next}, <a href="{query.Address(
+            <p>{previous}{Messages.PageOf(page, pages)}{next}, <a href="{query.Address(
                 ListQuery.All
             )}">{Messages.AllOnOnePage}</a></p>
             </nav>

@@ -39,7 +39,7 @@ internal sealed class Plot(Message title, ImmutableArray<Sample> samples, params
         return Markup.From(
             $"""
             <figure class="plot" data-key="{title.ToString()}"><figcaption><span>{title}</span>{caption}</figcaption>{(
-                values.Count == 0 ? Markup.From($"""<p class="none">Not known lately.</p>""") : Frame(values)
+                values.Count == 0 ? Markup.From($"""<p class="none">{Messages.NoRecentData}</p>""") : Frame(values)
             )}</figure>
 
             """
@@ -67,7 +67,7 @@ internal sealed class Plot(Message title, ImmutableArray<Sample> samples, params
             <svg viewBox="0 0 1000 100" preserveAspectRatio="none" role="img" aria-label="{spoken}">
             {lines.Select(line => Line(line, Place))}
             </svg>
-            <div class="times" aria-hidden="true"><span>{span} ago</span><span>now</span></div>
+            <div class="times" aria-hidden="true"><span>{Messages.Ago(span)}</span><span>{Messages.Now}</span></div>
             </div>
             """
         );
@@ -86,14 +86,15 @@ internal sealed class Plot(Message title, ImmutableArray<Sample> samples, params
     private static string Round(double place) => place.ToString("0.#", CultureInfo.InvariantCulture);
 
     /// <summary>20 min, 3 h or 3 h 5 min.</summary>
-    private static string FormatSpan(TimeSpan span) =>
-        span.TotalHours < 1 ? $"{span.Minutes} min"
-        : span.Minutes > 0 ? $"{span.Hours} h {span.Minutes} min"
-        : $"{span.Hours} h";
+    private static Message FormatSpan(TimeSpan span) =>
+        span.TotalHours < 1 ? Messages.Minutes(span.Minutes)
+        : span.Minutes > 0 ? Messages.HoursAndMinutes(span.Hours, span.Minutes)
+        : Messages.Hours(span.Hours);
 
     private IEnumerable<double> GetValues(PlotLine line) => samples.Select(line.Value).OfType<double>();
 
-    private string FormatLatest(PlotLine line) => line.Value(samples[^1]) is { } known ? Format(known) : "not known";
+    private Message FormatLatest(PlotLine line) =>
+        line.Value(samples[^1]) is { } known ? Message.Verbatim(Format(known)) : Messages.NotKnown;
 
     private string Describe(PlotLine line)
     {

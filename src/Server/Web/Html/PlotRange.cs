@@ -1,14 +1,14 @@
 namespace ClustermgrExporter.Web.Html;
 
 /// <summary>How far back the plots of a page go.</summary>
-internal sealed record PlotRange(string Key, string Words, TimeSpan Span)
+internal sealed record PlotRange(string Key, Message Words, TimeSpan Span)
 {
-    private static readonly PlotRange Whole = new("6h", "6 h", TimeSpan.FromHours(6));
+    private static readonly PlotRange Whole = new("6h", Messages.Hours(6), TimeSpan.FromHours(6));
 
     private static readonly PlotRange[] All =
     [
-        new("10m", "10 min", TimeSpan.FromMinutes(10)),
-        new("1h", "1 h", TimeSpan.FromHours(1)),
+        new("10m", Messages.Minutes(10), TimeSpan.FromMinutes(10)),
+        new("1h", Messages.Hours(1), TimeSpan.FromHours(1)),
         Whole,
     ];
 

@@ -10,18 +10,14 @@ internal static class SpacePlots
             .Where(node => node.Space.Total is not null && DiskTables.IsInUse(node))
             .ToList();
         return types.Count == 0
-            ? Markup.From($"""<p class="none" data-key="gauge">Not known: no member answers as leader.</p>""")
+            ? Markup.From($"""<p class="none" data-key="gauge">{Messages.NeedsLeader}</p>""")
             : Markup.From(
                 $"{types.Select(node => Gauge(analysis, node.Type, node.Space, types.Count > 1))}{Explained}"
             );
     }
 
-    private static readonly Markup Explained = Markup.FromHtml(
-        """
-        <p class="quiet" data-key="explained"><small>Writable: the user data that still fits, as clustermgr calculates it. The
-        rest of the free space is for parity, or on disks that no new stripe can use.</small></p>
-
-        """
+    private static readonly Markup Explained = Markup.From(
+        $"""<p class="quiet" data-key="explained"><small>{Messages.WritableExplained}</small></p>"""
     );
 
     public static Markup Render(ImmutableArray<Sample> samples) =>
@@ -47,14 +43,14 @@ internal static class SpacePlots
             (Messages.UsedSpace, space.Used, "strong", true),
             (Messages.FreeSpace, space.Free, "calm", true),
             (Messages.WritableBytes, space.Writable, "data", true),
-            (Message.Verbatim("read-only"), space.Readonly, "calm", false),
-            (Message.Verbatim("reserved"), space.Reserved, "calm", false),
+            (Message.ForState("read-only"), space.Readonly, "calm", false),
+            (Message.ForState("reserved"), space.Reserved, "calm", false),
         ];
         var total = space.Total!.Value;
         return Markup.From(
             $"""
             <dl class="gauge" data-key="{type}"><div><dt>{(
-                named ? Message.Verbatim($"{type}s, total") : Messages.TotalSpace
+                named ? Messages.TotalOf(type) : Messages.TotalSpace
             )}</dt><dd><span class="num">{HtmlText.Bytes(total)}</span></dd></div>{figures
                 .Where(figure => figure.Always || figure.Bytes > 0)
                 .Select(figure =>

@@ -15,14 +15,14 @@ internal static class TaskTables
                 ? null
                 : Markup.From(
                     $"""
-                <p class="none" data-key="unknown">Unknown, since no recent read was answered: {Markup.Join(
+                <p class="none" data-key="unknown">{Messages.SwitchesUnknown} {Markup.Join(
                     unknown.Select(entry => Markup.From($"<code>{entry.Key}</code>")),
                     ", "
                 )}.</p>
                 """
                 );
         return unknown.Count == switches.Count
-            ? rest ?? Markup.From($"""<p class="none">The switches were not read yet.</p>""")
+            ? rest ?? Markup.From($"""<p class="none">{Messages.SwitchesNotRead}</p>""")
             : Markup.From(
                 $"""
                 {Table.Render(
@@ -48,11 +48,10 @@ internal static class TaskTables
             );
     }
 
-    private static Markup DescribeMissingServices(ClusterSnapshot snapshot) =>
-        snapshot.ToWallClock(snapshot.Services.ListedAt) is not { } read
-            ? Markup.FromText("The services were not read yet.")
-        : snapshot.Services.IsNoneRegistered ? Markup.From($"No service was registered {TimeText.Ago(read)}.")
-        : Markup.From($"The services are not known: they were last read {TimeText.Ago(read)}.");
+    private static Message DescribeMissingServices(ClusterSnapshot snapshot) =>
+        snapshot.ToWallClock(snapshot.Services.ListedAt) is not { } read ? Messages.ServicesNotRead
+        : snapshot.Services.IsNoneRegistered ? Messages.NoService(TimeText.Ago(read))
+        : Messages.ServicesStale(TimeText.Ago(read));
 
     private static Markup? Scheduler(ClusterSnapshot snapshot) =>
         snapshot.Settings.SchedulerInterval == TimeSpan.Zero
@@ -70,9 +69,7 @@ internal static class TaskTables
     {
         if (volumes is null)
         {
-            return Markup.From(
-                $"""<p class="none" data-key="volumes">Volumes are not known: no member answers as leader.</p>"""
-            );
+            return Markup.From($"""<p class="none" data-key="volumes">{Messages.VolumesNeedLeader}</p>""");
         }
         (Message Name, long? Count)[] figures =
         [

@@ -7,14 +7,14 @@ internal static class Timeline
     /// <param name="began">When the exporter began to watch the cluster, if that is not long ago.</param>
     public static Markup Render(ImmutableArray<ClusterEvent> events, DateTimeOffset? began)
     {
-        var since = began is { } start ? Markup.From($" History begins at {TimeText.At(start)}.") : null;
+        var since = began is { } start ? Markup.From($" {Messages.EventsBegin(TimeText.At(start))}") : null;
         if (events.IsEmpty)
         {
-            return Markup.From($"""<p class="none">Nothing has changed since the exporter was started.{since}</p>""");
+            return Markup.From($"""<p class="none">{Messages.NoEvents}{since}</p>""");
         }
         return Markup.From(
             $"""
-            <p class="none" data-key="since">Times are UTC. Oldest event: {TimeText.At(events[0].At)}.{since}</p>
+            <p class="none" data-key="since">{Messages.OldestEvent(TimeText.At(events[0].At))}{since}</p>
             <ol class="timeline" tabindex="0" aria-label="Events, newest first" data-key="events">{events
                 .Reverse()
                 .Select(Event)}</ol>
@@ -25,16 +25,13 @@ internal static class Timeline
     private static Markup Event(ClusterEvent entry)
     {
         var (kind, subject, _, words) = entry.Change;
-        if (kind == ClusterChange.Disk)
-        {
-            subject = $"disk {subject}";
-        }
+        var named = kind == ClusterChange.Disk ? Messages.DiskId(subject) : Message.Verbatim(subject);
         return Markup.From(
             $"""
             <li data-key="{entry.Id}">{TimeText.At(entry.At)}{(
                 entry.Change.Bad ? StateIcon.Ticket : StateIcon.Event
-            )}<span class="kind">{kind}</span><span class="sentence">{(
-                subject.Length > 0 ? Markup.From($"<b>{subject}</b> ") : null
+            )}<span class="kind">{Message.ForState(kind)}</span><span class="sentence">{(
+                subject.Length > 0 ? Markup.From($"<b>{named}</b> ") : null
             )}{words}</span></li>
 
             """

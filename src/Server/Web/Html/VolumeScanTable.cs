@@ -10,14 +10,12 @@ internal static class VolumeScanTable
             return null;
         }
         var at = TimeText.Ago(snapshot.ToWallClock(scan.At));
+        var all = HtmlText.Counted(scan.Volumes, "volume");
         if (scan.Degraded == 0)
         {
             return Markup.From(
                 $"""
-                <p class="none" data-key="scan">All {HtmlText.Count(
-                    scan.Volumes,
-                    "volume"
-                )} were whole when last scanned, {at}.</p>
+                <p class="none" data-key="scan">{Messages.VolumesWhole(all, at)}</p>
                 """
             );
         }
@@ -25,12 +23,9 @@ internal static class VolumeScanTable
         return Markup.From(
             $"""
             <div data-key="scan">{Table.Render(
-                Message.Verbatim("How many more units each volume can lose"),
+                Messages.ScanCaption,
                 DiskReports.Volumes(scan)
-            )}<p class="none">{HtmlText.Count(scan.Degraded)} of {HtmlText.Count(
-                scan.Volumes,
-                "volume"
-            )} lack units, scanned {at}. Worst first: volumes {worst}.</p></div>
+            )}<p class="none">{Messages.VolumesDegraded(HtmlText.Count(scan.Degraded), all, at, worst)}</p></div>
             """
         );
     }

@@ -24,12 +24,12 @@ internal static class DiskReports
                         $"{record.Disk.Id} {record.State.Name}",
                         [
                             ReportCell.Id(record.Disk.Id),
-                            new(state)
+                            new($"{state}")
                             {
                                 Html =
                                     record.State == DiskState.Broken
                                         ? Markup.From($"""<span class="bad">{state}</span>""")
-                                        : null,
+                                        : Markup.FromText(state),
                             },
                             ReportCell.Ago(snapshot.ToWallClock(record.Since)),
                             ReportCell.FromAddress(record.Disk.Host),
@@ -64,15 +64,15 @@ internal static class DiskReports
         // How many had moved before the first poll is not known.
         var moved =
             disk.Done == 0
-                ? $"{HtmlText.Count(disk.Total)} left"
-                : $"{HtmlText.Count(disk.Done)} of {HtmlText.Count(disk.Total)}";
+                ? Messages.Left(HtmlText.Count(disk.Total))
+                : Messages.PartOf(HtmlText.Count(disk.Done), HtmlText.Count(disk.Total));
         var outlook = ProgressFacts.DescribeOutlook(analysis, disk);
         return new(
             $"{disk.Disk} {disk.Task}",
             [
                 ReportCell.Id(disk.Disk),
-                disk.Task == TaskReading.DiskDrop ? "drop" : "repair",
-                new(moved)
+                ReportCell.State(disk.Task == TaskReading.DiskDrop ? "drop" : "repair"),
+                new($"{moved}")
                 {
                     Html = Markup.From(
                         $"""{Bar.Render("bar", (share, still ? "warn" : "data"))}<span class="legend">{moved}</span>"""
@@ -81,7 +81,7 @@ internal static class DiskReports
                 ReportCell.From(
                     ProgressFacts.GetJobsPerMinute(analysis, disk)?.ToString("0.#", CultureInfo.InvariantCulture)
                 ),
-                new(outlook) { Html = HtmlText.Highlight(still, Markup.FromText(outlook)) },
+                ReportCell.From(outlook, isOdd: still),
                 ReportCell.Ago(analysis.Snapshot.ToWallClock(disk.AdvancedAt)),
             ]
         );
@@ -92,11 +92,11 @@ internal static class DiskReports
         new(
             "scanned volumes",
             [
-                new("Code"),
-                new("Units missing", IsNumeric: true),
-                new("Volumes", IsNumeric: true),
-                new("Can lose without data loss", IsNumeric: true),
-                new("Can lose and stay writable", IsNumeric: true),
+                ReportColumn.From(Messages.CodeMode),
+                ReportColumn.From(Messages.UnitsMissing, isNumeric: true),
+                ReportColumn.From(Messages.Volumes, isNumeric: true),
+                ReportColumn.From(Messages.CanLoseData, isNumeric: true),
+                ReportColumn.From(Messages.CanLoseWrites, isNumeric: true),
             ],
             [
                 .. (scan?.Counts.AsEnumerable() ?? []).Select(count =>
@@ -125,7 +125,7 @@ internal static class DiskReports
             null => ReportCell.Unknown,
             <= 0 and var none => new ReportCell(none < 0 ? gone : "0", TextStyle.Page)
             {
-                Html = HtmlText.Highlight(none < 0 ? gone : "0"),
+                Html = HtmlText.Highlight(Message.ForState(none < 0 ? gone : "0")),
             },
             { } more => ReportCell.Count<int>(more),
         };

@@ -32,7 +32,7 @@ internal static class MemberReports
                 ReportColumn.From(Messages.Node, isNumeric: true),
                 ReportColumn.From(Messages.Role, dropOrder: 1),
                 ReportColumn.From(Messages.State),
-                new("Match", IsNumeric: true, DropOrder: 2, IsVolatile: true),
+                ReportColumn.From(Messages.Match, isNumeric: true, dropOrder: 2, isVolatile: true),
                 ReportColumn.From(Messages.Lag, isNumeric: true),
                 ReportColumn.From(Messages.Active),
             ],
@@ -58,9 +58,7 @@ internal static class MemberReports
                 },
                 raft is null ? ReportCell.Unknown : Role(member, raft),
                 ReportCell.Id(member.NodeId),
-                raft?.Leader == 0
-                    ? new ReportCell("none") { Html = HtmlText.Highlight("none") }
-                    : ReportCell.Id(raft?.Leader),
+                raft?.Leader == 0 ? ReportCell.State("none", isOdd: true) : ReportCell.Id(raft?.Leader),
                 ReportCell.Id(raft?.Term),
                 ReportCell.Id(raft?.Commit),
                 Applied(raft),
@@ -78,20 +76,26 @@ internal static class MemberReports
     }
 
     /// <summary>"hangs" of "cm-1 hangs".</summary>
-    private static string GetReason(Incident incident, string member) =>
-        incident.What.StartsWith($"{member} ", StringComparison.Ordinal)
-            ? incident.What[(member.Length + 1)..]
-            : incident.What;
+    private static Message GetReason(Incident incident, string member) =>
+        (incident.Fault ?? Message.Verbatim("")).WithEnglish(
+            incident.What.StartsWith($"{member} ", StringComparison.Ordinal)
+                ? incident.What[(member.Length + 1)..]
+                : incident.What
+        );
 
     private static ReportCell Role(MemberRecord member, RaftReading raft)
     {
-        var role =
-            LabelNames.ToLabel(raft.State).Replace('_', '-') + (member.Reading?.ReadOnly == true ? ", read-only" : "");
-        return new(role)
-        {
-            Html = raft.State == RaftState.Leader ? Markup.From($"""<span class="strong">{role}</span>""") : null,
-        };
+        var role = Message.ForState(LabelNames.ToLabel(raft.State).Replace('_', '-'));
+        return Role(
+            member.Reading?.ReadOnly == true ? Messages.List(role, Message.ForState("read-only")) : role,
+            raft.State == RaftState.Leader
+        );
     }
+
+    private static ReportCell Role(Message role, bool leads) =>
+        leads
+            ? new($"{role}") { Html = Markup.From($"""<span class="strong">{role}</span>""") }
+            : ReportCell.From(role);
 
     /// <summary>The index, and how many committed entries it has not reached.</summary>
     private static ReportCell Applied(RaftReading? raft) =>
@@ -99,7 +103,7 @@ internal static class MemberReports
         {
             Html =
                 raft is { Commit: { } commit, Applied: { } applied } && commit > applied
-                    ? Markup.From($"{applied} <small>({HtmlText.Count(commit - applied)} behind)</small>")
+                    ? Markup.From($"{applied} <small>({Messages.Behind(HtmlText.Count(commit - applied))})</small>")
                     : null,
         };
 
@@ -112,14 +116,14 @@ internal static class MemberReports
         var word = LabelNames.ToLabel(outcome);
         if (member.Up)
         {
-            return word;
+            return ReportCell.State(word);
         }
         var detail = member.Detail.Length > 0 ? $": {member.Detail}" : "";
         return new(word)
         {
             Html = Markup.From(
                 $"""
-                {HtmlText.Highlight(word)}{detail}{(
+                {HtmlText.Highlight(Message.ForState(word))}{detail}{(
                     snapshot.ToWallClock(member.Since) is { } since ? Markup.From($", {TimeText.For(since)}") : null
                 )}
                 """
@@ -135,10 +139,8 @@ internal static class MemberReports
             [
                 ReportCell.From(row.Host),
                 ReportCell.Id(row.Id),
-                peer.IsLeader
-                    ? new ReportCell("leader") { Html = Markup.From($"""<span class="strong">leader</span>""") }
-                    : ReportCell.From(peer.Role),
-                LabelNames.ToLabel(row.State) + Progress(row),
+                peer.IsLeader ? Role(Message.ForState("leader"), leads: true) : ReportCell.State(peer.Role),
+                ReportCell.From(Progress(row).Aggregate(Messages.List)),
                 ReportCell.Id(row.Match),
                 ReportCell.Count(peer.LagEntries),
                 ReportCell.YesNo(peer.Active),
@@ -146,7 +148,11 @@ internal static class MemberReports
         );
     }
 
-    private static string Progress(PeerReading peer) =>
-        (peer.Paused == true ? ", paused" : "")
-        + (peer.PendingSnapshot is { } snapshot and not 0 ? $", snapshot {snapshot} pending" : "");
+    private static IEnumerable<Message> Progress(PeerReading peer) =>
+        new[]
+        {
+            Message.ForState(LabelNames.ToLabel(peer.State)),
+            peer.Paused == true ? Message.ForState("paused") : null,
+            peer.PendingSnapshot is { } snapshot and not 0 ? Messages.SnapshotPending(snapshot) : null,
+        }.OfType<Message>();
 }

@@ -34,6 +34,9 @@ internal readonly record struct ReportCell(string Text, TextStyle Style = TextSt
     public static ReportCell From(Message text, bool isOdd = false) =>
         new($"{text}") { Html = HtmlText.Highlight(isOdd, Markup.FromText(text)) };
 
+    public static ReportCell State(string? name, bool isOdd = false) =>
+        string.IsNullOrEmpty(name) ? Unknown : From(Message.ForState(name), isOdd);
+
     public static ReportCell FromAddress(string? address) =>
         string.IsNullOrEmpty(address) ? Unknown : new ReportCell(address) { Html = HtmlText.Address(address) };
 

@@ -95,7 +95,7 @@ internal static class StatusDocument
             {
                 rows.Add(("risk", $"{incident.Risk}"));
             }
-            foreach (var (index, step) in incident.Remediation.Index())
+            foreach (var (index, step) in incident.Instructions.Index())
             {
                 rows.Add((index == 0 ? "do now" : "then", step.ToString()));
                 if (CommandText.GetCommand(step, snapshot) is { Length: > 0 } command)
@@ -123,7 +123,13 @@ internal static class StatusDocument
         new(
             "findings",
             ReportTable.CreateColumns(NoHeading, NoHeading, NoHeading),
-            [.. page.Alerts.SelectMany(alert => ListRows(alert, page, showsSince))]
+            page.DistantTickets is { Length: > 1 } distant
+                ?
+                [
+                    .. page.Alerts.Except(distant).SelectMany(alert => ListRows(alert, page, showsSince)),
+                    new("distant", ["pending", "", $"{page.DescribeDistant(distant)}"]),
+                ]
+                : [.. page.Alerts.SelectMany(alert => ListRows(alert, page, showsSince))]
         )
         {
             ShowsRemovedRows = true,
@@ -138,7 +144,7 @@ internal static class StatusDocument
             [
                 alert switch
                 {
-                    { FiresAt: not null } => "later",
+                    { FiresAt: not null } => "pending",
                     { Severity: Severity.Page } => new ReportCell("PAGE", TextStyle.Page),
                     _ => new ReportCell("ticket", TextStyle.Ticket),
                 },

@@ -27,7 +27,7 @@ internal static class SummaryRows
                 "voters",
                 analysis.Voters is { } voters ? $"{Number(voters)}, quorum {Number(analysis.Quorum)}" : NotKnown
             );
-            yield return ("spare", analysis.QuorumMargin is { } margin ? Margin(margin) : NotKnown);
+            yield return ("tolerance", analysis.QuorumMargin is { } margin ? Margin(margin) : NotKnown);
             yield return (
                 "quorum",
                 snapshot.LinearizableReadUp switch
@@ -69,8 +69,8 @@ internal static class SummaryRows
         : answer.Describe();
 
     private static string Margin(int margin) =>
-        margin < 0 ? $"none; {Number(-margin)} missing for a quorum"
-        : margin == 0 ? "none"
+        margin < 0 ? $"quorum lost, {Pluralizer.Count(-margin, "more voter")} needed"
+        : margin == 0 ? "no voter can fail"
         : $"{Pluralizer.Count(margin, "voter")} can fail";
 
     private static string Leader(ClusterAnalysis analysis)

@@ -47,21 +47,23 @@ internal static class TaskReports
             entry.Key,
             [
                 new(entry.Key) { Html = Markup.From($"<code>{entry.Key}</code>") },
-                new(word) { Html = HtmlText.Highlight(odd, Markup.FromText(word)) },
+                ReportCell.State(word, odd),
                 entry.Reading switch
                 {
                     null => ReportCell.Unknown,
-                    { Raw: null } => new ReportCell("unset") { Html = HtmlText.Quiet("none") },
+                    { Raw: null } => new ReportCell("unset") { Html = HtmlText.Quiet(Message.ForState("none")) },
                     { Raw: { } raw } => new ReportCell(Quoted.From(raw))
                     {
                         Html = Markup.From($"<code>{Quoted.From(raw, int.MaxValue)}</code>"),
                     },
                 },
                 entry.Expected is { } expected
-                    ? (expected ? "enabled" : "disabled")
+                    ? ReportCell.State(expected ? "enabled" : "disabled")
                     : new ReportCell(ReportCell.Unknown)
                     {
-                        Html = HtmlText.Quiet(entry.Key == TaskSwitches.Misspelled ? "nothing reads it" : "any"),
+                        Html = HtmlText.Quiet(
+                            Message.ForState(entry.Key == TaskSwitches.Misspelled ? "nothing reads it" : "any")
+                        ),
                     },
                 ReportCell.Ago(snapshot.ToWallClock(entry.KnownAt)),
             ]
@@ -75,33 +77,28 @@ internal static class TaskReports
     private static ReportRow Service(ClusterSnapshot snapshot, string service, List<ServiceCount> idcs)
     {
         var hosts = idcs.SelectMany(snapshot.Services.GetOfflineHosts).ToList();
+        var states = snapshot
+            .Hosts.All.Where(host => host.Service == service)
+            .CountBy(host => host.Liveness)
+            .OrderBy(state => state.Key)
+            .Select(state => Messages.InState(state.Value, Message.ForState(LabelNames.ToLabel(state.Key))))
+            .ToList();
         return new(
             service,
             [
                 service,
-                CountByIdc(idcs, idc => idc.Online) is { } online
-                    ? online
-                    : new ReportCell("none") { Html = HtmlText.Highlight("none") },
+                CountByIdc(idcs, idc => idc.Online) is { } online ? online : ReportCell.State("none", isOdd: true),
                 CountByIdc(idcs, idc => idc.Offline) is { } offline
                     ? offline with
                     {
                         Html = HtmlText.Highlight(true, offline.Html!),
                     }
-                    : new ReportCell("none") { Html = HtmlText.Quiet("none") },
+                    : new ReportCell("none") { Html = HtmlText.Quiet(Message.ForState("none")) },
                 ReportCell.From(string.Join(", ", hosts)) with
                 {
                     Html = Markup.Join(hosts.Select(host => Markup.From($"<code>{host}</code>")), ", "),
                 },
-                ReportCell.From(
-                    string.Join(
-                        ", ",
-                        snapshot
-                            .Hosts.All.Where(host => host.Service == service)
-                            .CountBy(host => host.Liveness)
-                            .OrderBy(state => state.Key)
-                            .Select(state => $"{state.Value} {LabelNames.ToLabel(state.Key)}")
-                    )
-                ),
+                states.Count == 0 ? ReportCell.Unknown : ReportCell.From(states.Aggregate(Messages.List)),
             ]
         );
     }

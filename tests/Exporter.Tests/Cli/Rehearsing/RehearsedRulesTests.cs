@@ -22,7 +22,7 @@ public sealed class RehearsedRulesTests
         var fired = Assert.Single(Run(registry, 30));
 
         Assert.Equal("QuorumLost", fired.Rule.ShortName);
-        Assert.Equal("prod-z0: Writes at risk: only 1 of 3 members answers", fired.Message.Summary);
+        Assert.Equal("prod-z0: Writes at risk: quorum lost, 2 of 3 members are down", fired.Message.Summary);
         Assert.Equal(
             [
                 ("alertname", "ClustermgrQuorumLost"),

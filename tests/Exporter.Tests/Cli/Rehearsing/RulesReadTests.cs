@@ -7,7 +7,7 @@ public sealed class RulesReadTests
     public void TheRoutesAndInhibitionsAreThoseOfTheExample()
     {
         var routes = AlertmanagerRouting.LoadShipped();
-        Assert.Equal(new GroupTiming(TimeSpan.FromSeconds(10), TimeSpan.FromSeconds(30)), routes.Pages);
+        Assert.Equal(new GroupTiming(TimeSpan.FromSeconds(10), TimeSpan.FromSeconds(70)), routes.Pages);
         Assert.Equal(new GroupTiming(TimeSpan.FromMinutes(5), TimeSpan.FromMinutes(5)), routes.Tickets);
         Assert.True(HeldBack("QuorumLost", "NoLeader"));
         Assert.False(HeldBack("NoLeader", "QuorumLost"));
@@ -21,8 +21,8 @@ public sealed class RulesReadTests
     [Theory]
     [InlineData("0:58", "0:58", "1:08")] // the first of a group waits for others
     [InlineData("0:58", "1:08", "1:08")]
-    [InlineData("0:58", "1:09", "1:38")] // later ones wait for the group's next interval
-    [InlineData("0:58", "15:45", "16:08")]
+    [InlineData("0:58", "1:09", "2:18")] // later ones wait for the group's next interval
+    [InlineData("0:58", "15:45", "16:18")]
     public void AGroupIsToldInItsTurns(string first, string fires, string told) =>
         Assert.Equal(
             IncidentRun.Time(told),
@@ -46,7 +46,7 @@ public sealed class RulesReadTests
             rule => rule.Severity == "page"
         );
         Assert.Equal(
-            [("QuorumLost", "1:09", null), ("NoLeader", "1:39", "QuorumLost"), ("MemberDown", "10:26", null)],
+            [("QuorumLost", "1:09", null), ("NoLeader", "2:19", "QuorumLost"), ("MemberDown", "10:26", null)],
             expected.Select(alert => (alert.Rule.ShortName, Rehearsal.Clock(alert.NotifiedAt), alert.InhibitedBy))
         );
     }

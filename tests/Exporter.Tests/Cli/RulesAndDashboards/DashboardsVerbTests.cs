@@ -116,7 +116,7 @@ public sealed partial class DashboardsVerbTests
             ShippedVerbOutput.Run("dashboards", "flet")
         );
         Assert.Equal(
-            (2, "", "name one of fleet, cluster, exporter, or a folder for all: --output=DIR\n"),
+            (2, "", "name one of fleet, cluster, exporter, or a directory for all: --output=DIR\n"),
             ShippedVerbOutput.Run("dashboards")
         );
         using var folder = new TempFolder();

@@ -136,7 +136,7 @@ public sealed class RulesVerbTests
             "      # may delay /stat for 6 s (10 s at worst). With a poll every 5 s, this lasts up to 36 s.";
         Assert.Contains(comment, lines); // the comment of a rule that is dropped, which leaves with it
         Assert.DoesNotContain(comment, printed);
-        Assert.Contains("  # A group of its own: no ticket delays a page, and tickets can wait longer.", printed);
+        Assert.Contains("  # A separate group: no ticket delays a page, and tickets can wait longer.", printed);
         // The remaining lines keep their order.
         var at = -1;
         Assert.All(
