@@ -87,7 +87,8 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
         }
         if (_order.IsOfShardnode is true)
         {
-            yield return "clustermgr does not tell which shardnode has expired, nor whether its shards have other copies";
+            yield return "clustermgr does not tell which shardnode has expired, "
+                + "nor whether its shards have other copies";
         }
         else if (_order.Change != DiskChange.Broken && survey.Namesake is { } namesake)
         {

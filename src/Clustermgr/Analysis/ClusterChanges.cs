@@ -1,13 +1,15 @@
 namespace Clustermgr.Analysis;
 
 /// <summary>One thing that happened between two snapshots.</summary>
-/// <param name="Kind">leader, member, quorum, disk, switch or finding.</param>
+/// <param name="Kind">leader, member, quorum, disk, switch, clients or finding.</param>
 /// <param name="Subject">The member, disk or switch; "" for the cluster.</param>
 /// <param name="Bad">True for a loss; false for a recovery or a neutral change.</param>
 /// <param name="Text">What happened; for a disk, words that follow its id.</param>
 public sealed record ClusterChange(string Kind, string Subject, bool Bad, Message Text)
 {
-    public const string Disk = "disk";
+    public const string Disk = "disk",
+        Clients = "clients",
+        Alert = "finding";
 
     /// <summary>What happened, in words that need no subject.</summary>
     public string Sentence => Kind == Disk ? $"disk {Text}" : $"{Text}";

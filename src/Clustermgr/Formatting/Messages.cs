@@ -568,14 +568,10 @@ public static class Messages
         Of($"The new configuration is not valid: the previous one stays in force. The log names each error.");
 
     public static Message CannotEvaluate(string error) =>
-        Of(
-            $"This exporter cannot evaluate the rules: {error}. The alerts below are old, and it sends none. Restart it, and report this."
-        );
+        Of($"This exporter cannot evaluate the rules: {error}. Alerts are stale; restart it, and report this.");
 
     public static Message RulesSkipped(Message rules) =>
-        Of(
-            $"{rules} of the rules file cannot be evaluated here, and the alerts below lack what only Prometheus sees. The exporter's log names them."
-        );
+        Of($"{rules} of the rules file cannot be evaluated here, so alerts may be missing. The log names them.");
 
     public static Message SendsAlerts => Of($"This exporter sends the alerts to Alertmanager.");
     public static Message SendsNoAlerts => Of($"This exporter is scraped, and sends no alerts itself.");
@@ -701,9 +697,7 @@ public static class Messages
         Of($"{count} of {all} lack units, scanned {ago}. Worst first: volumes {worst}.");
 
     public static Message WritableExplained =>
-        Of(
-            $"Writable: the user data that still fits, as clustermgr calculates it. The rest of the free space is for parity, or on disks that no new stripe can use."
-        );
+        Of($"Writable: the user data that still fits. The rest of the free space is for parity, or unusable.");
 
     public static Message TotalOf(string type) => Of($"{type}s, total");
 
@@ -762,4 +756,16 @@ public static class Messages
     public static Message NoFailureKnown => Of($"no failure is known in the last six hours");
 
     public static Message FailedFor(string time) => Of($"failed in up to {time} of the last six hours");
+
+    public static Message WritesFail(Message reason) => Of($"client writes fail: {reason}");
+
+    public static Message WritesResumed => Of($"client writes resumed");
+
+    public static Message ReadsFail(Message reason) => Of($"client reads fail: {reason}");
+
+    public static Message ReadsResumed => Of($"client reads resumed");
+    public static Message PastIncidents => Of($"Past incidents");
+    public static Message NoPastIncident => Of($"None is recorded.");
+    public static Message OlderIncidents => Of($"Older ones are listed by");
+    public static Message NoSuchIncident => Of($"No such incident: incidents are kept for 30 days");
 }

@@ -37,6 +37,7 @@ internal static class CommandLine
             DemoVerb.Create(),
             SimulateVerb.Create(),
             StatusVerb.Create(),
+            HistoryVerb.Create(),
             RunbookVerb.Create(),
             RehearseVerb.Create(),
             TaskVerb.Create(),

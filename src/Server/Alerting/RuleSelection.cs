@@ -36,7 +36,8 @@ internal sealed class RuleSelection
         var next = new RuleSelection(config);
         return HasWatchdog && !next.HasWatchdog
             ? throw new InvalidDataException(
-                $"{config.Rules?.Path} ends without ClustermgrWatchdog, the last rule, and may be truncated; restart the "
+                $"{config.Rules?.Path} ends without ClustermgrWatchdog, the last rule, "
+                    + "and may be truncated; restart the "
                     + "exporter to use it as it is"
             )
             : next;

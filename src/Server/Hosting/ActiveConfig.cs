@@ -248,7 +248,8 @@ internal sealed class ActiveConfig : IAsyncDisposable
             return new(
                 result.Warnings,
                 [
-                    "no cluster is left, which is only applied at a restart: a directory that is not mounted looks the same",
+                    "no cluster is left, which is only applied at a restart: "
+                        + "a directory that is not mounted looks the same",
                 ]
             );
         }

@@ -12,6 +12,7 @@ internal sealed class RunningExporter : IAsyncDisposable
     private readonly NameResolver _names = new();
     private readonly ActiveConfig _config;
     private readonly ExporterMetrics _exporterPage;
+    private HistoryFiles? _history;
     private RuleMonitor? _rules;
     private ExporterServer? _server;
 
@@ -74,11 +75,20 @@ internal sealed class RunningExporter : IAsyncDisposable
         var running = new RunningExporter(config, options, log, time, descriptors);
         try
         {
+            running._history = options.StoragePath is { } directory
+                ? new(directory, running.Registry.Incidents, time, log)
+                : null;
+            running._history?.Load();
             await running._config.StartAsync(reload);
+            var state = options.StoragePath is null ? null : AlertStateFile.Open(options.StoragePath, log);
+            if (state is not null)
+            {
+                running._history!.StartSaving();
+            }
             running._rules = new RuleMonitor(
                 config,
                 new(running.Registry, running._exporterPage, running._telemetry, running._names, time, log),
-                options.StoragePath is { } folder ? AlertStateFile.Open(folder, log) : null
+                state
             );
             var connections = options.MaxConnections ?? DescriptorBudget.ForScrapes(config, descriptors);
             // Before alerting starts: its links lead there.
@@ -124,6 +134,10 @@ internal sealed class RunningExporter : IAsyncDisposable
             await _server.DisposeAsync();
         }
         await _config.DisposeAsync();
+        if (_history is not null)
+        {
+            await _history.DisposeAsync();
+        }
         if (_rules is not null)
         {
             await _rules.DisposeAsync();

@@ -43,6 +43,10 @@ internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory h
     public void Publish(ClusterAnalysis before, ClusterAnalysis after)
     {
         var found = ClusterChanges.Between(before, after).ToList();
+        if (after.Snapshot.PolledOnce)
+        {
+            found.AddRange(History.Incidents.Observe(after));
+        }
         lock (_publishing)
         {
             var isPartitioned = after.Snapshot.IsBlind && IsExporterPartitioned();
@@ -71,7 +75,7 @@ internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory h
             {
                 Record(AlertChanges.Between(_evaluated, alerts));
                 _evaluated = alerts;
-                History.Incidents.Add(_page.Analysis);
+                History.Incidents.Record(_page.Analysis, alerts.Alerts, History);
             }
             _page = _page with { Evaluated = alerts };
         }

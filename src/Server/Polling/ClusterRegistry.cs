@@ -66,6 +66,8 @@ internal sealed class ClusterRegistry(
         }
     }
 
+    public IncidentArchive Incidents { get; } = new(time);
+
     /// <summary>Links of the current configuration.</summary>
     public PageLinks Links { get; private set; } = new();
 
@@ -134,6 +136,7 @@ internal sealed class ClusterRegistry(
             StringComparer.Ordinal
         );
         Links = config.Links;
+        Incidents.Keep(_pollers.Keys);
         var change = RegistryChange.Between(old.Keys, config.Clusters.Select(cluster => cluster.Name), kept);
         var unwatched = change
             .Removed.Select(gone => old[gone].Poller.Publication.Page)
@@ -195,7 +198,10 @@ internal sealed class ClusterRegistry(
             (!cluster.Sources.IsEmpty && before?.Cluster.Sources.SequenceEqual(cluster.Sources) is true)
             || (before?.Cluster.OwnMember is { } own && cluster.Members.Contains(own));
         var start = _collectors.CreateSnapshot(cluster, config, before?.Publication.Snapshot, out var continues, same);
-        var history = continues ? before!.Publication.History : new ClusterHistory(cluster.Name, _events);
+        var history = continues
+            ? before!.Publication.History
+            : new ClusterHistory(cluster.Name, _events, Incidents.GetRecorder(cluster.Name));
+        history.Incidents.MaxInterval = (2 * config.PollInterval) + config.Timeout;
         var publication = new ClusterPublication(
             ClusterAnalysis.FromSnapshot(start),
             history,

@@ -55,6 +55,7 @@ internal sealed class PageRouter
         Add(PagePaths.ServiceDiscovery, new ServiceDiscovery(registry, options).ServeAsync);
         Add(ApiEndpoints.Clusters, api.ListAsync);
         Add(ApiEndpoints.Events, api.EventsAsync);
+        Add(ApiEndpoints.Incidents, new IncidentEndpoint(registry, time).ServeAsync);
         Add(ApiEndpoints.Alerts, api.AlertsAsync);
         // Last, since another page gives way to it.
         Add(

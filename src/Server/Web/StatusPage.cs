@@ -23,7 +23,8 @@ internal sealed class StatusPage(
             : clusters.Length == 1 ? clusters[0]
             : null;
         var page =
-            one is not null ? Detail(one, clusters.Length == 1, context.Request.Query)
+            (string?)context.Request.Query["incident"] is { } id ? CreateIncidentPage(id)
+            : one is not null ? Detail(one, clusters.Length == 1, context.Request.Query)
             : wanted.Length > 0 ? CreateUnknownPage(clusters, wanted)
             : List(clusters, ListQuery.Parse(context.Request.Query));
         return page.WriteAsync(context);
@@ -46,7 +47,14 @@ internal sealed class StatusPage(
     {
         var range = PlotRange.Parse(query["range"].ToString());
         var page = poller.Publication.Page;
-        var details = DetailView.Render(page, poller.Publication.History, alone, range, query["host"].ToString());
+        var details = DetailView.Render(
+            page,
+            poller.Publication.History,
+            [.. registry.Incidents.List(poller.Cluster.Name)],
+            alone,
+            range,
+            query["host"].ToString()
+        );
         return new(telemetryPath)
         {
             Title = DetailView.Title(page),
@@ -54,6 +62,21 @@ internal sealed class StatusPage(
             Links = LinkList.Render(registry.Links, peers, poller.Cluster.Name),
             Main = Markup.From($"{Notices()}{details}{Alerts()}"),
             Refresh = new(page.Snapshot.WallClockAt, poller.Interval),
+        };
+    }
+
+    private HtmlPage CreateIncidentPage(string id)
+    {
+        var incident = registry.Incidents.List().FirstOrDefault(one => one.Id == id);
+        return new(telemetryPath)
+        {
+            Title = incident?.Headline ?? Messages.NoSuchIncident,
+            Links = LinkList.Render(registry.Links, peers, incident?.Cluster),
+            Main = incident is null
+                ? Markup.From($"""<h1 tabindex="-1">{Messages.NoSuchIncident}</h1>""")
+                : PastIncidents.RenderOne(incident),
+            Status = incident is null ? StatusCodes.Status404NotFound : StatusCodes.Status200OK,
+            Refresh = new(null, registry.Interval),
         };
     }
 

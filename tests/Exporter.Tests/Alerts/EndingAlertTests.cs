@@ -10,7 +10,7 @@ public sealed class EndingAlertTests
     [Theory]
     [InlineData("isolate 2", "heal 2")]
     [InlineData("hang 2", "resume 2")]
-    [InlineData("kill 2 3", "start 2; start 3")]
+    [InlineData("kill 2; kill 3", "start 2; start 3")]
     [InlineData("host z1 off", "host z1 on")]
     [InlineData("readonly 1 on", "readonly 1 off")]
     [InlineData("service PROXY off z0", "service PROXY on z0")]

@@ -87,7 +87,7 @@ public sealed class ClockTests
         );
         return _polled.Page
             + json
-            + DetailView.Render(page, history, alone: true, PlotRange.Parse(""))
+            + DetailView.Render(page, history, [], alone: true, PlotRange.Parse(""))
             + ListView.Render([page], new("", false, 1));
     }
 }

@@ -237,7 +237,7 @@ public sealed class ApiTests
         "GET",
         "/api/v2/clusters",
         404,
-        "no such path; there are /api/v1/clusters, /api/v1/clusters/NAME, /api/v1/events, /api/v1/alerts and "
+        "no such path; there are /api/v1/clusters, /api/v1/clusters/NAME, /api/v1/events, /api/v1/incidents, /api/v1/alerts and "
             + "/api/v1/openapi.yaml"
     )]
     [InlineData("POST", Clusters, 405, "this is read with GET or HEAD")]

@@ -24,7 +24,7 @@ public sealed partial class LanguageTests
     [Theory]
     [InlineData("")]
     [InlineData("hang 2")]
-    [InlineData("kill 2 3")]
+    [InlineData("kill 2; kill 3")]
     [InlineData("host z1 off")]
     [InlineData("disk 5 broken; disk 7 repairing; switch blob_delete false")]
     public async Task AChinesePageHasNoEnglishSentence(string fault)

@@ -123,7 +123,8 @@ internal static class StorageConditions
                 ConditionText
                     .Each(
                         refused.Select(canary => canary.Access),
-                        "refuses a path to the canary: allow /alloc, /putat and /access/status on the way there, in addition to /put, /get "
+                        "refuses a path to the canary: allow /alloc, /putat and /access/status on the way there, "
+                            + "in addition to /put, /get "
                             + "and /delete"
                     )
                     .TrimEnd()

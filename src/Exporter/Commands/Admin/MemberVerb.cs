@@ -116,7 +116,8 @@ internal static class MemberVerb
                     )
                     : new Observation(false, $"the leader does not list node {member.Id}"),
             NextStep =
-                $"next: start its process with nodeId {member.Id}, empty metadata directories (db_path, raft_wal_dir) and a "
+                $"next: start its process with nodeId {member.Id}, empty metadata directories "
+                + "(db_path, raft_wal_dir) and a "
                 + "raft_node_config.members of exactly the present members, itself included; watch its lag with member "
                 + "list; and add it to the exporter's configuration",
             FollowUpVerb = "member list",

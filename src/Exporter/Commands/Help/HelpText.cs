@@ -24,7 +24,7 @@ internal static class HelpText
     private static readonly (string Title, string[] Verbs)[] VerbGroups =
     [
         ("Run", ["serve", "healthcheck", "alerting"]),
-        ("Inspect", ["demo", "simulate", "status", "runbook", "rehearse"]),
+        ("Inspect", ["demo", "simulate", "status", "history", "runbook", "rehearse"]),
         ("Show and change a cluster", ["disk", "task", "member", "leader"]),
         ("Set up", ["rules", "dashboards", "completion", "man", "version"]),
     ];

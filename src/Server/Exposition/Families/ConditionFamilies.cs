@@ -71,7 +71,8 @@ internal static class ConditionFamilies
             "clustermgr_incident",
             "cause harm title",
             "What is broken, and its impact (the label harm), from 1 to 6.",
-            "6: data is at risk, 5: no client can write or read, 4: some cannot, 3: clients are at risk, 2: degraded, 1: no "
+            "6: data is at risk, 5: no client can write or read, 4: some cannot, "
+                + "3: clients are at risk, 2: degraded, 1: no "
                 + "client impact. One for each cause; absent while nothing is wrong.",
             analysis => analysis.Snapshot.PolledOnce ? (analysis.Whole ?? analysis).Incidents : [],
             (lines, one) =>

@@ -129,7 +129,8 @@ internal static class VolumeScanFamilies
             "clustermgr_hosts_spare",
             "idc",
             "Live blobnodes with a free chunk, minus the units that a stripe has in the IDC.",
-            $"{DiskSource} At 0, one failed host stops all writes where host_aware is on. By the enabled code mode with "
+            $"{DiskSource} At 0, one failed host stops all writes where host_aware is on. "
+                + "By the enabled code mode with "
                 + "the most units. Absent where clients write with fewer hosts, so without host_aware.",
             ClusterFacts.GetSpareHosts,
             (lines, spare) => lines.Add(spare.Hosts, spare.Idc)

@@ -13,7 +13,12 @@ internal static class AlertChanges
         var isNow = GetLogged(after);
         foreach (var (key, alert) in isNow.Where(one => !was.ContainsKey(one.Key)))
         {
-            yield return new("finding", alert.Name, true, Message.ForAlert(alert.Name, alert.Sentence, alert.Subject))
+            yield return new(
+                ClusterChange.Alert,
+                alert.Name,
+                true,
+                Message.ForAlert(alert.Name, alert.Sentence, alert.Subject)
+            )
             {
                 Part = key.Key,
             };
@@ -21,7 +26,7 @@ internal static class AlertChanges
         foreach (var (key, alert) in was.Where(one => !isNow.ContainsKey(one.Key)))
         {
             yield return new(
-                "finding",
+                ClusterChange.Alert,
                 alert.Name,
                 false,
                 Messages.AlertResolved(alert.Name, alert.Subject.Length > 0 ? $": {alert.Subject}" : "")

@@ -2,7 +2,7 @@ namespace ClustermgrExporter.Polling.History;
 
 /// <summary>Recent samples and events of one cluster. A sample is stored once a minute, an event when something
 /// changes.</summary>
-internal sealed class ClusterHistory(string cluster, EventSequence sequence)
+internal sealed class ClusterHistory(string cluster, EventSequence sequence, IncidentRecorder? incidents = null)
 {
     /// <summary>Six hours.</summary>
     public const int MaxSamples = 360;
@@ -17,11 +17,7 @@ internal sealed class ClusterHistory(string cluster, EventSequence sequence)
     private readonly Queue<ClusterEvent> _events = new();
     private long _minute;
 
-    /// <summary>The worst since the last sample.</summary>
-    private ClientCan? _writes,
-        _reads;
-
-    public IncidentMemory Incidents { get; } = new();
+    public IncidentRecorder Incidents { get; } = incidents ?? new(cluster, _ => { });
 
     /// <summary>Difference between the wall clock and the steady clock of the stored instants.</summary>
     private TimeSpan _wallOffset;
@@ -49,8 +45,6 @@ internal sealed class ClusterHistory(string cluster, EventSequence sequence)
     /// <summary>Stores a sample unless the current minute already has one.</summary>
     public void Add(ClusterAnalysis analysis)
     {
-        _writes = ((ClientCan?[])[_writes, analysis.Writes?.Answer]).Max();
-        _reads = ((ClientCan?[])[_reads, analysis.Reads?.Answer]).Max();
         _wallOffset = analysis.Snapshot.WallClockOffset;
         var minute = analysis.Snapshot.At.UtcTicks / TimeSpan.TicksPerMinute;
         if (minute <= _minute || !analysis.Snapshot.PolledOnce)
@@ -64,9 +58,8 @@ internal sealed class ClusterHistory(string cluster, EventSequence sequence)
             {
                 _samples.Dequeue();
             }
-            _samples.Enqueue(Sample.FromAnalysis(analysis) with { Writes = _writes, Reads = _reads });
+            _samples.Enqueue(Sample.FromAnalysis(analysis));
         }
-        (_writes, _reads) = (null, null);
     }
 
     /// <summary>Time of the first sample; null before it, and once it was dropped.</summary>

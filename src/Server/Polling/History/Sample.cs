@@ -3,9 +3,6 @@ namespace ClustermgrExporter.Polling.History;
 /// <summary>The plotted figures of a cluster at one instant. Null if unknown.</summary>
 /// <param name="At">To the second.</param>
 /// <param name="LagEntries">Lag of the voter that is furthest behind, as the leader sees it.</param>
-/// <param name="Writes">Whether clients could write, at the worst moment since the sample before. Null if that is not
-/// known.</param>
-/// <param name="Reads">The same of reads.</param>
 /// <param name="TotalBytes">Counts blobnodes only, as does <paramref name="WritableBytes"/>.</param>
 internal readonly record struct Sample(
     DateTimeOffset At,
@@ -13,9 +10,7 @@ internal readonly record struct Sample(
     ulong? LagEntries,
     long? TotalBytes,
     long? WritableBytes,
-    long? UsedBytes,
-    ClientCan? Writes = null,
-    ClientCan? Reads = null
+    long? UsedBytes
 )
 {
     public static Sample FromAnalysis(ClusterAnalysis analysis)

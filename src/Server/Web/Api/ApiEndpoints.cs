@@ -10,6 +10,7 @@ internal sealed class ApiEndpoints(ClusterRegistry registry, string telemetryPat
 
     public const string Clusters = Version + "clusters",
         Events = Version + "events",
+        Incidents = Version + "incidents",
         Alerts = Version + "alerts",
         OpenApi = Version + "openapi.yaml";
 
@@ -30,7 +31,7 @@ internal sealed class ApiEndpoints(ClusterRegistry registry, string telemetryPat
         ApiDocument.WriteErrorAsync(
             context,
             StatusCodes.Status404NotFound,
-            $"no such path; there are {Clusters}, {Clusters}/NAME, {Events}, {Alerts} and {OpenApi}"
+            $"no such path; there are {Clusters}, {Clusters}/NAME, {Events}, {Incidents}, {Alerts} and {OpenApi}"
         );
 
     public Task ListAsync(HttpContext context)

@@ -12,7 +12,7 @@ internal sealed record EventQuery(string? Cluster, ulong After, int Limit)
     /// <param name="error">What to change, where the result is null.</param>
     public static EventQuery? Parse(IQueryCollection query, out string? error)
     {
-        error = FindUnknownParameter(query);
+        error = FindUnknownParameter(query, "cluster", "after", "limit");
         var after = 0UL;
         var limit = DefaultLimit;
         if (
@@ -42,11 +42,8 @@ internal sealed record EventQuery(string? Cluster, ulong After, int Limit)
     }
 
     /// <summary>Rejects unknown parameters: ignoring a misspelt one would answer a different question.</summary>
-    private static string? FindUnknownParameter(IQueryCollection query)
-    {
-        string[] known = ["cluster", "after", "limit"];
-        return query.Keys.FirstOrDefault(key => !known.Contains(key, StringComparer.OrdinalIgnoreCase)) is { } key
+    public static string? FindUnknownParameter(IQueryCollection query, params string[] known) =>
+        query.Keys.FirstOrDefault(key => !known.Contains(key, StringComparer.OrdinalIgnoreCase)) is { } key
             ? $"no parameter is called {Quoted.From(key)}{WordSuggestion.Hint(key, known)}"
             : null;
-    }
 }

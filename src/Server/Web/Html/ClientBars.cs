@@ -3,61 +3,46 @@ namespace ClustermgrExporter.Web.Html;
 /// <summary>Whether clients could write and read in the last hours: a bar each.</summary>
 internal static class ClientBars
 {
-    private static readonly TimeSpan Span = TimeSpan.FromHours(6);
-
-    /// <param name="samples">Oldest first.</param>
-    public static Markup? Render(ImmutableArray<Sample> samples, DateTimeOffset now) =>
-        samples.Any(sample => sample.Writes is not null)
+    public static Markup? Render(SavedCluster? cluster) =>
+        Row(Messages.RecentWrites, cluster?.Writes.Minutes ?? "") is { } writes
             ? Markup.From(
                 $"""
                 <dl class="clients panel" data-key="clients" aria-label="The last six hours">
-                {Row(Messages.RecentWrites, samples, now, sample => sample.Writes)}{(
-                    samples.Any(sample => sample.Reads is not null)
-                        ? Row(Messages.RecentReads, samples, now, sample => sample.Reads)
-                        : null
-                )}</dl>
+                {writes}{Row(Messages.RecentReads, cluster!.Reads.Minutes)}</dl>
                 """
             )
             : null;
 
-    private static Markup Row(
-        Message name,
-        ImmutableArray<Sample> samples,
-        DateTimeOffset now,
-        Func<Sample, ClientCan?> get
-    )
+    /// <returns>Null if nothing is known.</returns>
+    private static Markup? Row(Message name, string minutes)
     {
-        var begin = now - Span;
         var parts = new List<(double Share, string Class)>();
-        var failed = TimeSpan.Zero;
-        var from = begin;
-        foreach (var sample in samples.Where(sample => sample.At > begin))
+        foreach (var style in minutes.Select(GetClass))
         {
-            var length = sample.At - from;
-            // Nothing is known of the time before the first one.
-            var could = sample == samples[0] ? null : get(sample);
-            parts.Add((length / Span, GetClass(could)));
-            failed += could is ClientCan.No or ClientCan.Sometimes ? length : TimeSpan.Zero;
-            from = sample.At;
+            if (parts.Count == 0 || parts[^1].Class != style)
+            {
+                parts.Add((0, style));
+            }
+            parts[^1] = (parts[^1].Share + (1.0 / ClientHealth.Minutes), style);
         }
+        var failed = minutes.Count(minute => minute is ClientHealth.Fails or ClientHealth.FailsAtTimes);
         var words =
-            failed == TimeSpan.Zero ? Messages.NoFailureKnown : Messages.FailedFor(DurationText.FormatRough(failed));
-        return Markup.From(
-            $"""
-            <div><dt>{name}</dt><dd>{Bar.Render(
-                "bar",
-                [.. parts]
-            )}<span class="spoken">{words}</span></dd></div>
-            """
-        );
+            failed == 0
+                ? Messages.NoFailureKnown
+                : Messages.FailedFor(DurationText.Format(TimeSpan.FromMinutes(failed)));
+        return parts.TrueForAll(part => part.Class == "track")
+            ? null
+            : Markup.From(
+                $"""<div><dt>{name}</dt><dd>{Bar.Render("bar", [.. parts])}<span class="spoken">{words}</span></dd></div>"""
+            );
     }
 
-    private static string GetClass(ClientCan? could) =>
-        could switch
+    private static string GetClass(char minute) =>
+        minute switch
         {
-            ClientCan.Yes => "data",
-            ClientCan.Sometimes => "warn",
-            ClientCan.No => "bad",
+            ClientHealth.Works => "data",
+            ClientHealth.FailsAtTimes => "warn",
+            ClientHealth.Fails => "bad",
             _ => "track",
         };
 }

@@ -4,13 +4,24 @@ internal static class DetailView
 {
     public static Message Title(ClusterPage page) => Messages.TabTitle(page.VerdictMessage, page.Snapshot.Cluster);
 
+    /// <param name="incidents">The newest first.</param>
     /// <param name="alone">No other cluster is watched: there is no list to go back to.</param>
     /// <param name="range">What the plots show.</param>
     /// <param name="host">The blobnode whose disks are shown; "" for none.</param>
-    public static Markup Render(ClusterPage page, ClusterHistory history, bool alone, PlotRange range, string host = "")
+    public static Markup Render(
+        ClusterPage page,
+        ClusterHistory history,
+        ImmutableArray<IncidentRecord> incidents,
+        bool alone,
+        PlotRange range,
+        string host = ""
+    )
     {
         var analysis = page.Analysis;
         var name = analysis.Snapshot.Cluster;
+        var last = incidents.FirstOrDefault(incident =>
+            incident.Impact <= Impact.ClientsSoon && analysis.Snapshot.WallClockAt - incident.End < TimeSpan.FromDays(1)
+        );
         return Markup.From(
             $"""
             <div class="detail" data-key="{name}" data-verdict="{GetVerdict(page)}">
@@ -18,10 +29,10 @@ internal static class DetailView
             <h1 tabindex="-1">{name}</h1>{ListRow.RenderLabels(analysis.Snapshot)}
             {Tools}
             {RenderAge(analysis.Snapshot)}
-            {IncidentView.Render(page, history.Incidents.Get(analysis.Snapshot))}
-            {ClientBars.Render(history.Samples(), analysis.Snapshot.WallClockAt)}
+            {IncidentView.Render(page, last)}
+            {ClientBars.Render(history.Incidents.Save())}
             {KeyFigures.Render(analysis, history.Samples())}
-            {Sections(analysis, history, range, host)}
+            {Sections(analysis, history, incidents, range, host)}
             </div>
             """
         );
@@ -40,7 +51,13 @@ internal static class DetailView
     private static string GetVerdict(ClusterPage page) =>
         page.Snapshot.PolledOnce ? $"{VerdictText.GetLevel(page)} {page.Pages} {page.Alerts.Length - page.Pages}" : "";
 
-    private static Markup Sections(ClusterAnalysis analysis, ClusterHistory history, PlotRange range, string host)
+    private static Markup Sections(
+        ClusterAnalysis analysis,
+        ClusterHistory history,
+        ImmutableArray<IncidentRecord> incidents,
+        PlotRange range,
+        string host
+    )
     {
         var now = analysis.Snapshot.WallClockAt;
         var samples = range.Filter(history.Samples(), now).Add(Sample.FromAnalysis(analysis) with { At = now });
@@ -63,6 +80,7 @@ internal static class DetailView
                     DiskTables.NotNormal(analysis.Snapshot)
                 ),
                 Section(Messages.TaskSwitches, TaskTables.Switches(analysis.Snapshot)),
+                Section(Messages.PastIncidents, PastIncidents.RenderList(incidents)),
                 Section(Messages.Events, Timeline.Render(history.Events(), history.Began)),
                 Section(Messages.Hosts, HostTable.Render(analysis.Snapshot, host))
             )}

@@ -2,11 +2,11 @@ using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>What is broken, whom it hurts and what to do: the first words on a cluster's page.</summary>
+/// <summary>What is broken, its impact and what to do: the first words on a cluster's page.</summary>
 internal static class IncidentView
 {
-    /// <param name="last">The last one that hurt clients; null if there was none for a day.</param>
-    public static Markup Render(ClusterPage page, PastIncident? last)
+    /// <param name="last">The last one with client impact; null if there was none for a day.</param>
+    public static Markup Render(ClusterPage page, IncidentRecord? last)
     {
         var analysis = page.Analysis;
         var alerts = page.Alerts;
@@ -25,7 +25,7 @@ internal static class IncidentView
             .Except(distant)
             .ToImmutableArray();
         // An alert that began later is about something else.
-        var isOver = page.IsOver && alerts.Any(alert => alert.Since <= last?.To);
+        var isOver = page.IsOver && alerts.Any(alert => alert.Since <= last?.End);
         return Markup.From(
             $"""
             {(incidents.IsEmpty ? Markup.From($"""<p class="words">{VerdictText.Render(page)}</p>""") : null)}
@@ -128,13 +128,14 @@ internal static class IncidentView
             : null;
     }
 
-    private static Markup Render(PastIncident last, bool isOver) =>
+    private static Markup Render(IncidentRecord last, bool isOver) =>
         Markup.From(
             $"""
             <p class="over panel quiet" data-key="over">{(
                 isOver
-                    ? Messages.RecoveredAt(TimeText.At(last.To), last.Title)
-                    : Messages.LastIncident(last.Title, TimeText.At(last.From), TimeText.At(last.To))
+                    ? Messages.RecoveredAt(TimeText.At(last.End), PastIncidents.RenderLink(last))
+                    : Messages.LastIncident(
+                        PastIncidents.RenderLink(last), TimeText.At(last.Begin), TimeText.At(last.End))
             )}</p>
             """
         );

@@ -1,0 +1,135 @@
+using System.Text.Json.Nodes;
+using ClustermgrExporter.Polling.History;
+
+namespace ClustermgrExporter.Commands;
+
+/// <summary>Prints the incidents that a running exporter has recorded.</summary>
+internal static class HistoryVerb
+{
+    private const int MaxBytes = 64 << 20;
+
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(10);
+
+    public static Command Create()
+    {
+        var id = new Argument<string>("ID")
+        {
+            Arity = ArgumentArity.ZeroOrOne,
+            Description = "Incident to print as a Markdown timeline; without one, all are listed. Example: 3fa85f64",
+        };
+        var cluster = Flag.Text(
+            "--cluster=NAME",
+            "Only incidents of this cluster (default: all). Example: --cluster=prod-z0"
+        );
+        var since = Flag.Text(
+            "--since=DURATION",
+            "How far back to list, up to 30d (default: 7d). Example: --since=12h"
+        );
+        var exporter = new ExporterFlags(
+            $"Running exporter, by URL or unix:/path (default: {ExporterAddress.DefaultUrl})"
+        );
+        var output = OutputFlag.Create();
+        return new Verb(
+            "history",
+            $"""
+            List past incidents, or print the timeline of one for a post-mortem.
+
+            Example: clustermgr-exporter history --cluster=prod-z0 --since=7d
+
+            {ExitCodes.DescribeList("the exporter does not answer, or has no such cluster or incident")}
+            """,
+            [id, cluster, since, output, .. exporter.All],
+            (values, session) =>
+            {
+                var one = values.Parse.GetValue(id);
+                var span = DurationText.Format(
+                    values.Read<TimeSpan?>(since, IncidentEndpoint.ParseSince) ?? TimeSpan.FromDays(7)
+                );
+                var query =
+                    one is not null ? $"id={Uri.EscapeDataString(one)}"
+                    : values.Text(cluster) is { } name ? $"since={span}&cluster={Uri.EscapeDataString(name.Text)}"
+                    : $"since={span}";
+                var address = exporter.Read(values, new(ExporterAddress.DefaultUrl));
+                if (exporter.IsNone(values))
+                {
+                    values.Errors.Add($"only a running exporter has a history; give {ExporterFlags.Name}=URL");
+                }
+                Func<IncidentList, string> format =
+                    output.Json(values)
+                        ? list =>
+                            CommandJson.Format(
+                                JsonSerializer.SerializeToNode(list, HistoryJson.Default.IncidentList)!.AsObject()
+                            )
+                    : one is not null ? list => string.Concat(list.Incidents.Select(IncidentMarkdown.Format))
+                    : list => FormatTable(list, span);
+                return ct => RunAsync(address!, query, format, session, ct);
+            }
+        );
+    }
+
+    private static async Task<int> RunAsync(
+        ExporterAddress exporter,
+        string query,
+        Func<IncidentList, string> format,
+        AdminSession session,
+        CancellationToken ct
+    )
+    {
+        using var http = exporter.Connect(RequestTimeout, MaxBytes, session.CreateExporterTransport?.Invoke());
+        try
+        {
+            using var answer = await http.GetAsync($"{ApiEndpoints.Incidents.TrimStart('/')}?{query}", ct);
+            var body = await answer.Content.ReadAsByteArrayAsync(ct);
+            if (!answer.IsSuccessStatusCode)
+            {
+                return session.Fail(
+                    answer.StatusCode switch
+                    {
+                        HttpStatusCode.Unauthorized => $"the exporter at {exporter.Url} requires a login; "
+                            + "check --exporter.username and --exporter.password-file",
+                        HttpStatusCode.NotFound when (string?)JsonNode.Parse(body)?["error"] is { } error =>
+                            error.StartsWith("no such path", StringComparison.Ordinal)
+                                ? $"the exporter at {exporter.Url} keeps no history; upgrade it to 1.3.0 or later"
+                                : error,
+                        var status => $"the exporter at {exporter.Url} answers with HTTP {(int)status}",
+                    }
+                );
+            }
+            session.Out.Write(
+                format(JsonSerializer.Deserialize(body, HistoryJson.Default.IncidentList) ?? throw new JsonException())
+            );
+            return ExitCodes.Done;
+        }
+        catch (Exception e) when (exporter.DescribeFailure(e, RequestTimeout, "--exporter.ca-file") is { } reason)
+        {
+            return session.Fail(
+                $"no answer from {exporter.Url}: {reason}; name a running exporter with {ExporterFlags.Name}=URL"
+            );
+        }
+        catch (Exception e) when (e is JsonException or InvalidOperationException)
+        {
+            return session.Fail(
+                $"what answers at {exporter.Url} is not an exporter; name one with {ExporterFlags.Name}=URL"
+            );
+        }
+    }
+
+    private static string FormatTable(IncidentList list, string span) =>
+        list.Incidents.IsEmpty
+            ? $"no incident was recorded in the last {span}\n"
+            : new PlainLines()
+                .AddTable([
+                    ["ID", "BEGIN (UTC)", "DURATION", "CLUSTER", "IMPACT", "CAUSE"],
+                    .. list.Incidents.Select<IncidentRecord, ImmutableArray<string>>(incident =>
+                        [
+                            incident.Id,
+                            IncidentMarkdown.FormatTime(incident.Begin),
+                            IncidentMarkdown.DescribeDuration(incident),
+                            incident.Cluster,
+                            IncidentMarkdown.DescribeImpact(incident.Impact),
+                            $"{incident.Title.Split(": ", 2)[^1]}{(incident.Ongoing ? " (ongoing)" : "")}",
+                        ]
+                    ),
+                ])
+                .ToString();
+}

@@ -1,0 +1,169 @@
+using System.Numerics;
+
+namespace ClustermgrExporter.Polling.History;
+
+/// <summary>An incident that is being recorded. However long it flaps, its lists stay short.</summary>
+internal sealed class OpenIncident(IncidentRecord record)
+{
+    private const int MaxEvents = 60,
+        MaxItems = 20,
+        MaxText = 200;
+
+    /// <summary>The first signs, such as a failed poll, come before a cause is found.</summary>
+    private static readonly TimeSpan Prelude = TimeSpan.FromSeconds(15);
+
+    private ImmutableArray<Incident> _present = [];
+    private ulong _lastEvent;
+
+    public IncidentRecord Record { get; private set; } = record;
+
+    /// <summary>When a cause last began or ended, or its impact changed.</summary>
+    public DateTimeOffset ChangedAt { get; set; } = record.End;
+
+    /// <summary>Since when nothing of it is observed.</summary>
+    public DateTimeOffset QuietSince { get; set; } = record.End;
+
+    public bool IsUrgent => _present.Any(incident => incident.IsUrgent);
+
+    public static OpenIncident Create(string cluster, Incident first, DateTimeOffset begin)
+    {
+        var id = Encoding
+            .UTF8.GetBytes($"{cluster} {first.Cause} {begin.UtcTicks}")
+            .Aggregate(uint.MaxValue, BitOperations.Crc32C);
+        return new(
+            new(
+                $"{id:x8}",
+                cluster,
+                first.Cause,
+                first.Title,
+                first.Impact,
+                begin,
+                begin,
+                Ongoing: true,
+                [first.Cause],
+                [],
+                [],
+                [],
+                [],
+                [],
+                [],
+                0
+            )
+            {
+                Headline = first.Headline,
+            }
+        );
+    }
+
+    /// <param name="present">Its causes that are found now, worst first.</param>
+    public void Update(ImmutableArray<Incident> present, DateTimeOffset now)
+    {
+        var news = present.RemoveAll(one =>
+            _present.Any(known => (known.Cause, known.Impact) == (one.Cause, one.Impact))
+        );
+        if (!news.IsEmpty || present.Length != _present.Length)
+        {
+            ChangedAt = now;
+        }
+        foreach (var incident in news)
+        {
+            var isUnexplained = Record.Cause is "cause_unknown" or "clients_hurt" && incident.Fault is not null;
+            if (!incident.IsRecovery && (incident.Impact < Record.Impact || isUnexplained))
+            {
+                Record = Record with { Cause = incident.Cause, Title = incident.Title, Headline = incident.Headline };
+            }
+            Record = Record with
+            {
+                Impact = incident.Impact < Record.Impact ? incident.Impact : Record.Impact,
+                Causes = [.. Record.Causes.Union([incident.Cause])],
+                Subjects = [.. Record.Subjects.Union(incident.Subjects).Take(MaxItems)],
+            };
+            Add(now, incident.Title);
+        }
+        if (!present.IsEmpty || !_present.IsEmpty)
+        {
+            Cover(new(now, now));
+        }
+        _present = present;
+    }
+
+    /// <param name="history">Has the events of the cluster.</param>
+    public void AddEvents(ClusterHistory history)
+    {
+        foreach (var (id, at, _, change) in history.Events(_lastEvent))
+        {
+            _lastEvent = id;
+            // Alerts and client impact have their own lists.
+            if (at >= Record.Begin - Prelude && change.Kind is not (ClusterChange.Alert or ClusterChange.Clients))
+            {
+                var subject =
+                    change.Kind == ClusterChange.Disk ? $"disk {change.Subject} "
+                    : change.Subject.Length > 0 ? $"{change.Subject}: "
+                    : "";
+                Add(at, $"{subject}{change.Text}");
+            }
+        }
+    }
+
+    public void AddAlert(string name, DateTimeOffset at)
+    {
+        if (at >= Record.Begin && !Record.Alerts.Any(alert => alert.Name == name))
+        {
+            Record = Record with { Alerts = Record.Alerts.Add(new(name, at)) };
+        }
+    }
+
+    public void AddFailures(TimeRange? writes, TimeRange? reads)
+    {
+        var (ofWrites, ofReads) = (Merge(Record.WriteFailures, writes), Merge(Record.ReadFailures, reads));
+        Record = Record with { WriteFailures = ofWrites, ReadFailures = ofReads };
+    }
+
+    public void AddUnobserved(TimeRange range)
+    {
+        var ranges = Append(Record.Unobserved, range, MaxItems);
+        Record = Record with { Unobserved = ranges };
+        _present = [];
+    }
+
+    private ImmutableArray<TimeRange> Merge(ImmutableArray<TimeRange> ranges, TimeRange? range)
+    {
+        if (range is null)
+        {
+            return ranges;
+        }
+        Cover(range);
+        return Append(
+            ranges.RemoveAll(known => (known.From - range.From).Duration() < TimeSpan.FromSeconds(1)),
+            range,
+            MaxItems
+        );
+    }
+
+    private void Cover(TimeRange range)
+    {
+        QuietSince = range.To > QuietSince ? range.To : QuietSince;
+        Record = Record with
+        {
+            Begin = range.From < Record.Begin ? range.From : Record.Begin,
+            End = range.To > Record.End ? range.To : Record.End,
+        };
+    }
+
+    private void Add(DateTimeOffset at, string text)
+    {
+        var events = Append(Record.Events, new(at, Incident.Shorten(text, MaxText)), MaxEvents);
+        Record = Record with { Events = events };
+    }
+
+    /// <summary>Keeps the first and the last ones.</summary>
+    private ImmutableArray<T> Append<T>(ImmutableArray<T> items, T item, int most)
+    {
+        if (items.Length < most)
+        {
+            return items.Add(item);
+        }
+        Record = Record with { Omitted = Record.Omitted + 1 };
+        return items.RemoveAt(most / 2).Add(item);
+    }
+}

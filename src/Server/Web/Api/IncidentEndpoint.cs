@@ -1,0 +1,48 @@
+using Microsoft.AspNetCore.Http;
+
+namespace ClustermgrExporter.Web.Api;
+
+/// <summary>Past and ongoing incidents.</summary>
+internal sealed class IncidentEndpoint(ClusterRegistry registry, TimeProvider time)
+{
+    /// <summary>Returns null with an error that continues the name of the parameter.</summary>
+    public static TimeSpan? ParseSince(string text, out string error)
+    {
+        var since = DurationText.ParseUnbounded(text);
+        error = since is null ? $"{Quoted.From(text)} is not a duration; write one such as 7d or 12h" : "";
+        return since;
+    }
+
+    public Task ServeAsync(HttpContext context)
+    {
+        var query = context.Request.Query;
+        var (cluster, id) = ((string?)query["cluster"], (string?)query["id"]);
+        var since = ParseSince((string?)query["since"] ?? "30d", out var invalid);
+        if (
+            (
+                EventQuery.FindUnknownParameter(query, "cluster", "since", "id")
+                ?? (since is null ? $"since={invalid}" : null)
+            ) is
+            { } error
+        )
+        {
+            return ApiDocument.WriteErrorAsync(context, StatusCodes.Status400BadRequest, error);
+        }
+        var found = registry.Incidents.List(cluster).Where(incident => (id ?? incident.Id) == incident.Id).ToList();
+        var missing =
+            found.Count > 0 ? null
+            : id is not null ? $"there is no incident {Quoted.From(id)}; incidents are kept for 30 days"
+            : cluster is not null && registry.Find(cluster) is null
+                ? registry.DescribeUnknown(cluster, $"{ApiEndpoints.Clusters} lists them all")
+            : null;
+        return missing is not null
+            ? ApiDocument.WriteErrorAsync(context, StatusCodes.Status404NotFound, missing)
+            : ApiDocument.WriteAsync(
+                context,
+                new IncidentList([
+                    .. found.Where(incident => incident.Ongoing || time.GetUtcNow() - incident.End <= since),
+                ]),
+                HistoryJson.Default.IncidentList
+            );
+    }
+}

@@ -1,0 +1,111 @@
+using ClustermgrExporter.Documents;
+using ClustermgrExporter.Polling.History;
+using ClustermgrExporter.Tests.Admin;
+
+namespace ClustermgrExporter.Tests.History;
+
+public sealed class IncidentRecorderTests : IDisposable
+{
+    private static readonly TimeSpan CanaryInterval = new CanaryConfig { Access = [] }.Interval;
+
+    private readonly RecordedCluster _recorded = new();
+
+    public void Dispose() => _recorded.Dispose();
+
+    [Fact]
+    public void AFaultAndItsRecoveryAreOneIncident()
+    {
+        _recorded.Run(240, "hang 2");
+        _recorded.Run(20, "kill 2");
+        _recorded.Run(300, "start 2");
+
+        var incident = Assert.Single(_recorded.Incidents);
+        Assert.Equal(("member_hangs", false), (incident.Cause, incident.Ongoing));
+        Assert.True(incident.Causes.Length > 1);
+        Assert.Contains("MemberHangs", incident.Alerts.Select(alert => alert.Name));
+        GoldenFile.AssertMatches("tests/Exporter.Tests/Golden/timeline.md", IncidentMarkdown.Format(incident));
+    }
+
+    [Fact]
+    public void ADiskThatHasBeenBrokenForLongIsNoPartOfAnOutage()
+    {
+        _recorded.Run(240, "disk 5 broken");
+        var lost = _recorded.Now;
+        _recorded.Run(60, "kill 2; kill 3");
+        _recorded.Run(400, "start 2; start 3");
+
+        Assert.Equal(
+            [("disks_broken", true), ("quorum_lost", false)],
+            _recorded.Incidents.Select(incident => (incident.Cause, incident.Ongoing))
+        );
+        Assert.InRange(_recorded.Incidents[1].Begin, lost, lost + CanaryInterval);
+        Assert.Empty(_recorded.Incidents[0].WriteFailures);
+    }
+
+    [Fact]
+    public async Task ClientImpactIsAccurateToACanaryIntervalAcrossARestart()
+    {
+        var failed = _recorded.Now;
+        _recorded.Run(90, "service ACCESS off");
+        await _recorded.RestartAsync(20);
+        _recorded.Run(90);
+        var resumed = _recorded.Now;
+        _recorded.Run(200, "service ACCESS on");
+
+        var incident = Assert.Single(_recorded.Incidents);
+        var failure = Assert.Single(incident.WriteFailures);
+        Assert.InRange(failure.From, failed, failed + CanaryInterval);
+        Assert.InRange(failure.To, resumed - CanaryInterval, resumed + CanaryInterval);
+        Assert.Single(incident.Unobserved);
+        Assert.Contains("Information: client writes resumed", _recorded.Polled.Log.Lines);
+    }
+
+    [Fact]
+    public async Task WhatEndsWhileNobodyObservesHasNoKnownEnd()
+    {
+        _recorded.Run(120, "service ACCESS off");
+        await _recorded.RestartAsync(600, "service ACCESS on");
+        _recorded.Run(180);
+
+        var timeline = IncidentMarkdown.Format(Assert.Single(_recorded.Incidents));
+        Assert.Matches(@"\| End \| .* or later \|", timeline);
+        Assert.Contains("| Unknown until ", timeline, StringComparison.Ordinal);
+        Assert.DoesNotContain("Recovered", timeline, StringComparison.Ordinal);
+        Assert.Matches(@"^y+n+[.?]{9,11}y+$", _recorded.WriteBar);
+    }
+
+    [Theory]
+    [InlineData(130, @"^y{9}\?\.\?y{5}$")] // frozen, or the clock was set forward
+    [InlineData(-300, @"^y{4}\?y{4}$")]
+    public void TimeBetweenTwoPollsThatAreFarApartIsUnknown(int jump, string bar)
+    {
+        var recorder = new IncidentRecorder("prod", _ => { });
+        var healthy = ClusterDiagram.Cluster("1L 2 3") with { Writes = new(ClientCan.Yes, null, []) };
+
+        foreach (var second in Enumerable.Range(0, 168).Select(poll => (poll * 5) + (poll >= 115 ? jump : 0)))
+        {
+            recorder.Observe(
+                healthy with
+                {
+                    Snapshot = healthy.Snapshot with { At = DateTimeOffset.UnixEpoch.AddSeconds(second) },
+                }
+            );
+        }
+
+        Assert.Matches(bar, recorder.Save()!.Writes.Minutes.TrimStart('.'));
+    }
+
+    [Fact]
+    public void AMemberThatFlapsIsOneIncidentOfBoundedLength()
+    {
+        for (var flap = 0; flap < 30; flap++)
+        {
+            _recorded.Run(20, "kill 3");
+            _recorded.Run(20, "start 3");
+        }
+
+        var incident = Assert.Single(_recorded.Incidents);
+        Assert.Equal(60, incident.Events.Length);
+        Assert.InRange(incident.Omitted, 20, 100);
+    }
+}

@@ -1,0 +1,76 @@
+using ClustermgrExporter.Polling.History;
+using ClustermgrExporter.Tests.Cli;
+using ClustermgrExporter.Tests.Polling;
+
+namespace ClustermgrExporter.Tests.History;
+
+/// <summary>A simulated cluster, and an exporter with a canary and a state directory that can be restarted.</summary>
+internal sealed class RecordedCluster : IDisposable
+{
+    private readonly ManualClock _clock = new();
+    private readonly TempFolder _state = new();
+    private readonly SimulatedCluster _cluster;
+    private HistoryFiles _files;
+
+    public RecordedCluster()
+    {
+        _cluster = new(new() { FirstLeader = 1, RefreshInterval = TimeSpan.FromSeconds(10) }, _clock);
+        Start();
+        Run(120);
+    }
+
+    public PollingFixture Polled { get; private set; }
+
+    public DateTimeOffset Now => _clock.GetUtcNow();
+
+    /// <summary>The oldest first.</summary>
+    public List<IncidentRecord> Incidents => [.. Polled.Registry.Incidents.List().Reverse()];
+
+    public string WriteBar => Polled.Registry.Incidents.GetRecorder("prod-z0").Save()!.Writes.Minutes.TrimStart('.');
+
+    /// <summary>Evaluates every 10 s, as the exporter does. Each alert that holds counts as firing.</summary>
+    public void Run(int seconds, string commands = "")
+    {
+        foreach (var command in commands.Split("; ", StringSplitOptions.RemoveEmptyEntries))
+        {
+            SimulatorCommands.Execute(_cluster, command);
+        }
+        for (var second = 0; second < seconds; second += 10)
+        {
+            Polled.Run(10);
+            var publication = Polled.Registry.Clusters.Single().Publication;
+            var alerts = publication.Analysis.FindAlerts().Select(alert => alert with { FiredAt = Now });
+            publication.Publish(new([.. alerts], ""), isPreview: false);
+        }
+    }
+
+    public async Task RestartAsync(int seconds, string meanwhile = "")
+    {
+        await _files.DisposeAsync();
+        var stopped = Polled.Registry.StopAsync();
+        Run(0, meanwhile);
+        Polled.Run(seconds);
+        await stopped;
+        Start();
+    }
+
+    public void Dispose()
+    {
+        _cluster.Dispose();
+        _state.Dispose();
+    }
+
+    [System.Diagnostics.CodeAnalysis.MemberNotNull(nameof(Polled), nameof(_files))]
+    private void Start()
+    {
+        var canary = new CanaryConfig { Access = [new(_cluster.GetAccessServices()[0])] };
+        Polled = new PollingFixture(transport: _ => new SimulatorHandler([_cluster], _clock), clock: _clock)
+        {
+            Config = new() { Clusters = [StatusCliFixture.Config(_cluster) with { Canary = canary }] },
+        };
+        _files = new(_state.Path, Polled.Registry.Incidents, _clock, Polled.Log.Logger);
+        _files.Load();
+        _files.StartSaving();
+        Polled.Start();
+    }
+}
