@@ -37,7 +37,18 @@ internal static partial class SiteRules
     {
         var read = new List<(YamlNode Node, Rule Rule)>();
         var skipped = new SortedDictionary<int, (string Name, string Reason)>();
-        foreach (var (node, group) in FindRules(YamlTree.Parse(WithoutTargetLabels(text), problems, isRules: true)))
+        var found = FindRules(YamlTree.Parse(WithoutTargetLabels(text), problems, isRules: true)).ToList();
+        foreach (var group in found.Select(one => one.Group).DistinctBy(group => group.Line))
+        {
+            foreach (var key in IgnoredGroupKeys.Where(key => group.Find(key) is { Text: not ("0" or "0s") }))
+            {
+                problems.Warning(
+                    group.Find(key)!.Line,
+                    $"{key} is ignored here, so this exporter's alerts can differ from those of Prometheus"
+                );
+            }
+        }
+        foreach (var (node, group) in found)
         {
             try
             {
@@ -187,7 +198,8 @@ internal static partial class SiteRules
         {
             problems.Warning(
                 0,
-                "ends without ClustermgrWatchdog, the last rule: if it was truncated, alerts are missing; print it again "
+                "ends without ClustermgrWatchdog, the last rule: if it was truncated, "
+                    + "alerts are missing; print it again "
                     + "with clustermgr-exporter rules, and add yours"
             );
         }
@@ -200,6 +212,8 @@ internal static partial class SiteRules
             );
         }
     }
+
+    private static readonly string[] IgnoredGroupKeys = ["query_offset", "limit"];
 
     /// <summary>Severities that wake nobody, whatever their case.</summary>
     private static readonly HashSet<string> Harmless = new(StringComparer.OrdinalIgnoreCase)

@@ -402,4 +402,18 @@ public sealed class SiteRulesTests : IDisposable
         var rules = SiteRules.Parse(text, problems);
         return (rules, problems.ToResult(new ExporterConfig { Clusters = [] }));
     }
+
+    [Theory]
+    [InlineData("query_offset: 1m")]
+    [InlineData("limit: 10")]
+    public void AKeyOfAGroupThatIsIgnoredHereIsAWarning(string line)
+    {
+        var (_, problems) = Parse(
+            Alerts
+                .AlertFiles.Text(Alerts.Rules.File)
+                .Replace("    interval: 10s", $"    {line}", StringComparison.Ordinal)
+        );
+
+        Assert.Contains($"{line.Split(':')[0]} is ignored", Assert.Single(problems.Warnings), StringComparison.Ordinal);
+    }
 }

@@ -6,8 +6,8 @@ internal sealed partial class SelectorText(string plain)
 {
     public IEnumerable<string> Labels => Label().Matches(plain).Select(label => label.Value).Distinct();
 
-    /// <param name="texts">Matchers as in PromQL, with or without braces: job="cm",datacenter=~"eu.*". A later text
-    /// replaces what earlier ones say of its labels.</param>
+    /// <param name="texts">Matchers as in PromQL, with or without braces: job="cm",datacenter=~"eu.*". They add
+    /// up, except that = replaces the = of an earlier text for the same label.</param>
     /// <param name="error">The error, which continues the flag's name.</param>
     public static SelectorText? Parse(IEnumerable<string> texts, out string error)
     {
@@ -26,7 +26,10 @@ internal sealed partial class SelectorText(string plain)
                 return null;
             }
             matchers = matchers.ConvertAll(one => one.Trim(' ', ','));
-            all.RemoveAll(old => matchers.Exists(one => Label().Match(one).Value == Label().Match(old).Value));
+            all.RemoveAll(old =>
+                Equality().Match(old) is { Success: true } label
+                && matchers.Exists(one => Equality().Match(one).Value == label.Value)
+            );
             all.AddRange(matchers);
         }
         return new SelectorText(string.Join(',', all));
@@ -51,6 +54,9 @@ internal sealed partial class SelectorText(string plain)
 
     [GeneratedRegex("""(?<=^|,\s*)[a-zA-Z_][a-zA-Z0-9_]*(?=\s*[!=])""")]
     private static partial Regex Label();
+
+    [GeneratedRegex("""^\w+(?=\s*=\s*")""")]
+    private static partial Regex Equality();
 
     // A colon and a number sign could begin something else in YAML, a percent sign in printf.
     [GeneratedRegex("""\G\s*[a-zA-Z_][a-zA-Z0-9_]*\s*(=~|!~|!=|=)\s*"[^"\\'{}%:#\p{Cc}]*"\s*(,|$)""")]

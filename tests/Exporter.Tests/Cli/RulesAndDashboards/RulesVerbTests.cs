@@ -431,4 +431,15 @@ public sealed class RulesVerbTests
     }
 
     private static string Severity(string rules, string name) => Alert(rules, name).Map("labels").Text("severity");
+
+    [Theory]
+    [InlineData("env!=\"test\"", "env!=\"dev\"", "env!=\"test\",env!=\"dev\"")]
+    [InlineData("env=~\"p.*\"", "env=\"prod\"", "env=~\"p.*\",env=\"prod\"")]
+    [InlineData("env=\"test\"", "env=\"prod\"", "env=\"prod\"")]
+    public void OnlyAnEqualityReplacesAnEarlierOne(string first, string second, string applied) =>
+        Assert.Contains(
+            $"clustermgr_up{{{applied}}}",
+            Print($"--selector={first}", $"--selector={second}"),
+            StringComparison.Ordinal
+        );
 }
