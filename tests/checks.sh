@@ -1,4 +1,4 @@
-# Sourced by run-all.sh and release.sh: runs checks, some of them in the background, and counts what passed.
+# Sourced by the scripts of this directory: runs checks, some of them in the background, and counts what passed.
 # shellcheck shell=bash
 
 passed=0 failed=0 skipped=0
@@ -92,6 +92,12 @@ await() {
   cat "$logs/$name"
   return "$(cat "$logs/$name.ended")"
 }
+
+# Runs a command for which everything else goes first.
+calculate() (
+  renice -n 19 "$BASHPID" >/dev/null
+  "$@"
+)
 
 # Installs what is missing. Debian's packages may start services too; those are left alone.
 #   install_programs PROGRAM_OR_FILE=PACKAGE…

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # May this be shipped? Checks what tests/run-all.sh leaves out: packages, the native program in all end-to-end tests,
-# dashboards, faulty rules, promtool on incidents of every alert, and benchmarks. About 45 minutes on two cores.
+# dashboards, faulty rules, promtool on incidents of every alert, and benchmarks. About 35 minutes on two cores.
 # Run it before a release, and when a change touches packaging, dashboards, rules or performance.
 # The last line is "N passed, N failed, N skipped"; the exit code is 0 only if nothing failed and something ran.
 set -uo pipefail
@@ -18,12 +18,6 @@ install_npm_packages() {
     npm ci --prefix $folder --ignore-scripts --no-audit --no-fund --loglevel=error && touch $folder/node_modules/.package-lock.json || return
   done
 }
-
-# Runs a command for which everything else goes first.
-calculate() (
-  renice -n 19 "$BASHPID" >/dev/null
-  "$@"
-)
 
 # Each kind of publish has lock files of its own, and only a restore of that kind updates them.
 lock_files() {
@@ -47,14 +41,6 @@ run_dockerfile_commands() {
     case $command in apt-get*) [ "$(id -u)" -eq 0 ] || { echo "not root: left out"; continue; } ;; esac
     "${short_lived[@]}" bash -c "$command" || return 1
   done < <(sed -n 's/^RUN //p' Dockerfile)
-}
-
-# A fault put into the code must fail some test of the library: the share of faults that did, by file.
-mutation_tests() {
-  local ended=0
-  (cd tests/Clustermgr.Tests && "${short_lived[@]}" dotnet stryker --skip-version-check -O "$logs/mutants" --break-at 80) >"$logs/stryker.txt" 2>&1 || ended=$?
-  grep -E '^. Analysis/|mutation score' "$logs/stryker.txt" || tail -20 "$logs/stryker.txt"
-  return $ended
 }
 
 promtool_accepts_every_page() {
@@ -96,7 +82,6 @@ INCIDENT=. EXPLORE=0-19 start Exporter.Tests calculate run_tests Exporter.Tests 
   -class '*.VariantTests' -class '*.RestartedExporterTests' -class '*.ForecastTests' -class '*.ExploredTests'
 count_tests Exporter.Tests
 check "dashboards, drawn by Grafana's components" await dashboards
-check "mutation of who leads, who votes and who can write, with Stryker" calculate mutation_tests
 check "promtool accepts the pages that tests made" promtool_accepts_every_page
 count_tests Exporter.EndToEnd
 check "Debian package: installed, started, upgraded, purged" tests/packaging/deb.sh

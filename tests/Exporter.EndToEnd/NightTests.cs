@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>A night on call: incidents in a row on one cluster, with the shipped rules, routes and waits, and with
-/// monitoring that is restarted in the middle of them. A central exporter watches, and exporters beside the members,
+/// <summary>A night on call: incidents side by side, each on its own cluster, with the shipped rules, routes and
+/// waits, and with monitoring that is restarted in the middle of them. A central exporter watches, and sidecars,
 /// through Prometheus and without it.</summary>
 [Trait("Run", "night")]
 public sealed class NightTests
@@ -50,14 +50,14 @@ public sealed class NightTests
             RestartedProgram.Exporter
         ),
         new(
-            "a host dies",
+            "a host dies, and the risk is low",
             cluster => KillHosts(cluster, cluster.Blobnodes.Take(1)),
-            "ExpiredSurge",
+            null,
             TimeSpan.FromMinutes(9),
             RestartedProgram.Prometheus
         ),
         new(
-            "a member is cut off",
+            "a member is partitioned",
             cluster =>
             {
                 var follower = cluster.Followers[0];
@@ -121,24 +121,47 @@ public sealed class NightTests
     public async Task EveryIncidentPagesOnceInTimeAndEndsWhenItIsOver()
     {
         AlertChain.Need();
+        // "host" plays those alone whose name has that word.
+        var only = Environment.GetEnvironmentVariable("CLUSTERMGR_TEST_NIGHT") ?? "";
+        using var starting = new SemaphoreSlim(1);
+
+        var faults = await Task.WhenAll(
+            Incidents
+                .Where(one => one.Name.Contains(only, StringComparison.Ordinal))
+                .Select(one => StartAndPlayAsync(one, starting))
+        );
+
+        Assert.True(faults.All(some => some.IsEmpty), string.Join('\n', faults.SelectMany(some => some)));
+    }
+
+    /// <param name="starting">Lets one set of programs start at a time, which keeps the others' polls on time.</param>
+    private static async Task<ImmutableArray<string>> StartAndPlayAsync(Incident incident, SemaphoreSlim starting)
+    {
         await using var cluster = await LocalCluster.StartOnHostsAsync(
             new() { SchedulersRun = true, RefreshInterval = TimeSpan.FromSeconds(10) }
         );
-        await using var central = await NightWatch.StartCentralAsync(cluster, Cluster, Ct);
-        await using var beside = await NightWatch.StartBesideAsync(cluster, Cluster, Ct);
-        await using var direct = await NightWatch.StartDirectAsync(cluster, Cluster, Ct);
+        await using var central = await StartAsync(NightWatch.StartCentralAsync);
+        await using var beside = await StartAsync(NightWatch.StartBesideAsync);
+        await using var direct = await StartAsync(NightWatch.StartDirectAsync);
         ImmutableArray<NightWatch> watches = [central, beside, direct];
-        var faults = new List<string>();
         await Task.WhenAll(watches.Select(watch => watch.SeesHealthAsync(Ct)));
-        // "host" plays those alone whose name has that word.
-        var only = Environment.GetEnvironmentVariable("CLUSTERMGR_TEST_NIGHT") ?? "";
-        foreach (var incident in Incidents.Where(one => one.Name.Contains(only, StringComparison.Ordinal)))
-        {
-            faults.AddRange(await PlayAsync(incident, cluster.Simulated, watches));
-        }
+        var faults = await PlayAsync(incident, cluster.Simulated, watches);
         await RuleHealth.AssertAsync(central.Chain!, Ct);
         await RuleHealth.AssertAsync(beside.Chain!, Ct);
-        Assert.True(faults.Count == 0, string.Join('\n', faults));
+        return faults;
+
+        async Task<NightWatch> StartAsync(Func<LocalCluster, string, CancellationToken, Task<NightWatch>> start)
+        {
+            await starting.WaitAsync(Ct);
+            try
+            {
+                return await start(cluster, Cluster, Ct);
+            }
+            finally
+            {
+                starting.Release();
+            }
+        }
     }
 
     /// <returns>What a person on call would complain about.</returns>
@@ -227,7 +250,7 @@ public sealed class NightTests
         }
 
         /// <summary>The alert of an exporter beside each member fires at the same time as that of a central one, and
-        /// with the same words. Its page may wait for group_interval, since the group of the last incident lives on.
+        /// with the same words.
         /// </summary>
         public IEnumerable<string> Compare(Night other)
         {
@@ -260,7 +283,7 @@ public sealed class NightTests
                 CultureInfo.InvariantCulture,
                 $"{watch}: {(_page is null ? "no page" : $"{string.Join(", ", _page.FiringAlerts)} after {(_page.At - began).TotalSeconds:0} s (fired after {(GetFiredAt(_page) - began).TotalSeconds:0} s)")}, "
                     + $"{incident.Restarted} restarted, "
-                    + $"{(_end is null ? "no end" : $"end {(_end.At - mended).TotalSeconds:0} s after it was mended")}"
+                    + $"{(_end is null ? "no end" : $"end {(_end.At - mended).TotalSeconds:0} s after it was fixed")}"
             );
 
         public override string ToString() => $"{watch}";
