@@ -42,7 +42,7 @@ spec:
             matchLabels: { app.kubernetes.io/name: clustermgr-exporter }
       containers:
         - name: exporter
-          image: clustermgr-exporter:1.2.0
+          image: clustermgr-exporter:1.3.0
           args:
             - --config.file=/etc/clustermgr-exporter/exporter.yaml
             # Where links in alerts lead: your Ingress. By default they name the pod, which no browser finds.
