@@ -117,7 +117,7 @@ public sealed partial class StatusPageTests
             }
         );
         Assert.Contains(
-            "<p class=\"alerting\">This exporter is scraped, and sends no alerts itself. By the exporter's own",
+            "<p class=\"alerting\">This exporter is scraped, and sends no alerts itself. By its own evaluation",
             await scraped.TextAsync("/"),
             StringComparison.Ordinal
         );

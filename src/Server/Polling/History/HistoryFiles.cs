@@ -45,20 +45,20 @@ internal sealed class HistoryFiles(string directory, IncidentArchive archive, Ti
     {
         if (_timer is not null)
         {
-            await Task.WhenAny(
-                Task.Run(() =>
-                {
-                    _timer.Dispose();
-                    Save(isFinal: true);
-                }),
-                Task.Delay(FinalWriteTimeout)
-            );
+            await Task.WhenAny(SaveAtEndAsync(_timer), Task.Delay(FinalWriteTimeout));
         }
+    }
+
+    private async Task SaveAtEndAsync(ITimer timer)
+    {
+        await Task.Yield();
+        await timer.DisposeAsync();
+        Save(isFinal: true);
     }
 
     private void Save(bool isFinal)
     {
-        if (!_writing.TryEnter(isFinal ? FinalWriteTimeout : TimeSpan.Zero))
+        if (!_writing.TryEnter())
         {
             return;
         }
