@@ -16,9 +16,13 @@ mutation_tests() {
   return $ended
 }
 
-check "programs that the tests use" install_programs prometheus=prometheus prometheus-alertmanager=prometheus-alertmanager || finish
-check "build" "${short_lived[@]}" dotnet build tests/Exporter.EndToEnd -c Release -v minimal || finish
-export CLUSTERMGR_TEST_NIGHT=${1:-}
+check "programs that the tests use" install_programs prometheus=prometheus prometheus-alertmanager=prometheus-alertmanager \
+  clang=clang /usr/include/zlib.h=zlib1g-dev || finish
+check "build" "${short_lived[@]}" dotnet build tests/Exporter.EndToEnd -c Release -p:RunAnalyzers=false -v minimal || finish
+# Compiling 56 exporters just in time would take ten minutes of a processor, in the middle of the incidents.
+check "native program" "${short_lived[@]}" dotnet publish src/Exporter -c Release -r linux-x64 -o artifacts/clustermgr-exporter \
+  -p:RunAnalyzers=false -v quiet || finish
+export CLUSTERMGR_TEST_SHIPPED=1 CLUSTERMGR_TEST_NIGHT=${1:-}
 [ $# -gt 0 ] || start Stryker calculate mutation_tests
 check "incidents" run_tests Exporter.EndToEnd -trait Run=night -diagnostics
 [ $# -gt 0 ] || check "mutation of who leads, who votes and who can write, with Stryker" await Stryker

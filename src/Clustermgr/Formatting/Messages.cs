@@ -34,7 +34,7 @@ public static class Messages
     public static Message NoneKnown => Of($"none known");
     public static Message Runbook => Of($"runbook");
     public static Message DoNow => Of($"Do now");
-    public static Message Never => Of($"Never");
+    public static Message Never => Of($"Do not");
     public static Message FixedWhen => Of($"Fixed when");
     public static Message OneAlertOfIt => Of($"1 related alert, with its runbook");
 
@@ -53,14 +53,14 @@ public static class Messages
     // Key figures
     public static Message Cluster => Of($"Cluster");
     public static Message WhatIsWrong => Of($"What is wrong");
-    public static Message ClientsCanWrite => Of($"Clients can write");
-    public static Message ClientsCanRead => Of($"Clients can read");
+    public static Message ClientsCanWrite => Of($"Client writes");
+    public static Message ClientsCanRead => Of($"Client reads");
     public static Message MembersUp => Of($"Members up");
     public static Message FaultTolerance => Of($"Fault tolerance");
     public static Message QuorumIsLost => Of($"quorum lost");
     public static Message QuorumReads => Of($"Quorum reads");
     public static Message BrokenDisks => Of($"Broken disks");
-    public static Message SwitchesOn => Of($"Switches on");
+    public static Message SwitchesOn => Of($"Tasks enabled");
     public static Message Writable => Of($"Writable");
     public static Message WritableSpace => Of($"Writable space");
     public static Message RecentWrites => Of($"Writes, last 6 h");
@@ -90,7 +90,7 @@ public static class Messages
 
     public static Message Voters(int voters, int quorum) => Of($"{voters} voters, {quorum} needed");
 
-    public static Message ExpiredDisks(object count) => Of($"{count} with an expired heartbeat");
+    public static Message ExpiredDisks(object count) => Of($"{count} offline");
 
     public static Message WritableShare(string? percent, string capacity) =>
         Of($"{percent} of the {capacity} that user data can fill");
@@ -135,12 +135,12 @@ public static class Messages
     public static Message Task => Of($"Task");
     public static Message UnitsMoved => Of($"Units moved");
     public static Message PerMinute => Of($"Per minute");
-    public static Message Outlook => Of($"Outlook");
+    public static Message Outlook => Of($"ETA");
     public static Message LastChange => Of($"Last change");
     public static Message Switch => Of($"Switch");
     public static Message Value => Of($"Value");
     public static Message Expected => Of($"Expected");
-    public static Message Read => Of($"Read");
+    public static Message Read => Of($"Last read");
     public static Message Service => Of($"Service");
     public static Message Online => Of($"Online");
     public static Message Offline => Of($"Offline");
@@ -177,7 +177,7 @@ public static class Messages
     // Impact
     public static Message Headline(Message impact, Message cause) => Of($"{impact}: {cause}");
 
-    public static Message NextLossLosesData => Of($"The next lost unit loses data");
+    public static Message DataAtRisk => Of($"Data at risk");
     public static Message NoClientCanWriteOrRead => Of($"No client can write or read");
     public static Message NoClientCanWrite => Of($"No client can write");
     public static Message NoClientCanRead => Of($"No client can read");
@@ -224,7 +224,7 @@ public static class Messages
         Of($"no volume can be allocated without the expired disks in {idcs}");
 
     public static Message ProxiesHaveNoVolume => Of($"the proxies have no volume to write to");
-    public static Message AllProxiesOffline => Of($"all proxies are offline");
+    public static Message AllProxiesOffline => Of($"an IDC has no working proxy");
 
     // Causes
     public static Message QuorumLostOne(int all) => Of($"quorum lost, 1 of {all} members is down");
@@ -238,7 +238,7 @@ public static class Messages
     public static Message ReadsReachNoQuorum => Of($"reads reach no quorum");
     public static Message NoMemberLeads => Of($"no leader is elected");
 
-    public static Message FindsNoMajority(string member) => Of($"{member} finds no majority");
+    public static Message FindsNoMajority(string member) => Of($"{member} cannot reach a majority");
 
     public static Message MemberHostUnreachable(string member) => Of($"host {member} is unreachable");
 
@@ -372,11 +372,11 @@ public static class Messages
     public static Message StartBlobnodes(Message names) =>
         Of($"Start the blobnodes {names}, with all their disks mounted.");
 
-    public static Message StartProxy(Message names) => Of($"Start a proxy: {names}. It needs Kafka.");
+    public static Message StartProxy(Message names) => Of($"Start a proxy: {names} (Kafka must be up).");
 
-    public static Message StartLeadingScheduler => Of($"Start the leading scheduler. It needs Kafka.");
+    public static Message StartLeadingScheduler => Of($"Start the leading scheduler (Kafka must be up).");
 
-    public static Message StartScheduler(Message names) => Of($"Start the scheduler {names}. It needs Kafka.");
+    public static Message StartScheduler(Message names) => Of($"Start the scheduler {names} (Kafka must be up).");
 
     public static Message RestartLeadingScheduler =>
         Of($"Check that Kafka answers, and restart the leading scheduler.");
@@ -405,9 +405,9 @@ public static class Messages
 
     public static Message RestartBlobnode(Message names) => Of($"Restart blobnode {names}.");
 
-    public static Message RestartProxy(Message names) => Of($"Restart proxy {names}. It needs Kafka.");
+    public static Message RestartProxy(Message names) => Of($"Restart proxy {names} (Kafka must be up).");
 
-    public static Message RestartScheduler(Message names) => Of($"Restart scheduler {names}. It needs Kafka.");
+    public static Message RestartScheduler(Message names) => Of($"Restart scheduler {names} (Kafka must be up).");
 
     public static Message StartKafkaIfNeeded =>
         Of($"Only if it exits at startup: start the Kafka brokers, then start it again.");
@@ -436,16 +436,16 @@ public static class Messages
     public static Message WaitForRefresh => Of($"clustermgr refreshes disk status within 5 minutes");
     public static Message WaitForRepair => Of($"the scheduler repairs one disk at a time");
 
-    // What makes an incident worse, after the word "never"
+    // What makes an incident worse, after the words "do not"
     public static Message NeverRestartServices =>
-        Of($"restart a blobnode, proxy, scheduler or access service: none would start");
+        Of($"restart a blobnode, proxy, scheduler or access service: they need the quorum to start");
     public static Message NeverRestartMember => Of($"restart a member meanwhile");
     public static Message NeverRestartAnotherMember => Of($"restart another member meanwhile");
     public static Message NeverRestartMemberOrBlobnode => Of($"restart another member, or a blobnode");
     public static Message NeverTouchHealthyBlobnodes =>
-        Of($"restart a blobnode, or set a disk broken: they are healthy");
+        Of($"restart blobnodes or mark disks as broken: they are healthy");
     public static Message NeverTouchWaitingBlobnodes =>
-        Of($"restart a blobnode, or set a disk broken: they are back within 15 minutes by themselves");
+        Of($"restart blobnodes or mark disks as broken: they recover within 15 minutes");
     public static Message NeverSetBrokenEarly =>
         Of($"set a disk broken while its host can come back: that cannot be undone");
     public static Message NeverRestartWithoutKafka => Of($"restart a proxy or a scheduler: none starts without Kafka");
@@ -456,7 +456,7 @@ public static class Messages
     // When an incident is over
     public static Message FixedClustersAnswer => Of($"the clusters answer");
     public static Message FixedMembersAnswer => Of($"members answer, and follow one leader");
-    public static Message FixedLeaderElected => Of($"a member leads");
+    public static Message FixedLeaderElected => Of($"a leader is elected");
     public static Message FixedQuorum => Of($"a majority of the members follows one leader");
     public static Message FixedWritesAndQuorum => Of($"clients write again, and two members follow one leader");
     public static Message FixedMemberStopped =>
@@ -464,23 +464,36 @@ public static class Messages
     public static Message FixedNoneReadOnly => Of($"no member is read-only");
     public static Message FixedWrites => Of($"clients write again");
     public static Message FixedWritesAndReads => Of($"clients write and read again");
-    public static Message FixedIdcHeartbeats => Of($"its hosts send heartbeats; clients write within 6 minutes");
-    public static Message FixedHeartbeats => Of($"they send heartbeats; clients write within 6 minutes");
-    public static Message FixedProxyAnswers => Of($"a proxy there answers");
+    public static Message FixedIdcHeartbeats => Of($"its hosts send heartbeats; writes resume within 6 minutes");
+    public static Message FixedHeartbeats => Of($"the blobnodes send heartbeats; writes resume within 6 minutes");
+    public static Message FixedProxyAnswers => Of($"a proxy in that IDC responds");
     public static Message FixedDeletions => Of($"deletions work");
     public static Message FixedCanary => Of($"four writes and reads in a row work");
     public static Message FixedDisksRepaired => Of($"the disks are repaired");
     public static Message FixedRepaired => Of($"they are repaired");
-    public static Message FixedRepairMoves => Of($"units leave the broken disks");
-    public static Message FixedUnitsMove => Of($"units leave the disk");
+    public static Message FixedRepairMoves => Of($"the repair makes progress");
+    public static Message FixedUnitsMove => Of($"the migration makes progress");
     public static Message FixedDropMoves => Of($"disk_drop is enabled again, and units leave the disk");
     public static Message FixedSchedulerAnswers => Of($"the scheduler answers");
-    public static Message FixedLive => Of($"it is live");
+    public static Message FixedLive => Of($"the service is up");
     public static Message FixedFast => Of($"five answers in a row take less than 1 s");
     public static Message FixedDiskLoaded => Of($"the blobnode lists the disk again, or the disk is repaired");
     public static Message FixedMemberFollows => Of($"it answers, and follows the leader");
 
     // Events
+    public static Message TimesAreUtc => Of($"Times are UTC.");
+
+    public static Message AllFail(Message requests, Message reason) => Of($"all {requests} are failing: {reason}");
+
+    public static Message SomeFail(Message requests, Message reason) => Of($"some {requests} are failing: {reason}");
+
+    public static Message Resumed(Message requests) => Of($"{requests} resumed");
+
+    public static Message ClientReads => Of($"client reads");
+    public static Message ClientWrites => Of($"client writes");
+
+    public static Message AlertCleared(string alert, string subject) => Of($"{alert} cleared before it fired{subject}");
+
     public static Message MemberUp(ulong? node) => Of($"member up as node {node}");
 
     public static Message MemberUpAgain(ulong? node, string time, string outcome) =>
@@ -507,8 +520,8 @@ public static class Messages
     public static Message LeaderChanged(Message was, Message leader, ulong? term) =>
         Of($"leader changed from {was} to {leader} in term {term}");
 
-    public static Message QuorumReadsFail => Of($"linearizable reads reach no quorum");
-    public static Message QuorumReadsWork => Of($"linearizable reads reach a quorum again");
+    public static Message QuorumReadsFail => Of($"linearizable reads are failing");
+    public static Message QuorumReadsWork => Of($"linearizable reads succeed again");
 
     public static Message StateWas(Message state, Message was) => Of($"{state}, was {was}");
 
@@ -531,8 +544,6 @@ public static class Messages
     public static Message EventsBegin(object time) => Of($"Events begin at {time}.");
 
     public static Message NoEvents => Of($"Nothing has changed since the exporter was started.");
-
-    public static Message OldestEvent(object time) => Of($"Times are UTC. Oldest event: {time}.");
 
     public static Message DiskId(string disk) => Of($"disk {disk}");
 
@@ -621,7 +632,7 @@ public static class Messages
     public static Message Original(object text) => Of($"{text}");
 
     public static Message OriginalText => Of($"Original text");
-    public static Message BeganEarlier => Of($"· since the exporter's start, so Prometheus can fire it sooner");
+    public static Message BeganEarlier => Of($"· since the exporter started; may fire earlier in Prometheus");
 
     public static Message Minutes(double number) => Of($"{number} min");
 
@@ -643,7 +654,7 @@ public static class Messages
     public static Message OverAYear => Of($"more than a year");
     public static Message UnderAnHour => Of($"less than an hour");
     public static Message NeedsLeader => Of($"Not known: no member answers as leader.");
-    public static Message DiskStatesUnknown => Of($"Which disks are not normal is not known.");
+    public static Message DiskStatesUnknown => Of($"Disk states are unknown.");
 
     public static Message AllDisksNormal(object ago) =>
         Of($"No disk was broken, in repair or dropped when last read, {ago}.");
@@ -753,19 +764,12 @@ public static class Messages
     public static Message Matches(string names) => Of($"matches {names}");
 
     // Past incidents
-    public static Message NoFailureKnown => Of($"no failure is known in the last six hours");
+    public static Message NoFailureKnown => Of($"no failures observed");
 
-    public static Message FailedFor(string time) => Of($"failed in up to {time} of the last six hours");
+    public static Message FailedFor(string time) => Of($"unavailable for up to {time}");
 
-    public static Message WritesFail(Message reason) => Of($"client writes fail: {reason}");
-
-    public static Message WritesResumed => Of($"client writes resumed");
-
-    public static Message ReadsFail(Message reason) => Of($"client reads fail: {reason}");
-
-    public static Message ReadsResumed => Of($"client reads resumed");
     public static Message PastIncidents => Of($"Past incidents");
-    public static Message NoPastIncident => Of($"None is recorded.");
+    public static Message NoPastIncident => Of($"No past incidents.");
     public static Message OlderIncidents => Of($"Older ones are listed by");
     public static Message NoSuchIncident => Of($"No such incident: incidents are kept for 30 days");
 }

@@ -25,7 +25,7 @@ internal static class CommandLine
             As a sidecar:              clustermgr-exporter --clustermgr.url=http://127.0.0.1:9998
             Many clusters:             clustermgr-exporter --config.file=exporter.yaml
             Show what is wrong now:    clustermgr-exporter status --config.file=exporter.yaml
-            Change a cluster:          clustermgr-exporter task | member | leader
+            Change a cluster:          clustermgr-exporter disk | task | member | leader
 
             {ByEnvironment}
             """,

@@ -19,7 +19,7 @@ internal sealed class ExporterFlags(string purpose = ExporterFlags.ForCommands)
 
     private readonly Option<string> _authority = Flag.Text(
         $"{Name}.ca-file=FILE",
-        $"PEM file with the authority of its certificate (default: the system's). Example: {Name}.ca-file=ca.pem"
+        $"PEM file with its CA certificate (default: the system's). Example: {Name}.ca-file=ca.pem"
     );
 
     private readonly LoginFlags _login = new("exporter");

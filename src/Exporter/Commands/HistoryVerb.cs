@@ -119,7 +119,7 @@ internal static class HistoryVerb
             ? $"no incident was recorded in the last {span}\n"
             : new PlainLines()
                 .AddTable([
-                    ["ID", "BEGIN (UTC)", "DURATION", "CLUSTER", "IMPACT", "CAUSE"],
+                    ["ID", "START (UTC)", "DURATION", "CLUSTER", "IMPACT", "CAUSE"],
                     .. list.Incidents.Select<IncidentRecord, ImmutableArray<string>>(incident =>
                         [
                             incident.Id,
@@ -127,7 +127,7 @@ internal static class HistoryVerb
                             IncidentMarkdown.DescribeDuration(incident),
                             incident.Cluster,
                             IncidentMarkdown.DescribeImpact(incident.Impact),
-                            $"{incident.Title.Split(": ", 2)[^1]}{(incident.Ongoing ? " (ongoing)" : "")}",
+                            $"{incident.Title.Split(": ", 2)[^1]}{(incident.Ongoing ? " (open)" : "")}",
                         ]
                     ),
                 ])

@@ -18,7 +18,7 @@ internal sealed class LoginFlags(string server)
 
     private readonly Option<string> _variable = Flag.Text(
         $"--{server}.password-env=VARIABLE",
-        $"Name of the environment variable that holds it. Example: --{server}.password-env=PASSWORD"
+        $"Name of the environment variable that holds the password or token. Example: --{server}.password-env=PASSWORD"
     );
 
     public ImmutableArray<Option> All => [_user, _file, _variable];

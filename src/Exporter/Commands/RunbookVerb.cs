@@ -23,7 +23,7 @@ internal static partial class RunbookVerb
         return new Verb(
             "runbook",
             """
-            Print what to do about an alert. With a cluster, its name and its members stand in the commands.
+            Print what to do about an alert. With a cluster, its name and members are filled into the commands.
 
             Example: clustermgr-exporter runbook NoLeader --cluster=prod-z0
 

@@ -13,11 +13,11 @@ internal static partial class IncidentMarkdown
         [
             ("Cause", $"{incident.Cause}{subjects}"),
             ("Worst impact", DescribeImpact(incident.Impact)),
-            ("Begin", $"{FormatTime(incident.Begin)}{(IsBeginUnknown(incident) ? " or earlier" : "")}"),
+            ("Start", $"{FormatTime(incident.Begin)}{(IsBeginUnknown(incident) ? " or earlier" : "")}"),
             (
                 "End",
                 incident.Ongoing
-                    ? "ongoing"
+                    ? $"still open; last seen {FormatTime(incident.End)}"
                     : $"{FormatTime(incident.End)}{(IsEndUnknown(incident) ? " or later" : "")}"
             ),
             ("Duration", DescribeDuration(incident)),
@@ -97,10 +97,7 @@ internal static partial class IncidentMarkdown
         ];
 
     private static TimelineEntry[] ListEnds(TimeRange range, string requests) =>
-        [
-            new(range.From, $"Client {requests} begin to fail"),
-            new(range.To, $"Client {requests} are last seen failing"),
-        ];
+        [new(range.From, $"Client {requests} begin to fail"), new(range.To, $"Client {requests} fail up to here")];
 
     /// <summary>Names and errors come from a cluster, and stay plain text.</summary>
     private static string Escape(string text) => Syntax().Replace(Printable.From(text), @"\$0");

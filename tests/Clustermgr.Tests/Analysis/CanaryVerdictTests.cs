@@ -64,7 +64,7 @@ public sealed class CanaryVerdictTests
             .WithProxies(proxies, _ => true)
             .WithProxies(proxies, proxy => proxy.Idc == "z0");
 
-        Assert.Equal("not in z1: all proxies are offline", Describe(Try(snapshot, "z0", "++++++++++++")));
+        Assert.Equal("not in z1: an IDC has no working proxy", Describe(Try(snapshot, "z0", "++++++++++++")));
     }
 
     private static string Describe(ClusterSnapshot snapshot) =>

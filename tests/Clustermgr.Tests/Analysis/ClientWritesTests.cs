@@ -163,8 +163,8 @@ public sealed class ClientWritesTests
 
     [Theory]
     [InlineData("z0 z1", "yes")]
-    [InlineData("z0", "not in z1: all proxies are offline")]
-    [InlineData("", "no: all proxies are offline")]
+    [InlineData("z0", "not in z1: an IDC has no working proxy")]
+    [InlineData("", "no: an IDC has no working proxy")]
     public void NobodyWritesInAnIdcWithoutALiveProxy(string live, string text)
     {
         ServiceInstance[] proxies = [new("PROXY", "http://10.3.0.1", "z0"), new("PROXY", "http://10.3.1.1", "z1")];
@@ -179,7 +179,7 @@ public sealed class ClientWritesTests
     /// <summary>It may be a firewall that refuses. clustermgr calls a dead proxy live for up to three
     /// minutes.</summary>
     [Theory]
-    [InlineData(3, "not in z0: all proxies are offline")]
+    [InlineData(3, "not in z0: an IDC has no working proxy")]
     [InlineData(4, "yes")]
     public void AProxyThatRefusesOnlyUsStaysListed(int minutes, string text)
     {
@@ -200,10 +200,10 @@ public sealed class ClientWritesTests
 
     /// <summary>clustermgr calls a dead proxy live for up to three minutes.</summary>
     [Theory]
-    [InlineData("Refused", "Answers", "not in z0: all proxies are offline")]
+    [InlineData("Refused", "Answers", "not in z0: an IDC has no working proxy")]
     [InlineData("Refused", "Refused", "yes")] // by a firewall
     [InlineData("Unreachable", "Answers", "yes")] // the same
-    [InlineData("Answers Unreachable", "Unreachable", "not in z0: all proxies are offline")]
+    [InlineData("Answers Unreachable", "Unreachable", "not in z0: an IDC has no working proxy")]
     [InlineData("Refused Answers", "Answers", "yes")]
     public void AProxyIsAskedItself(string outcomes, string other, string text)
     {

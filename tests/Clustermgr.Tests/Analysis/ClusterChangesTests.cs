@@ -93,8 +93,8 @@ public sealed class ClusterChangesTests
         var up = Healthy() with { LinearizableReadUp = true };
         var down = Healthy() with { LinearizableReadUp = false };
         Assert.Equal([], Told(Healthy(), up));
-        Assert.Equal(["quorum : linearizable reads reach no quorum"], Told(up, down));
-        Assert.Equal(["quorum : linearizable reads reach a quorum again"], Told(down, up));
+        Assert.Equal(["quorum : linearizable reads are failing"], Told(up, down));
+        Assert.Equal(["quorum : linearizable reads succeed again"], Told(down, up));
     }
 
     [Fact]

@@ -6,7 +6,7 @@ namespace Clustermgr.Tests.Analysis;
 public sealed class ConditionsTests
 {
     private const string Lost =
-        "Clients can read while the blobnodes run; their writes fail within one to six minutes.";
+        "Reads work while the blobnodes keep running; writes stop within six minutes of the loss.";
 
     [Fact]
     public void NothingIsWrongWithAHealthyCluster() => AssertHolds(Healthy());
@@ -323,7 +323,7 @@ public sealed class ConditionsTests
         AssertHolds(
             Healthy().Says(1, Leader(2, 5, [1, 2, 3])),
             "two_leaders_in_one_term: a and b lead in term 5. Raft allows one leader a term: their metadata may diverge.",
-            "leader_disagreement: Members name different leaders in term 5. a names node 1, b names node 2, c names node 1."
+            "leader_disagreement: Members disagree on the leader in term 5. a names node 1, b names node 2, c names node 1."
         );
 
     [Fact]

@@ -29,7 +29,7 @@ public sealed class ListTests : AskingTests
     [Theory]
     [InlineData("EC12P4", 12.0 / 16)]
     [InlineData("EC6P10L2", 6.0 / 18)]
-    [InlineData("EC7P7", null)] // not known here
+    [InlineData("EC7P7", null)] // unknown
     public async Task TheWidestCodeModeThatIsEnabledGivesTheShareOfData(string widest, double? share)
     {
         var policies = string.Join(',', Policy("EC3P3", true), Policy("EC15P12", false), Policy(widest, true));

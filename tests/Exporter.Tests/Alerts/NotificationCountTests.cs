@@ -10,6 +10,7 @@ public sealed class NotificationCountTests
     [InlineData("a-client-has-no-proxy")]
     [InlineData("a-blobnode-hangs")]
     [InlineData("both-followers-killed")]
+    [InlineData("a-leader-hangs")]
     [InlineData("scenario-member-isolated")]
     public void OneFaultNotifiesAtMostThreeTimesAndItsPagesResolveTogether(string name)
     {
@@ -37,6 +38,12 @@ public sealed class NotificationCountTests
 
         Assert.True(notifications.Count <= 3, string.Join('\n', notifications));
         // Otherwise the end of one is a firing notification, of another that has recovered too.
-        Assert.Single(pages.Select(page => page.To).Distinct());
+        var ends = pages.Select(page => (Name: $"Clustermgr{page.Alert}", page.To)).ToList();
+        ends.RemoveAll(target =>
+            ends.Exists(source =>
+                source.To >= target.To && routing.Inhibitions.Any(rule => rule.Applies(source.Name, target.Name))
+            )
+        );
+        Assert.Single(ends.Select(end => end.To).Distinct());
     }
 }

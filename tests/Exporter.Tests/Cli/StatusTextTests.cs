@@ -243,7 +243,6 @@ public sealed class StatusTextTests
                 .Where(line => line.Contains(": ", default) && line[0] is not ' ')
                 .Skip(1)
                 .Select(line => line.Split(':')[0])
-                .SkipLast(1)
         );
         // Changes are marked here, too.
         ticket.SetSwitch("balance", "true");

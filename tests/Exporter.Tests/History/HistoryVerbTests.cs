@@ -8,7 +8,7 @@ public sealed class HistoryVerbTests
 {
     [Theory]
     [InlineData("", 0, @"\n  11111111 +2025-12-31 02:10:00 +4m30s +prod +all clients +10.0.0.2:9998 hangs\n")]
-    [InlineData("--cluster=prod --since=12h", 0, @"^  ID.*\n  33333333 .*\(ongoing\)\n  22222222 .*\n$")]
+    [InlineData("--cluster=prod --since=12h", 0, @"^  ID.*\n  33333333 .*\(open\)\n  22222222 .*\n$")]
     [InlineData(
         "11111111",
         0,

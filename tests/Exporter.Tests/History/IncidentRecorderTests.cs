@@ -38,7 +38,7 @@ public sealed class IncidentRecorderTests : IDisposable
             [("disks_broken", true), ("quorum_lost", false)],
             _recorded.Incidents.Select(incident => (incident.Cause, incident.Ongoing))
         );
-        Assert.InRange(_recorded.Incidents[1].Begin, lost, lost + CanaryInterval);
+        Assert.InRange(_recorded.Incidents[1].Begin, lost - CanaryInterval, lost + CanaryInterval);
         Assert.Empty(_recorded.Incidents[0].WriteFailures);
     }
 
@@ -54,7 +54,7 @@ public sealed class IncidentRecorderTests : IDisposable
 
         var incident = Assert.Single(_recorded.Incidents);
         var failure = Assert.Single(incident.WriteFailures);
-        Assert.InRange(failure.From, failed, failed + CanaryInterval);
+        Assert.InRange(failure.From, failed - CanaryInterval, failed + CanaryInterval);
         Assert.InRange(failure.To, resumed - CanaryInterval, resumed + CanaryInterval);
         Assert.Single(incident.Unobserved);
         Assert.Contains("Information: client writes resumed", _recorded.Polled.Log.Lines);

@@ -187,7 +187,7 @@ internal static class DiskConditions
                 .Select(one => new Finding(
                     new(Disk: $"{one.Disk.Id}"),
                     $"Disk {one.Disk.Id} is {one.State.Name}, and has {Pluralizer.Count(one.Left, "unit")} of "
-                        + "volumes. Nobody moves them: do not pull the disk."
+                        + "volumes. No task is migrating them: do not pull the disk."
                 ))
         );
 

@@ -167,7 +167,7 @@ internal static class MemberConditions
                     .Where(member => member.Second == Unresponsiveness.Hangs)
                     .Select(member => new Finding(
                         new(Member: member.First.Name),
-                        $"{member.First.Name} accepts connections and answers none. Heartbeats that were sent to it wait, and "
+                        $"{member.First.Name} accepts connections but does not respond. Blobnode heartbeats block on it, so "
                             + "running hosts expire one after the other."
                     ))
             )

@@ -168,7 +168,7 @@ internal static class QuorumConditions
         return ConditionKind.LeaderDisagreement.Decide(
             snapshot.Settings.Sidecar || analysis.Leaders is null ? null : analysis.Leaders > 1,
             () =>
-                $"Members name different leaders in term {term}. "
+                $"Members disagree on the leader in term {term}. "
                 + string.Join(
                     ", ",
                     snapshot
@@ -236,7 +236,7 @@ internal static class QuorumConditions
     private static string DescribeImpact(ClusterAnalysis analysis) =>
         analysis.Reads is { Answer: not ClientCan.Yes }
             ? ""
-            : "Clients can read while the blobnodes run; their writes fail within one to six minutes.";
+            : "Reads work while the blobnodes keep running; writes stop within six minutes of the loss.";
 
     /// <summary>Not those that were removed from the cluster.</summary>
     /// <param name="peers">Of these, voters that are not watched here are named too.</param>

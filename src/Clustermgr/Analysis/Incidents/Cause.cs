@@ -31,7 +31,7 @@ internal sealed record Cause(
     /// <summary>Why writes fail because of it.</summary>
     public ImmutableArray<WriteObstacle> Obstacles { get; init; } = [];
 
-    /// <summary>What would make it worse, after the word never; null for nothing.</summary>
+    /// <summary>What would make it worse, after the words "do not"; null for nothing.</summary>
     public Message? Never { get; init; }
 
     public required Message FixedWhen { get; init; }

@@ -26,7 +26,7 @@ public enum Impact
 /// <param name="Headline">Impact and cause, in at most <see cref="MaxTitle"/> characters: "No client can write: cm-1
 /// hangs".</param>
 /// <param name="Remediation">What to do, one after the other.</param>
-/// <param name="Never">What would make it worse, after the word never; null for nothing.</param>
+/// <param name="Never">What would make it worse, after the words "do not"; null for nothing.</param>
 /// <param name="FixedWhen">How to see that it is over.</param>
 /// <param name="Since">When clients first felt it, or else when it was first seen.</param>
 public sealed record Incident(
@@ -96,7 +96,7 @@ public sealed record Incident(
     /// and are new.</summary>
     public string Describe(string details)
     {
-        var never = Never is null ? "" : $" Never {Never}.";
+        var never = Never is null ? "" : $" Do not {Never}.";
         var lead = new object?[] { $"{Title}.", Risk }
             .OfType<object>()
             .Concat(Instructions.Where(step => !step.CanWait));

@@ -71,7 +71,7 @@ internal static partial class IncidentFinder
         var (impact, impactText) = DescribeImpact(clients.Writes, clients.Reads);
         if (explained.Exists(one => one.Kind == ConditionKind.VolumeAtRisk))
         {
-            (impact, impactText) = (Impact.DataAtRisk, Messages.NextLossLosesData);
+            (impact, impactText) = (Impact.DataAtRisk, Messages.DataAtRisk);
         }
         if (impact >= Impact.ClientsSoon)
         {

@@ -9,10 +9,7 @@ internal sealed class WriteFlags
         "Check everything, print the request, and send nothing"
     );
 
-    private readonly Option<bool> _force = Flag.Switch(
-        "--force",
-        "Send a refused request, if the refusal says that --force can"
-    );
+    private readonly Option<bool> _force = Flag.Switch("--force", "Override the safety checks that allow it");
 
     private readonly Option<string> _wait = Flag.Text(
         "--wait=DURATION",

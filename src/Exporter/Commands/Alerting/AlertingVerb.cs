@@ -31,7 +31,7 @@ internal static class AlertingVerb
                 Its labels are alertname="ClustermgrTest", cluster="test", the severity, and your external_labels. It
                 resolves after 15 minutes: Alertmanager notifies your receiver once the group_wait of its route is over.
 
-                Exit code: 0 every Alertmanager took it, 1 not all did, or the file is invalid, 2 a flag is invalid.
+                Exit code: 0 every Alertmanager accepted it, 1 not all did, or the file is invalid, 2 a flag is invalid.
                 """,
                 [file, severity, keep, output],
                 (values, session) =>

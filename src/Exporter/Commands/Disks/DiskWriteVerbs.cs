@@ -10,9 +10,9 @@ internal static class DiskWriteVerbs
             "broken",
             DiskChange.Broken,
             $"""
-            Set a disk broken that is silent or fails, or all disks of a host that is lost for good.
-            This cannot be undone. Their units are rebuilt from the others. All volumes are scanned first: enough
-            units must be left, and a place for the new ones.
+            Mark a failing or offline disk as broken, or all disks of a host that is lost for good.
+            This cannot be undone. Their units are rebuilt from the others. Their volumes are checked first: enough
+            units must be left, and free space to rebuild them.
 
             {ExitCodes.ChangeHelp}
 
@@ -71,7 +71,7 @@ internal static class DiskWriteVerbs
         var host = Flag.Text("--host=HOST", "All disks of this host, in place of DISK. Example: --host=10.1.0.1:8889");
         var nodeType = Flag.Word(
             "--node-type=TYPE",
-            "blobnode or shardnode, which number their disks separately; required where both fit. Example: "
+            "blobnode or shardnode, which number their disks separately; required if the ID is ambiguous. Example: "
                 + "--node-type=shardnode",
             ["blobnode", "shardnode"]
         );

@@ -16,7 +16,7 @@ internal static class HealthcheckVerb
         );
         var authority = Flag.Text(
             "--tls.ca-file=FILE",
-            "PEM file with the authority of its certificate (default: the system's). Example: --tls.ca-file=ca.pem"
+            "PEM file with its CA certificate (default: the system's). Example: --tls.ca-file=ca.pem"
         );
         var certificate = Flag.Text(
             "--tls.cert-file=FILE",

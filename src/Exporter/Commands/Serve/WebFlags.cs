@@ -36,7 +36,7 @@ internal sealed class WebFlags
 
     private readonly Option<string> _maxConnections = Flag.Text(
         "--web.max-connections=N",
-        "Maximum number of connections to this server, 1 to 65536; for one more, the oldest ends after its request "
+        "Maximum number of connections to this server, 1 to 65536; at the limit, the oldest is closed after its request "
             + "(default: by the limit of file descriptors, at most 1024). Example: --web.max-connections=512"
     );
 

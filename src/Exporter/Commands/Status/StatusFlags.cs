@@ -38,8 +38,8 @@ internal sealed class StatusFlags
 
     private readonly WordOption _failOn = Flag.Word(
         "--fail-on=SEVERITY",
-        "What exits with 1. ticket: a ticket or a page; page: a page; both count also if they may follow within "
-            + "an hour. now: a ticket or a page that fires now. firing: a page that fires now, as the exporter says "
+        "Which alerts cause exit code 1. ticket: any that fires or is pending; page: the same, pages only; "
+            + "now: any that fires; firing: pages that fire, according to the exporter "
             + "(default: ticket). Example: --fail-on=page",
         ["ticket", "page", "now", "firing"]
     );
@@ -58,7 +58,7 @@ internal sealed class StatusFlags
 
     private readonly ExporterFlags _exporter = new(
         "Show the clusters as the exporter at this URL (or unix:/path) sees them, with its alerts; or none: ask the "
-            + "members. If it does not answer, they are asked (default: links.exporter of the configuration file)"
+            + "members. Falls back to polling the members (default: links.exporter of the configuration file)"
     );
 
     private readonly Option<bool> _wide = Flag.Switch(

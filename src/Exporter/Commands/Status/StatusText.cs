@@ -37,7 +37,7 @@ internal static class StatusText
         }
         return Counts(all)
             + string.Concat(all.OrderByDescending(report => report.Urgency).Select(Print))
-            + $"\nmembers, disks and switches: of all with --wide, of one with --cluster=NAME\n{note}";
+            + $"\nfor members, disks and switches, use --wide or --cluster=NAME\n{note}";
     }
 
     /// <summary>Keeps the findings, the alerts, what was asked for, and the notes.</summary>

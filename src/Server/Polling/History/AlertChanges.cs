@@ -25,11 +25,14 @@ internal static class AlertChanges
         }
         foreach (var (key, alert) in was.Where(one => !isNow.ContainsKey(one.Key)))
         {
+            var subject = alert.Subject.Length > 0 ? $": {alert.Subject}" : "";
             yield return new(
                 ClusterChange.Alert,
                 alert.Name,
                 false,
-                Messages.AlertResolved(alert.Name, alert.Subject.Length > 0 ? $": {alert.Subject}" : "")
+                alert.FiresAt is null
+                    ? Messages.AlertResolved(alert.Name, subject)
+                    : Messages.AlertCleared(alert.Name, subject)
             )
             {
                 Part = key.Key,

@@ -19,6 +19,7 @@ internal sealed class ClientHealth(Func<CanaryTries, CanaryHistory> getTries, Sa
 
     private readonly char[] _minutes = (saved?.Minutes ?? "").PadLeft(Minutes, NoData)[^Minutes..].ToCharArray();
     private ClientCan _answer;
+    private DateTimeOffset? _failedAt;
 
     /// <summary>The last period of failures; null before the first.</summary>
     public TimeRange? Failure { get; private set; } = saved?.Failure;
@@ -60,15 +61,18 @@ internal sealed class ClientHealth(Func<CanaryTries, CanaryHistory> getTries, Sa
         DateTimeOffset now
     )
     {
-        var (fails, began) = FindFailure(answer, snapshot, now);
+        var (fails, at) = FindFailure(answer, snapshot, now);
+        at = at < since ? since : at;
         if (fails is true)
         {
-            began = began < since ? since : began;
-            Failure = new(
-                Failure is { } last && (IsFailing || (began - last.To).Duration() < ReturnsWithin) ? last.From : began,
-                now
-            );
+            var continues = Failure is { } last && (IsFailing || (at - last.To).Duration() < ReturnsWithin);
+            Failure = new(continues ? Failure!.From : at, now);
         }
+        else if (fails is false && IsFailing && Failure!.To >= since)
+        {
+            Failure = Failure with { To = at };
+        }
+
         IsFailing = fails ?? IsFailing;
         if (answer is null)
         {
@@ -88,27 +92,36 @@ internal sealed class ClientHealth(Func<CanaryTries, CanaryHistory> getTries, Sa
         return changed;
     }
 
-    /// <summary>By the canary's own requests where there is one: its verdict follows two requests later. They say
-    /// nothing about the clients of another IDC, nor while the exporter reaches nothing.</summary>
-    private (bool? Fails, DateTimeOffset Began) FindFailure(
+    /// <summary>By the canary's own requests where there is one, since its verdict follows two requests later: a change
+    /// is put halfway between a request that worked and one that failed. They say nothing about the clients of another
+    /// IDC, nor while the exporter reaches nothing.</summary>
+    private (bool? Fails, DateTimeOffset Since) FindFailure(
         ClientAnswer? answer,
         ClusterSnapshot snapshot,
         DateTimeOffset now
     )
     {
-        if (snapshot.Canaries.IsEmpty || answer?.Obstacle == WriteObstacle.Proxies || !snapshot.CanaryTries.Any())
-        {
-            return (answer is null ? null : answer.Answer != ClientCan.Yes, now);
-        }
-        var tried = snapshot
-            .CanaryTries.Select(tries => getTries(tries).Last)
+        var tries = snapshot.Canaries.IsEmpty ? null : snapshot.CanaryTries.Select(getTries).ToList();
+        var tried = tries
+            ?.Select(one => one.Last)
             .OfType<CanaryAttempt>()
             .Where(last => last.IsAnswered || !snapshot.IsBlind)
             .ToList();
-        var failed = tried.FindAll(last => last.Error.Length > 0);
-        return failed.Count > 0
-            ? (true, snapshot.ToWallClock(failed.Min(last => last.At - last.Took)))
-            : (tried.Count > 0 ? false : null, now);
+        if (tried?.FindAll(last => last.Error.Length > 0) is [_, ..] failed)
+        {
+            var began = failed.Min(last => last.At - last.Took);
+            _failedAt = failed.Max(last => last.At);
+            return (true, Between(tries!.Select(one => one.LastSuccess).Where(at => at <= began).Max(), began));
+        }
+        if (tries is null or [] || answer?.Obstacle == WriteObstacle.Proxies)
+        {
+            _failedAt = null;
+            return (answer is null ? null : answer.Answer != ClientCan.Yes, now);
+        }
+        return tried is [_, ..] ? (false, Between(_failedAt, snapshot.At)) : (null, now);
+
+        DateTimeOffset Between(DateTimeOffset? from, DateTimeOffset to) =>
+            snapshot.ToWallClock(to - ((to - (from ?? to)) / 2));
     }
 
     private void Mark(int minutes, char value)

@@ -64,13 +64,11 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
             ImmutableArray<ClusterChange> changes = [];
             if (_writes.Observe(analysis.Writes, snapshot, begun, since, now))
             {
-                changes = changes.Add(
-                    Describe(analysis.Writes!, "writes", Messages.WritesFail, Messages.WritesResumed)
-                );
+                changes = changes.Add(Describe(analysis.Writes!, "writes", Messages.ClientWrites));
             }
             if (_reads.Observe(analysis.Reads, snapshot, begun, since, now))
             {
-                changes = changes.Add(Describe(analysis.Reads!, "reads", Messages.ReadsFail, Messages.ReadsResumed));
+                changes = changes.Add(Describe(analysis.Reads!, "reads", Messages.ClientReads));
             }
             return changes;
         }
@@ -123,17 +121,17 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
         }
     }
 
-    private static ClusterChange Describe(
-        ClientAnswer answer,
-        string part,
-        Func<Message, Message> fail,
-        Message resumed
-    ) =>
+    private static ClusterChange Describe(ClientAnswer answer, string part, Message requests) =>
         new(
             ClusterChange.Clients,
             "",
             answer.Answer != ClientCan.Yes,
-            answer.Answer == ClientCan.Yes ? resumed : fail(answer.Reason)
+            answer.Answer switch
+            {
+                ClientCan.Yes => Messages.Resumed(requests),
+                ClientCan.Sometimes => Messages.SomeFail(requests, answer.Reason),
+                _ => Messages.AllFail(requests, answer.Reason),
+            }
         )
         {
             Part = part,

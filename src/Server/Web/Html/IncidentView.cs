@@ -124,6 +124,8 @@ internal static class IncidentView
         var pages = explained.Where(alert => alert.Severity == Severity.Page).ToList();
         return pages.Min(page => page.FiredAt) is { } fired ? Markup.From($" {Messages.Paged(TimeText.At(fired))}")
             : pages.MinBy(page => page.FiresAt) is { FiresAt: { } fires } next
+            // ClientsCannotWrite comes sooner, and is never pending.
+            && !page.Analysis.Holds(ConditionKind.ClientsCannotWrite)
                 ? Markup.From($" {AlertItems.RenderPending(next, fires, page.Snapshot.WallClockAt)}")
             : null;
     }

@@ -14,7 +14,7 @@ internal static class Timeline
         }
         return Markup.From(
             $"""
-            <p class="none" data-key="since">{Messages.OldestEvent(TimeText.At(events[0].At))}{since}</p>
+            <p class="none" data-key="since">{Messages.TimesAreUtc}{since}</p>
             <ol class="timeline" tabindex="0" aria-label="Events, newest first" data-key="events">{events
                 .Reverse()
                 .Select(Event)}</ol>

@@ -9,9 +9,9 @@ internal static class AlertGrid
         new(
             "alerts",
             ReportTable
-                .CreateColumns("ALERT", "STATE", "SINCE")
+                .CreateColumns("ALERT", "STATE", "ACTIVE SINCE")
                 .Add(new ReportColumn("FIRES IN", IsVolatile: true))
-                .Add(new("ABOUT", DropOrder: 1)),
+                .Add(new("LABELS", DropOrder: 1)),
             alerts?.At is not { } at
                 ? []
                 :

@@ -105,7 +105,7 @@ internal static class StatusDocument
             }
             if (i == 0 && incident.Never is not null)
             {
-                rows.Add(("never", $"{incident.Never}"));
+                rows.Add(("do not", $"{incident.Never}"));
             }
             if (i == 0 && incident.FixedWhen is not null)
             {

@@ -4,7 +4,7 @@ namespace ClustermgrExporter.Web.Reports;
 /// switches.</summary>
 internal static class SummaryRows
 {
-    private const string NotKnown = "not known here";
+    private const string NotKnown = "unknown";
 
     /// <summary>Pairs of a word and its text; without the essentials when no member answers.</summary>
     /// <param name="notes">Sentences about what could not be asked.</param>
