@@ -338,7 +338,10 @@ internal sealed class ClusterRuleEvaluator
         {
             return null;
         }
-        var task = kind.Scope == ConditionScope.Service ? labels["service"] + labels["node_type"] : labels["task"];
+        var task =
+            kind.Scope == ConditionScope.Service && labels["task"].Length == 0
+                ? labels["service"] + labels["node_type"]
+                : labels["task"];
         Subject subject = new(labels["member"], labels["peer"], labels["host"], labels["idc"], task, labels["disk_id"]);
         return new(kind, subject, ConditionState.Yes);
     }

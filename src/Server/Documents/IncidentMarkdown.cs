@@ -97,7 +97,7 @@ internal static partial class IncidentMarkdown
         ];
 
     private static TimelineEntry[] ListEnds(TimeRange range, string requests) =>
-        [new(range.From, $"Client {requests} begin to fail"), new(range.To, $"Client {requests} fail up to here")];
+        [new(range.From, $"Start of failing client {requests}"), new(range.To, $"Last failing client {requests}")];
 
     /// <summary>Names and errors come from a cluster, and stay plain text.</summary>
     private static string Escape(string text) => Syntax().Replace(Printable.From(text), @"\$0");

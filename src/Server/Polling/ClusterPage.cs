@@ -97,10 +97,19 @@ internal sealed record ClusterPage(ClusterAnalysis Analysis, RenderFault? Fault 
         );
 
     /// <summary>The text of an alert, where the title and the advice of its incident are shown too.</summary>
-    public string GetDetail(Alert alert) =>
-        Analysis.FindIncident(alert.Condition) is { Fault: not null } incident
-        && alert.Sentence.StartsWith(incident.Title, StringComparison.Ordinal)
-        && Analysis.Holding.FirstOrDefault(alert.Condition!.IsSameAs) is { Text.Length: > 0 } condition
-            ? condition.Text.Trim()
-            : alert.Sentence;
+    public string GetDetail(Alert alert)
+    {
+        if (
+            Analysis.FindIncident(alert.Condition) is not { Fault: not null } incident
+            || !alert.Sentence.StartsWith(incident.Title, StringComparison.Ordinal)
+        )
+        {
+            return alert.Sentence;
+        }
+        return (
+            Analysis.Holding.FirstOrDefault(alert.Condition!.IsSameAs) is { Text.Length: > 0 } condition
+                ? condition.Text
+                : alert.Sentence.Replace(incident.Describe(""), "", StringComparison.Ordinal)
+        ).Trim();
+    }
 }

@@ -51,7 +51,7 @@ internal static class IncidentView
         Markup.From(
             $"""
 
-            <details class="panel" data-key="distant"><summary>{page.DescribeDistant(tickets)}</summary>
+            <details class="over panel" data-key="distant"><summary>{page.DescribeDistant(tickets)}</summary>
             <ul class="findings">{AlertItems.Render(page, tickets)}</ul></details>
             """
         );
