@@ -20,7 +20,7 @@ public sealed class Canary(
     TimeProvider time
 )
 {
-    private const int TriesWhileRecovering = 3;
+    private const int TriesInDoubt = 3;
 
     private static readonly TimeSpan CleanupTimeout = TimeSpan.FromSeconds(2);
 
@@ -40,13 +40,18 @@ public sealed class Canary(
             is [_, ..] failing
         && failing.TrueForAll(history => history.Last?.Error.Length == 0);
 
+    /// <summary>While its heartbeat is live, some writes may fail: few tries can miss that for minutes.</summary>
+    private bool IsHostUnreachable =>
+        state.Snapshot.Hosts.Get(Liveness.HostDown).Any(host => host.ExpiredSince is null)
+        && state.Snapshot.CanaryTries.All(tries => tries.Put.IsFailing is not true);
+
     public async Task TryAsync(CancellationToken ct)
     {
         await Task.WhenAll(ChooseModes().Select(mode => TryAsync(mode, ct)));
-        // Once it works again, the tries that confirm it come sooner, so that the alert resolves sooner.
-        for (var tries = 1; tries < TriesWhileRecovering && IsRecovering; tries++)
+        // More tries make the alert fire sooner, and resolve sooner.
+        for (var tries = 1; tries < TriesInDoubt && (IsRecovering || IsHostUnreachable); tries++)
         {
-            await Task.Delay(config.Interval / TriesWhileRecovering, time, ct);
+            await Task.Delay(config.Interval / TriesInDoubt, time, ct);
             await Task.WhenAll(ChooseModes().Select(mode => TryAsync(mode, ct)));
         }
         await _left.DeleteAsync(DeleteAsync, isLast: false, ct);

@@ -93,8 +93,8 @@ internal sealed class ClientHealth(Func<CanaryTries, CanaryHistory> getTries, Sa
     }
 
     /// <summary>By the canary's own requests where there is one, since its verdict follows two requests later: a change
-    /// is put halfway between a request that worked and one that failed. They say nothing about the clients of another
-    /// IDC, nor while the exporter reaches nothing.</summary>
+    /// is put halfway between a request that worked and one that failed. They say nothing while the exporter reaches
+    /// nothing.</summary>
     private (bool? Fails, DateTimeOffset Since) FindFailure(
         ClientAnswer? answer,
         ClusterSnapshot snapshot,
@@ -113,9 +113,8 @@ internal sealed class ClientHealth(Func<CanaryTries, CanaryHistory> getTries, Sa
             _failedAt = failed.Max(last => last.At);
             return (true, Between(tries!.Select(one => one.LastSuccess).Where(at => at <= began).Max(), began));
         }
-        if (tries is null or [] || answer?.Obstacle == WriteObstacle.Proxies)
+        if (tries is null or [])
         {
-            _failedAt = null;
             return (answer is null ? null : answer.Answer != ClientCan.Yes, now);
         }
         return tried is [_, ..] ? (false, Between(_failedAt, snapshot.At)) : (null, now);

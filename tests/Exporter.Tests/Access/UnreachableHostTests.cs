@@ -1,0 +1,27 @@
+using ClustermgrExporter.Tests.History;
+
+namespace ClustermgrExporter.Tests.Access;
+
+public sealed class UnreachableHostTests
+{
+    /// <summary>On a real cluster about half of the writes fail then, and seven tries in a row can miss that.</summary>
+    [Fact]
+    public void TheCanaryTriesMoreOftenForTheFirstMinutes()
+    {
+        using var recorded = new RecordedCluster();
+
+        recorded.Run(50, "process 1 blocked");
+        Assert.InRange(CountWritesInAMinute(), 5, 6);
+        recorded.Run(240);
+        Assert.Equal(2, CountWritesInAMinute());
+
+        int CountWritesInAMinute()
+        {
+            var from = recorded.Now;
+            recorded.Run(60);
+            return recorded.Polled.Analysis.Snapshot.CanaryTries.Sum(tries =>
+                tries.Put.Successes.Count(at => at > from)
+            );
+        }
+    }
+}
