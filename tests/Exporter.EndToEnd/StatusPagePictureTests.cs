@@ -64,7 +64,7 @@ public sealed class StatusPagePictureTests(Chromium chromium)
             // Faults take some time to show.
             if (path.Length == 0)
             {
-                await Assertions.Expect(opened.Page.Locator("main")).ToContainTextAsync("members answer");
+                await Assertions.Expect(opened.Page.Locator("main")).ToContainTextAsync("quorum lost");
             }
             if (path.EndsWith('2') || path.Length == 0)
             {

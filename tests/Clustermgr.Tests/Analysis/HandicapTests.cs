@@ -18,6 +18,41 @@ public sealed class HandicapTests
         Assert.Null(Find(snapshot, stuck with { NotAppliedSince = snapshot.At }));
     }
 
+    [Theory]
+    [InlineData(true, true, true)]
+    [InlineData(true, false, false)]
+    [InlineData(false, true, true)]
+    [InlineData(false, false, null)]
+    public void AMemberThatHasNotAppliedAnythingYetMayOnlyBeBusy(bool hasApplied, bool isOverdue, bool? expected)
+    {
+        var snapshot = Healthy();
+        var limit = hasApplied ? Thresholds.AppliesWithin : Thresholds.FirstAppliesWithin;
+        var member = snapshot.Members[1] with
+        {
+            HasApplied = hasApplied,
+            NotAppliedSince = snapshot.Members[1].RequestedAt - (isOverdue ? limit : limit / 2),
+        };
+
+        Assert.Equal(expected, Leadership.IsApplyStalled(member));
+        Assert.Equal(
+            expected is null,
+            Leadership.IsAnyInTransition(
+                ClusterAnalysis.FromSnapshot(snapshot with { Members = snapshot.Members.SetItem(1, member) })
+            )
+        );
+    }
+
+    [Theory]
+    [InlineData(0UL, false)]
+    [InlineData(2UL, true)]
+    public void ATransferOfLeadershipIsATransition(ulong transferee, bool expected)
+    {
+        var leader = Leader(1, 5, [1, 2, 3]);
+        var snapshot = Healthy().Says(0, leader with { Raft = leader.Raft with { Transferee = transferee } });
+
+        Assert.Equal(expected, Leadership.IsAnyInTransition(ClusterAnalysis.FromSnapshot(snapshot)));
+    }
+
     /// <summary>The election may choose it.</summary>
     [Fact]
     public void BesideSuchAFollowerTheLeaderIsNotSafeToRestart()
