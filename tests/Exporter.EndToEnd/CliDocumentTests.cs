@@ -28,6 +28,7 @@ public sealed class CliDocumentTests
         {
             line = line.Replace($"10.0.0.{node}:9998", cluster.Label(node), StringComparison.Ordinal);
         }
+        line = line.Replace("10.1.0.1:8889", cluster.Simulated.Blobnodes[0], StringComparison.Ordinal);
         await using var status = ProgramUnderTest.Start(
             line.Replace("exporter.yaml", file, StringComparison.Ordinal).Split(' ')[1..]
         );
@@ -49,7 +50,7 @@ public sealed class CliDocumentTests
         Assert.InRange(await status.EndAsync(ExporterProcess.Patience, Ct), 0, mostly);
         Assert.Equal("", status.Error);
         Assert.Matches(
-            "(prod-z0|clustermgr): (without it .*; now )?(healthy|nothing wrong (at the 2 members|in one look))"
+            "(prod-z0|clustermgr): (without it .*; now )?(healthy|nothing wrong (at the 2 members|in a one-off check))"
                 + "|\"verdict\": ?\"healthy\"",
             status.Output
         );

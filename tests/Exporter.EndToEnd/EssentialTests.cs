@@ -50,6 +50,7 @@ public sealed class EssentialTests(Chromium chromium)
     {
         ["serve"] = ("--config.check --config.file=FILE", "valid"),
         ["status"] = ("--config.file=FILE", "prod: healthy"),
+        ["history"] = ("--exporter=EXPORTER", "no incident was recorded"),
         ["task"] = ("disable balance --config.file=FILE --yes", "done: "),
         ["member"] = ("list --config.file=FILE", "3 voters"),
         ["disk"] = ("list --config.file=FILE", "OFF AVERAGE"),

@@ -102,9 +102,9 @@ public sealed partial class HelpTests
     )]
     [InlineData(
         "alerting",
-        "name what to do: clustermgr-exporter alerting test\nclustermgr-exporter alerting --help lists"
+        "name what to do: clustermgr-exporter alerting test | template\nclustermgr-exporter alerting --help lists"
     )]
-    [InlineData("disk show --cluster=x", "ID is missing, as in clustermgr-exporter disk show 5\n")]
+    [InlineData("disk show --cluster=x", "name either a disk, such as 5, or a blobnode with ")]
     [InlineData("leader --config.file=x", "name what to do: clustermgr-exporter leader show | transfer\n")]
     [InlineData("status prod-z0", "\"prod-z0\" is one word too many; did you mean --cluster=prod-z0?\n")]
     [InlineData("status prod.yaml", "\"prod.yaml\" is one word too many; did you mean --config.file=prod.yaml?\n")]

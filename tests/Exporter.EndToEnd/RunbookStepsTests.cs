@@ -99,6 +99,6 @@ public sealed partial class RunbookStepsTests
     )]
     private static partial Regex Command();
 
-    [GeneratedRegex(@"\b[A-Z][A-Z_]+\b")]
+    [GeneratedRegex("""(?<!"name":")\b[A-Z][A-Z_]+\b""")]
     private static partial Regex Name();
 }

@@ -27,13 +27,13 @@ public sealed class StatusTests
 
         Assert.Equal((0, ""), (exit, error));
         Assert.StartsWith(
-            $"clustermgr: nothing wrong at the 2 members that were polled; the others are unknown\n  "
-                + $"writes    yes\n  leader    {cluster.Label(1)} (node 1), term 7\n",
+            $"clustermgr: nothing wrong at the 2 members polled; the others are unknown\n  "
+                + $"writes     yes\n  leader     {cluster.Label(1)} (node 1), term 7\n",
             output,
             StringComparison.Ordinal
         );
         Assert.Contains(
-            "  note      node 3 (raft 127.0.0.1:10112) was not polled: the leader's list has only its raft address; name it ",
+            "  note       node 3 (raft 127.0.0.1:10112) was not polled: the leader's list has only its raft address; name it ",
             output,
             StringComparison.Ordinal
         );

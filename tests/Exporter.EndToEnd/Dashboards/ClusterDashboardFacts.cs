@@ -14,7 +14,7 @@ internal static class ClusterDashboardFacts
         Tables(facts, clusters);
         Raft(facts, clusters);
         Space(facts);
-        Tasks(facts);
+        Tasks(facts, clusters);
         return facts;
     }
 
@@ -136,7 +136,7 @@ internal static class ClusterDashboardFacts
                 now - 600_000,
                 now + 600_000,
                 ("disk_id", "5"),
-                ("host", "http://10.1.0.2:8889"),
+                ("host", clusters.Sim(RepairOff).Blobnodes[1]),
                 ("path", "/data/disk1"),
                 ("idc", "z0"),
                 ("rack", "rack1"),
@@ -227,7 +227,7 @@ internal static class ClusterDashboardFacts
             .Is(Healthy, 0, ("state", "broken"));
     }
 
-    private static void Tasks(FactList facts) =>
+    private static void Tasks(FactList facts, DashboardClusters clusters) =>
         facts
             .Panel("Time since a request worked")
             .Within(Healthy, 0, 15, ("endpoint", "put"))
@@ -310,8 +310,8 @@ internal static class ClusterDashboardFacts
             .Is(Worked, 1)
             .Is(Healthy, 0)
             .Panel("Hosts with few free chunks")
-            .Within(Worked, 0, 100, ("host", "http://10.1.2.2:8889"), ("idc", "z2"))
+            .Within(Worked, 0, 100, ("host", clusters.Sim(Worked).GetBlobnodes("z2").ElementAt(1)), ("idc", "z2"))
             .None(Healthy)
             .Query("B")
-            .Within(Worked, 0, 0.1, ("host", "http://10.1.2.2:8889"), ("idc", "z2"));
+            .Within(Worked, 0, 0.1, ("host", clusters.Sim(Worked).GetBlobnodes("z2").ElementAt(1)), ("idc", "z2"));
 }

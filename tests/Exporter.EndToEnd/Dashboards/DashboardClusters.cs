@@ -311,5 +311,5 @@ public sealed class DashboardClusters : IAsyncLifetime
         Sim(Drifting).SetFaults(Followers[Drifting][First + 1], new MemberFaults { RefuseTokens = true });
     }
 
-    private SimulatedCluster Sim(string name) => _clusters[name].Simulated;
+    internal SimulatedCluster Sim(string name) => _clusters[name].Simulated;
 }
