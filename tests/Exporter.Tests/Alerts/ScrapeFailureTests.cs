@@ -6,7 +6,8 @@ namespace ClustermgrExporter.Tests.Alerts;
 [Trait("Run", "release")]
 public sealed class ScrapeFailureTests
 {
-    /// <summary>The two shortest incidents that raise each alert. Without those in which a reload ends the series: what
+    /// <summary>The two shortest incidents that raise each alert, of one cluster if there are any. Without those in
+    /// which a reload ends the series: what
     /// fires ends a minute after the last scrape that has them, whichever that is. Also without incidents of days,
     /// which would take as long as all others in fine steps.</summary>
     public static TheoryData<string> Raising
@@ -19,7 +20,7 @@ public sealed class ScrapeFailureTests
                 var incident in Incidents
                     .All.Where(incident => !incident.Raises.Contains("ClusterUnwatched"))
                     .Where(incident => incident.Length < TimeSpan.FromDays(2))
-                    .OrderBy(incident => incident.Length)
+                    .OrderBy(incident => (incident.Also is not null, incident.Length))
                     .Where(incident => incident.Raises.Any(alert => seen.GetValueOrDefault(alert) < PerAlert))
             )
             {
