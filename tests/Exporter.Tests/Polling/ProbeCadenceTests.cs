@@ -50,4 +50,23 @@ public sealed class ProbeCadenceTests
             return base.SendAsync(request, cancellationToken);
         }
     }
+
+    [Fact]
+    public void ASchedulerThatHungAtTheStartIsProbedOnceItAnswersForItsTasks()
+    {
+        var clock = new ManualClock();
+        using var cluster = new SimulatedCluster(new() { SchedulersRun = true }, clock);
+        SimulatorCommands.Execute(cluster, "process SCHEDULER hung z0");
+        SimulatorCommands.Execute(cluster, "service SCHEDULER off z1");
+        var polled = new PollingFixture(transport: _ => new SimulatorHandler([cluster], clock), clock: clock)
+        {
+            Config = new() { Clusters = [Cli.StatusCliFixture.Config(cluster)] },
+        }.Start();
+        polled.Run(230);
+
+        SimulatorCommands.Execute(cluster, "process SCHEDULER none z0");
+        polled.Run(180);
+
+        Assert.Equal(ProbeOutcome.Answers, polled.Analysis.Snapshot.Hosts.Find("http://10.2.0.1:9800")!.Probes.Verdict);
+    }
 }

@@ -68,9 +68,15 @@ public sealed class ProbeCollector(
         }
     }
 
-    /// <summary>A scheduler that answered for its tasks needs no probe.</summary>
-    public void OnAnswer(Uri scheduler) =>
-        _probedAt[scheduler.GetLeftPart(UriPartial.Authority)] = clock.Now + config.PollInterval;
+    /// <summary>A scheduler that answered for its tasks needs no probe, unless the last ones failed.</summary>
+    public void OnAnswer(Uri scheduler)
+    {
+        var url = scheduler.GetLeftPart(UriPartial.Authority);
+        if (state.Snapshot.Hosts.Find(url)?.Probes.Verdict is null or ProbeOutcome.Answers)
+        {
+            _probedAt[url] = clock.Now + config.PollInterval;
+        }
+    }
 
     private void Count(int blobnodes) => budget.Add(blobnodes - Interlocked.Exchange(ref _blobnodes, blobnodes));
 
