@@ -64,7 +64,7 @@ public static class ClusterFacts
         && !peers.Any(peer => peer.Id == id);
 
     /// <summary>Whether the member has stopped, and the leader's last list has no place for it. It may be a peer that
-    /// never answered here: any, if its own id is unknown, else a replacement on the same host.</summary>
+    /// never answered here: one on the same host, or any, if neither its id nor its host identifies it.</summary>
     public static bool IsRetired(ClusterSnapshot snapshot, MemberRecord member) =>
         member.Outcome is Outcome.Refused or Outcome.Timeout or Outcome.Dns
         && snapshot.LastFigures?.Raft.Peers is { IsEmpty: false } peers
@@ -72,7 +72,10 @@ public static class ClusterFacts
             peer.Id == member.NodeId
             || (
                 PeerView.FindMember(snapshot, peer.Id) is null
-                && (member.NodeId is null || MemberIdentity.HostOf(peer.Host) == MemberIdentity.HostOf(member.Address))
+                && (
+                    MemberIdentity.IsSameHost(peer.Host, member.Address)
+                    || (member.NodeId is null && !MemberIdentity.DoHostsIdentify(snapshot, peers))
+                )
             )
         );
 

@@ -1,3 +1,5 @@
+using System.Net;
+
 namespace Clustermgr.Analysis;
 
 /// <summary>
@@ -68,12 +70,25 @@ public static class MemberIdentity
             raft.State == RaftState.Leader
             && raft.Peers.Any(peer =>
                 snapshot.Members.All(member => member.NodeId != peer.Id)
-                && (peer.State != PeerState.Replicate || HostOf(peer.Host) == HostOf(self.Address))
+                && (peer.State != PeerState.Replicate || IsSameHost(peer.Host, self.Address))
             );
         return mayForward ? null : other;
     }
 
     internal static string HostOf(string address) => address[..Math.Max(0, address.LastIndexOf(':'))];
+
+    internal static bool IsSameHost(string address, string other) => HostOf(address) == HostOf(other);
+
+    /// <summary>Whether members are polled at the IP addresses under which the leader lists them: not by name, through
+    /// NAT, or on another network than raft's.</summary>
+    internal static bool DoHostsIdentify(ClusterSnapshot snapshot, ImmutableArray<PeerReading> peers) =>
+        snapshot
+            .Members.Select(member => member.Address)
+            .Concat(peers.Select(peer => peer.Host))
+            .All(address => IPEndPoint.TryParse(address, out _))
+        && peers.All(peer =>
+            PeerView.FindMember(snapshot, peer.Id) is not { } member || IsSameHost(peer.Host, member.Address)
+        );
 
     /// <summary>Whether this answer proves the member's identity: only a leader's body is ever forwarded, and one that
     /// names the member's own address is its own.</summary>

@@ -135,11 +135,11 @@ internal static class MemberConditions
     {
         var members = analysis.Snapshot.Members;
         var wrong = members.LastOrDefault(member =>
-            MemberIdentity.HostOf(member.Address) == MemberIdentity.HostOf(peer.Row.Host)
+            MemberIdentity.IsSameHost(member.Address, peer.Row.Host)
             && GetId(member) is { } id
             && (
                 !analysis.Peers.Any(other =>
-                    other.Row.Id == id && MemberIdentity.HostOf(other.Row.Host) == MemberIdentity.HostOf(member.Address)
+                    other.Row.Id == id && MemberIdentity.IsSameHost(other.Row.Host, member.Address)
                 ) || (member.Up && members.Count(other => other.Up && GetId(other) == id) > 1)
             )
         );
