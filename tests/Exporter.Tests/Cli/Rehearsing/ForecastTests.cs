@@ -4,7 +4,8 @@ namespace ClustermgrExporter.Tests.Cli.Rehearsing;
 /// pages. Both evaluate the rules as Prometheus does (PromtoolTests).</summary>
 public sealed class ForecastTests(ITestOutputHelper output)
 {
-    private const string Lasts = "30:00";
+    /// <summary>No rule waits exactly so long: only one of the two would see an alert of the last moment.</summary>
+    private const string Lasts = "31:00";
 
     /// <summary>Between two evaluations of the other: every 15 s and every 10 s.</summary>
     private static readonly TimeSpan MaxDistance = TimeSpan.FromSeconds(15);
