@@ -6,16 +6,20 @@ namespace ClustermgrExporter.Tests.Alerts;
 /// no alert may end or begin again for that.</summary>
 public sealed class RestartedExporterTests
 {
-    /// <summary>Their alerts begin in time only by what the exporter has seen: see Limits in deploy.md.</summary>
-    private static readonly ImmutableArray<string> NeedMemory =
+    /// <summary>Some of their alerts begin in time only by earlier probes: see Limits in deploy.md.</summary>
+    private static readonly ImmutableArray<string> NeedEarlierProbes =
     [
+        "a-power-cut",
+        "a-power-cut-beside-a-canary",
         "the-schedulers-vanish-with-two-members",
         "an-exporter-restarts-while-all-idcs-are-dark",
+        "an-exporter-restarts-while-an-idc-is-dark",
         "an-idc-is-dark-and-another-one-seems-so",
         "all-proxies-die-and-the-exporter-restarts",
         "a-proxy-hangs",
         "blobnodes-accept-no-connections",
         "the-scheduler-that-leads-hangs",
+        "the-scheduler-that-leads-dies-and-then-the-other",
     ];
 
     /// <summary>An incident with one alert has the same restarts in both tests.</summary>
@@ -24,7 +28,6 @@ public sealed class RestartedExporterTests
     public static TheoryData<string> Watched =>
         Incidents.SelectSample(incident =>
             incident is { Watching: ExporterPlacement.Central, Also: null, Raises.Length: > 0 }
-            && !NeedMemory.Contains(incident.Name)
         );
 
     public static TheoryData<string> Direct =>
@@ -39,7 +42,7 @@ public sealed class RestartedExporterTests
 
         var restarted = Restarted(incident, whole).Beside(Matrix.Well(incident)).Evaluate(Matrix.Rules);
 
-        AssertSame(whole, restarted);
+        AssertSame(name, whole, restarted);
     }
 
     /// <summary>The exporter evaluates the rules itself, and keeps alerts in its state file.</summary>
@@ -62,7 +65,7 @@ public sealed class RestartedExporterTests
             var restarted = Restarted(incident, own)
                 .EvaluateApart(Matrix.Rules, (GetRestarts(incident, own).ToHashSet(), folder.Path));
 
-            AssertSame(whole, restarted);
+            AssertSame(name, whole, restarted);
         }
     }
 
@@ -103,9 +106,28 @@ public sealed class RestartedExporterTests
             )
             .Distinct();
 
-    /// <summary>The same alerts, each as often as before and about as long.</summary>
-    private static void AssertSame(AlertTimeline whole, AlertTimeline restarted)
+    /// <summary>No alert is invented, and the first page waits at most for the heartbeat of a proxy to
+    /// expire.</summary>
+    private static void AssertStillPages(AlertTimeline whole, AlertTimeline restarted)
     {
+        Assert.True(
+            !restarted.Alerts.Except(whole.Alerts).Any()
+                && GetFirstPage(restarted) <= GetFirstPage(whole) + TimeSpan.FromMinutes(4),
+            $"\n{whole}became\n{restarted}"
+        );
+
+        static TimeSpan? GetFirstPage(AlertTimeline alerts) =>
+            alerts.Firings.Where(firing => firing.Severity == "page").Min(firing => (TimeSpan?)firing.From);
+    }
+
+    /// <summary>The same alerts, each as often as before and about as long.</summary>
+    private static void AssertSame(string name, AlertTimeline whole, AlertTimeline restarted)
+    {
+        if (NeedEarlierProbes.Contains(name))
+        {
+            AssertStillPages(whole, restarted);
+            return;
+        }
         // What is read every five minutes is read at other times after a restart.
         var late = whole.Step + TimeSpan.FromMinutes(5);
         Assert.True(

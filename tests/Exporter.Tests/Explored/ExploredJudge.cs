@@ -23,15 +23,17 @@ internal sealed class ExploredJudge(string name, Dictionary<string, string> faul
     public void Check(Moment now, IReadOnlyDictionary<string, string> firing, double slack)
     {
         var silent = _durations.For(now.Seconds, "no page", !firing.Values.Contains("page"));
+        // Without probes, ProxiesDown waits for a heartbeat to expire.
+        var limit = slack + (now is { HasFirewall: true, HasCanary: false } ? 420 : 240);
         foreach (var (idc, writes, reads) in now.Clients)
         {
-            if (For(now, $"{idc} cannot write", !writes && !now.IsReadOnly) > 240 + slack && silent > 240 + slack)
+            if (For(now, $"{idc} cannot write", !writes && !now.IsReadOnly) > limit && silent > limit)
             {
-                Break(now, "missed writes", $"clients of {idc} cannot write for four minutes, and no page fires");
+                Break(now, "missed writes", $"clients of {idc} cannot write for {limit} s, and no page fires");
             }
-            if (For(now, $"{idc} cannot read", !reads && now.HasCanary) > 240 + slack && silent > 240 + slack)
+            if (For(now, $"{idc} cannot read", !reads && now.HasCanary) > limit && silent > limit)
             {
-                Break(now, "missed reads", $"clients of {idc} cannot read for four minutes, and no page fires");
+                Break(now, "missed reads", $"clients of {idc} cannot read for {limit} s, and no page fires");
             }
         }
         var well = For(now, "all is well", now.IsWell);
