@@ -133,6 +133,14 @@ run_tests() {
     "${as_in_a_terminal[@]}" dotnet "tests/$project/bin/Release/net10.0/$project.dll" -noColor -result-xml "$logs/$project.xml" "$@"
 }
 
+# For minutes of Exporter.Tests. By default the runtime puts off optimizing for as long as tests call new code, which is
+# about a minute, and collects garbage on one processor while the others wait.
+run_long_tests() {
+  DOTNET_TC_CallCountingDelayMs=0 DOTNET_TC_CallCountThreshold=800 \
+    DOTNET_gcServer=1 DOTNET_gcConcurrent=0 DOTNET_GCDynamicAdaptationMode=0 \
+    run_tests Exporter.Tests -maxThreads 1.5x "$@" # some of them wait
+}
+
 # The tests that failed, each with the first lines of its message: xunit begins each with its name and "[FAIL]", and indents
 # what belongs to it.
 failed_tests() {

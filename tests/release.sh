@@ -76,10 +76,10 @@ check "manifests of Kubernetes, by the published schemas" node tests/manifests/c
 # priority. The end-to-end tests run the program that was just built, or fail.
 CLUSTERMGR_TEST_SHIPPED=1 start Exporter.EndToEnd run_tests Exporter.EndToEnd -trait- Run=night
 start dashboards node tests/dashboards-drawn/draw.mjs
-CLUSTERMGR_TEST_PAGES=$pages start Exporter.Tests calculate run_tests Exporter.Tests -trait Run=release
-count_tests Exporter.Tests
-INCIDENT=. EXPLORE=0-19 start Exporter.Tests calculate run_tests Exporter.Tests \
-  -class '*.VariantTests' -class '*.RestartedExporterTests' -class '*.ForecastTests' -class '*.ExploredTests'
+# In one process, which plays each incident once for all of them.
+filters=(-filter '/[Run=release]')
+for class in Matrix JsonReader Variant RestartedExporter Forecast Explored; do filters+=(-filter "/*/*/${class}Tests"); done
+CLUSTERMGR_TEST_PAGES=$pages INCIDENT=. EXPLORE=10-19 start Exporter.Tests calculate run_long_tests "${filters[@]}"
 count_tests Exporter.Tests
 check "dashboards, drawn by Grafana's components" await dashboards
 check "promtool accepts the pages that tests made" promtool_accepts_every_page

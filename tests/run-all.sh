@@ -32,11 +32,7 @@ else
   check "programs that the tests use" install_programs promtool=prometheus amtool=prometheus-alertmanager chromium=chromium || finish
   check "build, with warnings as errors" await build || finish
   DOTNET_TieredPGO=0 start Clustermgr.Tests run_tests Clustermgr.Tests
-  # By default the runtime puts off optimizing for as long as tests call new code, which is about a minute,
-  # and collects garbage on one processor while the others wait.
-  DOTNET_TC_CallCountingDelayMs=0 DOTNET_TC_CallCountThreshold=800 \
-    DOTNET_gcServer=1 DOTNET_gcConcurrent=0 DOTNET_GCDynamicAdaptationMode=0 \
-    start Exporter.Tests run_tests Exporter.Tests -trait- Run=release -maxThreads 1.5x # some of them wait
+  start Exporter.Tests run_long_tests -trait- Run=release
   DOTNET_TieredPGO=0 start Exporter.EndToEnd run_tests Exporter.EndToEnd -trait Run=always
 fi
 check "formatting" await formatting

@@ -8,7 +8,7 @@ internal static class AlertFiles
     public const string Rules = "alerts/clustermgr.rules.yaml";
 
     /// <summary>Every alert, in the order of the file.</summary>
-    public static IReadOnlyList<YamlMappingNode> Alerts => [.. Of("alert")];
+    public static IReadOnlyList<YamlMappingNode> Alerts { get; } = [.. Of("alert")];
 
     /// <summary>Names of alerts, in the order of the file.</summary>
     public static IReadOnlyList<string> AlertNames => [.. Alerts.Select(alert => alert.Text("alert"))];

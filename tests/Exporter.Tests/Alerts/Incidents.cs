@@ -28,34 +28,43 @@ internal static class Incidents
     public static AlertIncident? FindShortest(Func<AlertIncident, bool> meant) =>
         All.Where(meant).MinBy(incident => incident.Length / incident.StepSeconds);
 
-    /// <summary>Names of those that tests play: all, or those that INCIDENT= matches.</summary>
+    /// <summary>Names of those that tests play.</summary>
     public static TheoryData<string> Names => SelectNames(_ => true);
 
+    /// <summary>Those that are over within an hour, and for each alert the one that is played fastest.</summary>
+    public static TheoryData<string> SelectNames(Func<AlertIncident, bool> isMeant) =>
+        Select(isMeant, incident => incident.Length <= TimeSpan.FromHours(1) || SelectFastest(incident, isMeant).Any());
+
+    /// <summary>For tests that play incidents once more: for each page the one that is played fastest, if it is over
+    /// in 20 minutes.</summary>
+    public static TheoryData<string> SelectSample(Func<AlertIncident, bool> isMeant) =>
+        Select(
+            isMeant,
+            incident => incident.Length <= TimeSpan.FromMinutes(20) && SelectFastest(incident, isMeant).Any(IsPage)
+        );
+
+    /// <summary>With INCIDENT=, as in tests/release.sh, all that match; otherwise the usual ones.</summary>
     /// <exception cref="InvalidOperationException">INCIDENT= matches no incident.</exception>
-    public static TheoryData<string> SelectNames(Func<AlertIncident, bool> isMeant)
+    private static TheoryData<string> Select(Func<AlertIncident, bool> isMeant, Func<AlertIncident, bool> isUsual)
     {
-        var asked = Environment.GetEnvironmentVariable("INCIDENT") ?? "";
-        var names = All.Select(incident => incident.Name).Where(name => Regex.IsMatch(name, asked)).ToHashSet();
-        return names.Count > 0
-            ? [.. All.Where(isMeant).Select(incident => incident.Name).Where(names.Contains)]
+        var asked = Environment.GetEnvironmentVariable("INCIDENT");
+        var matching = All.Where(incident => Regex.IsMatch(incident.Name, asked ?? "")).ToList();
+        return matching.Count > 0
+            ? [.. matching.Where(isMeant).Where(one => asked is not null || isUsual(one)).Select(one => one.Name)]
             : throw new InvalidOperationException($"no incident matches INCIDENT={asked}");
     }
 
-    /// <summary>For tests that play incidents once more: of each alert the one that is played fastest, if it is
-    /// over in 20 minutes. With INCIDENT=, as in tests/release.sh, all that match.</summary>
-    public static TheoryData<string> SelectSample(Func<AlertIncident, bool> isMeant) =>
-        SelectNames(incident =>
-            isMeant(incident)
-            && (
-                Environment.GetEnvironmentVariable("INCIDENT") is not null
-                || (
-                    incident.Length <= TimeSpan.FromMinutes(20)
-                    && incident.Raises.Any(alert =>
-                        FindShortest(other => isMeant(other) && other.Raises.Contains(alert))!.Name == incident.Name
-                    )
-                )
-            )
+    /// <summary>The alerts of an incident that no other one raises faster.</summary>
+    private static IEnumerable<string> SelectFastest(AlertIncident incident, Func<AlertIncident, bool> isMeant) =>
+        incident.Raises.Where(alert =>
+            FindShortest(other => isMeant(other) && other.Raises.Contains(alert))!.Name == incident.Name
         );
+
+    private static bool IsPage(string alert) =>
+        AlertFiles
+            .Alerts.Single(rule => rule.Text("alert") == AlertTimeline.Prefix + alert)
+            .Map("labels")
+            .Text("severity") == "page";
 
     /// <summary>Two clusters with the same names of members and peers, but different faults: a rule that omits the
     /// cluster label confuses them.</summary>
