@@ -11,6 +11,7 @@ internal sealed class SimulatedExporter
     private readonly TimeProvider _clock;
     private readonly ExporterConfig _original;
     private readonly Dictionary<string, string?> _series = new(StringComparer.Ordinal);
+    private readonly CanaryCleanup _cleanup = new();
     private ExporterConfig _current;
     private (ClusterRegistry Registry, PeerDiscovery Peers) _running;
     private Dictionary<string, string>? _frozen;
@@ -106,7 +107,7 @@ internal sealed class SimulatedExporter
     {
         _running.Registry.Evaluate(); // findings of a cluster that goes are reported
         _current = next;
-        var change = _running.Registry.ApplyAsync(_running.Peers.Expand(next)).GetAwaiter().GetResult();
+        var change = _cleanup.Wait(() => _running.Registry.ApplyAsync(_running.Peers.Expand(next))).Result;
         _state = new ConfigState(true, _clock.GetUtcNow(), next.Clusters.Length).WithRemoved(
             _state,
             change.Unwatched,
@@ -159,16 +160,16 @@ internal sealed class SimulatedExporter
     private (ClusterRegistry, PeerDiscovery) Start()
     {
         var log = new LoggerConfiguration().CreateLogger();
-        var registry = new ClusterRegistry((_, _) => _members(), _clock, log, canaryTransport: _ => _members());
+        var registry = new ClusterRegistry(
+            (_, _) => _members(),
+            _clock,
+            log,
+            canaryTransport: _ => _cleanup.Wrap(_members())
+        );
         PeerDiscovery? peers = null;
         peers = new(
             registry,
-            () =>
-            {
-                // The clock stands still meanwhile.
-                registry.ApplyAsync(peers!.Expand(_current)).GetAwaiter().GetResult();
-                return Task.CompletedTask;
-            },
+            () => _cleanup.Wait(() => registry.ApplyAsync(peers!.Expand(_current))),
             file: null,
             _clock,
             log
