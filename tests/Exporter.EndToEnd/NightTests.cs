@@ -90,7 +90,10 @@ public sealed class NightTests
             "DiskBroken",
             TimeSpan.FromSeconds(390),
             RestartedProgram.Prometheus
-        ),
+        )
+        {
+            KeepsFiring = TimeSpan.FromMinutes(6),
+        },
         new(
             "the proxies of an IDC die",
             cluster =>
@@ -176,7 +179,9 @@ public sealed class NightTests
         var mend = incident.Begin(cluster);
         var nights = watches.Select(watch => new Night(watch, incident, began, watch.Pages.Count)).ToList();
         await Task.WhenAll(nights.Select(night => night.AwaitPageAsync()));
-        await Task.Delay(incident.Restarted == RestartedProgram.Prometheus ? AfterRestart : AfterOtherRestart, Ct);
+        // An alert that keeps firing is watched after it was mended, too.
+        var isLong = incident.Restarted == RestartedProgram.Prometheus && incident.KeepsFiring < AfterRestart;
+        await Task.Delay(isLong ? AfterRestart : AfterOtherRestart, Ct);
         if (began + incident.Lasts - TimeProvider.System.GetUtcNow() is var rest && rest > TimeSpan.Zero)
         {
             await Task.Delay(rest, Ct);
@@ -243,7 +248,7 @@ public sealed class NightTests
                     .Select(one => $"a false page: {one}"),
                 .. heard.Where(one => one.Firing).Skip(1).Select(one => $"paged again: {one}"),
                 .. heard
-                    .Where(one => one.At < mended && one.Alerts.Any(alert => !alert.Firing))
+                    .Where(one => one.At < mended + incident.KeepsFiring && one.Alerts.Any(alert => !alert.Firing))
                     .Select(one => $"said to be over too early: {one}"),
             ];
             return faults.Select(fault => $"{watch}: {fault}");
@@ -337,5 +342,8 @@ public sealed class NightTests
     {
         /// <summary>At least.</summary>
         public TimeSpan Lasts { get; init; }
+
+        /// <summary>The keep_firing_for of its alert: an earlier end is too early.</summary>
+        public TimeSpan KeepsFiring { get; init; }
     }
 }
