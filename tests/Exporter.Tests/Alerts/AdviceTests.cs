@@ -12,6 +12,18 @@ public sealed class AdviceTests
         Assert.Equal(["OpenMember 10.0.0.2:9998"], GetSteps(Play("5:00", Steps), "member_read_only"));
     }
 
+    [Theory]
+    [InlineData("0:10 fault 1 late", "StopMember 10.0.0.1:9998", "StartMember 10.0.0.1:9998")]
+    [InlineData("0:10 kill 3; 0:17 fault 1 late", "StartMember 10.0.0.3:9998", "CheckLoad 10.0.0.1:9998")]
+    [InlineData("0:10 kill 3; 0:17 fault 2 late", "StartMember 10.0.0.3:9998", "CheckLoad 10.0.0.2:9998")]
+    public void AVoterThatAnswersTooLateIsRestartedOnlyIfTheOthersAreAMajority(string steps, params string[] expected)
+    {
+        var analysis = Play("3:00", steps);
+
+        Assert.Equal(expected, GetSteps(analysis, "member_slow"));
+        Assert.Equal(expected, analysis.Incidents.SelectMany(one => GetSteps(analysis, one.Cause)).Distinct());
+    }
+
     [Fact]
     public void AnUnreachableMemberExplainsExpiredHostsOnlyWhileItBlocksHeartbeats()
     {

@@ -86,6 +86,12 @@ internal static class Causes
             Impact = Impact.LessRedundancy,
             FixedWhen = Messages.FixedFast,
         },
+        new("member_slow", MemberCauses.FindLate, [NoLeader, MemberDown])
+        {
+            Impact = Impact.ClientsSoon,
+            Obstacles = [WriteObstacle.Canary],
+            FixedWhen = Messages.FixedFast,
+        },
         new("election", MemberCauses.FindElection, OfRaft)
         {
             Impact = Impact.None,

@@ -29,6 +29,10 @@ internal static class MemberCauses
         var snapshot = analysis.Snapshot;
         var up = snapshot.Members.Count(member => member.Up);
         var missing = Revive(analysis, member => !member.Up);
+        if (snapshot.Members.Any(member => IsLate(analysis, member)))
+        {
+            return [];
+        }
         if (IsAlone(analysis) && !IsElecting(analysis))
         {
             return [new(Messages.FindsNoMajority(snapshot.Members[0].Name), Rejoin(analysis))];
@@ -92,16 +96,46 @@ internal static class MemberCauses
     public static IEnumerable<Fault> FindSlow(ClusterAnalysis analysis) =>
         analysis
             .Snapshot.Members.Where(member => member.IsSlow)
-            .Select(member => new Fault(
-                Messages.IsSlow(member.Name),
-                new RemediationStep(RemediationAction.CheckLoad, member.Name)
-            )
-            {
-                Members = [member.Name],
-                CanCause = condition =>
-                    condition.Subject.Member.Length > 0
-                    || (condition.Kind == ConditionKind.NoLeader && member.NodeId == analysis.NamedLeader),
-            });
+            .Select(member => OfSlow(analysis, member, new RemediationStep(RemediationAction.CheckLoad, member.Name)));
+
+    /// <summary>It is restarted only if the others are a majority.</summary>
+    public static IEnumerable<Fault> FindLate(ClusterAnalysis analysis) =>
+        analysis
+            .Snapshot.Members.Where(member => IsLate(analysis, member))
+            .Select(member =>
+                OfSlow(
+                    analysis,
+                    member,
+                    CanElect(analysis)
+                        ? Revive(analysis, other => other == member)
+                        :
+                        [
+                            .. Revive(analysis, other => !other.Up && !IsLate(analysis, other)),
+                            new(RemediationAction.CheckLoad, member.Name),
+                        ]
+                )
+            );
+
+    /// <summary>Whether all polls of a member time out, while reads prove that it leads, or that it completes the
+    /// quorum.</summary>
+    private static bool IsLate(ClusterAnalysis analysis, MemberRecord member) =>
+        analysis.Snapshot is { LinearizableReadUp: true, IsBlind: false }
+        && member.Unresponsiveness == Unresponsiveness.Hangs
+        && !FindUnresponsive(analysis, Unresponsiveness.Hangs).Contains(member)
+        && (member.NodeId == analysis.NamedLeader || !CanElect(analysis));
+
+    private static Fault OfSlow(
+        ClusterAnalysis analysis,
+        MemberRecord member,
+        params ImmutableArray<RemediationStep> remedy
+    ) =>
+        new(Messages.IsSlow(member.Name), remedy)
+        {
+            Members = [member.Name],
+            CanCause = condition =>
+                condition.Subject.Member.Length > 0
+                || (condition.Kind == ConditionKind.NoLeader && member.NodeId == analysis.NamedLeader),
+        };
 
     public static IEnumerable<Fault> FindHanging(ClusterAnalysis analysis) =>
         FindUnresponsive(analysis, Unresponsiveness.Hangs)
@@ -184,6 +218,7 @@ internal static class MemberCauses
     public static IEnumerable<Fault> FindDown(ClusterAnalysis analysis) =>
         analysis
             .Snapshot.Members.Where(member => analysis.Holds(ConditionKind.MemberDown, new(Member: member.Name)))
+            .Where(member => !IsLate(analysis, member))
             .Select(member =>
                 Of(analysis, member, Messages.IsDown(member.Name), Revive(analysis, other => other == member))
             );
