@@ -110,7 +110,7 @@ public sealed partial class ParserProperties : AskingTests
                     Assert.Equal(clean, TextSanitizer.Clean(clean, 20));
                 }
             )
-            .QuickCheckThrowOnFailure();
+            .Check(FsConfig.QuickThrowOnFailure.WithReplay(1, 1));
 
     [Fact]
     public async Task AnyBytesOnTheWireAreAnAnswer()

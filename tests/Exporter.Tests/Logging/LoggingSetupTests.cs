@@ -5,6 +5,9 @@ using Serilog.Extensions.Logging;
 
 namespace ClustermgrExporter.Tests.Logging;
 
+/// <summary>Runs alone: it replaces the console, to which other tests write.</summary>
+[Collection(nameof(LoggingSetupTests))]
+[CollectionDefinition(nameof(LoggingSetupTests), DisableParallelization = true)]
 public sealed class LoggingSetupTests
 {
     private static string[] LevelsThatShow(LogEventLevel level, string category)
