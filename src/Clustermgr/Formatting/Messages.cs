@@ -409,6 +409,8 @@ public static class Messages
 
     public static Message RestartScheduler(Message names) => Of($"Restart scheduler {names} (Kafka must be up).");
 
+    public static Message RestartIfRunning(Message names) => Of($"Only if already running: restart {names}.");
+
     public static Message StartKafkaIfNeeded =>
         Of($"Only if it exits at startup: start the Kafka brokers, then start it again.");
 

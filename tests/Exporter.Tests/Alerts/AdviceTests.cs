@@ -165,6 +165,13 @@ public sealed class AdviceTests
         Assert.Equal(step, GetSteps(Play(at, $"0:10 {fault}", "jobs=2 canary"), cause)[0]);
 
     [Theory]
+    [InlineData("process 1 hung", "hosts_down", "RestartBlobnode 10.1.0.1:8889")]
+    [InlineData("process PROXY hung z1", "proxies_down", "RestartProxy 10.3.1.1:9600")]
+    [InlineData("process SCHEDULER hung z1", "service_down", "RestartScheduler 10.2.1.1:9800")]
+    public void WithoutProbesAnExpiredProcessMayBeHung(string fault, string cause, string step) =>
+        Assert.Contains(step, GetSteps(Play("9:00", $"0:00 firewall reject; 3:00 {fault}", "jobs=2"), cause));
+
+    [Theory]
     [InlineData("off", "0:30 kill 2 3; 4:00 start 2 3")]
     [InlineData("off", "0:30 hang 1; 4:00 kill 1")]
     [InlineData("drop", "0:30 kill 2 3; 4:00 start 2 3")]

@@ -129,11 +129,14 @@ internal static class HostCauses
     /// <summary>What brings each of them back, by its state.</summary>
     public static ImmutableArray<RemediationStep> Revive(ClusterAnalysis analysis, IEnumerable<HostRecord> hosts)
     {
-        var steps = hosts
-            .GroupBy(GetAction)
-            .Where(same => same.Key is not null)
-            .SelectMany(same => Step(same.Key!.Value, [.. same]))
-            .ToList();
+        var all = hosts.ToList();
+        var steps = GetSteps(all).ToList();
+        // Without a probe, a hung process looks like a dead one.
+        var restarts = GetSteps(
+                all.Where(host => host.Liveness == Liveness.Unverified)
+                    .Select(host => host with { Liveness = Liveness.Hung })
+            )
+            .Select(step => step with { IsFallback = true });
         var needsKafka = steps.Exists(step =>
             step.Action
                 is RemediationAction.StartProxy
@@ -141,11 +144,17 @@ internal static class HostCauses
                     or RemediationAction.RestartProxy
                     or RemediationAction.RestartScheduler
         );
-        return !needsKafka ? [.. steps]
-            : analysis.Snapshot.IsKafkaAway is true ? [new(RemediationAction.StartKafka), .. steps]
+        return !needsKafka ? [.. steps, .. restarts]
+            : analysis.Snapshot.IsKafkaAway is true ? [new(RemediationAction.StartKafka), .. steps, .. restarts]
             // Without a proxy, nothing shows whether Kafka runs.
-            : [.. steps, new(RemediationAction.StartKafka) { IsFallback = true }];
+            : [.. steps, new(RemediationAction.StartKafka) { IsFallback = true }, .. restarts];
     }
+
+    private static IEnumerable<RemediationStep> GetSteps(IEnumerable<HostRecord> hosts) =>
+        hosts
+            .GroupBy(GetAction)
+            .Where(same => same.Key is not null)
+            .SelectMany(same => Step(same.Key!.Value, [.. same]));
 
     private static RemediationAction? GetAction(HostRecord host) =>
         (host.Liveness, host.Service) switch

@@ -122,6 +122,10 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
     public Message Sentence =>
         Action switch
         {
+            RemediationAction.StartKafka when IsFallback => Messages.StartKafkaIfNeeded,
+            RemediationAction.RestartBlobnode
+            or RemediationAction.RestartProxy
+            or RemediationAction.RestartScheduler when IsFallback => Messages.RestartIfRunning(Names),
             RemediationAction.StopMember => Messages.StopMember(Names),
             RemediationAction.StartMember when IsRestart => Messages.RestartMember(Names),
             RemediationAction.StartMember when Targets.IsEmpty => Messages.StartOtherMembers,
@@ -143,7 +147,6 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
             RemediationAction.StartScheduler => Messages.StartScheduler(Names),
             RemediationAction.RestartScheduler when Targets.IsEmpty => Messages.RestartLeadingScheduler,
             RemediationAction.RestartScheduler => Messages.RestartScheduler(Names),
-            RemediationAction.StartKafka when IsFallback => Messages.StartKafkaIfNeeded,
             RemediationAction.StartKafka => Messages.StartKafka,
             RemediationAction.EnableSwitch => Messages.Enable(Names),
             RemediationAction.DisableSwitch => Messages.Disable(Names),
