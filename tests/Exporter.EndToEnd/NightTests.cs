@@ -18,6 +18,9 @@ public sealed class NightTests
     /// <summary>The same after a restart of the others, which end an alert at once or not at all.</summary>
     private static readonly TimeSpan AfterOtherRestart = TimeSpan.FromMinutes(3);
 
+    /// <summary>A restarted program has restored its alerts by then.</summary>
+    private static readonly TimeSpan UntilRestored = TimeSpan.FromMinutes(1);
+
     private static readonly TimeSpan SameTime = TimeSpan.FromMinutes(1);
 
     /// <summary>What was never paged may page once it is mended.</summary>
@@ -179,9 +182,9 @@ public sealed class NightTests
         var mend = incident.Begin(cluster);
         var nights = watches.Select(watch => new Night(watch, incident, began, watch.Pages.Count)).ToList();
         await Task.WhenAll(nights.Select(night => night.AwaitPageAsync()));
-        // An alert that keeps firing is watched after it was mended, too.
-        var isLong = incident.Restarted == RestartedProgram.Prometheus && incident.KeepsFiring < AfterRestart;
-        await Task.Delay(isLong ? AfterRestart : AfterOtherRestart, Ct);
+        var watched = incident.Restarted == RestartedProgram.Prometheus ? AfterRestart : AfterOtherRestart;
+        // An alert that keeps firing for so long is watched after it was mended.
+        await Task.Delay(incident.KeepsFiring > watched ? UntilRestored : watched, Ct);
         if (began + incident.Lasts - TimeProvider.System.GetUtcNow() is var rest && rest > TimeSpan.Zero)
         {
             await Task.Delay(rest, Ct);
