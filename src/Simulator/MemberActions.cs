@@ -105,7 +105,22 @@ public static class MemberActions
 
     /// <summary>Sets the faults of its answers; <see cref="MemberFaults.None"/> to end them.</summary>
     public static void SetFaults(this SimulatedCluster cluster, ulong member, MemberFaults faults) =>
-        cluster.UpdateMember(member, m => m.Faults = faults);
+        cluster.UpdateMember(
+            member,
+            m =>
+            {
+                var before = m.Faults;
+                m.Faults = faults;
+                if (faults.BlocksHeartbeats)
+                {
+                    cluster.State.Heartbeats.KeepFrom(m);
+                }
+                else if (before.BlocksHeartbeats && !m.Hung)
+                {
+                    cluster.State.Heartbeats.Release(m);
+                }
+            }
+        );
 
     public static void SetReadOnly(this SimulatedCluster cluster, ulong member, bool readOnly) =>
         cluster.UpdateMember(member, m => m.ReadOnly = readOnly);

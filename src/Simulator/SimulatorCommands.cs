@@ -36,7 +36,7 @@ public static class SimulatorCommands
         (
             "fault",
             "fault MEMBER KIND             none, half, garbage, huge, trickle, wrongtypes, missingfields, "
-                + "unknownfields, slow, late, forward, auth, ignorewrites, cutbefore, cutafter",
+                + "unknownfields, slow, late, stuck, forward, auth, ignorewrites, cutbefore, cutafter",
             Fault
         ),
         (
@@ -226,6 +226,7 @@ public static class SimulatorCommands
         {
             "slow" => new MemberFaults { Delay = TimeSpan.FromSeconds(2) },
             "late" => new MemberFaults { Delay = TimeSpan.FromSeconds(5) },
+            "stuck" => new MemberFaults { Delay = TimeSpan.FromDays(1), BlocksHeartbeats = true },
             "forward" => new MemberFaults { ForwardAsSick = true },
             "auth" => new MemberFaults { RefuseTokens = true },
             "ignorewrites" => new MemberFaults { Writes = WriteFault.Ignore },

@@ -174,10 +174,6 @@ public sealed record ClusterAnalysis
         [
             .. snapshot.Members.Select(member => UnresponsiveMembers.Judge(snapshot, leader, member)),
         ];
-        var blocking = snapshot
-            .Members.Zip(silences)
-            .Where(one => UnresponsiveMembers.BlocksHeartbeats(snapshot, one.First, one.Second))
-            .ToLookup(one => one.Second!.Value, one => one.First.Name);
         ImmutableArray<string> partitioned =
         [
             .. snapshot
@@ -192,6 +188,20 @@ public sealed record ClusterAnalysis
                 )
                 || snapshot.Services.GetReturnedBlobnodes(snapshot.At).Count > 0
             );
+        // If running hosts expire, a member that does not answer is at fault, even if it takes part in raft.
+        var blocking = snapshot
+            .Members.Zip(
+                silences,
+                (member, silence) =>
+                    (
+                        Member: member,
+                        Silence: areHostsBack && member.Unresponsiveness == Unresponsiveness.Hangs
+                            ? Unresponsiveness.Hangs
+                            : silence
+                    )
+            )
+            .Where(one => UnresponsiveMembers.BlocksHeartbeats(snapshot, one.Member, one.Silence))
+            .ToLookup(one => one.Silence!.Value, one => one.Member.Name);
 
         var concluded = ClientAnswers.FromMembers(snapshot, writes)?.BecauseOf(blocking, partitioned, areHostsBack);
         return new ClusterAnalysis

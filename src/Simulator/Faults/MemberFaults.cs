@@ -50,6 +50,9 @@ public sealed record MemberFaults
     /// <summary>Added to every answer.</summary>
     public TimeSpan Delay { get; init; }
 
+    /// <summary>Whether it never answers a heartbeat, like a member that hangs.</summary>
+    public bool BlocksHeartbeats { get; init; }
+
     public BodyFault Body { get; init; }
 
     public WriteFault Writes { get; init; }

@@ -83,13 +83,15 @@ internal sealed class Heartbeats(SimulationState state)
         return state.Now + member.ClockSkew - since > state.Options.Timings.HeartbeatExpiry;
     }
 
-    private void KeepAgain() => state.Raft.Members.FindAll(member => member.Hung).ForEach(KeepFrom);
+    private void KeepAgain() => state.Raft.Members.FindAll(Blocks).ForEach(KeepFrom);
+
+    private static bool Blocks(Member member) => member.Hung || (member.Faults.BlocksHeartbeats && member.Listening);
 
     /// <param name="first">The first heartbeat that it may keep.</param>
     private void Keep(string sender, Member member, DateTimeOffset first)
     {
         // To a machine that has vanished no new connection is opened: only what was sent on an old one waits.
-        var beats = Enumerable.Range(0, member.Hung ? MaxBeats : 1).Select(beat => first + (beat * Interval));
+        var beats = Enumerable.Range(0, Blocks(member) ? MaxBeats : 1).Select(beat => first + (beat * Interval));
         foreach (var since in beats.Where(beat => Choose(sender, beat) == member).Take(1))
         {
             if (!_kept.TryGetValue(sender, out var kept) || since < kept.Since || kept.Until <= state.Now)
@@ -98,7 +100,7 @@ internal sealed class Heartbeats(SimulationState state)
                 _kept[sender] = (
                     member,
                     since,
-                    member.Hung
+                    Blocks(member)
                         ? DateTimeOffset.MaxValue
                         : since + patience.NextDelay(state.Options.Timings.GiveUpSending)
                 );

@@ -24,6 +24,20 @@ public sealed class AdviceTests
         Assert.Equal(expected, analysis.Incidents.SelectMany(one => GetSteps(analysis, one.Cause)).Distinct());
     }
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public void AVoterThatBlocksHeartbeatsIsNotTakenForARecovery(int member)
+    {
+        var analysis = Play("6:00", $"0:10 fault {member} stuck");
+
+        Assert.Equal($"No client can write: 10.0.0.{member}:9998 is slow", Assert.Single(analysis.Incidents).Title);
+        Assert.Equal(
+            [$"StopMember 10.0.0.{member}:9998", $"StartMember 10.0.0.{member}:9998"],
+            GetSteps(analysis, "member_slow")
+        );
+    }
+
     [Fact]
     public void AnUnreachableMemberExplainsExpiredHostsOnlyWhileItBlocksHeartbeats()
     {

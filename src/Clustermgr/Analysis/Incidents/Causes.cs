@@ -86,10 +86,11 @@ internal static class Causes
             Impact = Impact.LessRedundancy,
             FixedWhen = Messages.FixedFast,
         },
-        new("member_slow", MemberCauses.FindLate, [NoLeader, MemberDown])
+        new("member_slow", MemberCauses.FindLate, [NoLeader, MemberDown, .. OfClients, .. OfFigures])
         {
             Impact = Impact.ClientsSoon,
-            Obstacles = [WriteObstacle.Canary],
+            Obstacles = [WriteObstacle.Hangs, WriteObstacle.Canary],
+            Never = Messages.NeverTouchHealthyBlobnodes,
             FixedWhen = Messages.FixedFast,
         },
         new("election", MemberCauses.FindElection, OfRaft)

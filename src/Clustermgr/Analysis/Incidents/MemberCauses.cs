@@ -96,46 +96,54 @@ internal static class MemberCauses
     public static IEnumerable<Fault> FindSlow(ClusterAnalysis analysis) =>
         analysis
             .Snapshot.Members.Where(member => member.IsSlow)
-            .Select(member => OfSlow(analysis, member, new RemediationStep(RemediationAction.CheckLoad, member.Name)));
+            .Select(member => new Fault(
+                Messages.IsSlow(member.Name),
+                new RemediationStep(RemediationAction.CheckLoad, member.Name)
+            )
+            {
+                Members = [member.Name],
+                CanCause = condition =>
+                    condition.Subject.Member.Length > 0
+                    || (condition.Kind == ConditionKind.NoLeader && member.NodeId == analysis.NamedLeader),
+            });
 
     /// <summary>It is restarted only if the others are a majority.</summary>
     public static IEnumerable<Fault> FindLate(ClusterAnalysis analysis) =>
         analysis
             .Snapshot.Members.Where(member => IsLate(analysis, member))
-            .Select(member =>
-                OfSlow(
-                    analysis,
-                    member,
-                    CanElect(analysis)
-                        ? Revive(analysis, other => other == member)
-                        :
-                        [
-                            .. Revive(analysis, other => !other.Up && !IsLate(analysis, other)),
-                            new(RemediationAction.CheckLoad, member.Name),
-                        ]
-                )
-            );
+            .Select(member => new Fault(
+                Messages.IsSlow(member.Name),
+                CanElect(analysis)
+                    ? Revive(analysis, other => other == member)
+                    :
+                    [
+                        .. Revive(analysis, other => !other.Up && !IsLate(analysis, other)),
+                        new(RemediationAction.CheckLoad, member.Name),
+                    ]
+            )
+            {
+                Members = [member.Name],
+                CanCause = condition =>
+                    condition.Kind == ConditionKind.NoLeader
+                        ? member.NodeId == analysis.NamedLeader
+                        : condition.Kind == ConditionKind.MemberDown
+                            || analysis.Writes?.Obstacle is WriteObstacle.Hangs or WriteObstacle.Canary,
+            });
 
-    /// <summary>Whether all polls of a member time out, while reads prove that it leads, or that it completes the
-    /// quorum.</summary>
+    /// <summary>Whether all polls of a member time out although it takes part in raft, and it matters: it leads,
+    /// completes the quorum, or blocks heartbeats.</summary>
     private static bool IsLate(ClusterAnalysis analysis, MemberRecord member) =>
         analysis.Snapshot is { LinearizableReadUp: true, IsBlind: false }
         && member.Unresponsiveness == Unresponsiveness.Hangs
         && !FindUnresponsive(analysis, Unresponsiveness.Hangs).Contains(member)
-        && (member.NodeId == analysis.NamedLeader || !CanElect(analysis));
-
-    private static Fault OfSlow(
-        ClusterAnalysis analysis,
-        MemberRecord member,
-        params ImmutableArray<RemediationStep> remedy
-    ) =>
-        new(Messages.IsSlow(member.Name), remedy)
-        {
-            Members = [member.Name],
-            CanCause = condition =>
-                condition.Subject.Member.Length > 0
-                || (condition.Kind == ConditionKind.NoLeader && member.NodeId == analysis.NamedLeader),
-        };
+        && (
+            member.NodeId == analysis.NamedLeader
+            || !CanElect(analysis)
+            || (
+                analysis.Writes?.Obstacle == WriteObstacle.Hangs
+                && !FindUnresponsive(analysis, Unresponsiveness.Hangs).Any()
+            )
+        );
 
     public static IEnumerable<Fault> FindHanging(ClusterAnalysis analysis) =>
         FindUnresponsive(analysis, Unresponsiveness.Hangs)
