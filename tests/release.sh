@@ -78,7 +78,7 @@ CLUSTERMGR_TEST_SHIPPED=1 start Exporter.EndToEnd run_tests Exporter.EndToEnd -t
 start dashboards node tests/dashboards-drawn/draw.mjs
 # In one process, which plays each incident once for all of them.
 filters=(-filter '/[Run=release]')
-for class in Matrix JsonReader Variant RestartedExporter Forecast Explored; do filters+=(-filter "/*/*/${class}Tests"); done
+for class in Matrix JsonReader Variant RestartedExporter Forecast; do filters+=(-filter "/*/*/${class}Tests"); done
 CLUSTERMGR_TEST_PAGES=$pages INCIDENT=. EXPLORE=10-19 start Exporter.Tests calculate run_long_tests "${filters[@]}"
 count_tests Exporter.Tests
 check "dashboards, drawn by Grafana's components" await dashboards

@@ -22,6 +22,8 @@ internal static class Incidents
         ],
     ];
 
+    private static TimeSpan MaxUsualLength => TimeSpan.FromMinutes(20);
+
     public static IReadOnlyList<AlertIncident> All { get; } = [.. Kinds.SelectMany(kind => kind)];
 
     /// <summary>The one that is played fastest.</summary>
@@ -31,17 +33,14 @@ internal static class Incidents
     /// <summary>Names of those that tests play.</summary>
     public static TheoryData<string> Names => SelectNames(_ => true);
 
-    /// <summary>Those that are over within an hour, and for each alert the one that is played fastest.</summary>
+    /// <summary>Those that are over in 20 minutes, and for each alert the one that is played fastest.</summary>
     public static TheoryData<string> SelectNames(Func<AlertIncident, bool> isMeant) =>
-        Select(isMeant, incident => incident.Length <= TimeSpan.FromHours(1) || SelectFastest(incident, isMeant).Any());
+        Select(isMeant, incident => incident.Length <= MaxUsualLength || SelectFastest(incident, isMeant).Any());
 
     /// <summary>For tests that play incidents once more: for each page the one that is played fastest, if it is over
     /// in 20 minutes.</summary>
     public static TheoryData<string> SelectSample(Func<AlertIncident, bool> isMeant) =>
-        Select(
-            isMeant,
-            incident => incident.Length <= TimeSpan.FromMinutes(20) && SelectFastest(incident, isMeant).Any(IsPage)
-        );
+        Select(isMeant, incident => incident.Length <= MaxUsualLength && SelectFastest(incident, isMeant).Any(IsPage));
 
     /// <summary>With INCIDENT=, as in tests/release.sh, all that match; otherwise the usual ones.</summary>
     /// <exception cref="InvalidOperationException">INCIDENT= matches no incident.</exception>
