@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Is this change good? Installs what the tests need, builds with warnings as errors, and runs the tests.
-#   tests/run-all.sh         as CI does; about 5 minutes on two quiet cores
+#   tests/run-all.sh         as CI does; about 5 minutes on two quiet cores, 6 from a fresh clone
 #   tests/run-all.sh quick   formatting, build, and unit tests without those that play incidents: while you work
 # The last line is "N passed, N failed, N skipped"; the exit code is 0 only if nothing failed and something ran.
 # tests/release.sh holds the rest: packages, dashboards, the native program, benchmarks.

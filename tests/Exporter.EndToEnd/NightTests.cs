@@ -183,7 +183,7 @@ public sealed class NightTests
         var nights = watches.Select(watch => new Night(watch, incident, began, watch.Pages.Count)).ToList();
         await Task.WhenAll(nights.Select(night => night.AwaitPageAsync()));
         var watched = incident.Restarted == RestartedProgram.Prometheus ? AfterRestart : AfterOtherRestart;
-        // An alert that keeps firing for so long is watched after it was mended.
+        // If keep_firing_for outlasts that wait, the alert is watched after the fix instead.
         await Task.Delay(incident.KeepsFiring > watched ? UntilRestored : watched, Ct);
         if (began + incident.Lasts - TimeProvider.System.GetUtcNow() is var rest && rest > TimeSpan.Zero)
         {
@@ -346,7 +346,7 @@ public sealed class NightTests
         /// <summary>At least.</summary>
         public TimeSpan Lasts { get; init; }
 
-        /// <summary>The keep_firing_for of its alert: an earlier end is too early.</summary>
+        /// <summary>The keep_firing_for of its alert: it must not resolve sooner after the fix.</summary>
         public TimeSpan KeepsFiring { get; init; }
     }
 }

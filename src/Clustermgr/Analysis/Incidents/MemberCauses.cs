@@ -107,7 +107,7 @@ internal static class MemberCauses
                     || (condition.Kind == ConditionKind.NoLeader && member.NodeId == analysis.NamedLeader),
             });
 
-    /// <summary>It is restarted only if the others are a majority.</summary>
+    /// <summary>The remediation restarts such a member only if the others are a majority.</summary>
     public static IEnumerable<Fault> FindLate(ClusterAnalysis analysis) =>
         analysis
             .Snapshot.Members.Where(member => IsLate(analysis, member))
