@@ -119,6 +119,13 @@ public sealed record ClusterAnalysis
     public ImmutableArray<Incident> Incidents =>
         _incidents.IsDefault ? _incidents = IncidentFinder.Find(this) : _incidents;
 
+    /// <summary>Whether a condition that would show this cause cannot be decided at the moment.</summary>
+    public bool CannotRuleOut(string cause) =>
+        Conditions.Any(condition =>
+            condition.State == ConditionState.Unknown
+            && Causes.All.Any(row => row.Name == cause && row.Explains.Contains(condition.Kind))
+        );
+
     /// <summary>What a condition follows from; null if no cause explains it.</summary>
     public Incident? FindIncident(Condition? condition) =>
         condition is null ? null : Incidents.FirstOrDefault(incident => incident.Explains(condition));

@@ -18,46 +18,34 @@ internal sealed record FoundPeer(ulong Node, string Name, string Url)
 internal sealed partial class FoundPeersJson : JsonSerializerContext;
 
 /// <summary>Keeps the other members over a restart: without a leader, no member lists them.</summary>
-internal sealed class PeerFile(string folder, ILogger log)
+internal sealed class PeerFile(StorageDirectory storage)
 {
     public const int Version = 1;
 
-    private readonly string _path = Path.Combine(folder, "members.json");
+    private const string Name = "members.json";
+    private const int MaxBytes = 1 << 20;
 
-    /// <returns>Null if there is no list for this member, or if the file is unusable, which is logged.</returns>
+    /// <returns>Null if there is no usable list for this member.</returns>
     public FoundPeers? Load(MemberConfig own)
     {
         try
         {
             return
-                File.Exists(_path)
-                && JsonSerializer.Deserialize(File.ReadAllBytes(_path), FoundPeersJson.Default.FoundPeers)
+                storage.Read(Name, MaxBytes) is [_, ..] text
+                && JsonSerializer.Deserialize(text, FoundPeersJson.Default.FoundPeers)
                     is { Version: Version, Others.IsDefault: false } found
                 && found.Own == $"{own.Url}"
                 && found.Others.All(peer => peer?.Name is not null && Uri.TryCreate(peer.Url, UriKind.Absolute, out _))
                 ? found
                 : null;
         }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or JsonException)
+        catch (JsonException e)
         {
-            log.Warning("{File:l} cannot be read: {Reason:l}; the leader is asked for the members", _path, e.Message);
+            storage.SetAside(Name, $"{e.Message.TrimEnd('.')}; the leader is asked for the members");
             return null;
         }
     }
 
-    public void Save(FoundPeers found)
-    {
-        try
-        {
-            AtomicFile.Write(_path, JsonSerializer.SerializeToUtf8Bytes(found, FoundPeersJson.Default.FoundPeers));
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            log.Warning(
-                "{File:l} cannot be written: {Reason:l}; after a restart without a leader, only one member is watched",
-                _path,
-                e.Message
-            );
-        }
-    }
+    public void Save(FoundPeers found) =>
+        storage.TryWrite(Name, JsonSerializer.SerializeToUtf8Bytes(found, FoundPeersJson.Default.FoundPeers));
 }

@@ -54,7 +54,7 @@ internal sealed class ActiveConfig : IAsyncDisposable
         long? descriptors,
         TimeProvider time,
         ILogger log,
-        string? storage = null
+        StorageDirectory? storage = null
     )
     {
         _config = config;
@@ -69,13 +69,7 @@ internal sealed class ActiveConfig : IAsyncDisposable
             time,
             log
         );
-        Peers = new PeerDiscovery(
-            registry,
-            RediscoverAsync,
-            storage is null ? null : new PeerFile(storage, log),
-            time,
-            log
-        );
+        Peers = new PeerDiscovery(registry, RediscoverAsync, storage is null ? null : new PeerFile(storage), time, log);
         _state = new ConfigState(true, time.GetUtcNow(), config.Clusters.Length)
         {
             Share = config.Share,

@@ -12,7 +12,8 @@ internal sealed class RunningExporter : IAsyncDisposable
     private readonly NameResolver _names = new();
     private readonly ActiveConfig _config;
     private readonly ExporterMetrics _exporterPage;
-    private HistoryFiles? _history;
+    private readonly StorageDirectory? _storage;
+    private readonly HistoryFiles? _history;
     private RuleMonitor? _rules;
     private ExporterServer? _server;
 
@@ -33,7 +34,9 @@ internal sealed class RunningExporter : IAsyncDisposable
             _telemetry.RecordRequest,
             canary => CollectorFactory.CreateCanaryTransport(canary, _names)
         );
-        _config = new ActiveConfig(config, Registry, descriptors, time, log, options.StoragePath);
+        _telemetry.Storage = _storage = options.StoragePath is { } directory ? new(directory, log) : null;
+        _history = _storage is null ? null : new(_storage, Registry.Incidents, time, log);
+        _config = new ActiveConfig(config, Registry, descriptors, time, log, _storage);
         _exporterPage = new ExporterMetrics(_telemetry, time);
         Site = new PageRouter(options, Registry, _exporterPage, time, () => Reload?.Invoke() ?? Task.FromResult(false));
     }
@@ -75,20 +78,12 @@ internal sealed class RunningExporter : IAsyncDisposable
         var running = new RunningExporter(config, options, log, time, descriptors);
         try
         {
-            running._history = options.StoragePath is { } directory
-                ? new(directory, running.Registry.Incidents, time, log)
-                : null;
-            running._history?.Load();
+            running._history?.Start();
             await running._config.StartAsync(reload);
-            var state = options.StoragePath is null ? null : AlertStateFile.Open(options.StoragePath, log);
-            if (state is not null)
-            {
-                running._history!.StartSaving();
-            }
             running._rules = new RuleMonitor(
                 config,
                 new(running.Registry, running._exporterPage, running._telemetry, running._names, time, log),
-                state
+                running._storage is { } storage ? new(storage) : null
             );
             var connections = options.MaxConnections ?? DescriptorBudget.ForScrapes(config, descriptors);
             // Before alerting starts: its links lead there.
@@ -142,6 +137,7 @@ internal sealed class RunningExporter : IAsyncDisposable
         {
             await _rules.DisposeAsync();
         }
+        _storage?.Dispose();
         await Registry.StopAsync();
     }
 }

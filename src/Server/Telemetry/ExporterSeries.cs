@@ -11,7 +11,10 @@ internal sealed record ExporterReading(
     double? RulesVersion,
     DateTimeOffset? CertificateExpiresAt,
     DateTimeOffset? LastScrape
-);
+)
+{
+    public IEnumerable<KeyValuePair<string, string>> StorageProblems { get; init; } = [];
+}
 
 /// <summary>Every series of the exporter itself, in the order of the page.</summary>
 internal static class ExporterSeries
@@ -144,6 +147,19 @@ internal static class ExporterSeries
                 {
                     lines.Add(alerting.Firing, "firing");
                     lines.Add(alerting.Alerts.Length - alerting.Firing, "pending");
+                }
+            }
+        ),
+        Many(
+            "clustermgr_exporter_storage_problem_info",
+            "file reason",
+            "Each file under --storage.path that cannot be read, written or locked.",
+            "Always 1. Absent if there is none.",
+            (lines, reading) =>
+            {
+                foreach (var (file, reason) in reading.StorageProblems)
+                {
+                    lines.Add(true, file, reason);
                 }
             }
         ),

@@ -28,6 +28,7 @@ internal sealed class AlertHarness
     private readonly SampleTimes _times = new();
     private readonly ClusterRuleEvaluator _cluster;
     private readonly AlertDispatcher _sending = new();
+    private readonly StorageDirectory? _storage;
     private readonly AlertStateFile? _file;
     private int _ticks = -1;
 
@@ -45,7 +46,7 @@ internal sealed class AlertHarness
         {
             return;
         }
-        _file = AlertStateFile.Open(folder, told.Log)!;
+        _file = new(_storage = new(folder, told.Log));
         if (_file.Load(wall) is { } saved)
         {
             told.Forget([.. saved.GetDelivered(Name, Config)]);
@@ -114,7 +115,7 @@ internal sealed class AlertHarness
     }
 
     /// <summary>Ends like a killed process: nothing more is written, and the folder is released.</summary>
-    public void Kill() => _file?.DisposeAsync().AsTask().GetAwaiter().GetResult();
+    public void Kill() => _storage?.Dispose();
 
     public void Ticks(int count, bool? up, bool sends = true)
     {

@@ -120,6 +120,12 @@ public sealed class DirectRulesTests
     [InlineData("{{ $value | humanizeTimestamp }}", 0, "1970-01-01 00:00:00 +0000 UTC")]
     [InlineData("{{ $value | humanizeDuration }}", 45.25, "45.25s")]
     [InlineData("{{ printf \"%.0f of %s\" $value $labels.cluster }}", 41.6, "42 of a b")]
+    [InlineData(
+        "{{ printf \"%5.1f|%-6.f|%+08.2f|%.2e\" $value $value $value $value }}",
+        41.64,
+        " 41.6|42    |+0041.64|4.16e+01"
+    )]
+    [InlineData("{{ printf \"%5s|%.1s\" $labels.cluster $labels.cluster }}", 0, "  a b|a")]
     [InlineData("{{ printf \"%q\" $labels.odd }}", 0, "\"x\\\"y\\n\"")]
     [InlineData("{{ $labels.cluster | urlquery }}{{ $labels.none }}", 0, "a+b")]
     [InlineData("{{ if gt $value 1.0 }}many{{ else }}one{{ end }}", 1, "one")]

@@ -390,7 +390,8 @@ public sealed class SendingTests : IDisposable
     public void TwoWithOneFolderDoNotEndEachOthersPages()
     {
         using var held = File.Create(Path.Combine(_folder.Path, "alerts.lock"));
-        Assert.Null(AlertStateFile.Open(_folder.Path, _told.Log));
+        using var storage = new StorageDirectory(_folder.Path, _told.Log);
+        Assert.False(new AlertStateFile(storage).IsWritable);
         Assert.Contains("is another exporter using it?", Assert.Single(_log.Lines), StringComparison.Ordinal);
     }
 

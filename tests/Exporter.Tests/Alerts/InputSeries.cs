@@ -221,7 +221,8 @@ internal sealed class InputSeries(TimeSpan interval)
     private static SavedAlerts SaveAndLoad(IEnumerable<ClusterRuleEvaluator> judges, string folder, double now)
     {
         var log = new LoggerConfiguration().CreateLogger();
-        var file = AlertStateFile.Open(folder, log)!;
+        using var storage = new StorageDirectory(folder, log);
+        var file = new AlertStateFile(storage);
         var wall = DateTimeOffset.UnixEpoch.AddSeconds(now);
         var all = judges.ToList();
         file.Save(all, [], true, now, wall);

@@ -313,7 +313,14 @@ public sealed class PeerDiscoveryTests : IDisposable
             Sidecar = true,
             DiscoversPeers = discovers,
         };
-        var config = new ActiveConfig(new() { Clusters = [given] }, registry, null, _clock, _log.Logger, storage);
+        var config = new ActiveConfig(
+            new() { Clusters = [given] },
+            registry,
+            null,
+            _clock,
+            _log.Logger,
+            storage is null ? null : new(storage, _log.Logger)
+        );
         await config.StartAsync(null);
         return (config, registry);
     }

@@ -4,71 +4,170 @@ namespace ClustermgrExporter.Tests.History;
 
 public sealed class HistoryFilesTests : IDisposable
 {
+    private static readonly string[] Files = ["history.jsonl", "history-current.jsonl"];
+    private static readonly string[] SampleIds = ["33333333", "22222222", "11111111"];
+
     private readonly ManualClock _clock = new();
     private readonly TempFolder _state = new();
     private readonly RecordedLog _log = new();
+    private readonly StorageDirectory _storage;
     private readonly IncidentArchive _archive;
 
-    public HistoryFilesTests() => _archive = new(_clock);
+    public HistoryFilesTests() => (_archive, _storage) = (new(_clock), new(_state.Path, _log.Logger));
 
-    private string FinishedPath => Path.Combine(_state.Path, "history.jsonl");
+    private string FinishedPath => Path.Combine(_state.Path, Files[0]);
 
-    public void Dispose() => _state.Dispose();
+    private IncidentRecord Outage => _archive.Finished[0].Record;
 
-    /// <summary>Loads a copy of files of format version 1, which every later version must open.</summary>
-    internal static HistoryFiles LoadSample(
-        TempFolder state,
-        IncidentArchive archive,
-        TimeProvider clock,
-        RecordedLog? log = null,
-        Func<string, string>? edit = null
-    )
+    public void Dispose()
     {
-        foreach (var name in (string[])["history.jsonl", "history-current.jsonl"])
+        _storage.Dispose();
+        _state.Dispose();
+    }
+
+    internal static void LoadSample(IncidentArchive archive)
+    {
+        using var state = new TempFolder();
+        var log = new RecordedLog().Logger;
+        using var storage = new StorageDirectory(state.Path, log);
+        WriteSample(state);
+        new HistoryFiles(storage, archive, new ManualClock(), log).Start();
+    }
+
+    /// <summary>Copies files of format version 1, which every later version must open.</summary>
+    private static void WriteSample(TempFolder state, Func<string, string>? edit = null)
+    {
+        foreach (var name in Files)
         {
             var text = Alerts.AlertFiles.Text($"tests/Exporter.Tests/Released/{name}");
             state.Write(name, edit?.Invoke(text) ?? text);
         }
-        var files = new HistoryFiles(state.Path, archive, clock, (log ?? new()).Logger);
-        files.Load();
-        return files;
     }
 
     [Fact]
-    public async Task VersionOneOpensWholeAndIsWrittenBackUnchanged()
+    public void VersionOneOpensWholeAndIsWrittenBackUnchanged()
     {
-        var files = LoadSample(_state, _archive, _clock, _log);
-        var stored = Directory.GetFiles(_state.Path).ToDictionary(path => path, File.ReadAllText);
-        stored.Keys.ToList().ForEach(File.Delete);
-
-        files.StartSaving();
+        WriteSample(_state);
+        Start();
+        var stored = ReadFiles();
+        Array.ForEach(Files, name => File.Delete(Path.Combine(_state.Path, name)));
         _clock.Advance(TimeSpan.FromMinutes(1));
 
-        Assert.Equal(["33333333", "22222222", "11111111"], _archive.List().Select(incident => incident.Id));
-        Assert.Equal(stored, Directory.GetFiles(_state.Path).ToDictionary(path => path, File.ReadAllText));
+        Assert.Equal(SampleIds, _archive.List().Select(incident => incident.Id));
+        Assert.Equal(stored, ReadFiles());
         Assert.Empty(_log.Lines);
-        await files.DisposeAsync();
     }
 
     [Fact]
     public void AFileThatIsCutOffLosesOnlyItsNewestEntry()
     {
-        LoadSample(_state, _archive, _clock, _log, text => $"{text[..^40]}\0\0\0");
+        WriteSample(_state, text => $"{text[..^40]}\0\0\0");
+        Start();
 
         Assert.Equal("11111111", Assert.Single(_archive.List()).Id);
-        Assert.Contains(_log.Lines, line => line.Contains("history.jsonl: dropped 1 line", StringComparison.Ordinal));
+        Assert.Contains(
+            _log.Lines,
+            line => line.Contains("history.jsonl: 1 line is damaged", StringComparison.Ordinal)
+        );
+    }
+
+    [Theory]
+    [InlineData("\"version\":1", "\"version\":2")]
+    [InlineData("\"impact\":\"", "\"impact\":\"newer_")]
+    [InlineData("\"omitted\":", "\"newer\":true,\"omitted\":")]
+    public void LinesOfALaterReleaseAreKeptAsTheyAre(string known, string newer)
+    {
+        WriteSample(_state);
+        var outage = HistoryLine.Parse(Encoding.UTF8.GetBytes(File.ReadLines(FinishedPath).First())).Incident!;
+        WriteSample(_state, text => text.Replace(known, newer, StringComparison.Ordinal));
+        var before = File.ReadAllLines(FinishedPath);
+        Assert.All(before, line => Assert.Contains(newer, line, StringComparison.Ordinal));
+        Start();
+        _archive.Add(outage with { Id = "44444444" });
+        _clock.Advance(TimeSpan.FromMinutes(2));
+
+        Assert.Equal(before, File.ReadAllLines(FinishedPath)[..^1]);
+    }
+
+    [Fact]
+    public void IncidentsSurviveAWallClockThatIsFortyDaysAhead()
+    {
+        WriteSample(_state);
+        var before = File.ReadAllLines(FinishedPath);
+        _clock.Advance(TimeSpan.FromDays(40));
+        Start();
+        _archive.Add(Outage with { Id = "44444444", End = _clock.GetUtcNow() });
+        _clock.Advance(TimeSpan.FromMinutes(1));
+
+        Assert.Equal(before, File.ReadAllLines(FinishedPath)[..^1]);
+        Assert.DoesNotContain("11111111", _archive.List().Select(incident => incident.Id));
+    }
+
+    [Fact]
+    public void AFileThatCannotBeReadIsKeptReportedAndMergedOnceItCanBe()
+    {
+        WriteSample(_state);
+        var before = File.ReadAllLines(FinishedPath);
+        var outage = HistoryLine.Parse(Encoding.UTF8.GetBytes(before[0])).Incident!;
+        // Permissions do not stop root; an exclusive lock makes the same read fail.
+        using (File.Open(FinishedPath, FileMode.Open, FileAccess.Read, FileShare.None))
+        {
+            Start();
+            _archive.Add(outage with { Id = "44444444" });
+            _clock.Advance(TimeSpan.FromMinutes(2));
+            Assert.Contains("cannot be read", _storage.Problems[Files[0]], StringComparison.Ordinal);
+        }
+        Assert.Equal(before, File.ReadAllLines(FinishedPath));
+        Assert.Contains("44444444", ReadFiles()[1], StringComparison.Ordinal);
+
+        _clock.Advance(TimeSpan.FromSeconds(10));
+
+        Assert.Equal(3, File.ReadAllLines(FinishedPath).Length);
+        Assert.Empty(_storage.Problems);
+    }
+
+    [Fact]
+    public void AFileAboveTheLimitIsSetAsideUnread()
+    {
+        using (var file = File.Create(FinishedPath))
+        {
+            file.SetLength(200 << 20);
+        }
+        Start();
+
+        Assert.Equal(200 << 20, new FileInfo($"{FinishedPath}.unread1").Length);
+        Assert.Contains("it is larger than 32", Assert.Single(_log.Lines), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void ANewExporterSavesOnceThePreviousOneHasReleasedTheLock()
+    {
+        using (var previous = new StorageDirectory(_state.Path, _log.Logger))
+        {
+            Assert.True(previous.TryLock());
+            Start();
+            _clock.Advance(TimeSpan.FromMinutes(2));
+            WriteSample(_state);
+        }
+        _clock.Advance(TimeSpan.FromSeconds(10));
+        _archive.Add(Outage with { Id = "44444444" });
+        _clock.Advance(TimeSpan.FromSeconds(10));
+
+        Assert.Equal(3, File.ReadAllLines(FinishedPath).Length);
+        Assert.Empty(_storage.Problems);
     }
 
     [Fact]
     public void AWriteThatFailsKeepsTheFileIsLoggedOnceAndIsRepeated()
     {
-        LoadSample(_state, _archive, _clock, _log).StartSaving();
+        WriteSample(_state);
+        Start();
         var obstacle = Directory.CreateDirectory($"{FinishedPath}.new");
-        _archive.Add(_archive.Finished.First() with { Id = "44444444" });
-
+        _archive.Add(Outage with { Id = "44444444" });
         _clock.Advance(TimeSpan.FromMinutes(2));
+
         Assert.Equal(2, File.ReadAllLines(FinishedPath).Length);
-        Assert.Contains("cannot be saved", Assert.Single(_log.Lines), StringComparison.Ordinal);
+        Assert.Contains("cannot be written", Assert.Single(_log.Lines), StringComparison.Ordinal);
 
         obstacle.Delete();
         _clock.Advance(TimeSpan.FromSeconds(10));
@@ -78,23 +177,26 @@ public sealed class HistoryFilesTests : IDisposable
     [Fact]
     public void ClustersThatFlapStayWithinTheBoundsAndPushOutNoOutage()
     {
-        LoadSample(_state, _archive, _clock);
-        var outage = _archive.Finished.First();
+        WriteSample(_state);
+        Start();
+        var outage = Outage;
         var flap = outage with { Impact = Impact.LessRedundancy };
 
         for (var i = 0; i < 300; i++)
         {
             _archive.Add(flap with { Id = $"{i}" });
         }
-        Assert.Equal(200, _archive.Finished.Count());
+        Assert.Equal(200, _archive.Finished.Length);
         for (var i = 0; i < 1000; i++)
         {
             _archive.Add(flap with { Cluster = $"{i}", Title = new('x', 15_000) });
         }
 
-        Assert.InRange(_archive.Finished.Count(), 450, 560);
-        Assert.Contains(outage, _archive.Finished);
-        _clock.Advance(TimeSpan.FromDays(30));
-        Assert.Empty(_archive.Finished);
+        Assert.InRange(_archive.Finished.Length, 450, 560);
+        Assert.Contains(outage, _archive.List());
     }
+
+    private void Start() => new HistoryFiles(_storage, _archive, _clock, _log.Logger).Start();
+
+    private List<string> ReadFiles() => [.. Files.Select(name => File.ReadAllText(Path.Combine(_state.Path, name)))];
 }

@@ -57,8 +57,7 @@ public sealed class HistoryVerbTests
     private static Task<StatusSite> StartAsync()
     {
         var polled = new PollingFixture();
-        using var state = new TempFolder();
-        HistoryFilesTests.LoadSample(state, polled.Registry.Incidents, polled.Clock);
+        HistoryFilesTests.LoadSample(polled.Registry.Incidents);
         return StatusSite.StartAsync(polled);
     }
 }

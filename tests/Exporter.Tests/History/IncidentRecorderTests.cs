@@ -108,4 +108,43 @@ public sealed class IncidentRecorderTests : IDisposable
         Assert.Equal(60, incident.Events.Length);
         Assert.InRange(incident.Omitted, 20, 100);
     }
+
+    [Fact]
+    public void TwoOutagesAreTwoIncidentsWhileADiskStaysBroken()
+    {
+        _recorded.Run(20, "disk 5 broken");
+        for (var outage = 0; outage < 2; outage++)
+        {
+            _recorded.Run(90, "kill 2; kill 3");
+            _recorded.Run(300, "start 2; start 3");
+        }
+
+        var outages = _recorded.Incidents.FindAll(incident => incident.Cause == "quorum_lost");
+        Assert.Equal(2, outages.Count);
+        Assert.All(outages, outage => Assert.InRange((outage.End - outage.Begin).TotalMinutes, 1, 4));
+        Assert.Equal("disks_broken", Assert.Single(_recorded.Incidents, incident => incident.Ongoing).Cause);
+    }
+
+    [Fact]
+    public async Task AStalledRepairStaysOneIncidentAcrossARestart()
+    {
+        using var recorded = new RecordedCluster(schedulersRun: true);
+        recorded.Run(1200, "repair stalled; disk 5 dropping");
+        await recorded.RestartAsync(20);
+        recorded.Run(900);
+
+        var incident = Assert.Single(recorded.Incidents);
+        Assert.Equal(("repair_stalled", true), (incident.Cause, incident.Ongoing));
+    }
+
+    [Fact]
+    public void ASecondHostThatFailsWithTheSameCauseIsAnEvent()
+    {
+        _recorded.Run(120, "host 1 off");
+        _recorded.Run(120, "host 6 off");
+
+        var incident = Assert.Single(_recorded.Incidents);
+        Assert.Equal(["z0", "z1"], incident.Subjects);
+        Assert.Contains(incident.Events, entry => entry.Text.EndsWith("and 1 more", StringComparison.Ordinal));
+    }
 }

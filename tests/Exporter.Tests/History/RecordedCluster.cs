@@ -10,11 +10,20 @@ internal sealed class RecordedCluster : IDisposable
     private readonly ManualClock _clock = new();
     private readonly TempFolder _state = new();
     private readonly SimulatedCluster _cluster;
+    private StorageDirectory _storage;
     private HistoryFiles _files;
 
-    public RecordedCluster()
+    public RecordedCluster(bool schedulersRun = false)
     {
-        _cluster = new(new() { FirstLeader = 1, RefreshInterval = TimeSpan.FromSeconds(10) }, _clock);
+        _cluster = new(
+            new()
+            {
+                SchedulersRun = schedulersRun,
+                FirstLeader = 1,
+                RefreshInterval = TimeSpan.FromSeconds(10),
+            },
+            _clock
+        );
         Start();
         Run(120);
     }
@@ -47,6 +56,7 @@ internal sealed class RecordedCluster : IDisposable
     public async Task RestartAsync(int seconds, string meanwhile = "")
     {
         await _files.DisposeAsync();
+        _storage.Dispose();
         var stopped = Polled.Registry.StopAsync();
         Run(0, meanwhile);
         Polled.Run(seconds);
@@ -57,10 +67,11 @@ internal sealed class RecordedCluster : IDisposable
     public void Dispose()
     {
         _cluster.Dispose();
+        _storage.Dispose();
         _state.Dispose();
     }
 
-    [System.Diagnostics.CodeAnalysis.MemberNotNull(nameof(Polled), nameof(_files))]
+    [System.Diagnostics.CodeAnalysis.MemberNotNull(nameof(Polled), nameof(_storage), nameof(_files))]
     private void Start()
     {
         var canary = new CanaryConfig { Access = [new(_cluster.GetAccessServices()[0])] };
@@ -68,9 +79,9 @@ internal sealed class RecordedCluster : IDisposable
         {
             Config = new() { Clusters = [StatusCliFixture.Config(_cluster) with { Canary = canary }] },
         };
-        _files = new(_state.Path, Polled.Registry.Incidents, _clock, Polled.Log.Logger);
-        _files.Load();
-        _files.StartSaving();
+        _storage = new(_state.Path, Polled.Log.Logger);
+        _files = new(_storage, Polled.Registry.Incidents, _clock, Polled.Log.Logger);
+        _files.Start();
         Polled.Start();
     }
 }

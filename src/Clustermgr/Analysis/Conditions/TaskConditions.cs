@@ -108,8 +108,14 @@ internal static class TaskConditions
                 && ProgressFacts.IsStalled(analysis, units)
             )
             .ToList();
+        // Until a unit moves, the disk may have been stalled since before this exporter started.
+        var isKnown =
+            analysis.Snapshot.Disks.ReadAt is not null
+            && (ProgressFacts.GetJobs(analysis, task) is not { Total: > 0, Done: 0 });
         return kind.Decide(
-            analysis.Snapshot.Disks.ReadAt is null ? null : stalled.Count > 0,
+            stalled.Count > 0 ? true
+                : isKnown ? false
+                : null,
             () =>
                 string.Concat(
                         stalled.Select(disk =>

@@ -156,7 +156,11 @@ internal sealed partial record RuleBlock(string? Alert, string Text)
         {
             Text =
                 Expression().Replace(rule, expression => selector.AddTo(expression.Value))
-                + (annotations < 0 ? "" : selector.AddTo(Text[annotations..], "\\\"")),
+                + (
+                    annotations < 0
+                        ? ""
+                        : TemplateQuery().Replace(Text[annotations..], query => selector.AddTo(query.Value, "\\\""))
+                ),
         };
     }
 
@@ -180,4 +184,8 @@ internal sealed partial record RuleBlock(string? Alert, string Text)
 
     [GeneratedRegex("""^ {6}expr:.*\n( {8}.*\n|\n)*""", RegexOptions.Multiline)]
     private static partial Regex Expression();
+
+    /// <summary>The text of a string that a template sends to query, directly or through printf.</summary>
+    [GeneratedRegex("""(?<=query ")(\\.|[^"\\])*|(?<=printf ")(\\.|[^"\\])*(?="[^|}]*\| query)""")]
+    private static partial Regex TemplateQuery();
 }

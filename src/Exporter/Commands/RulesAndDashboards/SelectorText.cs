@@ -46,7 +46,8 @@ internal sealed partial class SelectorText(string plain)
             .Replace(
                 expression,
                 series =>
-                    series.Groups["brace"].Value.Length == 0 ? $"{series.Value}{{{matchers}}}"
+                    !series.Groups["name"].Success ? series.Value
+                    : series.Groups["brace"].Value.Length == 0 ? $"{series.Value}{{{matchers}}}"
                     : series.Groups["end"].Value.Length > 0 ? $"{series.Groups["name"].Value}{{{matchers}}}"
                     : $"{series.Groups["name"].Value}{{{matchers},"
             );
@@ -62,8 +63,9 @@ internal sealed partial class SelectorText(string plain)
     [GeneratedRegex("""\G\s*[a-zA-Z_][a-zA-Z0-9_]*\s*(=~|!~|!=|=)\s*"[^"\\'{}%:#\p{Cc}]*"\s*(,|$)""")]
     private static partial Regex Matcher();
 
+    // The first alternative skips label values, in plain or in escaped quotes.
     [GeneratedRegex(
-        """(?<![a-zA-Z0-9_:])(?<name>(clustermgr|process|dotnet|http)_[a-z0-9_]+)"""
+        """\\?"[^"]*"|(?<![a-zA-Z0-9_:])(?<name>(clustermgr|process|dotnet|http)_[a-z0-9_]+)"""
             + """(?![a-zA-Z0-9_:])(?<brace>\{(?<end>\})?)?"""
     )]
     private static partial Regex Series();

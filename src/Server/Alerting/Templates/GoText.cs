@@ -26,6 +26,27 @@ internal static class GoText
     public static string FormatFixed(double value, int decimals) =>
         FormatSpecial(value) ?? value.ToString($"F{decimals}", CultureInfo.InvariantCulture);
 
+    /// <summary>%.Ne</summary>
+    public static string FormatExponent(double value, int decimals) =>
+        FormatSpecial(value) ?? value.ToString($"0.{new string('0', decimals)}e+00", CultureInfo.InvariantCulture);
+
+    /// <summary>Applies the flags and the width of a verb, as in %+08.2f.</summary>
+    public static string Pad(string text, string flags, int width, bool isNumber)
+    {
+        var digits = isNumber ? text.TrimStart('+', '-') : text;
+        var sign = text[..^digits.Length];
+        if (isNumber && sign.Length == 0)
+        {
+            sign =
+                flags.Contains('+') ? "+"
+                : flags.Contains(' ') ? " "
+                : "";
+        }
+        return flags.Contains('-') ? (sign + digits).PadRight(width)
+            : flags.Contains('0') ? sign + digits.PadLeft(Math.Max(0, width - sign.Length), '0')
+            : (sign + digits).PadLeft(width);
+    }
+
     /// <summary>%q</summary>
     public static string Quote(string text)
     {

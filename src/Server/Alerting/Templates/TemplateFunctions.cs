@@ -159,29 +159,37 @@ internal static partial class TemplateFunctions
             format,
             verb =>
             {
-                var (digits, letter) = (verb.Groups[1].Value.TrimStart('.'), verb.Groups[2].Value);
+                var (flags, width) = (verb.Groups["flags"].Value, Parse(verb.Groups["width"].Value));
+                var digits = verb.Groups["digits"] is { Success: true } given ? Parse(given.Value) : (int?)null;
+                var letter = verb.Groups["letter"].Value;
                 if (letter is "" or "%")
                 {
                     return letter == "%" ? "%" : throw new FormatException("printf ends within a verb");
                 }
                 var value =
                     next < values.Length ? values[next++] : throw new FormatException("printf has too few values");
-                return (letter, value) switch
+                var text = (letter, value) switch
                 {
                     ("q", string quoted) => GoText.Quote(quoted),
-                    ("f", double number) => GoText.FormatFixed(number, digits.Length == 0 ? 6 : Parse(digits)),
-                    ("g", double number) when digits.Length > 0 => GoText.FormatSignificant(number, Parse(digits)),
+                    ("f", double number) => GoText.FormatFixed(number, digits ?? 6),
+                    ("e", double number) => GoText.FormatExponent(number, digits ?? 6),
+                    ("g" or "v", double number) when digits is { } most => GoText.FormatSignificant(number, most),
+                    ("s", string whole) when digits < whole.Length => whole[..digits.Value],
                     ("s" or "v" or "g", _) => Print(value),
                     _ => throw new FormatException($"printf knows no %{letter} here"),
                 };
+                return GoText.Pad(text, flags, width, isNumber: value is double);
             }
         );
     }
 
-    [GeneratedRegex("%([0-9.]*)(.?)", RegexOptions.Singleline)]
+    [GeneratedRegex(
+        @"%(?<flags>[-+0 ]*)(?<width>[0-9]{0,3})(\.(?<digits>[0-9]{0,3}))?(?<letter>.?)",
+        RegexOptions.Singleline
+    )]
     private static partial Regex Verb { get; }
 
-    private static int Parse(string digits) => int.Parse(digits, NumberStyles.None, CultureInfo.InvariantCulture);
+    private static int Parse(string digits) => int.Parse($"0{digits}", CultureInfo.InvariantCulture);
 
     private static string Humanize(double number)
     {

@@ -1,45 +1,60 @@
 namespace ClustermgrExporter.Polling.History;
 
 /// <summary>A line of a history file. Each stands alone, so that damage costs only the lines that it hits.</summary>
-internal sealed record HistoryLine(int Version, IncidentRecord? Incident = null, SavedCluster? Cluster = null);
+internal sealed record HistoryLine(int Version, IncidentRecord? Incident = null, SavedCluster? Cluster = null)
+{
+    /// <returns>A line of version 0 if the text is not understood.</returns>
+    public static HistoryLine Parse(byte[] text)
+    {
+        try
+        {
+            return JsonSerializer.Deserialize(text, HistoryJson.Default.HistoryLine) ?? new(0);
+        }
+        catch (JsonException)
+        {
+            return new(0);
+        }
+    }
+
+    public byte[] Serialize() => JsonSerializer.SerializeToUtf8Bytes(this, HistoryJson.Default.HistoryLine);
+}
 
 /// <summary>Keeps the archive across restarts, off the path of polls and alerts. Finished incidents change seldom, and
 /// have a separate file from what changes every minute.</summary>
-internal sealed class HistoryFiles(string directory, IncidentArchive archive, TimeProvider time, ILogger log)
+internal sealed class HistoryFiles(StorageDirectory storage, IncidentArchive archive, TimeProvider time, ILogger log)
     : IAsyncDisposable
 {
-    private const int Version = 1;
+    public const int Version = 1;
+
+    private const int MaxFileBytes = 32 << 20;
+
+    private const string FinishedFile = "history.jsonl",
+        CurrentFile = "history-current.jsonl";
 
     private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(10),
         SaveInterval = TimeSpan.FromMinutes(1);
 
-    /// <summary>A disk that hangs must not block the shutdown.</summary>
+    /// <summary>A hung disk must not block the shutdown.</summary>
     private static readonly TimeSpan FinalWriteTimeout = TimeSpan.FromSeconds(2);
 
-    private readonly string _finishedPath = Path.Combine(directory, "history.jsonl"),
-        _currentPath = Path.Combine(directory, "history-current.jsonl");
     private readonly Lock _writing = new();
-    private List<IncidentRecord> _saved = [];
+
+    /// <summary>By file, the lines that are damaged or of another version; they are written back unchanged. A file has
+    /// an entry only once it was read under the lock, and must not be written before.</summary>
+    private readonly Dictionary<string, List<byte[]>> _unknownLines = [];
+
+    private ImmutableArray<ArchivedIncident> _saved = [];
     private (long At, DateTimeOffset Change) _savedCurrent;
-    private string _lastError = "";
     private ITimer? _timer;
 
-    public void Load()
+    /// <summary>Restores the archive, and saves it from now on whenever the directory's lock is held.</summary>
+    public void Start()
     {
-        archive.Restore(
-            Read(_finishedPath)
-                .Where(one => one.Line.Incident is not null)
-                .Select(one => (one.Line.Incident!, one.Bytes))
-        );
-        foreach (var cluster in Read(_currentPath).Select(one => one.Line.Cluster).OfType<SavedCluster>())
-        {
-            archive.Restore(cluster);
-        }
-    }
-
-    /// <summary>Only the exporter that holds the directory's lock may write.</summary>
-    public void StartSaving() =>
+        var isLocked = storage.TryLock();
+        Load(FinishedFile, isLocked);
+        Load(CurrentFile, isLocked).ForEach(archive.Restore);
         _timer = time.CreateTimer(_ => Save(isFinal: false), null, CheckInterval, CheckInterval);
+    }
 
     public async ValueTask DisposeAsync()
     {
@@ -58,41 +73,36 @@ internal sealed class HistoryFiles(string directory, IncidentArchive archive, Ti
 
     private void Save(bool isFinal)
     {
-        if (!_writing.TryEnter())
+        if (!storage.TryLock() || !_writing.TryEnter())
         {
             return;
         }
         try
         {
+            // The previous exporter may have added incidents, or a file may have become readable.
+            foreach (var file in (string[])[.. new[] { FinishedFile, CurrentFile }.Except(_unknownLines.Keys)])
+            {
+                Load(file, isLocked: true);
+            }
             // In this order, an incident that ends meanwhile is in at least one file.
             var change = archive.Recorders.Select(recorder => recorder.ChangedAt).DefaultIfEmpty().Max();
             var isDue =
                 isFinal || change != _savedCurrent.Change || time.GetElapsedTime(_savedCurrent.At) >= SaveInterval;
-            var clusters = isDue
-                ? archive.Recorders.Select(recorder => recorder.Save()).OfType<SavedCluster>().ToList()
-                : null;
-            var finished = archive.Finished.ToList();
-            if (!finished.SequenceEqual(_saved))
+            var clusters = isDue ? archive.Recorders.Select(recorder => recorder.Save()).ToList() : null;
+            var finished = archive.Finished;
+            if (finished != _saved && TryWrite(FinishedFile, finished.Select(incident => incident.Line)))
             {
-                Write(_finishedPath, finished.Select(record => new HistoryLine(Version, record)));
                 _saved = finished;
             }
-            if (clusters is not null)
+            // Incidents that their own file cannot take survive a restart in the other one.
+            var lines = clusters
+                ?.OfType<SavedCluster>()
+                .Select(cluster => new HistoryLine(Version, Cluster: cluster).Serialize())
+                .Concat(finished.Except(_saved).Select(incident => incident.Line));
+            if (lines is not null && TryWrite(CurrentFile, lines))
             {
-                Write(_currentPath, clusters.Select(cluster => new HistoryLine(Version, Cluster: cluster)));
-                (_savedCurrent, _lastError) = ((time.GetTimestamp(), change), "");
+                _savedCurrent = (time.GetTimestamp(), change);
             }
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            if (_lastError != e.Message)
-            {
-                log.Warning(
-                    "the incident history cannot be saved: {Reason:l}; a restart would lose its newest entries",
-                    e.Message
-                );
-            }
-            _lastError = e.Message;
         }
         finally
         {
@@ -100,59 +110,58 @@ internal sealed class HistoryFiles(string directory, IncidentArchive archive, Ti
         }
     }
 
-    private static void Write(string path, IEnumerable<HistoryLine> lines)
+    private bool TryWrite(string file, IEnumerable<byte[]> lines)
     {
-        using var text = new MemoryStream();
-        foreach (var line in lines)
+        if (!_unknownLines.TryGetValue(file, out var unknown))
         {
-            JsonSerializer.Serialize(text, line, HistoryJson.Default.HistoryLine);
+            return false;
+        }
+        using var text = new MemoryStream();
+        foreach (var line in unknown.Concat(lines))
+        {
+            text.Write(line);
             text.WriteByte((byte)'\n');
         }
-        AtomicFile.Write(path, text.GetBuffer().AsSpan(0, (int)text.Length));
+        return storage.TryWrite(file, text.ToArray());
     }
 
-    private List<(HistoryLine Line, int Bytes)> Read(string path)
+    /// <summary>Adds the finished incidents of a file to the archive, and returns its saved clusters.</summary>
+    private List<SavedCluster> Load(string file, bool isLocked)
     {
-        var lines = new List<(HistoryLine, int)>();
-        try
+        if (storage.Read(file, MaxFileBytes) is not { } content)
         {
-            var unusable = 0;
-            foreach (var text in File.Exists(path) ? File.ReadLines(path) : [])
+            return [];
+        }
+        var (finished, clusters, unknown) = (
+            new List<ArchivedIncident>(),
+            new List<SavedCluster>(),
+            new List<byte[]>()
+        );
+        foreach (var range in content.AsSpan().Split((byte)'\n'))
+        {
+            var text = content[range];
+            switch (text.Length == 0 ? null : HistoryLine.Parse(text))
             {
-                if (Parse(text) is { Version: Version } line)
-                {
-                    lines.Add((line, text.Length));
-                }
-                else if (!string.IsNullOrWhiteSpace(text))
-                {
-                    unusable++;
-                }
-            }
-            if (unusable > 0)
-            {
-                log.Warning(
-                    "{File:l}: dropped {Lines:l}, damaged or of another version",
-                    path,
-                    Pluralizer.Count(unusable, "line")
-                );
+                case { Version: Version, Incident: { } incident }:
+                    finished.Add(new(incident, text));
+                    break;
+                case { Version: Version, Cluster: { } cluster }:
+                    clusters.Add(cluster);
+                    break;
+                case not null:
+                    unknown.Add(text);
+                    break;
             }
         }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        archive.Add(finished);
+        if (isLocked && (_unknownLines[file] = unknown).Count > 0)
         {
-            log.Warning("{File:l} cannot be read: {Reason:l}; the incident history starts without it", path, e.Message);
+            log.Warning(
+                "{File:l}: {Lines:l} damaged or of another version: kept, and not shown",
+                file,
+                Pluralizer.Count(unknown.Count, "line", "is")
+            );
         }
-        return lines;
-    }
-
-    private static HistoryLine? Parse(string text)
-    {
-        try
-        {
-            return JsonSerializer.Deserialize(text, HistoryJson.Default.HistoryLine);
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
+        return clusters;
     }
 }

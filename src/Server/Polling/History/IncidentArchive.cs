@@ -1,6 +1,10 @@
 using System.Collections.Concurrent;
+using System.Runtime.InteropServices;
 
 namespace ClustermgrExporter.Polling.History;
+
+/// <param name="Line">Its line in the history file, with any fields that only a later release knows.</param>
+internal sealed record ArchivedIncident(IncidentRecord Record, byte[] Line);
 
 /// <summary>The incidents of all clusters, also of those that have left the configuration.</summary>
 internal sealed class IncidentArchive(TimeProvider time)
@@ -12,10 +16,10 @@ internal sealed class IncidentArchive(TimeProvider time)
 
     private readonly ConcurrentDictionary<string, IncidentRecorder> _recorders = [];
     private readonly Lock _adding = new();
-    private volatile ImmutableList<(IncidentRecord Record, int Bytes)> _finished = [];
 
-    /// <summary>In the order in which they ended.</summary>
-    public IEnumerable<IncidentRecord> Finished => _finished.Select(one => one.Record).Where(IsRecent);
+    /// <summary>In the order in which they ended. Their age is no reason to drop them: the wall clock may be
+    /// wrong.</summary>
+    public ImmutableArray<ArchivedIncident> Finished { get; private set; } = [];
 
     public IEnumerable<IncidentRecorder> Recorders => _recorders.Values;
 
@@ -28,7 +32,7 @@ internal sealed class IncidentArchive(TimeProvider time)
             Add,
             saved with
             {
-                Incidents = saved.Incidents.RemoveAll(open => Finished.Any(over => over.Id == open.Id)),
+                Incidents = saved.Incidents.RemoveAll(open => Finished.Any(over => over.Record.Id == open.Id)),
             }
         );
 
@@ -46,7 +50,8 @@ internal sealed class IncidentArchive(TimeProvider time)
     /// <param name="cluster">Null for all.</param>
     public IEnumerable<IncidentRecord> List(string? cluster = null) =>
         Finished
-            .Where(record => (cluster ?? record.Cluster) == record.Cluster)
+            .Select(incident => incident.Record)
+            .Where(record => (cluster ?? record.Cluster) == record.Cluster && time.GetUtcNow() - record.End < MaxAge)
             .Concat(
                 _recorders
                     .Where(one => (cluster ?? one.Key) == one.Key)
@@ -54,28 +59,30 @@ internal sealed class IncidentArchive(TimeProvider time)
             )
             .OrderByDescending(record => record.Begin);
 
-    /// <summary>Where there is no room, the oldest with the least impact goes: a flapping cluster must not push out an
-    /// outage.</summary>
-    public void Add(IncidentRecord record)
+    public void Add(IncidentRecord record) =>
+        Add([new(record, new HistoryLine(HistoryFiles.Version, record).Serialize())]);
+
+    /// <summary>Adds the incidents that are not known yet. Where there is no room, those that are too old to be listed
+    /// go first, then the oldest with the least impact: a flapping cluster must not push out an outage.</summary>
+    public void Add(IEnumerable<ArchivedIncident> incidents)
     {
-        var bytes = JsonSerializer.SerializeToUtf8Bytes(record, HistoryJson.Default.IncidentRecord).Length;
         lock (_adding)
         {
-            var all = _finished.Add((record, bytes)).RemoveAll(one => !IsRecent(one.Record));
-            if (all.FindAll(one => one.Record.Cluster == record.Cluster) is { Count: > MaxPerCluster } own)
-            {
-                all = all.Remove(own.MaxBy(one => one.Record.Impact));
-            }
-            while (all.Sum(one => one.Bytes) > MaxBytes)
-            {
-                all = all.Remove(all.MaxBy(one => one.Record.Impact));
-            }
-            _finished = all;
+            var all = Finished
+                .Concat(incidents)
+                .DistinctBy(incident => (incident.Record.Cluster, incident.Record.Id))
+                .ToList();
+            var (bytes, perCluster) = (0L, new Dictionary<string, int>());
+            var kept = Enumerable
+                .Reverse(all)
+                .OrderBy(incident => (time.GetUtcNow() - incident.Record.End >= MaxAge, incident.Record.Impact))
+                .Where(incident =>
+                    ++CollectionsMarshal.GetValueRefOrAddDefault(perCluster, incident.Record.Cluster, out _)
+                        <= MaxPerCluster
+                    && (bytes += incident.Line.Length) <= MaxBytes
+                )
+                .ToHashSet(ReferenceEqualityComparer.Instance);
+            Finished = [.. all.Where(kept.Contains)];
         }
     }
-
-    /// <summary>Takes those of a file, which were bounded when it was written.</summary>
-    public void Restore(IEnumerable<(IncidentRecord Record, int Bytes)> finished) => _finished = [.. finished];
-
-    private bool IsRecent(IncidentRecord record) => time.GetUtcNow() - record.End < MaxAge;
 }

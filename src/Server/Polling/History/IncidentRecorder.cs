@@ -14,6 +14,9 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
     /// <summary>What is found after a shorter gap, such as a restart, continues what was before.</summary>
     private static readonly TimeSpan MaxBridgedGap = TimeSpan.FromMinutes(5);
 
+    /// <summary>After a restart, the slowest condition (a stalled repair) is decided again within this time.</summary>
+    private static readonly TimeSpan RediscoveredWithin = Thresholds.StalledAfter + (2 * Settles);
+
     private readonly Lock _lock = new();
     private readonly ClientHealth _writes = new(tries => tries.Put, saved?.Writes),
         _reads = new(tries => tries.Get, saved?.Reads);
@@ -103,8 +106,13 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
             // An outage may hide the other faults.
             if (!current.IsUrgent)
             {
-                Close(open => now - open.QuietSince >= Settles);
+                Close(open => now - open.QuietSince >= Settles && !MayContinue(open));
+                // A lesser fault that outlasts an outage continues as a separate incident.
+                Close(open => now - open.OutageEndedAt >= Settles && !open.IsUnconfirmed);
             }
+
+            bool MayContinue(OpenIncident open) =>
+                open.IsUnconfirmed && now - _gap?.To < RediscoveredWithin && analysis.CannotRuleOut(open.Record.Cause);
 
             TimeRange? GetRecent(ClientHealth clients) =>
                 clients.Failure is { } last && now - last.To < Settles ? last : null;
@@ -181,7 +189,7 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
         foreach (var open in _open.FindAll(isOver))
         {
             _open.Remove(open);
-            finish(open.Record with { Ongoing = false });
+            finish(open.Finish());
         }
     }
 }

@@ -23,6 +23,13 @@ internal sealed class OpenIncident(IncidentRecord record)
     /// <summary>Since when nothing of it is observed.</summary>
     public DateTimeOffset QuietSince { get; set; } = record.End;
 
+    /// <summary>Whether none of its causes was found since the exporter last started or paused.</summary>
+    public bool IsUnconfirmed { get; private set; } = true;
+
+    /// <summary>When its outage was last observed; null while the cause in its title lasts, or without an outage.
+    /// </summary>
+    public DateTimeOffset? OutageEndedAt { get; private set; }
+
     public bool IsUrgent => _present.Any(incident => incident.IsUrgent);
 
     public static OpenIncident Create(string cluster, Incident first, DateTimeOffset begin)
@@ -59,7 +66,7 @@ internal sealed class OpenIncident(IncidentRecord record)
     public void Update(ImmutableArray<Incident> present, DateTimeOffset now)
     {
         var news = present.RemoveAll(one =>
-            _present.Any(known => (known.Cause, known.Impact) == (one.Cause, one.Impact))
+            _present.Any(known => known.Title == one.Title && known.Subjects.SequenceEqual(one.Subjects))
         );
         if (!news.IsEmpty || present.Length != _present.Length)
         {
@@ -84,6 +91,11 @@ internal sealed class OpenIncident(IncidentRecord record)
         {
             Cover(new(now, now));
         }
+        IsUnconfirmed &= present.IsEmpty;
+        var isOutageOver =
+            Record.Impact <= Impact.ClientsSoon
+            && !present.Any(incident => incident.IsUrgent || incident.Cause == Record.Cause);
+        OutageEndedAt = isOutageOver ? OutageEndedAt ?? Record.End : null;
         _present = present;
     }
 
@@ -105,6 +117,17 @@ internal sealed class OpenIncident(IncidentRecord record)
         }
     }
 
+    public IncidentRecord Finish() =>
+        Record with
+        {
+            Ongoing = false,
+            End = Record
+                .WriteFailures.Concat(Record.ReadFailures)
+                .Select(range => range.To)
+                .Append((_present.IsEmpty ? null : OutageEndedAt) ?? Record.End)
+                .Max(),
+        };
+
     public void AddAlert(string name, DateTimeOffset at)
     {
         if (at >= Record.Begin && !Record.Alerts.Any(alert => alert.Name == name))
@@ -123,7 +146,7 @@ internal sealed class OpenIncident(IncidentRecord record)
     {
         var ranges = Append(Record.Unobserved, range, MaxItems);
         Record = Record with { Unobserved = ranges };
-        _present = [];
+        (_present, IsUnconfirmed) = ([], true);
     }
 
     private ImmutableArray<TimeRange> Merge(ImmutableArray<TimeRange> ranges, TimeRange? range)

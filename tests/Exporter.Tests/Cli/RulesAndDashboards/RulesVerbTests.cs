@@ -442,4 +442,19 @@ public sealed class RulesVerbTests
             Print($"--selector={first}", $"--selector={second}"),
             StringComparison.Ordinal
         );
+
+    [Fact]
+    public void ASelectorLeavesUrlsAndLabelValuesAlone()
+    {
+        const string Url = "https://wiki.example.com/process_docs/http_api";
+
+        var rules = Print("--selector=job=\"cm\"", $"--runbook-url={Url}", $"--dashboard-url={Url}");
+
+        Assert.Contains(Url, rules, StringComparison.Ordinal);
+        Assert.DoesNotMatch(@"(process_docs|http_api)\{job", rules);
+        Assert.Equal(
+            "clustermgr_up{job=\"cm\",outcome=\"http_error\"}",
+            SelectorText.Parse(["job=\"cm\""], out _)!.AddTo("clustermgr_up{outcome=\"http_error\"}")
+        );
+    }
 }

@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Alerting.Sending;
+namespace ClustermgrExporter.Storage;
 
 internal static class AtomicFile
 {

@@ -1,0 +1,113 @@
+using System.Collections.Concurrent;
+
+namespace ClustermgrExporter.Storage;
+
+/// <summary>The directory of --storage.path. A file that cannot be read is never overwritten, and every problem is
+/// logged once and exported until it is gone.</summary>
+internal sealed class StorageDirectory(string directory, ILogger log) : IDisposable
+{
+    private const string LockFile = "alerts.lock";
+
+    private readonly Lock _locking = new();
+    private readonly ConcurrentDictionary<string, string> _problems = new(StringComparer.Ordinal);
+    private FileStream? _lock;
+    private bool _isDisposed;
+
+    /// <summary>By file name, what is wrong and what to do.</summary>
+    public IReadOnlyDictionary<string, string> Problems => _problems;
+
+    /// <summary>Takes the lock if it is free. During a rolling update the previous exporter still holds it, and two
+    /// writers would resolve each other's alerts.</summary>
+    public bool TryLock()
+    {
+        lock (_locking)
+        {
+            return !_isDisposed
+                && (
+                    _lock is not null
+                    || Try(
+                        LockFile,
+                        "cannot be locked, so nothing is saved (is another exporter using it?)",
+                        path => _lock = new(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None)
+                    )
+                );
+        }
+    }
+
+    /// <summary>Reads a whole file. A file above the limit is set aside.</summary>
+    /// <returns>No bytes if there is no file; null if it cannot be read.</returns>
+    public byte[]? Read(string name, int maxBytes)
+    {
+        byte[] content = [];
+        return Try(name, "cannot be read, and is left as it is", ReadFile) ? content : null;
+
+        void ReadFile(string path)
+        {
+            if (!Path.Exists(path))
+            {
+                return;
+            }
+            using var file = File.OpenRead(path);
+            if (file.Length > maxBytes)
+            {
+                MoveAside(path, $"it is larger than {ByteSizeText.Format(maxBytes)}");
+                return;
+            }
+            file.ReadExactly(content = new byte[file.Length]);
+        }
+    }
+
+    public bool TryWrite(string name, byte[] content) =>
+        Try(
+            name,
+            "cannot be written, so a restart would lose its newest data",
+            path => AtomicFile.Write(path, content)
+        );
+
+    /// <summary>Renames a file that is not understood, so that a new one can take its place.</summary>
+    public void SetAside(string name, string reason) => Try(name, "cannot be renamed", path => MoveAside(path, reason));
+
+    public void Dispose()
+    {
+        lock (_locking)
+        {
+            _isDisposed = true;
+            _lock?.Dispose();
+        }
+    }
+
+    private void MoveAside(string path, string reason)
+    {
+        var aside = Enumerable
+            .InfiniteSequence(1, 1)
+            .Select(n => $"{path}.unread{n}")
+            .First(name => !Path.Exists(name));
+        File.Move(path, aside);
+        log.Warning("{File:l} cannot be used: {Reason:l}; it is kept as {Aside:l}", path, reason, aside);
+    }
+
+    private bool Try(string name, string failure, Action<string> action)
+    {
+        var path = Path.Combine(directory, name);
+        try
+        {
+            action(path);
+            _problems.TryRemove(name, out _);
+            return true;
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            var reason =
+                e is UnauthorizedAccessException
+                    ? $"access is denied; run chown -R {ShellText.Quote(Environment.UserName)}: "
+                        + ShellText.Quote(directory)
+                    : e.Message.TrimEnd('.');
+            var problem = Incident.Shorten($"{path} {failure}: {reason}");
+            if (_problems.GetValueOrDefault(name) != problem)
+            {
+                log.Warning("{Problem:l}", _problems[name] = problem);
+            }
+            return false;
+        }
+    }
+}
