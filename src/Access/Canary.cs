@@ -42,7 +42,7 @@ public sealed class Canary(
 
     /// <summary>While its heartbeat is live, some writes may fail: few tries can miss that for minutes.</summary>
     private bool IsHostUnreachable =>
-        state.Snapshot.Hosts.Get(Liveness.HostDown).Any(host => host.ExpiredSince is null)
+        state.Analysis.Hosts.Get(Liveness.HostDown).Any(host => host.ExpiredSince is null)
         && state.Snapshot.CanaryTries.All(tries => tries.Put.IsFailing is not true);
 
     public async Task TryAsync(CancellationToken ct)
@@ -178,7 +178,7 @@ public sealed class Canary(
         {
             IsAnswered = answer.Outcome is Outcome.Ok or Outcome.HttpError,
         };
-        var isLeaderless = CanaryUpdates.IsLeaderless(state.Analysis);
+        var isLeaderless = state.Analysis.IsLeaderless;
         state.Apply(before => before.ApplyCanary(access.Name, mode, step, attempt, isLeaderless));
     }
 }

@@ -1,4 +1,3 @@
-using Clustermgr.Collection;
 using Clustermgr.Configuration;
 
 namespace Clustermgr.Admin;
@@ -193,7 +192,7 @@ public sealed class ClusterView(
         if (
             !Analysis.Peers.Any(voter =>
                 voter is { IsVoter: true, IsHeard: false } && (voter.Row.Id == peer || voter.Member is { Up: true })
-            ) && !Leadership.IsAnyInTransition(Analysis)
+            ) && !Handicaps.IsAnyInTransition(Analysis)
         )
         {
             return Analysis;

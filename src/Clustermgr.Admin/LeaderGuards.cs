@@ -71,7 +71,7 @@ public static class LeaderGuards
     private static string? DescribeSilence(ClusterAnalysis analysis, PeerView peer) =>
         peer switch
         {
-            { Member: null } => Quorum.FindUnidentified(analysis.Snapshot).FirstOrDefault() is { } perhaps
+            { Member: null } => QuorumRules.FindUnidentified(analysis.Snapshot).FirstOrDefault() is { } perhaps
                 ? $"is none of the members that answer; perhaps it is {perhaps.Name}: {perhaps.Detail}"
                 : null,
             { Member.Up: false } => $"does not answer: {peer.Member.Detail}",

@@ -94,7 +94,7 @@ public static class MemberGuards
             return GuardResult.Allowed;
         }
         var rest = PeerLookup.GetVoters(analysis).FindAll(voter => voter.Row.Id != id);
-        var majority = Quorum.MajorityOf(rest.Count);
+        var majority = Leadership.MajorityOf(rest.Count);
         var healthy = PeerLookup.CountHealthy(analysis, rest);
         var heard = rest.Count(voter => voter.IsHeard);
         // A person may know better about voters that only lag or that only this program cannot reach, so that is
@@ -142,7 +142,7 @@ public static class MemberGuards
             return true;
         }
         var rest = PeerLookup.GetVoters(analysis).FindAll(voter => voter.Row.Id != id);
-        var majority = Quorum.MajorityOf(rest.Count);
+        var majority = Leadership.MajorityOf(rest.Count);
         return rest.Count(voter => voter.IsHeard) >= majority
             && rest.Count(voter => voter is { IsHeard: true, Follows: true }) < majority;
     }
@@ -233,7 +233,7 @@ public static class MemberGuards
         var voters = PeerLookup.GetVoters(analysis);
         var healthy = PeerLookup.CountHealthy(analysis, voters);
         var count = voters.Count + 1;
-        var majority = Quorum.MajorityOf(count);
+        var majority = Leadership.MajorityOf(count);
         return healthy < majority
             ? $"with it {Pluralizer.Count(count, "voter")} need a majority of {majority}, and only {healthy} "
                 + "of them are healthy until it runs and has caught up: nothing could be stored meanwhile"

@@ -7,7 +7,7 @@ public static class PeerLookup
         analysis.Peers.FirstOrDefault(peer => peer.Row.Id == id);
 
     public static string Describe(ClusterAnalysis analysis, ulong id) =>
-        (PeerView.FindMember(analysis.Snapshot, id)?.Name ?? Find(analysis, id)?.Row.Host) is { Length: > 0 } name
+        (Leadership.FindMember(analysis.Snapshot, id)?.Name ?? Find(analysis, id)?.Row.Host) is { Length: > 0 } name
             ? $"node {id} ({name})"
             : $"node {id}";
 
@@ -18,7 +18,7 @@ public static class PeerLookup
 
     /// <summary>Voters that can be relied upon now. One look cannot smooth the leader's active flag.</summary>
     public static int CountHealthy(ClusterAnalysis analysis, IEnumerable<PeerView> voters) =>
-        Quorum.CountHealthy(analysis.Snapshot, [.. voters.Where(voter => voter.IsHeard)]).Sure;
+        QuorumRules.CountHealthy(analysis.Snapshot, [.. voters.Where(voter => voter.IsHeard)]).Sure;
 
     public static string Summarize(ClusterAnalysis analysis)
     {

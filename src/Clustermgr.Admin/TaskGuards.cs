@@ -39,12 +39,12 @@ public static class TaskGuards
     /// <summary>What stands still without a task; "" for nothing.</summary>
     public static string DescribeWaitingDisks(string key, ClusterAnalysis analysis)
     {
-        var disks = DiskCounts.FromAnalysis(analysis) ?? default;
+        var idcs = analysis.LeaderStat?.Blobnodes?.Idcs ?? [];
         return key switch
         {
-            "disk_repair" when disks.Broken + disks.Repairing is > 0 and var broken =>
+            "disk_repair" when idcs.Sum(idc => (double?)idc.Broken + idc.Repairing) is > 0 and { } broken =>
                 $"{Pluralizer.Count(broken, "disk", "is")} broken or repairing, and will not be repaired meanwhile",
-            "disk_drop" when disks.Dropping is > 0 and var dropping =>
+            "disk_drop" when idcs.Sum(idc => (double?)idc.Dropping) is > 0 and { } dropping =>
                 $"{Pluralizer.Count(dropping, "disk", "is")} being dropped, and will not be emptied meanwhile",
             _ => "",
         };

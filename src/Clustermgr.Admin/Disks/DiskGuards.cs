@@ -124,7 +124,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
             }
         }
         else if (
-            survey.Analysis.Snapshot.Hosts.Find(First.Host) is var host
+            survey.Analysis.Hosts.Find(First.Host) is var host
             && host is not { Liveness: Liveness.Unverified or Liveness.Unknown or Liveness.Retired }
         )
         {
@@ -148,12 +148,13 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
     private static string? FindBlockedHeartbeats(ClusterAnalysis analysis)
     {
         var members = analysis.Snapshot.Members;
-        var suspect = members.FirstOrDefault(member =>
-            member.Outcome is not (Outcome.Ok or Outcome.Refused)
-            || Leadership.HasLostLeader(analysis.Snapshot, member)
-            || ClusterFacts.IsRemoved(analysis.Leader, member)
-        );
-        if (suspect is not null)
+        if (
+            analysis.Members.FirstOrDefault(member =>
+                member.Http is not (HttpState.Answers or HttpState.Refused)
+                || member.Raft is RaftStanding.Partitioned or RaftStanding.Removed
+            ) is
+            { Record: var suspect }
+        )
         {
             var state = suspect.Up
                 ? "does not follow the leader"
@@ -183,7 +184,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
         }
         var before = survey.All.Where(one => one.UsableChunks is not 0 && one.Disk.Idc == First.Idc).ToList();
         var after = before.Except(_targets).ToList();
-        var (what, had, left) = ClusterFacts.GetSpareHosts(survey.Analysis).Any()
+        var (what, had, left) = DiskFacts.GetSpareHosts(survey.Analysis).Any()
             ? ("host", before.DistinctBy(one => one.Disk.Host).Count(), after.DistinctBy(one => one.Disk.Host).Count())
             : ("disk", before.Count, after.Count);
         return had >= mode.HostsPerIdc && left < mode.HostsPerIdc

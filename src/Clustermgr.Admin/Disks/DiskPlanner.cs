@@ -50,8 +50,7 @@ public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Acti
             : null;
         var host = RemovalImpact.NormalizeHost(targets[0].Disk.Host);
         var (downtime, warning) =
-            order.Change == DiskChange.Broken
-            && survey.Analysis.Snapshot.Hosts.UnusableBlobnodes.Contains(targets[0].Disk.Host)
+            order.Change == DiskChange.Broken && survey.Analysis.Hosts.UnusableBlobnodes.Contains(targets[0].Disk.Host)
                 ? DescribeDowntime(targets[0].Disk.Host, await (_exporter ??= view.AskExporterAsync(view.Cluster, ct)))
                 : ([], "");
         return plan with

@@ -1,5 +1,3 @@
-using Clustermgr.Collection;
-
 namespace Clustermgr.Admin.Disks;
 
 /// <summary>The disks of a cluster, as they were read for an order.</summary>
@@ -42,11 +40,11 @@ public sealed record DiskSurvey(
             await probes.SweepAsync(ct);
         }
 
-        var isOut = DiskInventory.CreateOutCheck(collector.State.Snapshot);
+        var analysis = collector.State.Analysis;
         return new(
             order,
-            collector.State.Analysis,
-            [.. inventory.Disks.Select(one => one with { IsExpired = isOut(one.Disk) })],
+            analysis,
+            [.. inventory.Disks.Select(one => one with { IsExpired = analysis.DiskMap.IsOffline(one.Disk) })],
             shardnodes.Value
         );
     }

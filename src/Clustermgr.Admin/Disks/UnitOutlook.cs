@@ -1,5 +1,3 @@
-using Clustermgr.Collection;
-
 namespace Clustermgr.Admin.Disks;
 
 /// <summary>What becomes of the units of volumes that are on disks which go out of use.</summary>
@@ -16,10 +14,11 @@ public sealed class UnitOutlook
     private readonly ILookup<string, ListedDisk> _open;
 
     private readonly string _idc;
+    private readonly VolumeAnalysis _analysis;
 
     private UnitOutlook(DiskSurvey survey)
     {
-        _idc = survey.Targets[0].Disk.Idc;
+        (_idc, _analysis) = (survey.Targets[0].Disk.Idc, survey.Analysis);
         _disks = survey.OfBlobnodes.ToDictionary(one => one.Disk.Id);
         _leaving = [.. survey.Targets.Select(one => one.Disk.Id)];
         _open = survey
@@ -57,7 +56,7 @@ public sealed class UnitOutlook
         var snapshot = survey.Analysis.Snapshot;
         var hosts = outlook._open[outlook._idc].DistinctBy(one => one.Disk.Host).Count();
         if (
-            AffectedVolumes.Choose(snapshot, outlook._leaving) is { } affected
+            AffectedVolumes.Choose(survey.Analysis, outlook._leaving) is { } affected
             && snapshot.CodeModes.All.All(mode => hosts >= mode!.HostsPerIdc + mode.WritesThroughLosses)
         )
         {
@@ -103,18 +102,12 @@ public sealed class UnitOutlook
         {
             return; // no code mode would suffer
         }
-        if (CodeMode.Find(volume.CodeMode) is not { } mode)
+        var left = _analysis.Evaluate(volume, unit => _leaving.Contains(unit.DiskId)).DataLeft;
+        if (left is null or < 0)
         {
-            OfUnknownCodeMode.Add(volume.Id);
+            (left is null ? OfUnknownCodeMode : Unreadable).Add(volume.Id);
         }
-        // Local parity, which comes last, helps within its AZ alone. Read-only disks can be read.
-        else if (
-            volume.Units.Take(mode.Data + mode.Parity).Count(IsLost) + CountUnexplained(volume)
-            > mode.SurvivesLosses
-        )
-        {
-            Unreadable.Add(volume.Id);
-        }
+
         // clustermgr does not tell whether host_aware is on; two units on one host show that it is not.
         var isHostAware = volume.Units.DistinctBy(unit => unit.Host).Count() == volume.Units.Length;
         var places = _open[_idc]
@@ -127,20 +120,4 @@ public sealed class UnitOutlook
             WithoutTarget.Add(volume.Id);
         }
     }
-
-    /// <summary>Units that health_score counts although their disks are normal and their hosts live: the heartbeat of
-    /// a disk that is not mounted expires.</summary>
-    private int CountUnexplained(VolumeRow volume) =>
-        Math.Max(
-            0,
-            volume.Missing
-                - volume.Units.Count(unit =>
-                    _disks.GetValueOrDefault(unit.DiskId) is not { IsExpired: false, State: DiskState.Normal }
-                )
-        );
-
-    private bool IsLost(VolumeUnit unit) =>
-        _leaving.Contains(unit.DiskId)
-        || _disks.GetValueOrDefault(unit.DiskId)
-            is not { IsExpired: false, State: DiskState.Normal or DiskState.Readonly or DiskState.Dropping };
 }

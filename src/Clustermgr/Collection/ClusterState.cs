@@ -4,14 +4,14 @@ namespace Clustermgr.Collection;
 public delegate void AnalysisObserver(ClusterAnalysis before, ClusterAnalysis after);
 
 /// <summary>The state of one cluster. Answers are folded in one at a time, and each result is judged at once.</summary>
-/// <param name="start">The initial snapshot.</param>
+/// <param name="start">What is known already.</param>
 /// <param name="analysisObserver">Called after each fold; null for no callback.</param>
 /// <param name="clock">The clock of the answers' instants.</param>
-public sealed class ClusterState(ClusterSnapshot start, SteadyClock clock, AnalysisObserver? analysisObserver = null)
+public sealed class ClusterState(ClusterAnalysis start, SteadyClock clock, AnalysisObserver? analysisObserver = null)
 {
     private readonly Lock _applying = new();
-    private readonly ConditionTracker _tracker = new();
-    private volatile ClusterAnalysis _analysis = ClusterAnalysis.FromSnapshot(start);
+    private readonly ClusterTracker _tracker = new(start.Memory);
+    private volatile ClusterAnalysis _analysis = start;
 
     public ClusterSnapshot Snapshot => _analysis.Snapshot;
 
@@ -27,9 +27,6 @@ public sealed class ClusterState(ClusterSnapshot start, SteadyClock clock, Analy
                 answer(before.Snapshot) with
                 {
                     WallClockOffset = clock.WallClockOffset,
-                    RefusingSince = before.ConcludedWrites is { Obstacle: not null }
-                        ? before.Snapshot.RefusingSince ?? before.Snapshot.At
-                        : null,
                 }
             );
             _analysis = after;

@@ -9,16 +9,15 @@ public sealed class CollectorFactory(TimeProvider time, RequestObserver? request
 
     public SteadyClock Clock { get; } = new(time);
 
-    /// <summary>Creates the snapshot before the first answer: empty, or carried over from the same cluster under
+    /// <summary>Creates the analysis before the first response: empty, or carried over from the same cluster under
     /// another configuration.</summary>
-    /// <param name="before">The last snapshot of the cluster, which is no longer updated; null when the cluster is
-    /// new.</param>
+    /// <param name="before">The last analysis of the cluster; null when the cluster is new.</param>
     /// <param name="isSameCluster">True when it is the same cluster even if its members changed.</param>
     /// <param name="continues">Whether anything of <paramref name="before"/> is kept.</param>
-    public ClusterSnapshot CreateSnapshot(
+    public ClusterAnalysis CreateAnalysis(
         ClusterConfig cluster,
         ExporterConfig config,
-        ClusterSnapshot? before,
+        ClusterAnalysis? before,
         out bool continues,
         bool isSameCluster = false
     )
@@ -49,22 +48,22 @@ public sealed class CollectorFactory(TimeProvider time, RequestObserver? request
         {
             Canaries = [.. (cluster.Canary?.Access ?? []).Select(access => new CanaryRecord(access.Name))],
         };
-        var known = before?.CarryOverTo(start, isSameCluster);
+        var known = before?.Snapshot.CarryOverTo(start, isSameCluster);
         continues = known is not null;
-        return known ?? start;
+        return new() { Snapshot = known ?? start, Memory = continues ? before!.Memory : ClusterMemory.None };
     }
 
     /// <param name="transport">The connections of the cluster; the caller disposes them.</param>
-    /// <param name="initial">The initial snapshot; null for an empty one.</param>
+    /// <param name="initial">What is known already; null for nothing.</param>
     public ClusterCollector CreateCollector(
         ClusterConfig cluster,
         ExporterConfig config,
         HttpMessageHandler transport,
-        ClusterSnapshot? initial = null,
+        ClusterAnalysis? initial = null,
         AnalysisObserver? analysisObserver = null
     )
     {
-        var state = new ClusterState(initial ?? CreateSnapshot(cluster, config, null, out _), Clock, analysisObserver);
+        var state = new ClusterState(initial ?? CreateAnalysis(cluster, config, null, out _), Clock, analysisObserver);
         var clients = cluster.Members.Select(member => CreateClient(member, cluster, config, transport));
         ProbeCollector? probes =
             config.ProbeInterval > TimeSpan.Zero

@@ -54,7 +54,7 @@ public sealed class ListScanner<TBatch, TScan>(
             // errors: with a filter, ids are ordered as text.
             if (
                 answer.Value is not { } batch
-                || !(batch.IsEmpty ? scan.IsComplete(state.Analysis) : markers.Add(batch.Marker))
+                || !(batch.IsEmpty ? scan.IsComplete(state.Analysis.LeaderStat) : markers.Add(batch.Marker))
             )
             {
                 // Switch to another member, and stay with it.
@@ -90,4 +90,19 @@ public sealed class ListScanner<TBatch, TScan>(
         var up = MemberSelector.LeaderLast(state.Analysis).ToList();
         return up.Count == 0 ? null : up[attempt % up.Count];
     }
+}
+
+/// <summary>Shares of a member's time that a scan may use.</summary>
+public static class ScanShare
+{
+    /// <summary>In the background.</summary>
+    public const double Gentle = 0.02;
+
+    /// <summary>While a person waits, or during an incident.</summary>
+    public const double Patient = 0.2;
+
+    /// <summary>Without pauses: a short list that a person waits for.</summary>
+    public const double Urgent = 1;
+
+    public static TimeSpan GetPause(TimeSpan took, double share) => took * ((1 / share) - 1);
 }

@@ -262,6 +262,8 @@ public static class Messages
 
     public static Message IsSlow(string name) => Of($"{name} is slow");
 
+    public static Message IsStuck(string name) => Of($"{name} is not responding, but still votes");
+
     public static Message ExpiredUnverified(string name) => Of($"{name} expired (unverified)");
 
     public static Message AndOthers(Message first, int others) => Of($"{first}, and {others} more");

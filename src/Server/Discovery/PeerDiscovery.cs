@@ -1,5 +1,3 @@
-using Clustermgr.Collection;
-
 namespace ClustermgrExporter.Discovery;
 
 /// <summary>Finds the other members of a cluster of which one is configured, and follows the leader's list.</summary>
@@ -86,7 +84,7 @@ internal sealed class PeerDiscovery(
             return;
         }
         var known = GetKnown(own);
-        if (Quorum.IsOnlyViewImpaired(poller.Publication.Analysis))
+        if (QuorumRules.IsOnlyViewImpaired(poller.Publication.Analysis))
         {
             await UseAsync(own, [], Describe(known.Select(peer => (peer.Node, peer.Name))));
         }

@@ -51,7 +51,7 @@ internal class ClusterSummary(ClusterPage page, int maxFindings, string runbooks
             );
 
     public LeaderDocument? Leader =>
-        ClusterFacts.Leader(Analysis) is { } leader
+        Analysis.DescribeLeader() is { } leader
             ? new LeaderDocument(
                 leader.Member,
                 JsonText.FormatId(leader.NodeId),
@@ -61,10 +61,10 @@ internal class ClusterSummary(ClusterPage page, int maxFindings, string runbooks
             : null;
 
     public int Members => Analysis.Snapshot.Members.Length;
-    public int MembersUp => ClusterFacts.Up(Analysis);
+    public int MembersUp => Analysis.MembersUp;
     public int? Margin => Analysis.QuorumMargin;
-    public long? BrokenDisks => ClusterFacts.Disks(Analysis, idc => idc.Broken);
-    public long? ExpiredDisks => ClusterFacts.Disks(Analysis, idc => idc.Expired);
+    public long? BrokenDisks => DiskFacts.CountBroken(Analysis);
+    public long? ExpiredDisks => DiskFacts.Sum(Analysis, (_, idc) => idc.Expired);
 
     /// <summary>Counts blobnodes only, as does <see cref="WritableBytes"/>.</summary>
     public long? TotalBytes => Analysis.Leader?.Reading?.Blobnodes?.Total;
@@ -127,7 +127,7 @@ internal sealed class IncidentDocument(Incident incident, ClusterAnalysis analys
             LabelNames.ToLabel(remedy.Action),
             remedy.Targets,
             remedy.ToString(),
-            CommandText.GetCommand(remedy, analysis.Snapshot)
+            CommandText.GetCommand(remedy, analysis)
         ));
 
     public string Never => $"{incident.Never}";
@@ -201,7 +201,7 @@ internal class ClusterDetail(ClusterPage page, string runbooks) : ClusterSummary
 
     [JsonPropertyOrder(1)]
     public IEnumerable<NodeTypeDocument> NodeTypes =>
-        ClusterFacts.NodeTypes(Analysis.Leader?.Reading).Select(node => new NodeTypeDocument(node.Type, node.Space));
+        DiskFacts.NodeTypes(Analysis.LeaderStat).Select(node => new NodeTypeDocument(Analysis, node.Type, node.Space));
 
     [JsonPropertyOrder(1)]
     public AbnormalDisksDocument Disks => new(Snapshot);

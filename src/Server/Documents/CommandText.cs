@@ -19,19 +19,20 @@ internal static partial class CommandText
     }
 
     /// <summary>The command that carries out a step; "" if there is none.</summary>
-    public static string GetCommand(RemediationStep remedy, ClusterSnapshot snapshot)
+    public static string GetCommand(RemediationStep remedy, HostAnalysis analysis)
     {
+        var snapshot = analysis.Snapshot;
         var cluster =
             snapshot.Settings.CommandFlags.Length > 0
                 ? snapshot.Settings.CommandFlags
                 : $"--cluster={ShellText.Quote(snapshot.Cluster)}";
-        return GetVerb(remedy, snapshot) is { } verb ? AddCall($"{Program} {verb} {cluster}") : "";
+        return GetVerb(remedy, analysis) is { } verb ? AddCall($"{Program} {verb} {cluster}") : "";
     }
 
     /// <summary>The same without the program and the cluster; null if there is none. What cannot be undone is a dry
     /// run.</summary>
     /// <param name="idc">Where its target should be; "" for anywhere.</param>
-    public static string? GetVerb(RemediationStep remedy, ClusterSnapshot snapshot, string idc = "")
+    public static string? GetVerb(RemediationStep remedy, HostAnalysis analysis, string idc = "")
     {
         return remedy.Action switch
         {
@@ -48,7 +49,7 @@ internal static partial class CommandText
         };
 
         bool IsThere(string host) =>
-            snapshot.Hosts.GetOut(ServiceRecord.Blobnode).Any(one => one.Idc == idc && one.Name == host);
+            analysis.Hosts.GetOut(ServiceRecord.Blobnode).Any(one => one.Idc == idc && one.Name == host);
     }
 
     /// <summary>Whether an alert's command is worth a line: it mends something, and no advice has it.</summary>
@@ -56,7 +57,7 @@ internal static partial class CommandText
         alert.HasFix
         && !page
             .Incidents.SelectMany(incident => incident.Remediation)
-            .Any(remedy => GetCommand(remedy, page.Snapshot) == GetNextStep(alert, page.Snapshot));
+            .Any(remedy => GetCommand(remedy, page.Analysis) == GetNextStep(alert, page.Snapshot));
 
     /// <summary>Calls the program as it is reached from outside, at the start of each line.</summary>
     public static string AddCall(string commands) => ProgramAtStart().Replace(commands, _ => Call);

@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Documents;
 
 /// <summary>Space and disks of one node type, as the leader reports them.</summary>
-internal sealed class NodeTypeDocument(string nodeType, SpaceReading space)
+internal sealed class NodeTypeDocument(DiskAnalysis analysis, string nodeType, SpaceReading space)
 {
     public string NodeType => nodeType;
     public long? TotalBytes => space.Total;
@@ -12,16 +12,20 @@ internal sealed class NodeTypeDocument(string nodeType, SpaceReading space)
     public long? ReservedBytes => space.Reserved;
     public long? Nodes => space.Nodes;
     public long? Disks => space.Disks;
-    public IEnumerable<IdcDocument> Idcs => space.Idcs.Select(idc => new IdcDocument(idc));
+    public IEnumerable<IdcDocument> Idcs =>
+        space.Idcs.Select(idc => new IdcDocument(
+            idc,
+            nodeType == ServiceRecord.Blobnode ? analysis.FindReserve(idc.Idc) : null
+        ));
 }
 
 /// <summary>Disks of one IDC. The states overlap.</summary>
-internal sealed class IdcDocument(IdcReading idc)
+internal sealed class IdcDocument(IdcReading idc, IdcReserve? reserve)
 {
     public string Idc => idc.Idc;
     public long? Total => idc.Total;
     public long? Available => idc.Available;
-    public long? Usable => ClusterFacts.Usable(idc);
+    public long? Usable => DiskFacts.Usable(idc);
     public long? Readonly => idc.Readonly;
     public long? Expired => idc.Expired;
     public long? Broken => idc.Broken;
@@ -31,7 +35,7 @@ internal sealed class IdcDocument(IdcReading idc)
     public long? Dropped => idc.Dropped;
     public long? Chunks => idc.Chunks;
     public long? ChunksFree => idc.ChunksFree;
-    public long? ChunksUsable => idc.Reserve?.Usable;
+    public long? ChunksUsable => reserve?.Usable;
 }
 
 /// <summary>The disks that are not normal.</summary>

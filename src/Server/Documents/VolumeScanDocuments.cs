@@ -31,24 +31,21 @@ internal sealed class VolumeScanDocument(ClusterSnapshot snapshot, VolumeScan sc
     public long Unknown => scan.Unknown;
 
     public IEnumerable<VolumeCountDocument> Counts =>
-        scan.Counts.Select(count =>
-        {
-            var ((number, missing), volumes) = count;
-            var mode = CodeMode.Find(number);
-            return new VolumeCountDocument(
-                CodeMode.GetName(number),
-                missing,
-                volumes,
-                mode?.DataLeft(missing),
-                mode?.WritesLeft(missing)
-            );
-        });
+        from count in scan.OrderedCounts
+        let damage = count.Key
+        select new VolumeCountDocument(
+            damage.ModeName,
+            damage.Missing,
+            count.Value,
+            damage.DataLeft,
+            damage.WritesLeft
+        );
 
     /// <summary>The volumes that can lose the fewest further units, at most 20.</summary>
     public IEnumerable<WorstVolumeDocument> Worst => scan.Worst.Select(WorstVolumeDocument.Create);
 }
 
-/// <param name="Missing">Units that cannot be written.</param>
+/// <param name="Missing">Units that cannot be read.</param>
 /// <param name="DataLeft">Units that may still be lost without data loss; −1 if data may already be lost; null for an
 /// unknown code mode.</param>
 /// <param name="WritesLeft">The same, before writes stop.</param>
@@ -56,12 +53,8 @@ internal sealed record VolumeCountDocument(string CodeMode, int Missing, long Vo
 
 internal sealed record WorstVolumeDocument(string Id, string CodeMode, int Missing)
 {
-    public static WorstVolumeDocument Create(VolumeRow volume) =>
-        new(
-            JsonText.FormatId(volume.Id),
-            Clustermgr.Sources.Services.CodeMode.GetName(volume.CodeMode),
-            volume.Missing
-        );
+    public static WorstVolumeDocument Create(DamagedVolume volume) =>
+        new(JsonText.FormatId(volume.Id), volume.Damage.ModeName, volume.Damage.Missing);
 }
 
 /// <summary>Free chunks by host, from the last listing of the normal disks.</summary>

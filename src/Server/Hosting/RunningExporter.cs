@@ -34,7 +34,8 @@ internal sealed class RunningExporter : IAsyncDisposable
             _telemetry.RecordRequest,
             canary => CollectorFactory.CreateCanaryTransport(canary, _names)
         );
-        _telemetry.Storage = _storage = options.StoragePath is { } directory ? new(directory, log) : null;
+        _telemetry.FindProblems = FindProblems;
+        _storage = options.StoragePath is { } directory ? new(directory, log) : null;
         _history = _storage is null ? null : new(_storage, Registry.Incidents, time, log);
         _config = new ActiveConfig(config, Registry, descriptors, time, log, _storage);
         _exporterPage = new ExporterMetrics(_telemetry, time);
@@ -105,6 +106,9 @@ internal sealed class RunningExporter : IAsyncDisposable
             throw;
         }
     }
+
+    private IEnumerable<(string Problem, string Reason)> FindProblems() =>
+        _storage?.Problems.Values.Select(reason => ("storage", reason)) ?? [];
 
     /// <returns>URL of the pages, for links.</returns>
     private async Task<Uri> ServeAsync(ServerOptions options, WebConfig web, int connections, ILogger log)

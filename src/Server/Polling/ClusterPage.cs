@@ -109,7 +109,7 @@ internal sealed record ClusterPage(ClusterAnalysis Analysis, RenderFault? Fault 
         return (
             Analysis.Holding.FirstOrDefault(alert.Condition!.IsSameAs) is { Text.Length: > 0 } condition
                 ? condition.Text
-                : alert.Sentence.Replace(incident.Describe(""), "", StringComparison.Ordinal)
+                : alert.Sentence.Replace(incident.Describe([]), "", StringComparison.Ordinal)
         ).Trim();
     }
 }

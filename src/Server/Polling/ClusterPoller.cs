@@ -66,7 +66,7 @@ internal sealed class ClusterPoller(
         }
         // Later than the polls of /stat, whose answers say what to read, and of whom.
         var begin = phase.GetTickFrom(time.GetElapsedTime(phase.Since));
-        await Task.WhenAll(AllSources.All.SelectMany(source => source.GetReads(collector, config)).Select(RepeatAsync));
+        await Task.WhenAll(new ReadSchedule(collector, config).GetRepeatedReads().Select(RepeatAsync));
 
         Task RepeatAsync(RepeatedRead read)
         {

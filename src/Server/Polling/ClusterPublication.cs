@@ -50,7 +50,17 @@ internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory h
         lock (_publishing)
         {
             var isPartitioned = after.Snapshot.IsBlind && IsExporterPartitioned();
-            _page = _page with { Analysis = isPartitioned ? after with { IsExporterPartitioned = true } : after };
+            _page = _page with
+            {
+                Analysis = isPartitioned
+                    ? new()
+                    {
+                        Snapshot = after.Snapshot,
+                        Memory = after.Memory,
+                        IsExporterPartitioned = true,
+                    }
+                    : after,
+            };
             Record(found);
         }
         _hasChanged |= found.Count > 0 || before.Snapshot.PolledOnce != after.Snapshot.PolledOnce;

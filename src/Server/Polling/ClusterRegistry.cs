@@ -197,16 +197,12 @@ internal sealed class ClusterRegistry(
         var same =
             (!cluster.Sources.IsEmpty && before?.Cluster.Sources.SequenceEqual(cluster.Sources) is true)
             || (before?.Cluster.OwnMember is { } own && cluster.Members.Contains(own));
-        var start = _collectors.CreateSnapshot(cluster, config, before?.Publication.Snapshot, out var continues, same);
+        var start = _collectors.CreateAnalysis(cluster, config, before?.Publication.Analysis, out var continues, same);
         var history = continues
             ? before!.Publication.History
             : new ClusterHistory(cluster.Name, _events, Incidents.GetRecorder(cluster.Name));
         history.Incidents.MaxInterval = (2 * config.PollInterval) + config.Timeout;
-        var publication = new ClusterPublication(
-            ClusterAnalysis.FromSnapshot(start),
-            history,
-            new ChangeLog(log, cluster.Name, _collectors.Clock)
-        )
+        var publication = new ClusterPublication(start, history, new ChangeLog(log, cluster.Name, _collectors.Clock))
         {
             Previous = continues ? before!.Publication : null,
             IsExporterPartitioned = () => IsPartitioned,

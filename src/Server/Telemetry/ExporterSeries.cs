@@ -13,7 +13,7 @@ internal sealed record ExporterReading(
     DateTimeOffset? LastScrape
 )
 {
-    public IEnumerable<KeyValuePair<string, string>> StorageProblems { get; init; } = [];
+    public ImmutableArray<(string Problem, string Reason)> Problems { get; init; } = [];
 }
 
 /// <summary>Every series of the exporter itself, in the order of the page.</summary>
@@ -151,15 +151,16 @@ internal static class ExporterSeries
             }
         ),
         Many(
-            "clustermgr_exporter_storage_problem_info",
-            "file reason",
-            "Each file under --storage.path that cannot be read, written or locked.",
-            "Always 1. Absent if there is none.",
+            "clustermgr_exporter_problem_info",
+            "problem reason",
+            "Each problem of the exporter itself that limits what it can see or keep.",
+            "Always 1; absent if there is none. problem: storage (a file under --storage.path cannot be read, "
+                + "written or locked), probes (they fail on the exporter's side) or overload (its timers run late).",
             (lines, reading) =>
             {
-                foreach (var (file, reason) in reading.StorageProblems)
+                foreach (var (problem, reason) in reading.Problems)
                 {
-                    lines.Add(true, file, reason);
+                    lines.Add(true, problem, reason);
                 }
             }
         ),

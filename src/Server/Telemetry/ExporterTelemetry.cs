@@ -110,14 +110,14 @@ internal sealed class ExporterTelemetry
     /// <summary>Reads when the certificate of the pages expires; null without TLS.</summary>
     public Func<DateTimeOffset?> CertificateExpiry { get; set; } = () => null;
 
-    public StorageDirectory? Storage { get; set; }
+    public Func<IEnumerable<(string Problem, string Reason)>> FindProblems { get; set; } = () => [];
 
     public void RecordScrape(DateTimeOffset at) => _lastScrape = at;
 
     public ExporterReading Read() =>
         new(_config(), _process(), Alerting, Url, RulesVersion, CertificateExpiry(), _lastScrape)
         {
-            StorageProblems = Storage?.Problems ?? ImmutableDictionary<string, string>.Empty,
+            Problems = [.. FindProblems()],
         };
 
     public ExporterLines Collect()

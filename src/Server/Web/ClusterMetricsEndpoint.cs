@@ -72,7 +72,7 @@ internal sealed class ClusterMetricsEndpoint(ClusterRegistry registry, ExporterM
     {
         var answers =
             registry.Find(name)?.Publication is { Snapshot.PolledOnce: true } polled
-            && ClusterFacts.Up(polled.Analysis.Scraped) > 0;
+            && polled.Analysis.Scraped.MembersUp > 0;
         var text = $"""
             # HELP probe_success 1 if at least one member of the cluster answers for itself, 0 if none does.
             # TYPE probe_success gauge

@@ -18,14 +18,14 @@ internal sealed partial class RunbookFiller(ClusterAnalysis analysis, ClusterCon
         ["SILENT"] =
             FindAddress(member, cluster.Members)
             ?? FindAddress(analysis.Snapshot.Members.FirstOrDefault(one => !one.Up)?.Name, cluster.Members),
-        ["LEADER"] = FindAddress(ClusterFacts.Leader(analysis)?.Member, cluster.Members),
+        ["LEADER"] = FindAddress(analysis.DescribeLeader()?.Member, cluster.Members),
         ["SCHEDULER"] = FindAddress(analysis.Snapshot.Scheduler.Host.Split("//")[^1], []),
         // Only if there is no other that could be meant.
         ["DISK"] = GetOnly(
             analysis.Snapshot.Disks.Disks.Where(disk => disk.IsUnderWay).Select(disk => $"{disk.Disk.Id}")
         ),
         ["BLOBNODE"] = GetOnly(
-            analysis.Snapshot.Hosts.GetOut(ServiceRecord.Blobnode).Select(one => RemovalImpact.NormalizeHost(one.Url))
+            analysis.Hosts.GetOut(ServiceRecord.Blobnode).Select(one => RemovalImpact.NormalizeHost(one.Url))
         )
             is { } silent
             ? FindAddress(silent, [])

@@ -82,7 +82,7 @@ public sealed class CanaryVerdictTests
                     null,
                     CanaryStep.Put,
                     new(Start, TimeSpan.FromMilliseconds(18), write == '+' ? "" : "broken"),
-                    CanaryUpdates.IsLeaderless(ClusterAnalysis.FromSnapshot(before))
+                    ClusterAnalysis.FromSnapshot(before).IsLeaderless
                 )
         );
 }

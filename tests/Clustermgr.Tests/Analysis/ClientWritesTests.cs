@@ -303,7 +303,7 @@ public sealed class ClientWritesTests
         Assert.True(Lasts(hung.Says(0, Leader(1, 5, [1, 3]).WithSpace(Live), at: 6)));
 
         static bool? Lasts(ClusterSnapshot snapshot) =>
-            ClientWrites.FromMember(snapshot, snapshot.Members[1], snapshot.Members[0])!.IsLasting;
+            ClusterAnalysis.FromSnapshot(snapshot).WritesByMember[1]!.IsLasting;
     }
 
     private static StatReading Leading() => Leader(1, 5, [1, 2, 3]).WithSpace(Live);

@@ -101,6 +101,12 @@ internal static class Cluster
             },
         };
 
+    /// <summary>The analysis of the last snapshot, with the memory of those before it.</summary>
+    public static ClusterAnalysis Track(params IEnumerable<ClusterSnapshot> snapshots) =>
+        snapshots
+            .Skip(1)
+            .Aggregate(ClusterAnalysis.FromSnapshot(snapshots.First()), new ClusterTracker(ClusterMemory.None).Advance);
+
     /// <summary>Folds in the registered proxies.</summary>
     /// <param name="isLive">Whether clustermgr calls one live.</param>
     public static ClusterSnapshot WithProxies(
@@ -112,6 +118,17 @@ internal static class Cluster
         snapshot.Apply(
             ServiceRecord.Proxy,
             ServiceRecord.Create(ServiceRecord.Proxy, proxies, new([.. proxies.Where(isLive)]), at ?? Start)
+        );
+
+    public static ClusterSnapshot WithExpiredBlobnodes(this ClusterSnapshot snapshot, params string[] urls) =>
+        snapshot.Apply(
+            ServiceRecord.Blobnode,
+            ServiceRecord.Create(
+                ServiceRecord.Blobnode,
+                urls.Select(url => new ServiceInstance("BLOBNODE", url, "z0")),
+                new([]),
+                Start
+            )
         );
 
     /// <summary>Folds in two equal probes of each host, which decide.</summary>

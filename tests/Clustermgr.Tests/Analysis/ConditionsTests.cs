@@ -245,10 +245,10 @@ public sealed class ConditionsTests
     public void WhereClientsCannotReadALostQuorumDoesNotSayThatTheyCan()
     {
         ServiceInstance[] proxies = [new("PROXY", "http://10.3.0.1", "z0")];
-        var analysis = ClusterAnalysis.FromSnapshot(
-            Healthy()
-                .WithProxies(proxies, _ => true)
-                .WithProxies(proxies, _ => false)
+        var before = Healthy().WithProxies(proxies, _ => true).WithProxies(proxies, _ => false);
+        var analysis = Track(
+            before,
+            before
                 .Fails(1, Outcome.Refused, at: 40)
                 .Fails(2, Outcome.Refused, at: 40)
                 .Says(0, Leader(1, 5, [1, 2, 3]), at: 60)

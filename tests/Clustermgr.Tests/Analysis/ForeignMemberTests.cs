@@ -133,7 +133,7 @@ public sealed class ForeignMemberTests
             snapshot.Members[0].Detail,
             StringComparison.Ordinal
         );
-        Assert.Equal("y:9998", ClusterFacts.GetUnlistedLeader(ClusterAnalysis.FromSnapshot(snapshot)));
+        Assert.Equal("y:9998", ClusterAnalysis.FromSnapshot(snapshot).FindUnlistedLeader());
     }
 
     /// <summary>Otherwise its leader would be proposed as the missing one.</summary>
@@ -152,7 +152,7 @@ public sealed class ForeignMemberTests
             [Outcome.OtherCluster, Outcome.Ok, Outcome.Ok],
             snapshot.Members.Select(member => member.Outcome!.Value)
         );
-        Assert.Equal("y:9998", ClusterFacts.GetUnlistedLeader(ClusterAnalysis.FromSnapshot(snapshot)));
+        Assert.Equal("y:9998", ClusterAnalysis.FromSnapshot(snapshot).FindUnlistedLeader());
     }
 
     [Fact]

@@ -33,10 +33,10 @@ public sealed class HandicapTests
             NotAppliedSince = snapshot.Members[1].RequestedAt - (isOverdue ? limit : limit / 2),
         };
 
-        Assert.Equal(expected, Leadership.IsApplyStalled(member));
+        Assert.Equal(expected, Handicaps.IsApplyStalled(member));
         Assert.Equal(
             expected is null,
-            Leadership.IsAnyInTransition(
+            Handicaps.IsAnyInTransition(
                 ClusterAnalysis.FromSnapshot(snapshot with { Members = snapshot.Members.SetItem(1, member) })
             )
         );
@@ -50,7 +50,7 @@ public sealed class HandicapTests
         var leader = Leader(1, 5, [1, 2, 3]);
         var snapshot = Healthy().Says(0, leader with { Raft = leader.Raft with { Transferee = transferee } });
 
-        Assert.Equal(expected, Leadership.IsAnyInTransition(ClusterAnalysis.FromSnapshot(snapshot)));
+        Assert.Equal(expected, Handicaps.IsAnyInTransition(ClusterAnalysis.FromSnapshot(snapshot)));
     }
 
     /// <summary>The election may choose it.</summary>
@@ -104,5 +104,5 @@ public sealed class HandicapTests
     }
 
     private static string? Find(ClusterSnapshot snapshot, MemberRecord member) =>
-        Leadership.FindHandicap(snapshot, snapshot.Members[0], member);
+        Handicaps.FindHandicap(snapshot, snapshot.Members[0], member);
 }

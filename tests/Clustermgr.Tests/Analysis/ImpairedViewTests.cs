@@ -28,5 +28,5 @@ public sealed class ImpairedViewTests
     }
 
     private static bool IsImpaired(ClusterSnapshot snapshot) =>
-        Quorum.IsOnlyViewImpaired(ClusterAnalysis.FromSnapshot(snapshot));
+        QuorumRules.IsOnlyViewImpaired(ClusterAnalysis.FromSnapshot(snapshot));
 }

@@ -37,7 +37,7 @@ public sealed class LeadershipTests
         var analysis = ClusterAnalysis.FromSnapshot(dead);
         Assert.Null(analysis.Leader);
         Assert.Equal(1UL, analysis.NamedLeader);
-        Assert.False(ClusterFacts.Leader(analysis)!.Answers);
+        Assert.False(analysis.DescribeLeader()!.Answers);
     }
 
     [Fact]

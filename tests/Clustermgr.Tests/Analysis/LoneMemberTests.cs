@@ -19,7 +19,7 @@ public sealed class LoneMemberTests
         reading = reading with { Blobnodes = reading.Blobnodes! with { Writable = writable } };
         var first = Of(Rules with { Sidecar = true }, "a").Says(0, reading);
 
-        var analysis = new ConditionTracker().Advance(
+        var analysis = new ClusterTracker(ClusterMemory.None).Advance(
             ClusterAnalysis.FromSnapshot(first),
             first.Says(0, reading, seconds)
         );

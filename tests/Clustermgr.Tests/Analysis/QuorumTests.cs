@@ -196,9 +196,9 @@ public sealed class QuorumTests
     {
         var cut = Healthy().Says(2, Follower(3, 5, 0), at: 5);
         var elected = cut.Says(1, Leader(2, 6, [1, 2, 3]), at: 10);
-        Assert.Equal(0, ClusterAnalysis.FromSnapshot(elected).QuorumMargin);
-        Assert.Equal(0, ClusterAnalysis.FromSnapshot(elected.Says(1, Leader(2, 7, [1, 2, 3]), at: 15)).QuorumMargin);
-        Assert.Equal(1, ClusterAnalysis.FromSnapshot(elected.Says(2, Follower(3, 6, 2), at: 15)).QuorumMargin);
+        Assert.Equal(0, Track(cut, elected).QuorumMargin);
+        Assert.Equal(0, Track(cut, elected, elected.Says(1, Leader(2, 7, [1, 2, 3]), at: 15)).QuorumMargin);
+        Assert.Equal(1, Track(cut, elected, elected.Says(2, Follower(3, 6, 2), at: 15)).QuorumMargin);
     }
 
     [Fact]

@@ -10,8 +10,7 @@ public sealed class RecordedWritesTests
     [InlineData(
         "follower-cut-off-then-stopped",
         "0 intermittently: 28003 is partitioned from the other members",
-        "2 no: too few live hosts in z0, z1",
-        "6 no: recovering: clustermgr refreshes disk status within 5 minutes",
+        "2 no: recovering: clustermgr refreshes disk status within 5 minutes",
         "26 yes"
     )]
     [InlineData(
@@ -27,7 +26,7 @@ public sealed class RecordedWritesTests
     private static List<string> Replay(string recording)
     {
         var snapshot = Of("", "", "");
-        var verdicts = new List<string>();
+        var (verdicts, snapshots) = (new List<string>(), new List<ClusterSnapshot>());
         foreach (var moment in Read(recording).GroupBy(answer => answer.At))
         {
             foreach (var (at, member, body) in moment)
@@ -41,7 +40,8 @@ public sealed class RecordedWritesTests
                     ? snapshot.Fails(index, Outcome.Refused, at)
                     : snapshot.Says(index, StatParser.Parse(Encoding.UTF8.GetBytes(body), out _)!, at);
             }
-            var verdict = ClusterAnalysis.FromSnapshot(snapshot).Writes!.Describe();
+            snapshots.Add(snapshot);
+            var verdict = Track(snapshots).Writes!.Describe();
             if (verdicts.Count == 0 || verdicts[^1].Split(' ', 2)[1] != verdict)
             {
                 verdicts.Add($"{moment.Key:0} {verdict}");

@@ -32,40 +32,21 @@ public sealed class SilentHostsTests
         static (long?, long?) CountExpiredAndSilent(ClusterSnapshot snapshot)
         {
             var analysis = ClusterAnalysis.FromSnapshot(snapshot);
-            return (ClusterFacts.Disks(analysis, idc => idc.Expired), ClusterFacts.Disks(analysis, idc => idc.Silent));
+            return (DiskFacts.Sum(analysis, (_, idc) => idc.Expired), DiskFacts.Sum(analysis, analysis.CountSilent));
         }
     }
 
     [Fact]
     public void AUnitIsMissingOnceIfItsHostIsSilentAndItsDiskBroken()
     {
-        var page = new VolumeBatch(
-            [
-                new VolumeRow(1, 2, Missing: 0)
-                {
-                    Units = [new(1, Silent), new(2, Silent), new(3, "http://live:1"), new(4, "http://live:1")],
-                },
-            ],
-            1,
-            1
-        );
-
-        var broken = new DiskList(Start, [Disk(1, Silent), Disk(3, "http://live:1")], Truncated: false);
-        var snapshot = ClusterSnapshot.CreateInitial(
-            "prod",
-            [],
-            ImmutableDictionary<string, bool>.Empty,
-            new(false, 3, default, default, default),
-            Start
-        ) with
+        var volume = new VolumeRow(1, 2, Missing: 0)
         {
-            Hosts = new([new(ServiceRecord.Blobnode, Silent, "z0") { Liveness = Liveness.Down }], []),
-            Disks = DiskRecords.None.WithLists(DiskRecords.None.Lists.Add(DiskState.Broken, broken), Start, null),
+            Units = [new(1, Silent), new(2, Silent), new(3, "http://live:1"), new(4, "http://live:1")],
         };
+        var broken = new DiskList(Start, [Disk(1, Silent), Disk(3, "http://live:1")], Truncated: false);
+        var snapshot = Healthy().WithExpiredBlobnodes(Silent).Fold(DiskState.Broken, broken);
 
-        var counted = page.CountMissing(snapshot);
-
-        Assert.Equal(3, Assert.Single(counted.Volumes).Missing);
+        Assert.Equal(3, ClusterAnalysis.FromSnapshot(snapshot).Evaluate(volume).Missing);
     }
 
     private static HostChunks Listed() =>

@@ -29,7 +29,12 @@ public sealed class StorageConditionsTests
         var snapshot = Healthy().WithProxies(proxies, _ => true).WithProxies(proxies, proxy => proxy.Idc == "z1");
 
         var clients = new ClientAnswer(ClientCan.Sometimes, WriteObstacle.Proxies, [idc]);
-        var analysis = ClusterAnalysis.FromSnapshot(snapshot) with { Writes = clients, Reads = clients };
+        var analysis = new ClusterAnalysis
+        {
+            Snapshot = snapshot,
+            Writes = clients,
+            Reads = clients,
+        };
 
         Assert.Equal(title, analysis.Incidents[0].Title);
     }
@@ -44,8 +49,11 @@ public sealed class StorageConditionsTests
 
         var listed = asked.CarryOverTo(Of("a", "b", "c"))!;
 
-        Assert.Empty(ClusterFacts.GetIdcsWithoutProxy(listed));
-        Assert.Equal(["z0"], ClusterFacts.GetIdcsWithoutProxy(listed.WithProxies(proxies, _ => false)));
+        Assert.Empty(ClusterAnalysis.FromSnapshot(listed).FindIdcsWithoutProxy());
+        Assert.Equal(
+            ["z0"],
+            ClusterAnalysis.FromSnapshot(listed.WithProxies(proxies, _ => false)).FindIdcsWithoutProxy()
+        );
     }
 
     /// <summary>A follower that was fed by a snapshot reports no space at first: it may also have had none for
@@ -81,10 +89,12 @@ public sealed class StorageConditionsTests
         var snapshot = Healthy()
             .Says(1, well)
             .Says(1, well with { Blobnodes = well.Blobnodes! with { Writable = 0 } }, at: 5);
-        HostRecord down = new(ServiceRecord.Blobnode, "http://10.1.0.1:8889", "z0") { Liveness = Liveness.Down };
 
         Assert.Equal(ConditionState.No, GetState(snapshot, "clients_cannot_write"));
-        Assert.Equal(ConditionState.Yes, GetState(snapshot with { Hosts = new([down], []) }, "clients_cannot_write"));
+        Assert.Equal(
+            ConditionState.Yes,
+            GetState(snapshot.WithExpiredBlobnodes("http://10.1.0.1:8889"), "clients_cannot_write")
+        );
     }
 
     [Fact]
@@ -131,7 +141,7 @@ public sealed class StorageConditionsTests
                 .Says(0, Leader(1, 5, [1, 2, 3]).WithSpace(disks))
                 .Apply("disk_repair", new SwitchReading("false"), Start),
             "disk_broken: Broken disks: 1 blobnode disk in z0. disk_repair is disabled, so they are not repaired.",
-            "repair_off_with_broken_disks: Disks wait for repair: 1 broken in z0. 2 repairing in z0. disk_repair is disabled, "
+            "repair_off_with_broken_disks: Disks wait for repair: 1 broken in z0, 2 repairing in z0. disk_repair is disabled, "
                 + "so they are not repaired."
         );
     }
@@ -152,7 +162,7 @@ public sealed class StorageConditionsTests
     [Fact]
     public void WhileTheRiskIsUnknownAScanTellsWhatVolumesCanStillLose()
     {
-        const string WorstCase = "Units on unavailable disks count as lost; with local parity this is the worst case.";
+        const string WorstCase = "Units on unavailable disks count as lost.";
         var counts = new Dictionary<(int CodeMode, int Missing), long>
         {
             [(2, 0)] = 90,
@@ -165,7 +175,13 @@ public sealed class StorageConditionsTests
         AssertHolds(
             Healthy() with
             {
-                VolumeScan = new VolumeScan(Start, Start) { Counts = counts.ToImmutableSortedDictionary() },
+                VolumeScan = new VolumeScan(Start, Start)
+                {
+                    Counts = counts.ToImmutableDictionary(
+                        count => new VolumeRow(1, count.Key.Item1, count.Key.Item2).Damage,
+                        count => count.Value
+                    ),
+                },
             },
             "volume_at_risk: Volumes of EC6P6 may have lost data already. Volumes of EC6P6 have no parity left. "
                 + WorstCase,

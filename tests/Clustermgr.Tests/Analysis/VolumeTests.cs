@@ -46,7 +46,10 @@ public sealed class VolumeTests
     [Fact]
     public void WithoutAHostEachOfItsUnitsIsMissingButThoseThatAreAlready()
     {
-        var what = new RemovalImpact(["10.1.0.1:8889"], [], notNormal: [1], new HashSet<string>());
+        var snapshot = Cluster
+            .Healthy()
+            .Fold(DiskState.Broken, new DiskList(Cluster.Start, [Disk(1, "10.1.0.1", 0)], false));
+        var what = new RemovalImpact(ClusterAnalysis.FromSnapshot(snapshot), ["10.1.0.1:8889"], []);
         what.Add(
             Page(
                 // Two units on the host, one of them on a broken disk: that one is already missing.
@@ -58,14 +61,14 @@ public sealed class VolumeTests
         );
         Assert.Equal([new CodeModeImpact("EC3P3", 3, NothingLeft: 1, DataLost: 1, WritesStop: 1)], what.Modes);
         Assert.True(what.IsHarmful);
-        Assert.Equal([(3UL, 4), (4UL, 3)], what.Worst.Select(one => (one.Volume.Id, one.Missing)));
+        Assert.Equal([(3UL, 4), (4UL, 3)], what.Worst.Select(one => (one.Id, one.Damage.Missing)));
         Assert.Empty(what.Unmatched);
     }
 
     [Fact]
     public void WhatNoUnitLiesOnIsSaid()
     {
-        var what = new RemovalImpact(["10.9.9.9:1"], [7, 9], [], new HashSet<string>());
+        var what = new RemovalImpact(ClusterAnalysis.FromSnapshot(Cluster.Healthy()), ["10.9.9.9:1"], [7, 9]);
         what.Add(Page(Row(1, 11, 0, (9, "http://10.1.0.2:8889"))));
         Assert.Equal(["10.9.9.9:1", "disk 7"], what.Unmatched);
         Assert.False(what.IsHarmful);

@@ -1,5 +1,4 @@
 using System.Net.Security;
-using Clustermgr.Collection;
 using Clustermgr.Configuration;
 
 namespace Clustermgr.Tests.Collection;

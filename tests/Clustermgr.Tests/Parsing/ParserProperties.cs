@@ -3,7 +3,7 @@ using Clustermgr.Formatting;
 using FsCheck;
 using FsCheck.Fluent;
 using FsConfig = FsCheck.Config;
-using Outcome = Clustermgr.Analysis.Outcome;
+using Outcome = Clustermgr.Client.Outcome;
 
 namespace Clustermgr.Tests.Parsing;
 

@@ -1,6 +1,7 @@
 using Clustermgr.Analysis;
 using Clustermgr.Client;
 using Clustermgr.Collection;
+using Clustermgr.Sources;
 using Clustermgr.Timing;
 using ClustermgrExporter.Polling;
 using ClustermgrExporter.Polling.History;
@@ -45,7 +46,7 @@ internal static class PolledCluster
             new ChangeLog(log, $"cluster-{number}", clock)
         );
         PollAsync(
-                new ClusterCollector([.. clients], new ClusterState(start, clock, state.Publish), clock),
+                new ClusterCollector([.. clients], new ClusterState(state.Analysis, clock, state.Publish), clock),
                 members.Count
             )
             .GetAwaiter()

@@ -1,5 +1,6 @@
 using BenchmarkDotNet.Attributes;
 using Clustermgr.Analysis;
+using Clustermgr.Client;
 
 namespace ClustermgrExporter.Benchmarks.Micro;
 

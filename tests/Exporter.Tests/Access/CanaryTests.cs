@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Clustermgr.Collection;
 using Clustermgr.Timing;
 using ClustermgrExporter.Access;
 using ClustermgrSimulator.Access;
@@ -31,7 +30,7 @@ public sealed class CanaryTests : IDisposable
             settings,
             steady.Now
         );
-        _state = new(start with { Canaries = [new(Access.Name)] }, steady);
+        _state = new(ClusterAnalysis.FromSnapshot(start with { Canaries = [new(Access.Name)] }), steady);
         _canary = CreateCanary(4096);
     }
 

@@ -64,7 +64,11 @@ public sealed class GuardTests
     public void ATransferToAPeerOfUnknownLagSaysThatItIsUnknown()
     {
         var analysis = ClusterDiagram.Cluster("1L 2 3");
-        analysis = analysis with { Peers = [.. analysis.Peers.Select(peer => peer with { LagEntries = null })] };
+        analysis = new()
+        {
+            Snapshot = analysis.Snapshot,
+            Peers = [.. analysis.Peers.Select(peer => peer with { LagEntries = null })],
+        };
         Assert.Contains(
             "the leader does not say how far node 2 (2:9998) lags behind: until it has caught up the leader takes no "
                 + "writes",

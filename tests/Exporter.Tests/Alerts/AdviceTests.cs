@@ -31,7 +31,10 @@ public sealed class AdviceTests
     {
         var analysis = Play("6:00", $"0:10 fault {member} stuck");
 
-        Assert.Equal($"No client can write: 10.0.0.{member}:9998 is slow", Assert.Single(analysis.Incidents).Title);
+        Assert.Equal(
+            $"No client can write: 10.0.0.{member}:9998 is not responding, but still votes",
+            Assert.Single(analysis.Incidents).Title
+        );
         Assert.Equal(
             [$"StopMember 10.0.0.{member}:9998", $"StartMember 10.0.0.{member}:9998"],
             GetSteps(analysis, "member_slow")

@@ -79,7 +79,7 @@ public sealed class OneOffCheckTests
         _asked.Clock.Advance(TimeSpan.FromMinutes(10));
         Assert.Contains(
             "they were last read <time",
-            $"{TaskTables.Services(exporter.Analysis!.Snapshot)}",
+            $"{TaskTables.Services(exporter.Analysis!)}",
             StringComparison.Ordinal
         );
         exporter.Stop();

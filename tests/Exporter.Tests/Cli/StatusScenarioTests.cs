@@ -1,6 +1,7 @@
 using System.Net.Sockets;
 using ClustermgrExporter.Alerting.PromQl;
 using ClustermgrExporter.Terminal;
+using ClustermgrExporter.Tests.Admin;
 using ClustermgrExporter.Tests.Exposition;
 using ClustermgrExporter.Web.Api;
 using SimulatedDiskStatus = ClustermgrSimulator.Storage.SimulatedDiskStatus;
@@ -213,7 +214,7 @@ public sealed class StatusScenarioTests
         cluster.Kill(3);
         var report = Judge(asked, cluster) with
         {
-            Impact = new([], [], [], ImmutableHashSet<string>.Empty),
+            Impact = new(ClusterDiagram.Cluster("1L"), [], []),
             Alerts = Alert("DiskBroken", "prod-z0", "warning"),
         };
 
@@ -356,7 +357,7 @@ public sealed class StatusScenarioTests
             new ExitRule(Severity.Ticket).GetCode(
                 Judge(asked, cluster) with
                 {
-                    Impact = new([], [], [], ImmutableHashSet<string>.Empty),
+                    Impact = new(ClusterDiagram.Cluster("1L"), [], []),
                 }
             );
     }

@@ -260,10 +260,7 @@ public sealed class StatusTextTests
             {
                 var report = Judge(one.Cluster).Single();
                 var snapshot = report.Analysis.Snapshot with { Cluster = one.Name };
-                return report with
-                {
-                    Page = report.Page with { Analysis = report.Analysis with { Snapshot = snapshot } },
-                };
+                return report with { Page = report.Page with { Analysis = ClusterAnalysis.FromSnapshot(snapshot) } };
             }),
         ];
 

@@ -37,10 +37,7 @@ public sealed class ClusterPageTests
     {
         var full = Samples.Full();
         // A real analysis never has null services: they stand for any bug in one writer.
-        var broken = full with
-        {
-            Snapshot = full.Snapshot with { Services = null! },
-        };
+        var broken = Samples.Full(snapshot => snapshot with { Services = null! });
         var told = new List<string>();
         var page = new ClusterPage(broken, (family, fault) => told.Add($"{family}: {fault.GetType().Name}"));
 

@@ -7,10 +7,7 @@ public sealed class MetricsBodyTests
     {
         var full = Samples.Full();
         var clusters = new[] { "b", "a", "c" }.Select(name =>
-            full with
-            {
-                Snapshot = full.Snapshot with { Cluster = name },
-            }
+            Samples.Full(snapshot => snapshot with { Cluster = name })
         );
 
         foreach (var format in Enum.GetValues<MetricsFormat>())

@@ -80,13 +80,14 @@ public sealed class IncidentRecorderTests : IDisposable
     public void TimeBetweenTwoPollsThatAreFarApartIsUnknown(int jump, string bar)
     {
         var recorder = new IncidentRecorder("prod", _ => { });
-        var healthy = ClusterDiagram.Cluster("1L 2 3") with { Writes = new(ClientCan.Yes, null, []) };
+        var healthy = ClusterDiagram.Cluster("1L 2 3");
 
         foreach (var second in Enumerable.Range(0, 168).Select(poll => (poll * 5) + (poll >= 115 ? jump : 0)))
         {
             recorder.Observe(
-                healthy with
+                new()
                 {
+                    Writes = new(ClientCan.Yes, null, []),
                     Snapshot = healthy.Snapshot with { At = DateTimeOffset.UnixEpoch.AddSeconds(second) },
                 }
             );

@@ -113,7 +113,7 @@ public sealed class ClusterVerdictTests
         [
             unread with
             {
-                Analysis = unread.Analysis with { Reads = new(ClientCan.No, WriteObstacle.Proxies, []) },
+                Analysis = new() { Snapshot = unread.Snapshot, Reads = new(ClientCan.No, WriteObstacle.Proxies, []) },
             },
             // It may be hurt.
             blind,
@@ -125,7 +125,11 @@ public sealed class ClusterVerdictTests
             // An election hurts nobody, and ends by itself.
             leaderless with
             {
-                Analysis = leaderless.Analysis with { Writes = new(ClientCan.Yes, WriteObstacle.NoQuorum, []) },
+                Analysis = new()
+                {
+                    Snapshot = leaderless.Snapshot,
+                    Writes = new(ClientCan.Yes, WriteObstacle.NoQuorum, []),
+                },
             },
             Judged(Ticket, Ticket),
             Judged(Ticket),

@@ -179,7 +179,7 @@ public sealed class DiskPollingTests
         using var cluster = new SimulatedCluster(new SimulatorOptions { Fill = 0 }, _clock);
         var analysis = Polled(cluster, 10).Analysis;
         var writable = analysis.Leader!.Reading!.Blobnodes!.Writable!.Value;
-        Assert.InRange((double)writable / ClusterFacts.GetCapacity(analysis)!.Value, 0.96, 1);
+        Assert.InRange((double)writable / DiskFacts.GetCapacity(analysis)!.Value, 0.96, 1);
     }
 
     private PollingFixture Polled(

@@ -1,5 +1,3 @@
-using Clustermgr.Collection;
-
 namespace ClustermgrExporter.Tests.Polling;
 
 public sealed class PollingTests

@@ -14,7 +14,7 @@ public sealed class TimeLeftTests
     [Fact]
     public void ItIsThatOfTheLastHoursRate()
     {
-        var raw = Space.Writable!.Value / 10 * Space.Total!.Value / ClusterFacts.GetCapacity(Cluster)!.Value;
+        var raw = Space.Writable!.Value / 10 * Space.Total!.Value / DiskFacts.GetCapacity(Cluster)!.Value;
 
         Assert.InRange(
             KeyFigures.GetTimeLeft(Cluster, [Before(TimeSpan.FromHours(1), raw)])!.Value.TotalHours,

@@ -28,12 +28,27 @@ public sealed record Subject(
 
 /// <summary>Something that can be wrong with a cluster. The alert of the same name says how long it must last, and its
 /// severity.</summary>
-/// <param name="Text">What is wrong, in sentences without a number that changes at each poll; "" unless it
-/// holds.</param>
-public sealed record Condition(ConditionKind Kind, Subject Subject, ConditionState State, string Text = "")
+public sealed record Condition(ConditionKind Kind, Subject Subject, ConditionState State)
 {
+    /// <summary>What is wrong, the most important sentence first; empty unless the condition holds. These become label
+    /// values, so they have no number that changes at each poll.</summary>
+    public ImmutableArray<Message> Sentences { get; init; } = [];
+
+    public string Text => string.Join(' ', Sentences);
+
     public bool Holds => State == ConditionState.Yes;
 
     /// <summary>Whether both are the same kind of condition about the same subject.</summary>
     public bool IsSameAs(Condition other) => Kind == other.Kind && Subject == other.Subject;
+}
+
+/// <summary>A condition that held in an earlier round of polls.</summary>
+/// <param name="Began">Since when the condition has held without a break.</param>
+/// <param name="At">When the condition was last known to hold.</param>
+public sealed record PastCondition(Condition Condition, DateTimeOffset Began, DateTimeOffset At);
+
+internal static class Verdicts
+{
+    /// <summary>True if something was found. Otherwise false if all was seen, and null if not.</summary>
+    public static bool? Of(bool isFound, bool isKnown) => isFound || isKnown ? isFound : null;
 }

@@ -166,26 +166,31 @@ public sealed class ConditionKind
     /// <returns>Null for a name that is not in the catalog, such as that of a site's own alert.</returns>
     public static ConditionKind? Find(string name) => ByName.GetValueOrDefault(name);
 
-    internal Condition Yes(string text = "") => new(this, Subject.Cluster, ConditionState.Yes, text);
+    internal Condition Yes(params IEnumerable<string> sentences) =>
+        new(this, Subject.Cluster, ConditionState.Yes) { Sentences = [.. sentences.Select(Message.Verbatim)] };
 
     /// <param name="holds">Null if this exporter cannot tell.</param>
-    internal Condition Decide(bool? holds, Func<string> text) =>
+    internal Condition Decide(bool? holds, Func<IEnumerable<string>>? describe = null) =>
         holds switch
         {
-            true => Yes(text()),
+            true => Yes(describe?.Invoke() ?? []),
             false => No,
             null => Unknown,
         };
 
-    /// <summary>One condition for each finding; without any, one about the cluster says so.</summary>
+    /// <summary>Returns one condition for each finding; without any, a single condition about the cluster.</summary>
     /// <param name="isKnown">False if there may be more findings.</param>
     internal IEnumerable<Condition> DecideEach(bool isKnown, IEnumerable<Finding> findings) =>
         findings
-            .Select(one => new Condition(this, one.Subject, ConditionState.Yes, one.Text))
+            .Select(finding => Yes(finding.Sentences) with { Subject = finding.Subject })
             .DefaultIfEmpty(isKnown ? No : Unknown);
 
     public override string ToString() => Name;
 }
 
 /// <summary>A subject for which a condition holds.</summary>
-internal sealed record Finding(Subject Subject, string Text);
+internal sealed record Finding(Subject Subject, params IEnumerable<string> Sentences)
+{
+    /// <summary>How many hosts, disks or volumes a text names.</summary>
+    public const int MaxNames = 5;
+}

@@ -3,25 +3,18 @@ namespace Clustermgr.Analysis.Conditions;
 /// <summary>What follows from the <see cref="Liveness"/> of blobnodes, proxies and schedulers.</summary>
 internal static class HostConditions
 {
-    public static IEnumerable<Condition> Find(ClusterAnalysis analysis)
-    {
-        var snapshot = analysis.Snapshot;
-        return
+    public static IEnumerable<Condition> Find(HostAnalysis analysis) =>
         [
-            .. FindProxiesDown(snapshot),
-            .. FindServicesOffline(snapshot),
-            .. FindBlobnodesDown(snapshot),
-            .. FindSlow(snapshot),
+            .. FindProxiesDown(analysis),
+            .. FindServicesOffline(analysis),
+            .. FindBlobnodesDown(analysis),
+            .. FindSlow(analysis),
             FindBlocked(analysis),
         ];
-    }
 
-    /// <summary>"a is down. b hangs."</summary>
-    public static string Describe(IEnumerable<HostRecord> hosts) =>
-        string.Join(
-            ' ',
-            hosts.Take(ConditionText.MaxNames).Select(host => $"{host.Url} {DescribeState(host.Liveness)}.")
-        );
+    /// <summary>A sentence for each of the first hosts.</summary>
+    public static IEnumerable<string> Describe(IEnumerable<HostState> hosts) =>
+        hosts.Take(Finding.MaxNames).Select(host => $"{host.Url} {DescribeState(host.Liveness)}.");
 
     private static string DescribeState(Liveness liveness) =>
         liveness switch
@@ -35,72 +28,75 @@ internal static class HostConditions
             _ => "has an expired heartbeat (unverified)",
         };
 
-    private static IEnumerable<Condition> FindProxiesDown(ClusterSnapshot snapshot)
+    private static IEnumerable<Condition> FindProxiesDown(HostAnalysis analysis)
     {
-        var proxies = snapshot.Hosts.Proxies;
         // If no member answers, the exporter's own network may be down.
+        if (analysis.Snapshot.IsBlind)
+        {
+            return [ConditionKind.ProxiesDown.Unknown];
+        }
+
+        var proxies = analysis.Hosts.Get(ServiceRecord.Proxy);
         return ConditionKind.ProxiesDown.DecideEach(
-            isKnown: !snapshot.IsBlind
-                && !(proxies.IsEmpty && snapshot.Services.Services.IsEmpty)
-                && !ClusterFacts.GetIdcsWithoutProxy(snapshot, orUnknown: true).Any(),
-            (snapshot.IsBlind ? [] : ClusterFacts.GetIdcsWithoutProxy(snapshot)).Select(idc => new Finding(
+            isKnown: (proxies.Any() || !analysis.Snapshot.Services.Services.IsEmpty)
+                && !analysis.FindIdcsWithoutProxy(orUnknown: true).Any(),
+            from idc in analysis.FindIdcsWithoutProxy()
+            select new Finding(
                 new(Idc: idc),
-                $"All proxies in {idc} are offline: clients there can neither write nor read. "
-                    + Describe(proxies.Where(proxy => proxy.Idc == idc))
-            ))
+                [
+                    $"All proxies in {idc} are offline: clients there can neither write nor read.",
+                    .. Describe(proxies.Where(proxy => proxy.Idc == idc)),
+                ]
+            )
         );
     }
 
-    private static IEnumerable<Condition> FindServicesOffline(ClusterSnapshot snapshot) =>
+    private static IEnumerable<Condition> FindServicesOffline(HostAnalysis analysis) =>
         ConditionKind.ServiceOffline.DecideEach(
-            isKnown: !snapshot.Services.Services.IsEmpty
-                && snapshot.Hosts.Get(Liveness.Unknown).All(host => host.IsBlobnode),
-            snapshot
-                .Hosts.Unhealthy.Where(host => !host.IsBlobnode && host.Liveness.IsOut)
-                .GroupBy(host => new Subject(Idc: host.Idc, Task: host.Service))
-                .Select(hosts => new Finding(hosts.Key, Describe(hosts)))
+            isKnown: !analysis.Snapshot.Services.Services.IsEmpty
+                && analysis.Hosts.Get(Liveness.Unknown).All(host => host.IsBlobnode),
+            ByServiceAndIdc(analysis.Hosts.Unhealthy.Where(host => !host.IsBlobnode && host.Liveness.IsOut))
         );
 
-    /// <summary>One for each host, so that a silence can match it. A dead IDC pages instead.</summary>
-    private static IEnumerable<Condition> FindBlobnodesDown(ClusterSnapshot snapshot)
+    /// <summary>One condition for each host, so that a silence can match it. A dead IDC pages instead.</summary>
+    private static IEnumerable<Condition> FindBlobnodesDown(HostAnalysis analysis)
     {
-        var hosts = snapshot.Hosts.GetOut(ServiceRecord.Blobnode).ToList();
-        var dead = hosts.Count == 0 ? [] : HostCauses.GetDeadIdcs(snapshot);
+        var dead = analysis.FindDeadIdcs();
         return ConditionKind.BlobnodeDown.DecideEach(
-            isKnown: !snapshot.Services.Services.IsEmpty && !snapshot.Hosts.IsAnyUnknown(ServiceRecord.Blobnode),
-            hosts
-                .Where(host => !dead.Contains(host.Idc))
-                .Select(host => new Finding(new(Host: host.Url, Idc: host.Idc), Describe([host])))
+            isKnown: !analysis.Snapshot.Services.Services.IsEmpty
+                && !analysis.Hosts.IsAnyUnknown(ServiceRecord.Blobnode),
+            from host in analysis.Hosts.GetOut(ServiceRecord.Blobnode)
+            where !dead.Contains(host.Idc)
+            select new Finding(new(Host: host.Url, Idc: host.Idc), Describe([host]))
         );
     }
 
-    private static IEnumerable<Condition> FindSlow(ClusterSnapshot snapshot) =>
+    private static IEnumerable<Condition> FindSlow(HostAnalysis analysis) =>
         ConditionKind.SlowProcess.DecideEach(
             isKnown: true,
-            snapshot
-                .Hosts.Get(Liveness.Slow)
-                .GroupBy(host => new Subject(Idc: host.Idc, Task: host.Service))
-                .Select(hosts => new Finding(hosts.Key, Describe(hosts)))
-                .Concat(
-                    snapshot
-                        .Members.Where(member => member.IsSlow)
-                        .Select(member => new Finding(
-                            new(Member: member.Name),
-                            $"{member.Name} {DescribeState(Liveness.Slow)}."
-                        ))
-                )
+            [
+                .. ByServiceAndIdc(analysis.Hosts.Get(Liveness.Slow)),
+                .. from member in analysis.Members
+                where member.IsSlow
+                select new Finding(new(Member: member.Name), $"{member.Name} {DescribeState(Liveness.Slow)}."),
+            ]
         );
 
     /// <summary>A firewall may keep only this exporter out, so it counts only if clients fail or are slow.</summary>
-    private static Condition FindBlocked(ClusterAnalysis analysis)
+    private static Condition FindBlocked(HostAnalysis analysis)
     {
-        var blocked = analysis.Snapshot.Hosts.Get(Liveness.NotAccepting);
+        var blocked = analysis.Hosts.Get(Liveness.NotAccepting);
         return ConditionKind.ConnectionsBlocked.Decide(
             blocked.Any()
                 && analysis.Snapshot.CanaryTries.Any(tries =>
                     tries.Put.IsFailing is true || tries.Get.IsFailing is true || tries.Put.Latency.IsSlow
                 ),
-            () => $"Clients fail or are slow. {Describe(blocked)}"
+            () => ["Clients fail or are slow.", .. Describe(blocked)]
         );
     }
+
+    private static IEnumerable<Finding> ByServiceAndIdc(IEnumerable<HostState> hosts) =>
+        hosts
+            .GroupBy(host => new Subject(Idc: host.Idc, Task: host.Service))
+            .Select(group => new Finding(group.Key, Describe(group)));
 }

@@ -9,40 +9,37 @@ internal static class TaskConditions
     /// <summary>Without these, nobody notices for long that something is missing.</summary>
     private static readonly ImmutableArray<string> Silent = ["volume_inspect", "blob_delete", "shard_repair"];
 
-    public static IEnumerable<Condition> Find(ClusterAnalysis analysis)
+    public static IEnumerable<Condition> Find(DiskAnalysis analysis)
     {
         var snapshot = analysis.Snapshot;
         return
         [
-            FindSchedulerDown(snapshot),
+            FindSchedulerDown(analysis),
             ConditionKind.SchedulerAuthRefused.Decide(
                 snapshot.Scheduler.Outcome == Outcome.Auth,
                 () =>
-                    "The schedulers answer 403: the exporter lacks their secret. It cannot tell whether their "
-                    + "tasks work."
+                    [
+                        "The schedulers answer 403: the exporter lacks their secret.",
+                        "It cannot tell whether their tasks work.",
+                    ]
             ),
             FindStalled(analysis, ConditionKind.RepairStalled, TaskReading.DiskRepair),
             FindStalled(analysis, ConditionKind.DropStalled, TaskReading.DiskDrop),
             .. FindSwitches(
                 snapshot,
                 ConditionKind.RepairOffWithBrokenDisks,
-                (entry, state) => state is not SwitchState.Enabled && GetUnrepaired(snapshot, entry.Key).Any(),
+                (entry, state) => state is not SwitchState.Enabled && GetUnrepaired(analysis, entry.Key).Any(),
                 (entry, state) =>
-                    "Disks wait for repair: "
-                    + string.Concat(GetUnrepaired(snapshot, entry.Key).Select(disks => $"{disks}. "))
-                    + $"{entry.Key} is {state}, so they are not repaired."
+                    [
+                        $"Disks wait for repair: {string.Join(", ", GetUnrepaired(analysis, entry.Key))}.",
+                        $"{entry.Key} is {state}, so they are not repaired.",
+                    ]
             ),
             .. FindSwitches(
                 snapshot,
                 ConditionKind.TaskSwitchIneffective,
                 (entry, state) => state == SwitchState.Ineffective || IsUnreadByScheduler(snapshot, entry, state),
-                (entry, state) =>
-                    entry.Key == TaskSwitches.Misspelled
-                        ? $"{entry.Key} is set and nothing reads it: volume_inspect is meant."
-                    : state == "enabled"
-                        ? $"The switch of {entry.Key} is on, and the scheduler says that the task is off: it has not "
-                            + "read the switch."
-                    : $"The value of {entry.Key} is stored, but only the exact value true enables it: the task is off."
+                (entry, state) => [DescribeIneffective(entry.Key, state)]
             ),
             .. FindSwitches(
                 snapshot,
@@ -52,7 +49,7 @@ internal static class TaskConditions
                     && state is SwitchState.Enabled or SwitchState.Disabled or SwitchState.Unset
                     && isOn != (state == SwitchState.Enabled),
                 (entry, state) =>
-                    $"{entry.Key} should be {(entry.Expected is true ? "enabled" : "disabled")} and is {state}."
+                    [$"{entry.Key} should be {(entry.Expected is true ? "enabled" : "disabled")} and is {state}."]
             ),
             .. FindSwitches(
                 snapshot,
@@ -62,42 +59,56 @@ internal static class TaskConditions
                     && entry.Expected is null
                     && state is SwitchState.Disabled or SwitchState.Unset,
                 (entry, state) =>
-                    $"{entry.Key} is {state}. If it stays off, "
-                    + entry.Key switch
-                    {
-                        "blob_delete" => "space is not freed",
-                        "shard_repair" => "missing shards stay missing",
-                        _ => "damaged data is not found",
-                    }
-                    + ". If it should be off, set it to disabled under tasks in the exporter's configuration."
+                    [
+                        $"{entry.Key} is {state}.",
+                        entry.Key switch
+                        {
+                            "blob_delete" => "If it stays off, space is not freed.",
+                            "shard_repair" => "If it stays off, missing shards stay missing.",
+                            _ => "If it stays off, damaged data is not found.",
+                        },
+                        "If it should be off, set it to disabled under tasks in the exporter's configuration.",
+                    ]
             ),
         ];
     }
 
+    private static string DescribeIneffective(string key, string state) =>
+        (key, state) switch
+        {
+            (TaskSwitches.Misspelled, _) => $"{key} is set and nothing reads it: volume_inspect is meant.",
+            (_, "enabled") =>
+                $"The switch of {key} is on, and the scheduler says that the task is off: it has not read the switch.",
+            _ => $"The value of {key} is stored, but only the exact value true enables it: the task is off.",
+        };
+
     /// <summary>When the others die too, none says that the leader is gone, and clustermgr may take minutes to call
     /// them offline: the last answer counts so long.</summary>
-    private static Condition FindSchedulerDown(ClusterSnapshot snapshot)
+    private static Condition FindSchedulerDown(HostAnalysis analysis)
     {
-        var (all, failed) = (
-            snapshot.Hosts.All.Where(host => host.Service == ServiceRecord.Scheduler),
-            snapshot.Hosts.GetOut(ServiceRecord.Scheduler).ToList()
-        );
+        var (snapshot, failed) = (analysis.Snapshot, analysis.Hosts.GetOut(ServiceRecord.Scheduler).ToList());
+        bool? isDown = snapshot.Scheduler switch
+        {
+            { LeaderAnswers: { } answers } => !answers,
+            _ when analysis.Hosts.IsAnyUnknown(ServiceRecord.Scheduler) => null,
+            { IsLeaderSilent: true } when failed.Count > 0 => true,
+            _ when failed.Count > 0 && failed.Count == analysis.Hosts.Get(ServiceRecord.Scheduler).Count() => true,
+            { SilentSince: var since } when failed.Count > 0 && snapshot.At - since < ListedAsLiveFor => null,
+            _ => snapshot.Services.Services.IsEmpty ? null : false,
+        };
         return ConditionKind.SchedulerLeaderDown.Decide(
-            snapshot.Scheduler.LeaderAnswers is { } answers ? !answers
-                : snapshot.Hosts.IsAnyUnknown(ServiceRecord.Scheduler) ? null
-                : failed.Count > 0 && (snapshot.Scheduler.IsLeaderSilent || failed.Count == all.Count()) ? true
-                : snapshot.Services.Services.IsEmpty
-                || (failed.Count > 0 && snapshot.At - snapshot.Scheduler.SilentSince < ListedAsLiveFor)
-                    ? null
-                : false,
+            isDown,
             () =>
-                "The leading scheduler does not answer, and no other takes over: repair, drop, balance and inspection "
-                + $"stop until it runs again. {HostConditions.Describe(failed)}".TrimEnd()
+                [
+                    "The leading scheduler does not answer, and no other takes over: repair, drop, balance and "
+                        + "inspection stop until it runs again.",
+                    .. HostConditions.Describe(failed),
+                ]
         );
     }
 
     /// <summary>The rule asks how long it has lasted; this says which disks and jobs it is about.</summary>
-    private static Condition FindStalled(ClusterAnalysis analysis, ConditionKind kind, string task)
+    private static Condition FindStalled(DiskAnalysis analysis, ConditionKind kind, string task)
     {
         var progress = analysis.Snapshot.Disks.Progress;
         var stalled = analysis
@@ -112,30 +123,18 @@ internal static class TaskConditions
         var isKnown =
             analysis.Snapshot.Disks.ReadAt is not null
             && (ProgressFacts.GetJobs(analysis, task) is not { Total: > 0, Done: 0 });
-        return kind.Decide(
-            stalled.Count > 0 ? true
-                : isKnown ? false
-                : null,
-            () =>
-                string.Concat(
-                        stalled.Select(disk =>
-                            $"Disk {disk.Disk.Id} ({disk.Disk.Path} on {disk.Disk.Host}) is {disk.State.Name} and has "
-                            + $"{progress[disk.Disk.Id].Left} units left. "
-                            + string.Concat(
-                                progress[disk.Disk.Id]
-                                    .Jobs.Select(job =>
-                                        $"The job of volume {job.Volume} is {job.Stage}"
-                                        + (
-                                            job.TargetDisk == 0
-                                                ? ". "
-                                                : $", to disk {job.TargetDisk} of {job.TargetHost}. "
-                                        )
-                                    )
-                            )
-                        )
-                    )
-                    .TrimEnd()
-        );
+        return kind.Decide(Verdicts.Of(stalled.Count > 0, isKnown), () => stalled.SelectMany(Describe));
+
+        IEnumerable<string> Describe(DiskRecord record) =>
+            [
+                $"Disk {record.Disk.Id} ({record.Disk.Path} on {record.Disk.Host}) is {record.State.Name} and has "
+                    + $"{progress[record.Disk.Id].Left} units left.",
+                .. progress[record.Disk.Id]
+                    .Jobs.Select(job =>
+                        $"The job of volume {job.Volume} is {job.Stage}"
+                        + (job.TargetDisk == 0 ? "." : $", to disk {job.TargetDisk} of {job.TargetHost}.")
+                    ),
+            ];
     }
 
     /// <param name="text">With the state in words.</param>
@@ -143,7 +142,7 @@ internal static class TaskConditions
         ClusterSnapshot snapshot,
         ConditionKind kind,
         Func<SwitchRecord, SwitchState, bool> holds,
-        Func<SwitchRecord, string, string> text
+        Func<SwitchRecord, string, string[]> text
     )
     {
         var read = TaskSwitches.GetPresent(snapshot).Where(entry => entry.Reading is not null).ToList();
@@ -159,7 +158,7 @@ internal static class TaskConditions
         state == SwitchState.Enabled && snapshot.Scheduler.Reading?.Task(entry.Key) is { Enabled: false };
 
     /// <summary>Disks that the task repairs: "1 broken in z0".</summary>
-    private static IEnumerable<string> GetUnrepaired(ClusterSnapshot snapshot, string task)
+    private static IEnumerable<string> GetUnrepaired(DiskAnalysis analysis, string task)
     {
         var type = task switch
         {
@@ -167,9 +166,9 @@ internal static class TaskConditions
             TaskReading.ShardDiskRepair => "shardnode",
             _ => null,
         };
-        var broken = ClusterFacts.GetBroken(snapshot).Select(row => (row.Type, row.Idc, State: "broken", row.Disks));
-        var repairing = ClusterFacts
-            .Idcs(snapshot.GetLeaderFigures())
+        var broken = DiskFacts.GetBroken(analysis).Select(row => (row.Type, row.Idc, State: "broken", row.Disks));
+        var repairing = DiskFacts
+            .Idcs(analysis.Figures)
             .Select(row => (row.Type, row.Idc.Idc, State: "repairing", Disks: row.Idc.Repairing ?? 0));
         return broken
             .Concat(repairing)

@@ -6,7 +6,7 @@ namespace Clustermgr.Analysis.Incidents;
 /// <param name="Explains">The conditions that can follow from it.</param>
 internal sealed record Cause(
     string Name,
-    Func<ClusterAnalysis, IEnumerable<Fault>> Find,
+    Func<ConditionAnalysis, IEnumerable<Fault>> Find,
     ImmutableArray<ConditionKind> Explains
 )
 {

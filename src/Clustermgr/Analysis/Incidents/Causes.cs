@@ -86,7 +86,7 @@ internal static class Causes
             Impact = Impact.LessRedundancy,
             FixedWhen = Messages.FixedFast,
         },
-        new("member_slow", MemberCauses.FindLate, [NoLeader, MemberDown, .. OfClients, .. OfFigures])
+        new("member_slow", MemberCauses.FindStuck, [NoLeader, MemberDown, .. OfClients, .. OfFigures])
         {
             Impact = Impact.ClientsSoon,
             Obstacles = [WriteObstacle.Hangs, WriteObstacle.Canary],
@@ -121,11 +121,7 @@ internal static class Causes
             Never = ServicesStay,
             FixedWhen = Messages.FixedQuorum,
         },
-        new(
-            "member_hangs",
-            MemberCauses.FindHanging,
-            [MemberHangs, HeartbeatsWait, .. OfClients, .. OfRaft, .. OfFigures]
-        )
+        new("member_hangs", MemberCauses.FindHung, [MemberHangs, HeartbeatsWait, .. OfClients, .. OfRaft, .. OfFigures])
         {
             Impact = Impact.ClientsSoon,
             Obstacles = [WriteObstacle.Hangs, WriteObstacle.Canary],

@@ -4,14 +4,13 @@ namespace Clustermgr.Analysis.Incidents;
 internal static class HostCauses
 {
     /// <summary>Where one of several blobnodes works, or there is one alone, it is hosts that are down.</summary>
-    public static IEnumerable<Fault> FindDeadIdcs(ClusterAnalysis analysis)
+    public static IEnumerable<Fault> FindDeadIdcs(ConditionAnalysis analysis)
     {
-        var snapshot = analysis.Snapshot;
-        if (GetDeadIdcs(snapshot) is not { IsEmpty: false } dead)
+        if (analysis.FindDeadIdcs() is not { IsEmpty: false } dead)
         {
             return [];
         }
-        var hosts = snapshot.Hosts.Unhealthy.Where(host => dead.Contains(host.Idc) && host.Liveness.IsOut).ToList();
+        var hosts = analysis.Hosts.Unhealthy.Where(host => dead.Contains(host.Idc) && host.Liveness.IsOut).ToList();
         // Hosts that refuse connections have power and network.
         var isDark = hosts.Exists(host =>
             host is { IsBlobnode: true, Liveness: Liveness.HostDown or Liveness.Unverified }
@@ -32,17 +31,20 @@ internal static class HostCauses
                 Idcs = dead,
                 CanCause = condition =>
                     condition.Kind != ConditionKind.SchedulerLeaderDown
-                    || GetLeadingSchedulers(snapshot).All(one => dead.Contains(one.Idc)),
+                    || analysis.FindLeadingSchedulers().All(one => dead.Contains(one.Idc)),
             },
         ];
     }
 
-    public static IEnumerable<Fault> FindIdcsWithoutProxy(ClusterAnalysis analysis) =>
+    public static IEnumerable<Fault> FindIdcsWithoutProxy(ConditionAnalysis analysis) =>
         analysis
             .FindHolding(ConditionKind.ProxiesDown)
             .Select(found =>
             {
-                var proxies = analysis.Snapshot.Hosts.Proxies.Where(proxy => proxy.Idc == found.Subject.Idc).ToList();
+                var proxies = analysis
+                    .Hosts.Get(ServiceRecord.Proxy)
+                    .Where(proxy => proxy.Idc == found.Subject.Idc)
+                    .ToList();
                 return new Fault(
                     proxies is [{ Liveness: Liveness.Hung or Liveness.NotAccepting }]
                         ? Describe(proxies)
@@ -55,24 +57,21 @@ internal static class HostCauses
                         condition.Subject.Task is "" or ServiceRecord.Proxy
                         && (
                             condition.Kind != ConditionKind.ConnectionsBlocked
-                            || !analysis.Snapshot.Hosts.Get(Liveness.NotAccepting).Except(proxies).Any()
+                            || !analysis.Hosts.Get(Liveness.NotAccepting).Except(proxies).Any()
                         ),
                 };
             });
 
-    public static IEnumerable<Fault> FindOfflineServices(ClusterAnalysis analysis) =>
+    public static IEnumerable<Fault> FindOfflineServices(ConditionAnalysis analysis) =>
         analysis
-            .Snapshot.Hosts.Unhealthy.Where(host => !host.IsBlobnode && host.Liveness.IsOut)
+            .Hosts.Unhealthy.Where(host => !host.IsBlobnode && host.Liveness.IsOut)
             .GroupBy(host => host.Idc, StringComparer.Ordinal)
             .SelectMany(idc => Of(analysis, [.. idc]));
 
-    public static IEnumerable<Fault> FindFailedBlobnodes(ClusterAnalysis analysis)
+    public static IEnumerable<Fault> FindFailedBlobnodes(ConditionAnalysis analysis)
     {
-        var dead = GetDeadIdcs(analysis.Snapshot);
-        var hosts = analysis
-            .Snapshot.Hosts.GetOut(ServiceRecord.Blobnode)
-            .Where(host => !dead.Contains(host.Idc))
-            .ToList();
+        var dead = analysis.FindDeadIdcs();
+        var hosts = analysis.Hosts.GetOut(ServiceRecord.Blobnode).Where(host => !dead.Contains(host.Idc)).ToList();
         var gone = hosts.FindAll(host => host.Liveness is not (Liveness.Hung or Liveness.Disconnected));
         return Of(analysis, hosts)
             .Select(fault =>
@@ -84,19 +83,18 @@ internal static class HostCauses
             );
     }
 
-    public static IEnumerable<Fault> FindBlockedHosts(ClusterAnalysis analysis) =>
+    public static IEnumerable<Fault> FindBlockedHosts(ConditionAnalysis analysis) =>
         analysis.Holds(ConditionKind.ConnectionsBlocked)
-            ? Of(analysis, [.. analysis.Snapshot.Hosts.Get(Liveness.NotAccepting)])
+            ? Of(analysis, [.. analysis.Hosts.Get(Liveness.NotAccepting)])
             : [];
 
-    public static IEnumerable<Fault> FindSlowHosts(ClusterAnalysis analysis) =>
-        Of(analysis, [.. analysis.Snapshot.Hosts.Get(Liveness.Slow)])
+    public static IEnumerable<Fault> FindSlowHosts(ConditionAnalysis analysis) =>
+        Of(analysis, [.. analysis.Hosts.Get(Liveness.Slow)])
             .Select(fault => fault with { CanCause = condition => condition.Subject.Member.Length == 0 });
 
-    public static IEnumerable<Fault> FindLostDisks(ClusterAnalysis analysis) =>
+    public static IEnumerable<Fault> FindLostDisks(ConditionAnalysis analysis) =>
         analysis
-            .Snapshot.GetLostDisks()
-            .GroupBy(lost => lost.Host.Idc, StringComparer.Ordinal)
+            .Hosts.LostDisks.GroupBy(lost => lost.Host.Idc, StringComparer.Ordinal)
             .Select(idc =>
             {
                 var (host, disk) = idc.First();
@@ -115,19 +113,13 @@ internal static class HostCauses
             });
 
     /// <summary>Members compute their space every five minutes. Until then they turn clients away.</summary>
-    public static IEnumerable<Fault> FindReturningHosts(ClusterAnalysis analysis) =>
+    public static IEnumerable<Fault> FindReturningHosts(ConditionAnalysis analysis) =>
         analysis.Writes?.Obstacle == WriteObstacle.Returning
             ? [new(Messages.HostsRecovering, RemediationStep.Wait(Messages.WaitForRefresh))]
             : [];
 
-    /// <summary>The one that leads is known once it has answered; until then, those that have failed.</summary>
-    public static IEnumerable<HostRecord> GetLeadingSchedulers(ClusterSnapshot snapshot) =>
-        snapshot.Scheduler is { Host: not "", IsForwarded: false } known
-            ? snapshot.Hosts.All.Where(host => host.Url == known.Host)
-            : snapshot.Hosts.GetOut(ServiceRecord.Scheduler);
-
     /// <summary>What brings each of them back, by its state.</summary>
-    public static ImmutableArray<RemediationStep> Revive(ClusterAnalysis analysis, IEnumerable<HostRecord> hosts)
+    public static ImmutableArray<RemediationStep> Revive(ConditionAnalysis analysis, IEnumerable<HostState> hosts)
     {
         var all = hosts.ToList();
         var steps = GetSteps(all).ToList();
@@ -144,19 +136,22 @@ internal static class HostCauses
                     or RemediationAction.RestartProxy
                     or RemediationAction.RestartScheduler
         );
-        return !needsKafka ? [.. steps, .. restarts]
-            : analysis.Snapshot.IsKafkaAway is true ? [new(RemediationAction.StartKafka), .. steps, .. restarts]
+        return (needsKafka, analysis.Snapshot.IsKafkaAway) switch
+        {
+            (false, _) => [.. steps, .. restarts],
+            (true, true) => [new(RemediationAction.StartKafka), .. steps, .. restarts],
             // Without a proxy, nothing shows whether Kafka runs.
-            : [.. steps, new(RemediationAction.StartKafka) { IsFallback = true }, .. restarts];
+            _ => [.. steps, new(RemediationAction.StartKafka) { IsFallback = true }, .. restarts],
+        };
     }
 
-    private static IEnumerable<RemediationStep> GetSteps(IEnumerable<HostRecord> hosts) =>
+    private static IEnumerable<RemediationStep> GetSteps(IEnumerable<HostState> hosts) =>
         hosts
             .GroupBy(GetAction)
             .Where(same => same.Key is not null)
             .SelectMany(same => Step(same.Key!.Value, [.. same]));
 
-    private static RemediationAction? GetAction(HostRecord host) =>
+    private static RemediationAction? GetAction(HostState host) =>
         (host.Liveness, host.Service) switch
         {
             (Liveness.Down or Liveness.Unverified, ServiceRecord.Blobnode) => RemediationAction.StartBlobnodes,
@@ -172,19 +167,7 @@ internal static class HostCauses
             _ => null,
         };
 
-    public static ImmutableArray<string> GetDeadIdcs(ClusterSnapshot snapshot)
-    {
-        var idcs = snapshot
-            .Hosts.All.Where(host => host.IsBlobnode && host.Liveness != Liveness.Retired)
-            .GroupBy(host => host.Idc, StringComparer.Ordinal)
-            .ToList();
-        var dead = idcs.FindAll(idc => idc.All(host => host.Liveness.IsOut));
-        return dead.Count == idcs.Count
-            ? []
-            : [.. dead.Where(idc => idc.Count() > 1).Select(idc => idc.Key).Order(StringComparer.Ordinal)];
-    }
-
-    private static IEnumerable<Fault> Of(ClusterAnalysis analysis, List<HostRecord> hosts) =>
+    private static IEnumerable<Fault> Of(ConditionAnalysis analysis, List<HostState> hosts) =>
         hosts.Count == 0
             ? []
             :
@@ -195,10 +178,10 @@ internal static class HostCauses
                 },
             ];
 
-    private static IEnumerable<RemediationStep> Step(RemediationAction action, List<HostRecord> hosts) =>
+    private static IEnumerable<RemediationStep> Step(RemediationAction action, List<HostState> hosts) =>
         hosts.Count == 0 ? [] : [new(action, [.. hosts.Select(host => host.Name)])];
 
-    private static Message Describe(List<HostRecord> hosts)
+    private static Message Describe(List<HostState> hosts)
     {
         var name = $"{hosts[0].Service} {hosts[0].Name}";
         var first = hosts[0].Liveness switch

@@ -94,36 +94,48 @@ public sealed record Incident(
 
     /// <summary>The description of an alert about it: title, risk, what to do and what not, then the details that fit
     /// and are new.</summary>
-    public string Describe(string details)
+    public string Describe(IEnumerable<Message> details)
     {
-        var never = Never is null ? "" : $" Do not {Never}.";
-        var lead = new object?[] { $"{Title}.", Risk }
-            .OfType<object>()
-            .Concat(Instructions.Where(step => !step.CanWait));
-        var news = details
-            .Split(". ", StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
-            .Select(sentence => sentence.TrimEnd('.'))
-            .Where(sentence =>
-                !sentence.Contains(What, StringComparison.Ordinal)
-                && !What.Contains(sentence.Replace("http://", "", StringComparison.Ordinal), StringComparison.Ordinal)
-            );
+        Message[] never = Never is null ? [] : [Message.Verbatim($"Do not {Never}.")];
+        Message?[] lead =
+        [
+            Message.Verbatim($"{Title}."),
+            Risk,
+            .. Instructions.Where(step => !step.CanWait).Select(step => step.Sentence),
+        ];
+        var head = Join(lead.OfType<Message>(), MaxDescription - never.Sum(sentence => $" {sentence}".Length));
+        return Join([Message.Verbatim(head), .. never, .. details.Where(IsNew)]);
+
+        bool IsNew(Message detail) =>
+            $"{detail}".TrimEnd('.') is var text
+            && !text.Contains(What, StringComparison.Ordinal)
+            && !What.Contains(text.Replace("http://", "", StringComparison.Ordinal), StringComparison.Ordinal);
+    }
+
+    /// <summary>Joins as many of the first sentences as fit.</summary>
+    public static string Join(IEnumerable<Message> sentences, int maxBytes = MaxDescription)
+    {
+        var texts = sentences.Select(sentence => $"{sentence}").ToList();
+        var bytes = -1;
         return Shorten(
-            Shorten(string.Join(' ', lead), MaxDescription - never.Length)
-                + never
-                + string.Concat(news.Select(sentence => $" {sentence}."))
+            string.Join(
+                ' ',
+                texts.TakeWhile(
+                    (next, index) => (bytes += 1 + Encoding.UTF8.GetByteCount(next)) <= maxBytes || index == 0
+                )
+            ),
+            maxBytes
         );
     }
 
-    /// <summary>Drops the last sentences; of a single one, the last words.</summary>
+    /// <summary>Drops the last words of a text that is too long.</summary>
     public static string Shorten(string text, int maxBytes = MaxDescription)
     {
         while (Encoding.UTF8.GetByteCount(text) > maxBytes)
         {
-            text =
-                text.LastIndexOf(". ", StringComparison.Ordinal) is > 0 and var sentence ? text[..(sentence + 1)]
-                : text.LastIndexOf(' ') is > 0 and var word ? $"{text[..word]}…"
-                : $"{text[..(maxBytes / 4)]}…";
+            text = $"{text[..(text.LastIndexOf(' ') is > 0 and var word ? word : maxBytes / 4)]}…";
         }
+
         return text;
     }
 }

@@ -14,7 +14,7 @@ internal static partial class IncidentFinder
     ];
 
     /// <summary>Worst first. A condition that no cause explains is an incident of its own, if it hurts.</summary>
-    public static ImmutableArray<Incident> Find(ClusterAnalysis analysis)
+    public static ImmutableArray<Incident> Find(ConditionAnalysis analysis)
     {
         var left = analysis.Holding.ToList();
         if (left.Count == 0 && analysis.Writes?.Obstacle is null && analysis.Reads?.Obstacle is null)
@@ -43,7 +43,7 @@ internal static partial class IncidentFinder
         }
         found.AddRange(
             left.Where(one =>
-                    one.Text.Length > 0
+                    !one.Sentences.IsEmpty
                     && one.Kind.Role == ConditionRole.Symptom
                     && analysis.Snapshot.At - analysis.GetBegin(one) >= PassesWithin
                 )
@@ -61,7 +61,7 @@ internal static partial class IncidentFinder
         answer?.Obstacle is { } obstacle && cause.Obstacles.Contains(obstacle);
 
     private static Incident Create(
-        ClusterAnalysis analysis,
+        ConditionAnalysis analysis,
         Cause cause,
         Fault fault,
         List<Condition> explained,
@@ -99,7 +99,7 @@ internal static partial class IncidentFinder
     }
 
     /// <summary>Its title is the first sentence.</summary>
-    private static Incident CreateOwn(ClusterAnalysis analysis, List<Condition> same)
+    private static Incident CreateOwn(ConditionAnalysis analysis, List<Condition> same)
     {
         var kind = same[0].Kind;
         var others = same.Count == 1 ? "" : $", and {same.Count - 1} more";
@@ -111,7 +111,11 @@ internal static partial class IncidentFinder
             kind.Name,
             subjects,
             kind == ConditionKind.VolumeAtRisk ? Impact.DataAtRisk : Impact.LessRedundancy,
-            Message.ForAlert(kind.Name, Cut(GetFirst(same[0].Text), end: others), string.Join(", ", subjects)),
+            Message.ForAlert(
+                kind.Name,
+                Cut($"{same[0].Sentences[0]}".TrimEnd('.'), end: others),
+                string.Join(", ", subjects)
+            ),
             [],
             null,
             null,
@@ -124,7 +128,7 @@ internal static partial class IncidentFinder
     }
 
     /// <summary>Clients are hurt, and no cause is found.</summary>
-    private static Incident CreateOfClients(ClusterAnalysis analysis, ClientAnswer? writes, ClientAnswer? reads)
+    private static Incident CreateOfClients(ConditionAnalysis analysis, ClientAnswer? writes, ClientAnswer? reads)
     {
         var (impact, impactText) = DescribeImpact(writes, reads);
         var why = (writes?.Obstacle is null ? reads : writes)!.Reason;
@@ -136,15 +140,13 @@ internal static partial class IncidentFinder
             [],
             null,
             Messages.FixedWritesAndReads,
-            analysis.GetBegin(ConditionKind.ClientsCannotWrite)
+            analysis.GetBegin(ConditionKind.ClientsCannotWrite.No)
         )
         {
             Fault = why,
             Explains = one => one.Kind.Role == ConditionRole.ClientImpact,
         };
     }
-
-    private static string GetFirst(string text) => text.Split(". ")[0].TrimEnd('.');
 
     private static (Impact Impact, Message ImpactText) DescribeImpact(ClientAnswer? writes, ClientAnswer? reads) =>
         (writes?.Answer, reads?.Answer) switch
@@ -165,7 +167,7 @@ internal static partial class IncidentFinder
         };
 
     /// <summary>When clients first felt it, or else when the first of it was seen.</summary>
-    private static DateTimeOffset GetBegin(ClusterAnalysis analysis, List<Condition> explained)
+    private static DateTimeOffset GetBegin(ConditionAnalysis analysis, List<Condition> explained)
     {
         var felt = explained.FindAll(one => one.Kind.Role == ConditionRole.ClientImpact);
         return (felt.Count > 0 ? felt : explained).Select(analysis.GetBegin).DefaultIfEmpty(analysis.Snapshot.At).Min();

@@ -1,66 +1,58 @@
 namespace Clustermgr.Analysis.Incidents;
 
-/// <summary>What is broken about members, and about the exporter's view of them.</summary>
+/// <summary>Faults of members, by their <see cref="MemberHealth"/>, and of the exporter's view of them.</summary>
 internal static class MemberCauses
 {
-    /// <summary>A normal election, with the time that its leader needs to answer.</summary>
+    /// <summary>A normal election, with the time that its leader needs to respond.</summary>
     private static readonly TimeSpan ElectionLasts = TimeSpan.FromSeconds(40);
 
-    public static IEnumerable<Fault> FindPartitionedExporter(ClusterAnalysis analysis) =>
-        analysis.IsExporterPartitioned && analysis.Snapshot.IsBlind
+    public static IEnumerable<Fault> FindPartitionedExporter(ConditionAnalysis analysis) =>
+        analysis is { IsExporterPartitioned: true, Snapshot.IsBlind: true }
             ? [new(Messages.MostClustersUnreachable, new RemediationStep(RemediationAction.ConnectExporter))]
             : [];
 
     /// <summary>Members that answer 403 are running.</summary>
-    public static IEnumerable<Fault> FindRejectedSecret(ClusterAnalysis analysis) =>
-        Names(analysis, member => member.Outcome == Outcome.Auth) is var rejecting
-        && analysis.Holds(ConditionKind.ClusterBlind)
-        && rejecting.Length * 2 > analysis.Snapshot.Members.Length
-            ? [new(Messages.SecretRejected, new RemediationStep(RemediationAction.GiveSecret, rejecting))]
-            : [];
-
-    public static IEnumerable<Fault> FindUnresponsiveCluster(ClusterAnalysis analysis) =>
-        analysis.Holds(ConditionKind.ClusterBlind) && !FindRejectedSecret(analysis).Any()
-            ? [new(Messages.NoMemberAnswers, Revive(analysis, _ => true))]
-            : [];
-
-    public static IEnumerable<Fault> FindLostQuorum(ClusterAnalysis analysis)
+    public static IEnumerable<Fault> FindRejectedSecret(ConditionAnalysis analysis)
     {
-        var snapshot = analysis.Snapshot;
-        var up = snapshot.Members.Count(member => member.Up);
-        var missing = Revive(analysis, member => !member.Up);
-        if (snapshot.Members.Any(member => IsLate(analysis, member)))
-        {
-            return [];
-        }
-        if (IsAlone(analysis) && !IsElecting(analysis))
-        {
-            return [new(Messages.FindsNoMajority(snapshot.Members[0].Name), Rejoin(analysis))];
-        }
-        if (analysis.Holds(ConditionKind.QuorumLost) || (analysis.Holds(ConditionKind.NoLeader) && !CanElect(analysis)))
-        {
-            return
-            [
-                missing.IsEmpty
-                    ? new(
-                        Messages.ReadsReachNoQuorum,
-                        new RemediationStep(RemediationAction.ConnectMember, Names(analysis))
-                    )
-                    : new(DescribeAnswering(up, snapshot.Members.Length), missing),
-            ];
-        }
-        return analysis.Holds(ConditionKind.NoLeader) && !IsElecting(analysis)
-            ?
-            [
-                new(
-                    Messages.NoMemberLeads,
-                    [new(RemediationAction.ConnectMember, Names(analysis, member => member.Up)), .. missing]
-                ),
-            ]
+        var rejecting = Names(analysis.Members.Where(member => member.Record.Outcome == Outcome.Auth));
+        return analysis.Holds(ConditionKind.ClusterBlind) && rejecting.Length * 2 > analysis.Members.Length
+            ? [new(Messages.SecretRejected, new RemediationStep(RemediationAction.GiveSecret, rejecting))]
             : [];
     }
 
-    public static IEnumerable<Fault> FindElection(ClusterAnalysis analysis) =>
+    public static IEnumerable<Fault> FindUnresponsiveCluster(ConditionAnalysis analysis) =>
+        analysis.Holds(ConditionKind.ClusterBlind) && !FindRejectedSecret(analysis).Any()
+            ? [new(Messages.NoMemberAnswers, Revive(analysis.Members))]
+            : [];
+
+    public static IEnumerable<Fault> FindLostQuorum(ConditionAnalysis analysis)
+    {
+        if (analysis.Members.Any(member => IsStuck(analysis, member)))
+        {
+            return [];
+        }
+
+        if (IsAlone(analysis) && !IsElecting(analysis))
+        {
+            return [new(Messages.FindsNoMajority(analysis.Members[0].Name), Rejoin(analysis))];
+        }
+
+        var missing = Revive(GetDown(analysis));
+        var connect = new RemediationStep(
+            RemediationAction.ConnectMember,
+            Names(analysis.Members.Where(member => member.Record.Up))
+        );
+        if (analysis.Holds(ConditionKind.QuorumLost) || (analysis.Holds(ConditionKind.NoLeader) && !CanElect(analysis)))
+        {
+            return [missing.IsEmpty ? new(Messages.ReadsReachNoQuorum, connect) : new(DescribeLoss(analysis), missing)];
+        }
+
+        return analysis.Holds(ConditionKind.NoLeader) && !IsElecting(analysis)
+            ? [new(Messages.NoMemberLeads, [connect, .. missing])]
+            : [];
+    }
+
+    public static IEnumerable<Fault> FindElection(ConditionAnalysis analysis) =>
         analysis.Holds(ConditionKind.NoLeader) && IsElecting(analysis)
             ?
             [
@@ -71,220 +63,185 @@ internal static class MemberCauses
             ]
             : [];
 
-    /// <summary>Whether the only member that is known here has no leader: the others may be down, or cut off.</summary>
-    private static bool IsAlone(ClusterAnalysis analysis) =>
-        analysis.Snapshot.Settings.Sidecar && analysis.Holds(ConditionKind.NoLeader);
-
-    private static ImmutableArray<RemediationStep> Rejoin(ClusterAnalysis analysis) =>
-        [new(RemediationAction.StartMember), new(RemediationAction.ConnectMember, Names(analysis))];
-
-    private static bool CanElect(ClusterAnalysis analysis) =>
-        analysis.Snapshot.Members.Count(member => member.Up) * 2 > analysis.Snapshot.Members.Length;
-
-    private static bool IsElecting(ClusterAnalysis analysis) =>
-        CanElect(analysis)
-        && analysis.Snapshot.At - analysis.GetBegin(ConditionKind.NoLeader) < ElectionLasts
-        // A member that takes all disks for silent has been without a leader for minutes.
-        && !(IsAlone(analysis) && analysis.WritesByMember[0]?.Obstacle == WriteObstacle.CutOff);
-
-    private static Message DescribeAnswering(int up, int all) =>
-        up == 0 ? Messages.NoMemberAnswers
-        : all - up == 1 ? Messages.QuorumLostOne(all)
-        : Messages.QuorumLost(all - up, all);
-
     /// <summary>While one of its polls times out, a slow member looks down, and a slow leader looks lost.</summary>
-    public static IEnumerable<Fault> FindSlow(ClusterAnalysis analysis) =>
-        analysis
-            .Snapshot.Members.Where(member => member.IsSlow)
-            .Select(member => new Fault(
-                Messages.IsSlow(member.Name),
-                new RemediationStep(RemediationAction.CheckLoad, member.Name)
-            )
-            {
-                Members = [member.Name],
-                CanCause = condition =>
-                    condition.Subject.Member.Length > 0
-                    || (condition.Kind == ConditionKind.NoLeader && member.NodeId == analysis.NamedLeader),
-            });
-
-    /// <summary>The remediation restarts such a member only if the others are a majority.</summary>
-    public static IEnumerable<Fault> FindLate(ClusterAnalysis analysis) =>
-        analysis
-            .Snapshot.Members.Where(member => IsLate(analysis, member))
-            .Select(member => new Fault(
-                Messages.IsSlow(member.Name),
-                CanElect(analysis)
-                    ? Revive(analysis, other => other == member)
-                    :
-                    [
-                        .. Revive(analysis, other => !other.Up && !IsLate(analysis, other)),
-                        new(RemediationAction.CheckLoad, member.Name),
-                    ]
-            )
-            {
-                Members = [member.Name],
-                CanCause = condition =>
-                    condition.Kind == ConditionKind.NoLeader
-                        ? member.NodeId == analysis.NamedLeader
-                        : condition.Kind == ConditionKind.MemberDown
-                            || analysis.Writes?.Obstacle is WriteObstacle.Hangs or WriteObstacle.Canary,
-            });
-
-    /// <summary>Whether all polls of a member time out although it takes part in raft, and it matters: it leads,
-    /// completes the quorum, or blocks heartbeats.</summary>
-    private static bool IsLate(ClusterAnalysis analysis, MemberRecord member) =>
-        analysis.Snapshot is { LinearizableReadUp: true, IsBlind: false }
-        && member.Unresponsiveness == Unresponsiveness.Hangs
-        && !FindUnresponsive(analysis, Unresponsiveness.Hangs).Contains(member)
-        && (
-            member.NodeId == analysis.NamedLeader
-            || !CanElect(analysis)
-            || (
-                analysis.Writes?.Obstacle == WriteObstacle.Hangs
-                && !FindUnresponsive(analysis, Unresponsiveness.Hangs).Any()
-            )
-        );
-
-    public static IEnumerable<Fault> FindHanging(ClusterAnalysis analysis) =>
-        FindUnresponsive(analysis, Unresponsiveness.Hangs)
-            .Select(member =>
-                Of(analysis, member, Messages.Hangs(member.Name), Revive(analysis, other => other == member))
-            );
-
-    public static IEnumerable<Fault> FindUnreachable(ClusterAnalysis analysis, bool blocksHeartbeats) =>
-        FindUnresponsive(analysis, Unresponsiveness.Unreachable)
-            .Where(member =>
-                UnresponsiveMembers.BlocksHeartbeats(analysis.Snapshot, member, Unresponsiveness.Unreachable)
-                == blocksHeartbeats
-            )
-            .Where(member => blocksHeartbeats || !ClusterFacts.IsRetired(analysis.Snapshot, member))
-            .Select(member =>
-                Of(
-                    analysis,
-                    member,
-                    Messages.MemberHostUnreachable(member.Name),
-                    Revive(analysis, other => other == member)
-                )
-            );
-
-    public static IEnumerable<Fault> FindPartitioned(ClusterAnalysis analysis) =>
-        analysis
-            .Snapshot.Members.Zip(analysis.WritesByMember)
-            .Where(member =>
-                member.Second?.Obstacle == WriteObstacle.CutOff || analysis.Partitioned.Contains(member.First.Name)
-            )
-            .Select(member => (member.First, member.First.Name))
-            .Select(member =>
-                Of(
-                    analysis,
-                    member.First,
-                    Messages.Partitioned(member.Name),
-                    // Without the others, stopping it would cost the quorum.
-                    analysis is { Leader.Up: true, QuorumMargin: >= 0 }
-                        ?
-                        [
-                            new(RemediationAction.StopMember, member.Name),
-                            new(RemediationAction.ConnectMember, member.Name),
-                            new(RemediationAction.StartMember, member.Name),
-                        ]
-                        : [new(RemediationAction.ConnectMember, member.Name)]
-                )
-            );
-
-    public static IEnumerable<Fault> FindRemoved(ClusterAnalysis analysis) =>
-        analysis
-            .Snapshot.Members.Where(member => ClusterFacts.IsRemoved(analysis.Leader, member))
-            .Select(member =>
-                Of(
-                    analysis,
-                    member,
-                    Messages.RemovedAndRuns(member.Name),
-                    new RemediationStep(RemediationAction.StopMember, member.Name)
-                )
-            );
-
-    public static IEnumerable<Fault> FindReadOnly(ClusterAnalysis analysis) =>
-        Names(analysis, member => member is { Up: true, Reading.ReadOnly: true }) is { IsEmpty: false } members
-            ?
-            [
-                new(
-                    members.Length == 1
-                        ? Messages.IsReadOnly(members[0])
-                        : Messages.AreReadOnly(string.Join(", ", members)),
-                    analysis
-                        .Snapshot.Members.Zip(analysis.SafeToRestart)
-                        .All(one => one.Second is true || !members.Contains(one.First.Name))
-                        ? [new(RemediationAction.OpenMember, members)]
-                        : [.. Revive(analysis, member => !member.Up), RemediationStep.Wait(Messages.WaitForSafeRestart)]
-                )
-                {
-                    Members = members,
-                },
-            ]
-            : [];
-
-    public static IEnumerable<Fault> FindDown(ClusterAnalysis analysis) =>
-        analysis
-            .Snapshot.Members.Where(member => analysis.Holds(ConditionKind.MemberDown, new(Member: member.Name)))
-            .Where(member => !IsLate(analysis, member))
-            .Select(member =>
-                Of(analysis, member, Messages.IsDown(member.Name), Revive(analysis, other => other == member))
-            );
-
-    private static Fault Of(
-        ClusterAnalysis analysis,
-        MemberRecord member,
-        Message what,
-        params ImmutableArray<RemediationStep> remedy
-    ) =>
-        new(what, remedy)
+    public static IEnumerable<Fault> FindSlow(ConditionAnalysis analysis) =>
+        from member in analysis.Members
+        where member.IsSlow
+        select new Fault(Messages.IsSlow(member.Name), new RemediationStep(RemediationAction.CheckLoad, member.Name))
         {
             Members = [member.Name],
             CanCause = condition =>
+                condition.Subject.Member.Length > 0
+                || (condition.Kind == ConditionKind.NoLeader && Leads(analysis, member)),
+        };
+
+    /// <summary>The remediation restarts a stuck member only if the others are a majority.</summary>
+    public static IEnumerable<Fault> FindStuck(ConditionAnalysis analysis) =>
+        from member in analysis.Members
+        where IsStuck(analysis, member)
+        select new Fault(
+            Messages.IsStuck(member.Name),
+            CanElect(analysis)
+                ? Revive([member])
+                :
+                [
+                    .. Revive(GetDown(analysis).Where(other => !IsStuck(analysis, other))),
+                    new(RemediationAction.CheckLoad, member.Name),
+                ]
+        )
+        {
+            Members = [member.Name],
+            CanCause = condition =>
+                condition.Kind == ConditionKind.NoLeader
+                    ? Leads(analysis, member)
+                    : condition.Kind == ConditionKind.MemberDown
+                        || analysis.Writes?.Obstacle is WriteObstacle.Hangs or WriteObstacle.Canary,
+        };
+
+    public static IEnumerable<Fault> FindHung(ConditionAnalysis analysis) =>
+        from member in analysis.Members
+        where member.IsHung
+        select Of(analysis, member, Messages.Hangs(member.Name), Revive([member]));
+
+    public static IEnumerable<Fault> FindUnreachable(ConditionAnalysis analysis, bool blocksHeartbeats) =>
+        from member in analysis.Members
+        where
+            member.IsHostDown && member.BlocksHeartbeats == blocksHeartbeats && (blocksHeartbeats || !member.IsRetired)
+        select Of(analysis, member, Messages.MemberHostUnreachable(member.Name), Revive([member]));
+
+    /// <summary>The member is stopped only if the others keep the quorum without it.</summary>
+    public static IEnumerable<Fault> FindPartitioned(ConditionAnalysis analysis) =>
+        from pair in analysis.Members.Zip(analysis.WritesByMember)
+        where pair.First.Raft == RaftStanding.Partitioned || pair.Second?.Obstacle == WriteObstacle.CutOff
+        let name = pair.First.Name
+        select Of(
+            analysis,
+            pair.First,
+            Messages.Partitioned(name),
+            analysis is { Leader.Up: true, QuorumMargin: >= 0 }
+                ?
+                [
+                    new(RemediationAction.StopMember, name),
+                    new(RemediationAction.ConnectMember, name),
+                    new(RemediationAction.StartMember, name),
+                ]
+                : [new(RemediationAction.ConnectMember, name)]
+        );
+
+    public static IEnumerable<Fault> FindRemoved(ConditionAnalysis analysis) =>
+        from member in analysis.Members
+        where member.Raft == RaftStanding.Removed
+        select Of(
+            analysis,
+            member,
+            Messages.RemovedAndRuns(member.Name),
+            [new(RemediationAction.StopMember, member.Name)]
+        );
+
+    public static IEnumerable<Fault> FindReadOnly(ConditionAnalysis analysis)
+    {
+        var names = Names(analysis.Members.Where(member => member.Record is { Up: true, Reading.ReadOnly: true }));
+        if (names.IsEmpty)
+        {
+            return [];
+        }
+
+        var isSafe = analysis
+            .Members.Zip(analysis.SafeToRestart)
+            .All(pair => pair.Second is true || !names.Contains(pair.First.Name));
+        return
+        [
+            new(
+                names is [var only] ? Messages.IsReadOnly(only) : Messages.AreReadOnly(string.Join(", ", names)),
+                isSafe
+                    ? [new(RemediationAction.OpenMember, names)]
+                    : [.. Revive(GetDown(analysis)), RemediationStep.Wait(Messages.WaitForSafeRestart)]
+            )
+            {
+                Members = names,
+            },
+        ];
+    }
+
+    public static IEnumerable<Fault> FindDown(ConditionAnalysis analysis) =>
+        from member in analysis.Members
+        where analysis.Holds(ConditionKind.MemberDown, new(Member: member.Name)) && !IsStuck(analysis, member)
+        select Of(analysis, member, Messages.IsDown(member.Name), Revive([member]));
+
+    /// <summary>Whether a sidecar's only known member has no leader: the others may be down, or partitioned.</summary>
+    private static bool IsAlone(ConditionAnalysis analysis) =>
+        analysis.Snapshot.Settings.Sidecar && analysis.Holds(ConditionKind.NoLeader);
+
+    private static bool CanElect(MemberAnalysis analysis) => analysis.MembersUp * 2 > analysis.Members.Length;
+
+    private static bool Leads(MemberAnalysis analysis, MemberHealth member) =>
+        member.Record.NodeId == analysis.NamedLeader;
+
+    private static bool IsElecting(ConditionAnalysis analysis) =>
+        CanElect(analysis)
+        && analysis.Snapshot.At - analysis.GetBegin(ConditionKind.NoLeader.No) < ElectionLasts
+        // A member that takes all disks for expired has been without a leader for minutes.
+        && !(IsAlone(analysis) && analysis.WritesByMember[0]?.Obstacle == WriteObstacle.CutOff);
+
+    /// <summary>A stuck member matters if it leads, completes the quorum, or blocks heartbeats. Otherwise it counts as
+    /// down.</summary>
+    private static bool IsStuck(ConditionAnalysis analysis, MemberHealth member) =>
+        member.Raft == RaftStanding.Stuck
+        && (
+            Leads(analysis, member)
+            || !CanElect(analysis)
+            || (analysis.Writes?.Obstacle == WriteObstacle.Hangs && !analysis.Members.Any(other => other.IsHung))
+        );
+
+    private static Message DescribeLoss(MemberAnalysis analysis) =>
+        (analysis.Members.Length - analysis.MembersUp) switch
+        {
+            _ when analysis.MembersUp == 0 => Messages.NoMemberAnswers,
+            1 => Messages.QuorumLostOne(analysis.Members.Length),
+            var down => Messages.QuorumLost(down, analysis.Members.Length),
+        };
+
+    private static Fault Of(
+        MemberAnalysis analysis,
+        MemberHealth member,
+        Message what,
+        ImmutableArray<RemediationStep> remediation
+    ) =>
+        new(what, remediation)
+        {
+            Members = [member.Name],
+            // A member that never answered may be any peer that no other member is.
+            CanCause = condition =>
                 condition.Subject.Peer.Length == 0
-                // One that never answered may be any peer that no other member is.
                 || (
-                    member.NodeId is { } id
+                    member.Record.NodeId is { } id
                         ? condition.Subject.Peer == $"{id}"
                         : !analysis.Snapshot.Members.Any(other => condition.Subject.Peer == $"{other.NodeId}")
                 ),
         };
 
-    private static IEnumerable<MemberRecord> FindUnresponsive(ClusterAnalysis analysis, Unresponsiveness silence) =>
-        analysis
-            .Snapshot.Members.Zip(analysis.Unresponsive)
-            .Where(one => one.Second == silence)
-            .Select(one => one.First);
+    private static IEnumerable<MemberHealth> GetDown(MemberAnalysis analysis) =>
+        analysis.Members.Where(member => !member.Record.Up);
 
-    private static ImmutableArray<string> Names(ClusterAnalysis analysis, Func<MemberRecord, bool>? isMeant = null) =>
-        [.. analysis.Snapshot.Members.Where(isMeant ?? (_ => true)).Select(member => member.Name)];
+    private static ImmutableArray<string> Names(IEnumerable<MemberHealth> members) =>
+        [.. members.Select(member => member.Name)];
 
-    /// <summary>How members that do not answer come back: by what their silence shows.</summary>
-    private static ImmutableArray<RemediationStep> Revive(ClusterAnalysis analysis, Func<MemberRecord, bool> isMeant)
+    private static ImmutableArray<RemediationStep> Rejoin(MemberAnalysis analysis) =>
+        [new(RemediationAction.StartMember), new(RemediationAction.ConnectMember, Names(analysis.Members))];
+
+    /// <summary>The steps that bring back members that do not answer. A retired member is only stopped.</summary>
+    private static ImmutableArray<RemediationStep> Revive(IEnumerable<MemberHealth> members)
     {
-        var hanging = Names(analysis, member => isMeant(member) && member.Unresponsiveness == Unresponsiveness.Hangs);
-        var dead = Names(
-            analysis,
-            member => IsNeeded(member) && member is { Unresponsiveness: null, Outcome: Outcome.Refused }
-        );
-        var gone = Names(
-            analysis,
-            member =>
-                IsNeeded(member)
-                && (member.Unresponsiveness == Unresponsiveness.Unreachable || member.Outcome == Outcome.Dns)
-        );
-        var needed = Names(analysis, IsNeeded);
-        var others = needed.Except(hanging).Except(dead).Except(gone).ToImmutableArray();
-
+        var needed = members
+            .Where(member => !member.IsRetired)
+            .ToLookup(member => member.Record.Outcome == Outcome.Dns ? HttpState.Unreachable : member.Http);
         RemediationStep[] steps =
         [
-            new(RemediationAction.StopMember, hanging),
-            new(RemediationAction.StartMember, [.. dead, .. hanging.Intersect(needed)]),
-            new(RemediationAction.PowerMember, gone),
-            new(RemediationAction.ReachMember, others),
+            new(RemediationAction.StopMember, Names(members.Where(member => member.Http == HttpState.Hung))),
+            new(RemediationAction.StartMember, Names([.. needed[HttpState.Refused], .. needed[HttpState.Hung]])),
+            new(RemediationAction.PowerMember, Names(needed[HttpState.Unreachable])),
+            new(RemediationAction.ReachMember, Names(needed[HttpState.Failing])),
         ];
         return [.. steps.Where(step => !step.Targets.IsEmpty)];
-
-        bool IsNeeded(MemberRecord member) => isMeant(member) && !ClusterFacts.IsRetired(analysis.Snapshot, member);
     }
 }

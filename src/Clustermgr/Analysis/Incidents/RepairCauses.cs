@@ -3,7 +3,7 @@ namespace Clustermgr.Analysis.Incidents;
 /// <summary>What is broken about disks and their repair.</summary>
 internal static class RepairCauses
 {
-    public static IEnumerable<Fault> FindSwitchedOff(ClusterAnalysis analysis) =>
+    public static IEnumerable<Fault> FindSwitchedOff(ConditionAnalysis analysis) =>
         analysis
             .FindHolding(ConditionKind.RepairOffWithBrokenDisks)
             .Select(found => new Fault(
@@ -15,12 +15,12 @@ internal static class RepairCauses
                     condition.Subject.Task.Length == 0 || condition.Subject.Task == found.Subject.Task,
             });
 
-    public static IEnumerable<Fault> FindWithoutTarget(ClusterAnalysis analysis) =>
+    public static IEnumerable<Fault> FindWithoutTarget(ConditionAnalysis analysis) =>
         analysis
             .FindHolding(ConditionKind.RepairHasNoTarget)
             .Select(found =>
                 Of(
-                    analysis.Snapshot,
+                    analysis,
                     found.Subject.Idc,
                     Messages.NoChunkForRepair(found.Subject.Idc),
                     RemediationAction.AddDisks
@@ -31,7 +31,7 @@ internal static class RepairCauses
                     .FindHolding(ConditionKind.RepairLacksHost)
                     .Select(found =>
                         Of(
-                            analysis.Snapshot,
+                            analysis,
                             found.Subject.Idc,
                             Messages.NoHostForRepair(found.Subject.Idc),
                             RemediationAction.AddHost
@@ -41,17 +41,17 @@ internal static class RepairCauses
             .DistinctBy(fault => fault.Idcs[0]);
 
     /// <summary>The disks that are missing are named, if they are known.</summary>
-    public static IEnumerable<Fault> FindTooFewDisks(ClusterAnalysis analysis)
+    public static IEnumerable<Fault> FindTooFewDisks(ConditionAnalysis analysis)
     {
         var snapshot = analysis.Snapshot;
         var mode = snapshot.WidestCodeMode;
-        return (snapshot.GetLeaderFigures()?.Blobnodes?.Idcs ?? [])
+        return (analysis.Figures?.Blobnodes?.Idcs ?? [])
             .Where(idc =>
                 idc.Available < mode?.HostsPerIdc && analysis.Holds(ConditionKind.NoSpareDisk, new(Idc: idc.Idc))
             )
             .Select(idc =>
                 Of(
-                    snapshot,
+                    analysis,
                     idc.Idc,
                     Messages.TooFewDisks(idc.Idc, idc.Available, mode!.HostsPerIdc, mode.Name),
                     RemediationAction.AddDisks
@@ -67,13 +67,13 @@ internal static class RepairCauses
     }
 
     /// <summary>Up to v3.5.0 such a drop locks one volume after the other.</summary>
-    public static IEnumerable<Fault> FindDropsWithoutTarget(ClusterAnalysis analysis)
+    public static IEnumerable<Fault> FindDropsWithoutTarget(ConditionAnalysis analysis)
     {
         var snapshot = analysis.Snapshot;
-        var full = (snapshot.GetLeaderFigures()?.Blobnodes?.Idcs ?? [])
-            .Where(idc => idc.Reserve?.Usable == 0)
+        var full = (analysis.Figures?.Blobnodes?.Idcs ?? [])
+            .Where(idc => analysis.FindReserve(idc.Idc)?.Usable == 0)
             .Select(idc => idc.Idc);
-        var crowded = ClusterFacts
+        var crowded = DiskFacts
             .GetRepairTargets(analysis, TaskReading.DiskDrop)
             .Where(target => target.Hosts == 0)
             .Select(target => target.Disk.Idc);
@@ -94,17 +94,16 @@ internal static class RepairCauses
             ));
     }
 
-    public static IEnumerable<Fault> FindDeadScheduler(ClusterAnalysis analysis)
+    public static IEnumerable<Fault> FindDeadScheduler(ConditionAnalysis analysis)
     {
         if (!analysis.Holds(ConditionKind.SchedulerLeaderDown))
         {
             return [];
         }
-        var snapshot = analysis.Snapshot;
-        var isRunning = HostCauses.GetLeadingSchedulers(snapshot).Any(host => host.IsVerified);
+        var isRunning = analysis.FindLeadingSchedulers().Any(analysis.IsVerified);
         var steps = HostCauses.Revive(
             analysis,
-            HostCauses.GetLeadingSchedulers(snapshot).Union(snapshot.Hosts.GetOut(ServiceRecord.Scheduler))
+            analysis.FindLeadingSchedulers().Union(analysis.Hosts.GetOut(ServiceRecord.Scheduler))
         );
         return
         [
@@ -120,7 +119,7 @@ internal static class RepairCauses
         ];
     }
 
-    public static IEnumerable<Fault> FindWaitingDrops(ClusterAnalysis analysis) =>
+    public static IEnumerable<Fault> FindWaitingDrops(ConditionAnalysis analysis) =>
         ProgressFacts
             .GetDisksInProgress(analysis)
             .Where(disk => disk.WaitsForActiveVolumes)
@@ -131,7 +130,7 @@ internal static class RepairCauses
             ));
 
     /// <summary>No scheduler starts without a quorum.</summary>
-    public static IEnumerable<Fault> FindStalled(ClusterAnalysis analysis) =>
+    public static IEnumerable<Fault> FindStalled(ConditionAnalysis analysis) =>
         (analysis.Holds(ConditionKind.RepairStalled) || analysis.Holds(ConditionKind.DropStalled))
         && analysis.Snapshot.LinearizableReadUp is true
             ?
@@ -148,7 +147,7 @@ internal static class RepairCauses
             ]
             : [];
 
-    public static IEnumerable<Fault> FindBroken(ClusterAnalysis analysis)
+    public static IEnumerable<Fault> FindBroken(ConditionAnalysis analysis)
     {
         if (!analysis.Holds(ConditionKind.DiskBroken))
         {
@@ -158,21 +157,25 @@ internal static class RepairCauses
         return
         [
             new(
-                broken.Count == 1 ? Messages.DiskBroken(broken[0].Disk.Id, broken[0].Disk.Host.Split("://")[^1])
-                    : broken.Count == 0 ? Messages.SomeDisksBroken
-                    : Messages.DisksBroken(broken.Count),
+                broken switch
+                {
+                    [] => Messages.SomeDisksBroken,
+                    [var (disk, _, _)] => Messages.DiskBroken(disk.Id, disk.Host.Split("://")[^1]),
+                    _ => Messages.DisksBroken(broken.Count),
+                },
                 [RemediationStep.Wait(Messages.WaitForRepair), .. Follow(broken)]
             ),
         ];
     }
 
-    private static Fault Of(ClusterSnapshot snapshot, string idc, Message what, RemediationAction action)
+    private static Fault Of(DiskAnalysis analysis, string idc, Message what, RemediationAction action)
     {
+        var snapshot = analysis.Snapshot;
         // Disks that are being dropped count as read-only too.
         ImmutableArray<string> closed =
         [
             .. (snapshot.HostChunks?.Hosts.Values ?? [])
-                .Where(host => host.Idc == idc && !snapshot.Hosts.UnusableBlobnodes.Contains(host.Host))
+                .Where(host => host.Idc == idc && !analysis.Hosts.UnusableBlobnodes.Contains(host.Host))
                 .SelectMany(host => host.Listed)
                 .Where(disk =>
                     disk is { IsReadonly: true, Free: > 0 } && !snapshot.Disks.Disks.Any(one => one.Disk.Id == disk.Id)

@@ -5,18 +5,18 @@ internal static class StorageCauses
 {
     private static readonly TimeSpan ClientsRecoverWithin = TimeSpan.FromMinutes(1);
 
-    public static IEnumerable<Fault> FindKafkaAway(ClusterAnalysis analysis) =>
+    public static IEnumerable<Fault> FindKafkaAway(ConditionAnalysis analysis) =>
         analysis.Holds(ConditionKind.DeletionsFail)
             ? [new(Messages.KafkaUnreachable, new RemediationStep(RemediationAction.StartKafka))]
             : [];
 
-    public static IEnumerable<Fault> FindFullDisks(ClusterAnalysis analysis) =>
+    public static IEnumerable<Fault> FindFullDisks(ConditionAnalysis analysis) =>
         analysis.Writes is { Obstacle: WriteObstacle.Space } or { Obstacle: WriteObstacle.Hosts, Where.IsEmpty: true }
             ? [new(analysis.Writes.Reason, new RemediationStep(RemediationAction.FreeSpace))]
             : [];
 
     /// <summary>The access service itself refuses connections, or hangs.</summary>
-    public static IEnumerable<Fault> FindUnresponsiveAccess(ClusterAnalysis analysis) =>
+    public static IEnumerable<Fault> FindUnresponsiveAccess(ConditionAnalysis analysis) =>
         GetFailing(analysis)
             .RemoveAll(access =>
                 !analysis.Snapshot.Canaries.Any(canary => canary.Access == access && canary.IsUnresponsive)
@@ -27,11 +27,11 @@ internal static class StorageCauses
 
     /// <summary>Nothing that is known explains why writes or reads through it fail. Not right after a process has
     /// returned: clients take a while to use it again.</summary>
-    public static IEnumerable<Fault> FindUnexplained(ClusterAnalysis analysis)
+    public static IEnumerable<Fault> FindUnexplained(ConditionAnalysis analysis)
     {
         var snapshot = analysis.Snapshot;
         var isRecovering =
-            snapshot.AreHeartbeatsDistorted(snapshot.At)
+            analysis.AreHeartbeatsDistorted(snapshot.At)
             || snapshot.Canaries.Any(canary => snapshot.At - canary.UnresponsiveAt < ClientsRecoverWithin)
             || snapshot.Hosts.All.Any(host =>
                 host.Probes.Verdict == ProbeOutcome.Answers && snapshot.At - host.Probes.Since < ClientsRecoverWithin
@@ -42,7 +42,7 @@ internal static class StorageCauses
     }
 
     /// <summary>Not those that work again, and count as failing until they have worked several times.</summary>
-    private static ImmutableArray<string> GetFailing(ClusterAnalysis analysis)
+    private static ImmutableArray<string> GetFailing(ConditionAnalysis analysis)
     {
         var isUnexplained = analysis.Writes?.Obstacle == WriteObstacle.Canary;
         return

@@ -162,8 +162,8 @@ public sealed record CanaryRecord(string Access)
 public static class CanaryUpdates
 {
     /// <param name="mode">Of a blob that is written or read; null if the access service has chosen it.</param>
-    /// <param name="isLeaderless">As <see cref="IsLeaderless"/> says: then a write that fails tells nothing of the
-    /// access service.</param>
+    /// <param name="isLeaderless">Without a leader, a failed write says nothing about the access
+    /// service.</param>
     public static ClusterSnapshot ApplyCanary(
         this ClusterSnapshot before,
         string access,
@@ -239,9 +239,6 @@ public static class CanaryUpdates
                     CertificateExpiresAt = certificateExpiresAt,
                 }
         );
-
-    public static bool IsLeaderless(ClusterAnalysis analysis) =>
-        analysis.Holds(ConditionKind.QuorumLost) || analysis.Holds(ConditionKind.NoLeader);
 
     private static ClusterSnapshot Update(
         this ClusterSnapshot before,

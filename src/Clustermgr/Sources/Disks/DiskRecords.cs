@@ -213,35 +213,6 @@ public sealed record DiskRecord(DiskReading Disk, DiskState State, DateTimeOffse
         State is DiskState.Dropping or DiskState.Dropped ? TaskReading.DiskDrop : TaskReading.DiskRepair;
 }
 
-/// <summary>Number of disks that are not normal, from the leader's figures: a change means that the lists are to be
-/// read again. Blobnode disks only, since only they are listed. As double, so that absurd values cannot
-/// overflow.</summary>
-public readonly record struct DiskCounts(
-    double Broken,
-    double Repairing,
-    double Repaired,
-    double Dropping,
-    double Dropped
-)
-{
-    /// <summary>Returns null while no leader answers with these figures.</summary>
-    public static DiskCounts? FromAnalysis(ClusterAnalysis analysis)
-    {
-        if (analysis.Leader?.Reading?.Blobnodes is not { } blobnodes)
-        {
-            return null;
-        }
-        double Sum(Func<IdcReading, long?> count) => blobnodes.Idcs.Sum(idc => (double)(count(idc) ?? 0));
-        return new DiskCounts(
-            Sum(idc => idc.Broken),
-            Sum(idc => idc.Repairing),
-            Sum(idc => idc.Repaired),
-            Sum(idc => idc.Dropping),
-            Sum(idc => idc.Dropped)
-        );
-    }
-}
-
 /// <summary>One row of /disk/list or /disk/droppinglist.</summary>
 public sealed record DiskReading(ulong Id, string Host, string Path, string Idc, string Rack, bool Readonly)
 {

@@ -13,16 +13,14 @@ public static class DiskUpdates
         };
 
     public static ClusterSnapshot Apply(this ClusterSnapshot before, HostChunks hosts) =>
-        (
-            before with
-            {
-                At = hosts.At,
-                HostChunks = hosts,
-                Disks = (
-                    before.Disks.Truncated ? before.Disks.WithLists(before.Disks.Lists, hosts.At, hosts) : before.Disks
-                ).WithReplaced(hosts),
-            }
-        ).WithCompleteDisks();
+        before with
+        {
+            At = hosts.At,
+            HostChunks = hosts,
+            Disks = (
+                before.Disks.Truncated ? before.Disks.WithLists(before.Disks.Lists, hosts.At, hosts) : before.Disks
+            ).WithReplaced(hosts),
+        };
 
     public static ClusterSnapshot ApplyUnits(this ClusterSnapshot before, DiskRecord disk, int units, DateTimeOffset at)
     {

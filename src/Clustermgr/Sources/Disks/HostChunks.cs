@@ -60,6 +60,9 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
     private ImmutableDictionary<string, string> Unknown { get; init; } =
         ImmutableDictionary.Create<string, string>(StringComparer.Ordinal);
 
+    /// <summary>Ids of the disks that are read-only or being dropped.</summary>
+    public ImmutableHashSet<ulong> ReadOnlyDisks { get; private init; } = [];
+
     /// <summary>By IDC.</summary>
     public ImmutableArray<IdcBalance> Balances { get; private init; } = [];
 
@@ -94,6 +97,7 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
             At = at,
             Disks = Disks + batch.Disks.Length,
             Hosts = hosts.ToImmutable(),
+            ReadOnlyDisks = ReadOnlyDisks.Union(batch.Disks.Where(disk => disk.Readonly).Select(disk => disk.Id)),
             Unknown = Unknown.SetItems(unknown.Select(disk => KeyValuePair.Create(disk.Host, disk.Idc))),
         };
     }
@@ -144,6 +148,8 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
 
     public bool IsEachHostKnown => Unknown.IsEmpty;
 
+    public ImmutableArray<DiskChunks> GetDisks(string host) => Hosts.GetValueOrDefault(host)?.Listed ?? [];
+
     /// <summary>The newest one; 0 without any.</summary>
     public ulong NewestDisk =>
         Hosts.Values.SelectMany(host => host.Listed).Select(disk => disk.Id).DefaultIfEmpty().Max();
@@ -177,13 +183,13 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
 
     /// <summary>Normal disks are those in no other state, whether or not they send heartbeats. An unknown count of
     /// another state counts as 0: the listing must then have all the more disks.</summary>
-    public bool IsComplete(ClusterAnalysis analysis)
+    public bool IsComplete(StatReading? leader)
     {
         double Normal(IdcReading idc) =>
             idc.Total is { } total
                 ? (double)total - (idc.Broken ?? 0) - (idc.Repairing ?? 0) - (idc.Repaired ?? 0) - (idc.Dropped ?? 0)
                 : 0;
-        var normal = analysis.Leader?.Reading?.Blobnodes?.Idcs.Sum(Normal) ?? 0;
+        var normal = leader?.Blobnodes?.Idcs.Sum(Normal) ?? 0;
         return Disks >= normal * IListScan<DiskBatch, HostChunks>.MinShareOfTotal;
     }
 

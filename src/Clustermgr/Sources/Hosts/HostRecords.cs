@@ -58,7 +58,7 @@ public sealed record ProbeHistory
 
 /// <summary>A registered blobnode, proxy or scheduler.</summary>
 /// <param name="Service">As in <see cref="ServiceRecord"/>.</param>
-public sealed record HostRecord(string Service, string Url, string Idc)
+public record HostRecord(string Service, string Url, string Idc)
 {
     /// <summary>Since when clustermgr's list has had its heartbeat expired; null while it is live.</summary>
     public DateTimeOffset? ExpiredSince { get; init; }
@@ -67,11 +67,6 @@ public sealed record HostRecord(string Service, string Url, string Idc)
     public bool WasLive { get; init; }
 
     public ProbeHistory Probes { get; init; } = ProbeHistory.None;
-
-    public Liveness Liveness { get; init; }
-
-    /// <summary>Whether probes are known to get through to it.</summary>
-    public bool IsVerified { get; init; }
 
     /// <summary>host:port.</summary>
     public string Name => Url.Split("://")[^1];
@@ -91,33 +86,34 @@ public sealed class HostRecords(ImmutableArray<HostRecord> all, ImmutableDiction
     /// <summary>By service, when its heartbeats were last read.</summary>
     public ImmutableDictionary<string, DateTimeOffset> ListedAt => listedAt;
 
-    public ImmutableArray<HostRecord> Unhealthy { get; } = all.RemoveAll(host => host.Liveness == Liveness.Healthy);
+    /// <summary>The hosts of which a heartbeat or a probe shows anything unusual. Few hosts are, so the analysis of
+    /// each poll looks only at these.</summary>
+    public ImmutableArray<HostRecord> Suspects { get; } =
+        all.RemoveAll(host =>
+            host
+                is {
+                    ExpiredSince: null,
+                    Probes: { Verdict: null or ProbeOutcome.Answers, Latency.IsSlow: false, MissingDisks.IsEmpty: true }
+                }
+        );
 
-    public ImmutableArray<HostRecord> Proxies { get; } = all.RemoveAll(host => host.Service != ServiceRecord.Proxy);
-
-    /// <summary>URLs of the blobnodes that can take no data, retired ones included.</summary>
-    public ImmutableHashSet<string> UnusableBlobnodes =>
-        field ??= [
-            .. Unhealthy
-                .Where(host => host.IsBlobnode && (host.Liveness.IsOut || host.Liveness == Liveness.Retired))
-                .Select(host => host.Url),
-        ];
-
-    /// <summary>The instances of a service that are out of service, by IDC and name.</summary>
-    public IEnumerable<HostRecord> GetOut(string service) =>
-        Unhealthy
-            .Where(host => host.Service == service && host.Liveness.IsOut)
-            .OrderBy(host => host.Idc, StringComparer.Ordinal)
-            .ThenBy(host => host.Url, StringComparer.Ordinal);
-
-    public IEnumerable<HostRecord> Get(Liveness liveness) => Unhealthy.Where(host => host.Liveness == liveness);
-
-    /// <summary>Whether the state of some instance of a service cannot be told.</summary>
-    public bool IsAnyUnknown(string service) => Get(Liveness.Unknown).Any(host => host.Service == service);
+    /// <summary>The services and IDCs from which a probe has been answered. If no blobnode answers any more, a new
+    /// firewall is likelier than the loss of all of them, and blobnodes are left out.</summary>
+    public IReadOnlySet<(string Service, string Idc)> Reached => field ??= FindReached();
 
     public HostRecord? Find(string url) => all.FirstOrDefault(host => host.Url == url);
 
     /// <summary>Returns this instance if nothing changes.</summary>
     public HostRecords Select(Func<HostRecord, HostRecord> update) =>
         ImmutableArray.CreateRange(all, update) is var next && next.SequenceEqual(all) ? this : new(next, listedAt);
+
+    private HashSet<(string, string)> FindReached()
+    {
+        var isAnyBlobnodeReached = all.Any(host => host is { IsBlobnode: true, Probes.Verdict: ProbeOutcome.Answers });
+        return
+        [
+            .. all.Where(host => host.Probes.HasAnswered && (isAnyBlobnodeReached || !host.IsBlobnode))
+                .Select(host => (host.Service, host.Idc)),
+        ];
+    }
 }

@@ -26,12 +26,7 @@ public static class HostUpdates
             .Hosts.All.Where(host => host.Service != service.Service)
             .Concat(listed)
             .OrderBy(host => host.Service, StringComparer.Ordinal);
-        return (
-            before with
-            {
-                Hosts = new([.. all], before.Hosts.ListedAt.SetItem(service.Service, service.ReadAt)),
-            }
-        ).WithLiveness();
+        return before with { Hosts = new([.. all], before.Hosts.ListedAt.SetItem(service.Service, service.ReadAt)) };
     }
 
     /// <summary>Folds probes, by URL.</summary>
@@ -42,20 +37,18 @@ public static class HostUpdates
         HostChunks? expected,
         DateTimeOffset at
     ) =>
-        (
-            before with
-            {
-                At = at,
-                Hosts = before.Hosts.Select(host =>
-                    results.TryGetValue(host.Url, out var result)
-                        ? host with
-                        {
-                            Probes = host.Add(result, expected, at),
-                        }
-                        : host
-                ),
-            }
-        ).WithLiveness();
+        before with
+        {
+            At = at,
+            Hosts = before.Hosts.Select(host =>
+                results.TryGetValue(host.Url, out var result)
+                    ? host with
+                    {
+                        Probes = host.Add(result, expected, at),
+                    }
+                    : host
+            ),
+        };
 
     internal static ProbeHistory Add(
         this HostRecord host,

@@ -60,9 +60,7 @@ public sealed record CodeMode(int Number, string Name, int Data, int Parity, int
     /// <summary>Units that may be lost before writes fail.</summary>
     public int WritesThroughLosses => Data + Parity - PutQuorum;
 
-    /// <summary>Units that may still be lost before data is lost; -1 when data may be lost already. A worst case with
-    /// local parity, since it is unknown which kinds of units are missing.</summary>
-    /// <param name="missing">Units that cannot be written now.</param>
+    /// <summary>Units that may still be lost before data is lost; -1 when data may be lost already.</summary>
     public int DataLeft(int missing) => Math.Max(-1, SurvivesLosses - missing);
 
     /// <summary>Whether half of the parity is used up: from then on, unavailable disks page.</summary>

@@ -39,7 +39,7 @@ public static class ServiceUpdates
     {
         record = record.After(before.Services.Services.GetValueOrDefault(service));
         var next = before.WithServices(before.Services.Services.SetItem(service, record));
-        return (record.Hosts.IsEmpty ? next : next.ApplyListing(record)).WithCompleteDisks();
+        return record.Hosts.IsEmpty ? next : next.ApplyListing(record);
     }
 
     /// <summary>Forgets code modes that were disabled.</summary>

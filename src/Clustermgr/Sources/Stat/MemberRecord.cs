@@ -81,10 +81,13 @@ public sealed record MemberRecord
     /// <summary>Indexed by <see cref="Endpoint"/>.</summary>
     public required ImmutableArray<EndpointTally> Tallies { get; init; }
 
-    /// <summary>Whether it answers slowly, so that a poll times out now and then.</summary>
-    public bool IsSlow => Latency.IsSlow && ConsecutiveFailures < Thresholds.ReportAfterPolls;
+    public bool Up => Outcome == Client.Outcome.Ok;
 
-    public bool Up => Outcome == Clustermgr.Analysis.Outcome.Ok;
+    /// <summary>Whether nothing responds at the address, so that starting the member helps.</summary>
+    public bool NeedsStart => Outcome is Client.Outcome.Refused or Client.Outcome.Timeout;
+
+    /// <summary>When the member last answered /stat itself.</summary>
+    public DateTimeOffset? LastAnswer => Tallies[(int)Endpoint.Stat].LastSuccess;
 }
 
 /// <summary>Request counters of one endpoint of one member.</summary>
@@ -114,8 +117,7 @@ public readonly record struct Inactivity(DateTimeOffset Since, DateTimeOffset La
 /// <summary>The highest term that fresh answers name.</summary>
 /// <param name="Since">When it was first seen; null when it was seen while the members were polled for the first time:
 /// differing terms are not an election then.</param>
-/// <param name="PartitionedBefore">The members that were known to be partitioned before this term was seen.</param>
-public sealed record TermObservation(ulong Term, DateTimeOffset? Since, ImmutableArray<string> PartitionedBefore);
+public sealed record TermObservation(ulong Term, DateTimeOffset? Since);
 
 /// <summary>Voters and learners, according to the leader of <paramref name="Term"/>.</summary>
 public sealed record VoterList(ulong Term, ImmutableArray<ulong> Voters, ImmutableArray<ulong> Learners);

@@ -141,27 +141,6 @@ public sealed record IdcReading
     public long? Readonly { get; init; }
     public long? Expired { get; init; }
 
-    /// <summary>Available disks that are lost, or whose blobnode is out of service; 0 while that is not
-    /// known.</summary>
-    public long Offline { get; init; }
-
-    /// <summary>Disks of blobnodes that are live again: <see cref="Expired"/> may still count them.</summary>
-    public long Returned { get; init; }
-
-    /// <summary>After the fault of a member, how many of <see cref="Expired"/> are believed; null for all.</summary>
-    public long? Believed { get; init; }
-
-    /// <summary>Available disks of blobnodes whose heartbeat has expired, whether or not they run.</summary>
-    public long Unlisted { get; init; }
-
-    /// <summary>Disks that clustermgr cannot use, even if only because it has not heard them.</summary>
-    public long? Unheard => Expired is { } expired ? Math.Max(expired - Returned, Math.Max(Offline, Unlisted)) : null;
-
-    /// <summary>Disks that send no heartbeat. A member that just started takes every disk for live, and one that runs
-    /// computes its figures every five minutes; the liveness of hosts is right at once.</summary>
-    public long? Silent =>
-        Expired is { } expired ? Math.Max(Math.Min(expired - Returned, Believed ?? long.MaxValue), Offline) : null;
-
     public long? Broken { get; init; }
     public long? Repairing { get; init; }
     public long? Repaired { get; init; }
@@ -174,10 +153,6 @@ public sealed record IdcReading
     /// <summary>Blobnode rows only. With those of disks that are read-only, silent, broken, repaired or
     /// dropped.</summary>
     public long? ChunksFree { get; init; }
-
-    /// <summary>The chunks that a repair can use, and those in use beside them; null while the disks were not
-    /// listed.</summary>
-    public IdcReserve? Reserve { get; init; }
 
     /// <summary>Blobnode rows of master only.</summary>
     public long? ChunksOversoldFree { get; init; }

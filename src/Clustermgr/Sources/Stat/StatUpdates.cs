@@ -34,7 +34,7 @@ public static class StatUpdates
         var turned = member.Outcome is null || member.Up != (answer.Outcome == Outcome.Ok);
         var now = (
             answer.Value is { } own
-                ? ApplyAnswer(member, DiskFigures.Complete(own, before), answer.At - answer.Took)
+                ? ApplyAnswer(member, own, answer.At - answer.Took)
                 : ApplyFailure(member, before.Settings)
         ) with
         {
@@ -68,12 +68,12 @@ public static class StatUpdates
                 {
                     Members = before.Members.SetItem(index, now),
                 };
-        next = next.CountRequest(index, Endpoint.Stat, answer.Outcome, answer.At, answer.Took)
-            .WithoutForeignMembers()
-            .WithHighestTerm(before)
-            .WithMemberFault(before);
-        // The state of these depends on members and on disks.
-        next = next.Hosts.Unhealthy.IsEmpty ? next : next.WithLiveness();
+        next = next.CountRequest(index, Endpoint.Stat, answer.Outcome, answer.At, answer.Took).WithoutForeignMembers();
+        if (Leadership.HighestTerm(next) is { } term && term != before.HighestTermSeen?.Term)
+        {
+            next = next with { HighestTermSeen = new(term, before.PolledOnce ? next.At : null) };
+        }
+
         if (Leadership.FindNamedLeaders(next) is { } claimed)
         {
             next = next with { LastNamedLeader = claimed.FirstOrDefault() };

@@ -16,6 +16,9 @@ public readonly record struct VolumeRow(ulong Id, int CodeMode, int Missing)
 
     /// <summary>Where its units are; empty when they were not requested.</summary>
     public ImmutableArray<VolumeUnit> Units { get; init; } = [];
+
+    /// <summary>By the health score, unless the collector has evaluated the units.</summary>
+    public VolumeDamage Damage { get; init; } = new(CodeMode, Missing, Missing, Missing);
 }
 
 /// <param name="Host">URL of the blobnode.</param>
@@ -29,35 +32,6 @@ public sealed record VolumeBatch(ImmutableArray<VolumeRow> Volumes, ulong Marker
     public bool IsEmpty => Volumes.IsEmpty;
 
     public static readonly VolumeBatch Empty = new([], 0, 0);
-
-    /// <summary>Counts the units on silent hosts and on disks that are not normal, where clustermgr counts fewer: it
-    /// takes every disk for live after it started, and leaves its health scores as they are when more than 2,000 fall
-    /// silent at once.</summary>
-    /// <param name="trustsScores">False to count nothing but these.</param>
-    public VolumeBatch CountMissing(ClusterSnapshot snapshot, bool trustsScores = true)
-    {
-        var hosts = snapshot.Hosts.UnusableBlobnodes;
-        var disks = snapshot
-            .Disks.All.Where(disk => disk.State is DiskState.Broken or DiskState.Repairing)
-            .Select(disk => disk.Disk.Id)
-            .Concat(snapshot.GetLostDisks().Select(lost => lost.Disk.Id))
-            .ToHashSet();
-        return this with
-        {
-            Volumes =
-            [
-                .. Volumes.Select(volume =>
-                    volume with
-                    {
-                        Missing = Math.Max(
-                            trustsScores ? volume.Missing : 0,
-                            volume.Units.Count(unit => hosts.Contains(unit.Host) || disks.Contains(unit.DiskId))
-                        ),
-                    }
-                ),
-            ],
-        };
-    }
 }
 
 /// <summary>The result of a complete volume scan.</summary>
@@ -65,8 +39,6 @@ public sealed record VolumeBatch(ImmutableArray<VolumeRow> Volumes, ulong Marker
 /// <param name="At">When its last batch arrived.</param>
 public sealed record VolumeScan(DateTimeOffset BeganAt, DateTimeOffset At) : IListScan<VolumeBatch, VolumeScan>
 {
-    private const int MaxWorst = 20;
-
     /// <summary>Maximum number of combinations of code mode and missing units; a cluster has a few dozen.</summary>
     private const int MaxCounts = 1024;
 
@@ -74,12 +46,14 @@ public sealed record VolumeScan(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
 
     public long Bytes { get; init; }
 
-    /// <summary>Volumes by code mode and units that cannot be written.</summary>
-    public ImmutableSortedDictionary<(int CodeMode, int Missing), long> Counts { get; init; } =
-        ImmutableSortedDictionary<(int CodeMode, int Missing), long>.Empty;
+    public ImmutableDictionary<VolumeDamage, long> Counts { get; init; } = [];
 
-    /// <summary>Degraded volumes with the fewest units left to lose, worst first, at most 20.</summary>
-    public ImmutableArray<VolumeRow> Worst { get; init; } = [];
+    /// <summary>By code mode, then the least damage first.</summary>
+    public IEnumerable<KeyValuePair<VolumeDamage, long>> OrderedCounts =>
+        Counts.OrderBy(count => (count.Key.CodeMode, count.Key.Missing, count.Key.Lost, count.Key.Unwritable));
+
+    /// <inheritdoc cref="DamagedVolume.TakeWorst"/>
+    public ImmutableArray<DamagedVolume> Worst { get; init; } = [];
 
     public bool IsWithinLimits => Counts.Count <= MaxCounts;
 
@@ -88,51 +62,34 @@ public sealed record VolumeScan(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
     public long Degraded => Counts.Where(count => count.Key.Missing > 0).Sum(count => count.Value);
 
     /// <summary>Number of volumes with an unknown code mode.</summary>
-    public long Unknown => Counts.Where(count => CodeMode.Find(count.Key.CodeMode) is null).Sum(count => count.Value);
-
-    /// <summary>Of the known code modes.</summary>
-    public IEnumerable<VolumeLoss> Losses =>
-        Counts
-            .Select(count =>
-                CodeMode.Find(count.Key.CodeMode) is { } mode
-                    ? new VolumeLoss(mode, count.Key.Missing, count.Value, IsBound: false)
-                    : null
-            )
-            .OfType<VolumeLoss>();
+    public long Unknown => Counts.Where(count => count.Key.Mode is null).Sum(count => count.Value);
 
     /// <summary>Counts volumes by the number of units that may still be lost before data is lost.</summary>
     public long CountWithDataLeft(Func<int, bool> left) =>
-        Losses.Where(loss => left(loss.Left)).Sum(loss => loss.Volumes);
+        Counts.Where(count => count.Key.DataLeft is { } units && left(units)).Sum(count => count.Value);
 
     public VolumeScan Complete(DateTimeOffset at) => this with { At = at };
 
-    public bool IsComplete(ClusterAnalysis analysis) =>
-        Volumes >= (analysis.Leader?.Reading?.Volumes?.Total ?? 0) * IListScan<VolumeBatch, VolumeScan>.MinShareOfTotal;
+    public bool IsComplete(StatReading? leader) =>
+        Volumes >= (leader?.Volumes?.Total ?? 0) * IListScan<VolumeBatch, VolumeScan>.MinShareOfTotal;
 
     public VolumeScan Add(VolumeBatch batch, DateTimeOffset at)
     {
         var counts = Counts.ToBuilder();
         foreach (var volume in batch.Volumes)
         {
-            var key = (volume.CodeMode, volume.Missing);
-            counts[key] = counts.GetValueOrDefault(key) + 1;
+            counts[volume.Damage] = counts.GetValueOrDefault(volume.Damage) + 1;
         }
-        var degraded = batch.Volumes.Where(volume => volume.Missing > 0).Select(volume => volume with { Units = [] });
+        var degraded = batch
+            .Volumes.Where(volume => volume.Damage.Missing > 0)
+            .Select(volume => new DamagedVolume(volume.Id, volume.Damage));
         return this with
         {
             At = at,
             Batches = Batches + 1,
             Bytes = Bytes + batch.Bytes,
             Counts = counts.ToImmutable(),
-            Worst =
-            [
-                .. Worst
-                    .Concat(degraded)
-                    .OrderBy(volume => CodeMode.Find(volume.CodeMode)?.DataLeft(volume.Missing) ?? int.MaxValue)
-                    .ThenByDescending(volume => volume.Missing)
-                    .ThenBy(volume => volume.Id)
-                    .Take(MaxWorst),
-            ],
+            Worst = DamagedVolume.TakeWorst(Worst.Concat(degraded)),
         };
     }
 }

@@ -34,8 +34,8 @@ public sealed record VolumeStock(
 
     /// <summary>Whether /stat cannot tell: it says that none is left, or counts those of a disabled code
     /// mode.</summary>
-    public static bool Matters(ClusterAnalysis analysis) =>
-        IsNoneLeft(analysis.Snapshot.GetLeaderFigures()) || analysis.Snapshot.CodeModes.HasDisabled;
+    public static bool Matters(ClusterSnapshot snapshot) =>
+        IsNoneLeft(snapshot.RecentFigures) || snapshot.CodeModes.HasDisabled;
 
     public static bool IsNoneLeft(StatReading? figures) => figures?.Volumes is { Allocatable: 0, Total: > 0 };
 

@@ -67,7 +67,7 @@ internal static class LeaderVerb
     /// seconds.</summary>
     private static Observation Leads(ClusterAnalysis now, ulong id)
     {
-        if (now.NamedLeader == id && (PeerView.FindMember(now.Snapshot, id) is null || now.Leader?.NodeId == id))
+        if (now.NamedLeader == id && (Leadership.FindMember(now.Snapshot, id) is null || now.Leader?.NodeId == id))
         {
             return new Observation(
                 true,

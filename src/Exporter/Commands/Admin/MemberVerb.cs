@@ -143,7 +143,7 @@ internal static class MemberVerb
             Facts =
             [
                 $"{analysis.Snapshot.Cluster}: {PeerLookup.Summarize(analysis)}",
-                .. PeerView.FindMember(analysis.Snapshot, id) is { Up: true }
+                .. Leadership.FindMember(analysis.Snapshot, id) is { Up: true }
                     ?
                     [
                         "from a minute after the removal until its process is stopped, clients' writes fail "

@@ -70,6 +70,5 @@ internal sealed class WithoutDocument(RemovalImpact impact)
 {
     public bool Harms => impact.IsHarmful;
     public IEnumerable<CodeModeImpact> Modes => impact.Modes;
-    public IEnumerable<WorstVolumeDocument> Worst =>
-        impact.Worst.Select(one => WorstVolumeDocument.Create(one.Volume with { Missing = one.Missing }));
+    public IEnumerable<WorstVolumeDocument> Worst => impact.Worst.Select(WorstVolumeDocument.Create);
 }

@@ -81,21 +81,18 @@ internal sealed class StatusPoll(
         var progress = _progress.GetValueOrDefault(cluster.Name, ImmutableDictionary<ulong, DiskProgress>.Empty);
         collector.State.Apply(before => before with { Disks = before.Disks with { Progress = progress } });
         // The leader is known now, if at all, and these reads go to it first.
-        foreach (var sources in AllSources.All.GroupBy(source => source.Stage).OrderBy(sources => sources.Key))
+        foreach (var reads in new ReadSchedule(collector, config).GetOneOffReads())
         {
-            await Task.WhenAll(
-                sources.Select(source =>
-                    RunGuardedAsync(stop => source.ReadOnceAsync(collector, stop), deadline.Token, ct)
-                )
-            );
+            await Task.WhenAll(reads.Select(read => RunGuardedAsync(read, deadline.Token, ct)));
         }
+
         _progress[cluster.Name] = collector.State.Snapshot.Disks.Progress;
         for (
             var look = 1;
             look < MaxPolls
                 && (
-                    !ConditionFinder.CanFind(collector.State.Analysis)
-                    || Leadership.IsAnyInTransition(collector.State.Analysis)
+                    !collector.State.Analysis.CanDecide
+                    || Handicaps.IsAnyInTransition(collector.State.Analysis)
                     || (look == 1 && ForeignMembers.DescribeDoubt(collector.State.Snapshot) is not null)
                 );
             look++
@@ -105,7 +102,7 @@ internal sealed class StatusPoll(
             // look. Of a healthy peer too the leader says now and then that it does not hear it, for about a second.
             await RunGuardedAsync(PollAgainAsync, deadline.Token, ct);
         }
-        collector.State.Apply(AllSources.EndOneOffCheck);
+        collector.State.Apply(SnapshotUpdates.EndOneOffCheck);
         var analysis = collector.State.Analysis;
         var report = new StatusReport(
             new(analysis),
@@ -143,7 +140,11 @@ internal sealed class StatusPoll(
         var scan = new StatusScan(collector, SimulatedRemoval, Progress) { ScansAll = Volumes };
         await RunGuardedAsync(scan.RunAsync, ct, ct);
         // A long scan makes everything else stale, so the judgement uses the values as they were read.
-        var analysis = ClusterAnalysis.FromSnapshot(report.Analysis.Snapshot with { VolumeScan = scan.Scan });
+        var analysis = new ClusterAnalysis
+        {
+            Snapshot = report.Analysis.Snapshot with { VolumeScan = scan.Scan },
+            Memory = report.Analysis.Memory,
+        };
         return report with
         {
             Page = new(analysis),

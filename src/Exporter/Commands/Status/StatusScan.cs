@@ -35,9 +35,9 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
     {
         // A long scan outlasts these figures.
         var before = collector.State.Analysis;
-        var (impact, leaving) = CreateImpact(before.Snapshot);
-        var lacking = removal.IsEmpty ? [] : impact.FindShortIdcs(before);
-        if (!ScansAll && lacking.Count == 0 && AffectedVolumes.Choose(before.Snapshot, leaving) is { } affected)
+        var (impact, leaving) = CreateImpact(before);
+        var lacking = removal.IsEmpty ? [] : impact.FindShortIdcs();
+        if (!ScansAll && lacking.Count == 0 && AffectedVolumes.Choose(before, leaving) is { } affected)
         {
             if (!await affected.ReadAsync(collector, impact.Add, ct))
             {
@@ -87,13 +87,14 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
         $"{seen}{(total is { } all ? $" of {Math.Max(all, seen)}" : "")} volumes scanned";
 
     /// <summary>Finds out which hosts and disks the removal means.</summary>
-    private (RemovalImpact Impact, HashSet<ulong> Disks) CreateImpact(ClusterSnapshot snapshot)
+    private (RemovalImpact Impact, HashSet<ulong> Disks) CreateImpact(ClusterAnalysis analysis)
     {
+        var snapshot = analysis.Snapshot;
         var blobnodes = snapshot.Hosts.All.Where(host => host.IsBlobnode).ToList();
         var normal = snapshot.HostChunks?.Hosts.Values.ToList() ?? [];
         var disks = normal
-            .SelectMany(host => host.Listed, (host, disk) => (disk.Id, host.Host, IsWritable: !disk.IsReadonly))
-            .Concat(snapshot.Disks.All.Select(record => (record.Disk.Id, record.Disk.Host, IsWritable: false)))
+            .SelectMany(host => host.Listed, (host, disk) => (disk.Id, host.Host))
+            .Concat(snapshot.Disks.All.Select(record => (record.Disk.Id, record.Disk.Host)))
             .ToList();
         _registered.UnionWith(blobnodes.Select(host => RemovalImpact.NormalizeHost(host.Url)));
         _registered.UnionWith(disks.Select(disk => $"disk {disk.Id}"));
@@ -105,13 +106,7 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
         ];
         var names = gone.Select(RemovalImpact.NormalizeHost).ToHashSet(StringComparer.OrdinalIgnoreCase);
         return (
-            // Disks are often read-only before maintenance; their units cannot be written already.
-            new(
-                gone,
-                removal.Disks,
-                disks.Where(disk => !disk.IsWritable).Select(disk => disk.Id),
-                snapshot.Hosts.UnusableBlobnodes
-            ),
+            new(analysis, gone, removal.Disks),
             [
                 .. removal.Disks,
                 .. disks.Where(disk => names.Contains(RemovalImpact.NormalizeHost(disk.Host))).Select(disk => disk.Id),

@@ -30,16 +30,16 @@ internal static class ConditionFamilies
             ),
             (lines, seen) =>
             {
-                var analysis = seen.Whole ?? seen;
-                foreach (var one in analysis.Holding.Where(one => one.Text.Length > 0))
+                var analysis = seen.Whole;
+                foreach (var one in analysis.Holding.Where(one => !one.Sentences.IsEmpty))
                 {
                     lines.Add(true, [.. GetLabels(one), analysis.Describe(one)]);
                 }
-                foreach (var (one, _, at) in analysis.NoLongerKnown.Where(past => past.Condition.Text.Length > 0))
+                foreach (var (one, _, at) in analysis.NoLongerKnown.Where(past => !past.Condition.Sentences.IsEmpty))
                 {
                     var time = analysis.Snapshot.ToWallClock(at).ToString("HH:mm", CultureInfo.InvariantCulture);
                     var note = $" Last confirmed at {time} UTC.";
-                    var text = Incident.Shorten(one.Text.TrimEnd(), Incident.MaxDescription - note.Length) + note;
+                    var text = Incident.Join(one.Sentences, Incident.MaxDescription - note.Length) + note;
                     lines.Add(true, [.. GetLabels(one), text]);
                 }
             }
@@ -54,12 +54,12 @@ internal static class ConditionFamilies
             ),
             (lines, seen) =>
             {
-                var analysis = seen.Whole ?? seen;
+                var analysis = seen.Whole;
                 foreach (var one in analysis.Holding.DistinctBy(one => (one.Kind.Name, one.Subject.Idc)))
                 {
                     var verbs = analysis
                         .FindIncident(one)
-                        ?.Remediation.Select(step => CommandText.GetVerb(step, analysis.Snapshot, one.Subject.Idc));
+                        ?.Remediation.Select(step => CommandText.GetVerb(step, analysis, one.Subject.Idc));
                     if (verbs?.OfType<string>().FirstOrDefault() is { } verb)
                     {
                         lines.Add(true, one.Kind.Name, one.Subject.Idc, verb);
@@ -74,7 +74,7 @@ internal static class ConditionFamilies
             "6: data is at risk, 5: no client can write or read, 4: some cannot, "
                 + "3: clients are at risk, 2: degraded, 1: no "
                 + "client impact. One for each cause; absent while nothing is wrong.",
-            analysis => analysis.Snapshot.PolledOnce ? (analysis.Whole ?? analysis).Incidents : [],
+            analysis => analysis.Snapshot.PolledOnce ? analysis.Whole.Incidents : [],
             (lines, one) =>
                 lines.Add(
                     1 + (long)Impact.None - (long)one.Impact,

@@ -77,7 +77,7 @@ internal static class DiskFamilies
             "Hosts that can take any unit of a disk that is broken or repairing.",
             "Live blobnodes of its IDC with a free chunk, without its own host and as many as its volumes use already. At "
                 + "0 nothing may be repairable, however many chunks are free. Absent where clustermgr_hosts_spare is.",
-            analysis => ClusterFacts.GetRepairTargets(analysis),
+            analysis => DiskFacts.GetRepairTargets(analysis),
             (lines, target) => lines.Add(target.Hosts, $"{target.Disk.Id}", target.Disk.Idc)
         ),
         Each(

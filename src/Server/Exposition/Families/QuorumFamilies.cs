@@ -53,7 +53,7 @@ internal static class QuorumFamilies
                 + "member has never answered.",
             (lines, analysis) =>
             {
-                if (ClusterFacts.GetUnlistedLeader(analysis) is { } leader)
+                if (analysis.FindUnlistedLeader() is { } leader)
                 {
                     lines.Add(true, leader);
                 }

@@ -34,7 +34,7 @@ internal static class ServiceFamilies
             "Registered blobnodes, proxies and schedulers by their state, from heartbeat and probe.",
             "state: healthy, running, disconnected, down, hung, host_down, not_accepting, disk_lost, slow, unverified, "
                 + "unknown or retired; see alerting.md. Absent while 0, except for healthy.",
-            analysis => analysis.Snapshot.Hosts.All.GroupBy(host => (host.Service, host.Idc)),
+            analysis => analysis.Hosts.All.GroupBy(host => (host.Service, host.Idc)),
             (lines, hosts) =>
             {
                 var (service, idc) = hosts.Key;
@@ -61,7 +61,7 @@ internal static class ServiceFamilies
             "Absent for the states healthy, unknown and retired.",
             analysis =>
                 analysis
-                    .Snapshot.Hosts.Unhealthy.Where(host => host.Liveness is not (Liveness.Unknown or Liveness.Retired))
+                    .Hosts.Unhealthy.Where(host => host.Liveness is not (Liveness.Unknown or Liveness.Retired))
                     .GroupBy(host => host.Service)
                     .SelectMany(hosts => hosts.Take(Thresholds.MaxServiceRows)),
             (lines, host) => lines.Add(true, host.Service, host.Idc, host.Url, LabelNames.ToLabel(host.Liveness))

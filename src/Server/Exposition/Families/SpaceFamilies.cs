@@ -20,7 +20,7 @@ internal static class SpaceFamilies
                 + $"are unknown. {Absent}",
             GetNodeTypes,
             (lines, analysis, node) =>
-                lines.Add(node.Type == "blobnode" ? ClusterFacts.GetCapacity(analysis) : node.Space.Total, node.Type)
+                lines.Add(node.Type == "blobnode" ? DiskFacts.GetCapacity(analysis) : node.Space.Total, node.Type)
         ),
         Space("clustermgr_space_free_bytes", "Free space.", "free_space.", space => space.Free),
         Space("clustermgr_space_used_bytes", "Used space.", "used_space.", space => space.Used),
@@ -53,13 +53,13 @@ internal static class SpaceFamilies
                 + "expired, or on a blobnode that is registered and not live, whichever are more: a member that just "
                 + $"started calls no disk expired. {Absent}",
             GetIdcs,
-            (lines, row) =>
+            (lines, analysis, row) =>
             {
                 var (type, idc) = row;
                 lines.Add(idc.Available, type, idc.Idc, "available");
                 lines.Add(idc.Readonly, type, idc.Idc, "readonly");
                 lines.Add(idc.Expired, type, idc.Idc, "expired");
-                lines.Add(idc.Silent, type, idc.Idc, "silent");
+                lines.Add(analysis.CountSilent(type, idc), type, idc.Idc, "silent");
                 lines.Add(idc.Broken, type, idc.Idc, "broken");
                 lines.Add(idc.Repairing, type, idc.Idc, "repairing");
                 lines.Add(idc.Repaired, type, idc.Idc, "repaired");
@@ -139,8 +139,8 @@ internal static class SpaceFamilies
 
     // Master always answers with the block; a cluster without shardnodes would otherwise look like one that is full.
     private static IEnumerable<(string Type, SpaceReading Space)> GetNodeTypes(ClusterAnalysis analysis) =>
-        ClusterFacts
-            .NodeTypes(analysis.Leader?.Reading)
+        DiskFacts
+            .NodeTypes(analysis.LeaderStat)
             .Where(node =>
                 node.Type == "blobnode"
                 || node.Space is { Nodes: > 0 } or { Disks: > 0 } or { Total: > 0 } or { Idcs.IsEmpty: false }

@@ -24,8 +24,12 @@ internal static class VolumeScanFamilies
             "/volume/unit/list of the disks that are broken, being repaired, lost or on a blobnode that is out. "
                 + "A site's own code mode is shown as its number, and one that was not read as unknown. While the "
                 + "units cannot be counted: the health scores of the last scan, or absent.",
-            GetDegraded,
-            (lines, count) => lines.Add(count.Value, CodeMode.GetName(count.Key.CodeMode), $"{count.Key.Missing}")
+            analysis =>
+                GetDegraded(analysis)
+                    .GroupBy(count => (count.Key.CodeMode, count.Key.Missing), count => count.Value)
+                    .OrderBy(volumes => volumes.Key),
+            (lines, volumes) =>
+                lines.Add(volumes.Sum(), CodeMode.GetName(volumes.Key.CodeMode), $"{volumes.Key.Missing}")
         ),
         Each(
             "clustermgr_worst_volume_units_left",
@@ -41,15 +45,15 @@ internal static class VolumeScanFamilies
             "code_mode of left",
             "Volumes by the number of units that they can still lose before data is lost (of=data) or writes stop "
                 + "(of=writes).",
-            $"{Source} left=-1: it may have happened already. With local parity this is the worst case, because the "
-                + $"missing units are not known. Absent for code modes that the exporter does not know. {Absent}",
-            analysis => GetCounts(analysis).GroupBy(count => CodeMode.Find(count.Key.CodeMode)),
+            $"{Source} left=-1: it may have happened already. "
+                + $"Absent for code modes that the exporter does not know. {Absent}",
+            analysis => GetCounts(analysis).GroupBy(count => count.Key.Mode),
             (lines, mode) =>
             {
                 if (mode.Key is { } known)
                 {
-                    WriteTolerance(lines, mode, known.Name, "data", known.DataLeft);
-                    WriteTolerance(lines, mode, known.Name, "writes", known.WritesLeft);
+                    WriteTolerance(lines, mode, known.Name, "data", damage => damage.DataLeft!.Value);
+                    WriteTolerance(lines, mode, known.Name, "writes", damage => damage.WritesLeft!.Value);
                 }
             }
         ),
@@ -113,7 +117,7 @@ internal static class VolumeScanFamilies
             "idc",
             "Free chunks that a repair can use: on normal, writable disks of live hosts.",
             $"{DiskSource} A unit is repaired within its IDC.",
-            GetReserves,
+            analysis => analysis.Reserves,
             (lines, reserve) => lines.Add(reserve.Usable, reserve.Idc)
         ),
         Each(
@@ -122,7 +126,7 @@ internal static class VolumeScanFamilies
             "Used chunks on normal disks of live hosts.",
             "/disk/list of normal disks, every five minutes. Absent while all disks are normal: then it is "
                 + "clustermgr_chunks minus clustermgr_chunks_free.",
-            analysis => analysis.Snapshot.Disks.Disks.IsEmpty ? [] : GetReserves(analysis),
+            analysis => analysis.Snapshot.Disks.Disks.IsEmpty ? [] : analysis.Reserves,
             (lines, reserve) => lines.Add(reserve.Used, reserve.Idc)
         ),
         Each(
@@ -132,7 +136,7 @@ internal static class VolumeScanFamilies
             $"{DiskSource} At 0, one failed host stops all writes where host_aware is on. "
                 + "By the enabled code mode with "
                 + "the most units. Absent where clients write with fewer hosts, so without host_aware.",
-            ClusterFacts.GetSpareHosts,
+            DiskFacts.GetSpareHosts,
             (lines, spare) => lines.Add(spare.Hosts, spare.Idc)
         ),
         Each(
@@ -141,32 +145,28 @@ internal static class VolumeScanFamilies
             "Chunks, used or usable, of the largest blobnode.",
             $"{DiskSource} If clustermgr_chunks_usable is less, the IDC cannot repair the loss of this host. Absent "
                 + "in an IDC of one host.",
-            GetReserves,
+            analysis => analysis.Reserves,
             (lines, reserve) => lines.Add(reserve.LargestHost, reserve.Idc)
         ),
     ];
 
-    private static IEnumerable<KeyValuePair<(int CodeMode, int Missing), long>> GetCounts(ClusterAnalysis analysis) =>
-        analysis.Snapshot.VolumeScan?.Counts.AsEnumerable() ?? [];
+    private static IEnumerable<KeyValuePair<VolumeDamage, long>> GetCounts(ClusterAnalysis analysis) =>
+        analysis.Snapshot.VolumeScan?.OrderedCounts ?? [];
 
-    private static IEnumerable<KeyValuePair<(int CodeMode, int Missing), long>> GetDegraded(ClusterAnalysis analysis) =>
+    private static IEnumerable<KeyValuePair<VolumeDamage, long>> GetDegraded(ClusterAnalysis analysis) =>
         analysis switch
         {
             { Risk: { Doubt: null, Disks.Count: 0 } } => [],
-            { Risk.Doubt: null, Snapshot.LostUnits: { BoundedIdcs: 0 } lost } => lost.Counts,
+            { Risk.Doubt: null, Snapshot.LostUnits: { UnlistedIdcs.IsEmpty: true } lost } => lost.Counts,
             _ => GetCounts(analysis).Where(count => count.Key.Missing > 0),
         };
 
-    private static IEnumerable<IdcReserve> GetReserves(ClusterAnalysis analysis) =>
-        analysis.Snapshot.HostChunks?.GetReserves(analysis.Snapshot.Hosts.UnusableBlobnodes) ?? [];
-
-    /// <param name="left">How many units may still be lost, by the number of missing ones.</param>
     private static void WriteTolerance(
         LineWriter lines,
-        IEnumerable<KeyValuePair<(int CodeMode, int Missing), long>> counts,
+        IEnumerable<KeyValuePair<VolumeDamage, long>> counts,
         string mode,
         string of,
-        Func<int, int> left
+        Func<VolumeDamage, int> left
     )
     {
         // The values that alerts use are always written, also as 0, so that an alert ends at once when its cause is
@@ -177,9 +177,9 @@ internal static class VolumeScanFamilies
             [0] = 0,
             [1] = 0,
         };
-        foreach (var ((_, missing), count) in counts)
+        foreach (var (damage, count) in counts)
         {
-            volumes[left(missing)] = volumes.GetValueOrDefault(left(missing)) + count;
+            volumes[left(damage)] = volumes.GetValueOrDefault(left(damage)) + count;
         }
         foreach (var (still, count) in volumes)
         {

@@ -82,7 +82,7 @@ internal static class DetailView
                 Section(Messages.TaskSwitches, TaskTables.Switches(analysis.Snapshot)),
                 Section(Messages.PastIncidents, PastIncidents.RenderList(incidents)),
                 Section(Messages.Events, Timeline.Render(history.Events(), history.Began)),
-                Section(Messages.Hosts, HostTable.Render(analysis.Snapshot, host))
+                Section(Messages.Hosts, HostTable.Render(analysis, host))
             )}
             {Column(
                 "minor",
@@ -91,7 +91,7 @@ internal static class DetailView
                 Section(Message.Verbatim("Raft"), RaftPlots.Render(samples)),
                 Section(
                     Messages.ServicesAndVolumes,
-                    TaskTables.Services(analysis.Snapshot),
+                    TaskTables.Services(analysis),
                     TaskTables.Volumes(analysis.Leader?.Reading?.Volumes),
                     VolumeScanTable.Render(analysis.Snapshot)
                 )

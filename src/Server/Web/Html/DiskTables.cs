@@ -16,10 +16,10 @@ internal static class DiskTables
 
     public static Markup ByIdc(ClusterAnalysis analysis)
     {
-        var types = ClusterFacts.NodeTypes(analysis.Leader?.Reading).ToList();
+        var types = DiskFacts.NodeTypes(analysis.LeaderStat).ToList();
         return types.Count == 0
             ? Markup.From($"""<p class="none">{Messages.NeedsLeader}</p>""")
-            : Markup.Join(types.Where(IsInUse).Select(ByIdc));
+            : Markup.Join(types.Where(IsInUse).Select(node => ByIdc(analysis, node.Type, node.Space)));
     }
 
     /// <summary>Whether the cluster has such nodes; most clusters have no shardnodes.</summary>
@@ -60,9 +60,8 @@ internal static class DiskTables
         );
     }
 
-    private static Markup ByIdc((string Type, SpaceReading Space) node)
+    private static Markup ByIdc(DiskAnalysis analysis, string type, SpaceReading space)
     {
-        var (type, space) = node;
         if (space.Idcs.IsEmpty)
         {
             return Markup.From($"""<p class="none" data-key="{type}">{Messages.NoDiskRegistered(type)}</p>""");
@@ -83,7 +82,7 @@ internal static class DiskTables
                 Markup.From(
                     $"""
                     <tr data-key="{idc.Idc}"><th scope="row">{idc.Idc}</th><td>{Bars(idc)}
-                    <p class="legend">{RenderAsText(idc)}</p></td></tr>
+                    <p class="legend">{RenderAsText(idc, type == ServiceRecord.Blobnode ? analysis.FindReserve(idc.Idc) : null)}</p></td></tr>
 
                     """
                 )
@@ -100,7 +99,7 @@ internal static class DiskTables
             return null;
         }
         var html = new Markup();
-        if (ClusterFacts.Usable(idc) is { } usable)
+        if (DiskFacts.Usable(idc) is { } usable)
         {
             html.Add(Bar.Render("bar", (Share(usable), "data"), (Share(idc.Expired), "warn")));
         }
@@ -121,9 +120,9 @@ internal static class DiskTables
     }
 
     /// <summary>The same as text. Unknown values are shown, zeros are left out.</summary>
-    private static Markup RenderAsText(IdcReading idc)
+    private static Markup RenderAsText(IdcReading idc, IdcReserve? reserve)
     {
-        var usable = ClusterFacts.Usable(idc);
+        var usable = DiskFacts.Usable(idc);
         var count = Markup.From($"<b>{HtmlText.Count(usable ?? idc.Available)}</b>");
         var state = Message.ForState(usable is null ? "available" : "usable");
         List<Markup> parts =
@@ -146,7 +145,7 @@ internal static class DiskTables
                 );
             }
         }
-        if (idc.Reserve is { Usable: var free, Used: var used })
+        if (reserve is { Usable: var free, Used: var used })
         {
             var chunks = long.CreateSaturating((Int128)free + used);
             parts.Add(Markup.From($"{Messages.ChunksFree(HtmlText.Count(free), HtmlText.Count(chunks))}"));

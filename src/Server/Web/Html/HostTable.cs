@@ -6,14 +6,15 @@ internal static class HostTable
     private const int MaxHosts = 30;
 
     /// <param name="chosen">URL of the host whose disks are shown; "" for none.</param>
-    public static Markup Render(ClusterSnapshot snapshot, string chosen)
+    public static Markup Render(HostAnalysis analysis, string chosen)
     {
+        var snapshot = analysis.Snapshot;
         if (snapshot.HostChunks is not { Hosts.IsEmpty: false } chunks)
         {
             var none = snapshot.HostChunks is null ? Messages.NotKnownYet : Messages.NoBlobnode;
             return Markup.From($"""<p class="none" data-key="list">{none}</p>""");
         }
-        var unhealthy = snapshot.Hosts.Unhealthy.Select(host => host.Url).ToHashSet();
+        var unhealthy = analysis.Hosts.Unhealthy.Select(host => host.Url).ToHashSet();
         var hosts = chunks
             .Hosts.Values.OrderByDescending(host => unhealthy.Contains(host.Host))
             .ThenByDescending(GetShare)
@@ -40,9 +41,9 @@ internal static class HostTable
                 new(
                     "hosts",
                     columns,
-                    [.. hosts.Take(MaxHosts).Select(host => Row(snapshot, host))]
+                    [.. hosts.Take(MaxHosts).Select(host => Row(analysis, host))]
                 )
-            )}{disks}{RenderUnverified(snapshot)}<p class="none">{updated}</p></div>
+            )}{disks}{RenderUnverified(analysis)}<p class="none">{updated}</p></div>
             """
         );
     }
@@ -54,18 +55,18 @@ internal static class HostTable
             ReportColumn.From(Messages.Free, isNumeric: true),
         ];
 
-    private static ReportRow Row(ClusterSnapshot snapshot, HostSpace host) =>
+    private static ReportRow Row(HostAnalysis analysis, HostSpace host) =>
         new(
             host.Host,
             [
                 new(host.Host)
                 {
                     Html = Markup.From(
-                        $"""<a href="{Link(snapshot.Cluster, host.Host)}">{HtmlText.Address(host.Host)}</a>"""
+                        $"""<a href="{Link(analysis.Snapshot.Cluster, host.Host)}">{HtmlText.Address(host.Host)}</a>"""
                     ),
                 },
                 ReportCell.From(host.Idc),
-                State(snapshot.Hosts.Find(host.Host)?.Liveness),
+                State(analysis.Hosts.Find(host.Host)?.Liveness),
                 .. Cells(host.Used, host.Free),
                 ReportCell.Count<int>(host.Disks),
             ]
@@ -77,10 +78,11 @@ internal static class HostTable
             : ReportCell.Unknown;
 
     /// <summary>Not those that wait for their first probe.</summary>
-    private static Markup? RenderUnverified(ClusterSnapshot snapshot) =>
-        snapshot.Hosts.All.Count(host =>
-            host is { IsBlobnode: true, IsVerified: false }
-            && (host.Probes.Verdict is not null || !snapshot.Settings.Probes)
+    private static Markup? RenderUnverified(HostAnalysis analysis) =>
+        analysis.Snapshot.Hosts.All.Count(host =>
+            host.IsBlobnode
+            && !analysis.IsVerified(host)
+            && (host.Probes.Verdict is not null || !analysis.Snapshot.Settings.Probes)
         )
             is > 0
                 and var count

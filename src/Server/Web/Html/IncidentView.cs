@@ -97,7 +97,7 @@ internal static class IncidentView
         );
 
     private static Markup? RenderCommand(ClusterPage page, RemediationStep remedy) =>
-        CommandText.GetCommand(remedy, page.Snapshot) is { Length: > 0 } command
+        CommandText.GetCommand(remedy, page.Analysis) is { Length: > 0 } command
             ? Markup.From(
                 $"""
                  <span class="next"><code>{command}</code> {AlertItems.CopyButton}</span>

@@ -12,9 +12,9 @@ internal static class KeyFigures
     /// <param name="samples">Oldest first.</param>
     public static Markup Render(ClusterAnalysis analysis, ImmutableArray<Sample> samples)
     {
-        var (up, members) = ClusterFacts.CountMembers(analysis);
-        var broken = ClusterFacts.CountBroken(analysis);
-        var silent = ClusterFacts.Disks(analysis, idc => idc.Silent);
+        var (up, members) = analysis.CountMembers();
+        var broken = DiskFacts.CountBroken(analysis);
+        var silent = DiskFacts.Sum(analysis, analysis.CountSilent);
         var reads = analysis.Snapshot.LinearizableReadUp;
         var quorum = HtmlText.OrUnknown(
             reads,
@@ -26,7 +26,7 @@ internal static class KeyFigures
             {Clients(Messages.ClientsCanWrite, analysis, analysis.Writes)}{(
                 analysis.Reads is { } answer ? Clients(Messages.ClientsCanRead, analysis, answer) : null
             )}
-            {Leader(ClusterFacts.Leader(analysis))}
+            {Leader(analysis.DescribeLeader())}
             {Tile(Messages.MembersUp, Markup.FromText(Messages.PartOf(up, members)), null, up < members)}
             {Margin(analysis)}
             {Tile(Messages.QuorumReads, quorum, null, reads == false)}
@@ -116,7 +116,7 @@ internal static class KeyFigures
         var space = analysis.Leader?.Reading?.Blobnodes;
         var share =
             space is { Total: 0 } ? Messages.NoDiskYet
-            : ClusterFacts.GetCapacity(analysis) is { } capacity && space?.Writable is { } writable
+            : DiskFacts.GetCapacity(analysis) is { } capacity && space?.Writable is { } writable
                 ? Messages.WritableShare(HtmlText.Percent(writable, capacity), ByteSizeText.Format(capacity))
             : Message.Verbatim("");
         var left = GetTimeLeft(analysis, samples);
@@ -138,7 +138,7 @@ internal static class KeyFigures
             before.UsedBytes is not { } was
             || analysis.Leader?.Reading?.Blobnodes
                 is not { Used: { } used, Writable: { } writable, Total: { } total and > 0 }
-            || ClusterFacts.GetCapacity(analysis) is not { } capacity
+            || DiskFacts.GetCapacity(analysis) is not { } capacity
             || used <= was
         )
         {

@@ -47,7 +47,7 @@ internal static class ListRow
             "leader",
             ReportColumn.From(Messages.Leader),
             false,
-            page => SortValue.From(GetLeaderName(ClusterFacts.Leader(page.Analysis)))
+            page => SortValue.From(GetLeaderName(page.Analysis.DescribeLeader()))
         ),
         new(
             "members",
@@ -55,7 +55,7 @@ internal static class ListRow
             Descending: false,
             page =>
             {
-                var (up, members) = ClusterFacts.CountMembers(page.Analysis);
+                var (up, members) = page.Analysis.CountMembers();
                 return SortValue.From((double)up / members);
             }
         ),
@@ -69,7 +69,7 @@ internal static class ListRow
             "broken",
             ReportColumn.From(Messages.BrokenDisks, isNumeric: true),
             Descending: true,
-            page => SortValue.From(ClusterFacts.CountBroken(page.Analysis))
+            page => SortValue.From(DiskFacts.CountBroken(page.Analysis))
         ),
         new(
             "space",
@@ -87,7 +87,7 @@ internal static class ListRow
             page.Snapshot.Cluster,
             .. GetLabels(page.Snapshot),
             page.VerdictText,
-            GetLeaderName(ClusterFacts.Leader(page.Analysis)) ?? "",
+            GetLeaderName(page.Analysis.DescribeLeader()) ?? "",
             .. GetFurther(page).Select(incident => incident.Title),
         ];
 
@@ -116,7 +116,7 @@ internal static class ListRow
     {
         var analysis = page.Analysis;
         var name = page.Snapshot.Cluster;
-        var (up, members) = ClusterFacts.CountMembers(analysis);
+        var (up, members) = analysis.CountMembers();
         var more = GetFurther(page);
         var further =
             more.Length == 0
@@ -137,7 +137,7 @@ internal static class ListRow
                 $"""{VerdictText.Render(page)}{further}<small class="match">{DescribeMatch(page, words)}</small>"""
             ),
             HtmlText.Highlight(analysis.Writes?.Obstacle is not null, HtmlText.OrUnknown(analysis.Writes?.Word)),
-            Leader(ClusterFacts.Leader(analysis)),
+            Leader(analysis.DescribeLeader()),
             HtmlText.Highlight(up < members, Markup.FromText(Messages.PartOf(up, members))),
             HtmlText.OrUnknown(
                 analysis.QuorumMargin,
@@ -148,7 +148,7 @@ internal static class ListRow
                     )
             ),
             HtmlText.OrUnknown(
-                ClusterFacts.CountBroken(analysis),
+                DiskFacts.CountBroken(analysis),
                 disks => HtmlText.Highlight(disks > 0, HtmlText.Count((long?)disks))
             ),
             Space(WritableShare(analysis)),
@@ -181,7 +181,7 @@ internal static class ListRow
         alerts.SelectMany(alert => (string[])[alert.Name, alert.Subject]).Distinct();
 
     private static double? WritableShare(ClusterAnalysis analysis) =>
-        ClusterFacts.GetCapacity(analysis) is { } capacity and > 0
+        DiskFacts.GetCapacity(analysis) is { } capacity and > 0
         && analysis.Leader?.Reading?.Blobnodes?.Writable is { } writable
             ? (double)writable / capacity
             : null;

@@ -5,8 +5,8 @@ internal static class SpacePlots
 {
     public static Markup Gauges(ClusterAnalysis analysis)
     {
-        var types = ClusterFacts
-            .NodeTypes(analysis.Leader?.Reading)
+        var types = DiskFacts
+            .NodeTypes(analysis.LeaderStat)
             .Where(node => node.Space.Total is not null && DiskTables.IsInUse(node))
             .ToList();
         return types.Count == 0
@@ -37,7 +37,7 @@ internal static class SpacePlots
     private static Markup Gauge(ClusterAnalysis analysis, string type, SpaceReading space, bool named)
     {
         // User data cannot fill what parity takes.
-        var fillable = type == "blobnode" ? ClusterFacts.GetCapacity(analysis) : space.Total;
+        var fillable = type == "blobnode" ? DiskFacts.GetCapacity(analysis) : space.Total;
         (Message Name, long? Bytes, string Class, bool Always)[] figures =
         [
             (Messages.UsedSpace, space.Used, "strong", true),

@@ -33,9 +33,9 @@ internal static class TaskTables
             );
     }
 
-    public static Markup Services(ClusterSnapshot snapshot)
+    public static Markup Services(HostAnalysis analysis)
     {
-        var services = TaskReports.Services(snapshot);
+        var (snapshot, services) = (analysis.Snapshot, TaskReports.Services(analysis));
         return services.Rows.IsEmpty
             ? Markup.From($"""<p class="none" data-key="services">{DescribeMissingServices(snapshot)}</p>""")
             : Markup.From(

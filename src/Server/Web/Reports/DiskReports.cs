@@ -99,21 +99,18 @@ internal static class DiskReports
                 ReportColumn.From(Messages.CanLoseWrites, isNumeric: true),
             ],
             [
-                .. (scan?.Counts.AsEnumerable() ?? []).Select(count =>
-                {
-                    var ((number, missing), volumes) = count;
-                    var mode = CodeMode.Find(number);
-                    return new ReportRow(
-                        $"{number} {missing}",
-                        [
-                            CodeMode.GetName(number),
-                            ReportCell.Count<int>(missing),
-                            ReportCell.Count<long>(volumes),
-                            Left(mode?.DataLeft(missing), "may be lost"),
-                            Left(mode?.WritesLeft(missing), "stopped"),
-                        ]
-                    );
-                }),
+                .. from count in scan?.OrderedCounts ?? []
+                let damage = count.Key
+                select new ReportRow(
+                    $"{damage.CodeMode} {damage.Missing} {damage.Lost} {damage.Unwritable}",
+                    [
+                        damage.ModeName,
+                        ReportCell.Count<int>(damage.Missing),
+                        ReportCell.Count<long>(count.Value),
+                        Left(damage.DataLeft, "may be lost"),
+                        Left(damage.WritesLeft, "stopped"),
+                    ]
+                ),
             ]
         );
 

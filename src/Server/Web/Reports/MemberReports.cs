@@ -42,7 +42,7 @@ internal static class MemberReports
     private static ReportRow Member(ClusterAnalysis analysis, MemberRecord member, bool? safe)
     {
         var raft = member.Reading?.Raft;
-        var isRemoved = ClusterFacts.IsRemoved(analysis.Leader, member);
+        var isRemoved = analysis.GetHealth(member).Raft == RaftStanding.Removed;
         var culprit = analysis.Incidents.FirstOrDefault(incident => incident.Subjects.Contains(member.Name));
         bool? up = member.Outcome is null ? null : member.Up && culprit is null;
         return new(
@@ -62,11 +62,11 @@ internal static class MemberReports
                 ReportCell.Id(raft?.Term),
                 ReportCell.Id(raft?.Commit),
                 Applied(raft),
-                ReportCell.Count(ClusterFacts.Lag(analysis, member)),
-                ReportCell.Ago(analysis.Snapshot.ToWallClock(ClusterFacts.LastAnswer(member))),
+                ReportCell.Count(analysis.GetLag(member)),
+                ReportCell.Ago(analysis.Snapshot.ToWallClock(member.LastAnswer)),
                 Outcome(analysis.Snapshot, member),
                 isRemoved ? ReportCell.From(Messages.RemovedStopIt, isOdd: true)
-                : safe == false && ClusterFacts.NeedsStart(member) ? ReportCell.From(Messages.StartIt)
+                : safe == false && member.NeedsStart ? ReportCell.From(Messages.StartIt)
                 : ReportCell.YesNo(safe),
             ]
         )

@@ -30,13 +30,13 @@ internal static class StatusDocument
     {
         var analysis = page.Analysis;
         var snapshot = analysis.Snapshot;
-        var leader = analysis.Leader?.Reading;
+        var leader = analysis.LeaderStat;
         return new ReportDocument(
             snapshot.Cluster,
             snapshot.WallClockAt,
             verdict,
             [
-                Now(analysis.Incidents, page.Snapshot),
+                Now(analysis),
                 Findings(page, showsSince),
                 AlertGrid.Create(alerts, snapshot.Cluster),
                 StorageGrids.CreateImpactGrid(impact),
@@ -48,7 +48,7 @@ internal static class StatusDocument
                 ),
                 MemberReports.Members(analysis).ForTerminal(),
                 MemberReports.Peers(analysis),
-                .. StorageGrids.Disks(leader),
+                .. StorageGrids.Disks(analysis),
                 DiskReports.Progress(analysis).ForTerminal(),
                 DiskReports.NotNormal(snapshot).ForTerminal(),
                 StorageGrids.Space(leader),
@@ -63,7 +63,7 @@ internal static class StatusDocument
                             : []
                     )
                     .ForTerminal(),
-                TaskReports.Services(snapshot),
+                TaskReports.Services(analysis),
             ]
         );
     }
@@ -82,10 +82,10 @@ internal static class StatusDocument
         new(fact.Word == Note ? fact.Text : fact.Word, [fact.Word, fact.Text]);
 
     /// <summary>What to do about the worst, and what else is broken.</summary>
-    private static ReportTable Now(ImmutableArray<Incident> incidents, ClusterSnapshot snapshot)
+    private static ReportTable Now(ClusterAnalysis analysis)
     {
         var rows = new List<(string Word, string Text)>();
-        foreach (var (i, incident) in incidents.Index())
+        foreach (var (i, incident) in analysis.Incidents.Index())
         {
             if (i > 0)
             {
@@ -98,7 +98,7 @@ internal static class StatusDocument
             foreach (var (index, step) in incident.Instructions.Index())
             {
                 rows.Add((index == 0 ? "do now" : "then", step.ToString()));
-                if (CommandText.GetCommand(step, snapshot) is { Length: > 0 } command)
+                if (CommandText.GetCommand(step, analysis) is { Length: > 0 } command)
                 {
                     rows.Add(("", command));
                 }

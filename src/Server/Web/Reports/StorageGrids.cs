@@ -3,20 +3,26 @@ namespace ClustermgrExporter.Web.Reports;
 /// <summary>Disks, space and volumes, from the leader's figures; empty when no leader answers.</summary>
 internal static class StorageGrids
 {
-    public static IEnumerable<ReportTable> Disks(StatReading? leader) =>
-        ClusterFacts
-            .NodeTypes(leader)
+    public static IEnumerable<ReportTable> Disks(DiskAnalysis analysis) =>
+        DiskFacts
+            .NodeTypes(analysis.LeaderStat)
             .Where(node => !node.Space.Idcs.IsEmpty)
             .Select(node =>
                 node.Type == "blobnode"
-                    ? Disks("blobnodes", "DISKS BY IDC", "CHUNKS FREE", idc => idc.Reserve?.Usable, node.Space)
+                    ? Disks(
+                        "blobnodes",
+                        "DISKS BY IDC",
+                        "CHUNKS FREE",
+                        idc => analysis.FindReserve(idc.Idc)?.Usable,
+                        node.Space
+                    )
                     : Disks("shardnodes", "SHARD DISKS BY IDC", "SHARDS FREE", idc => idc.ShardsFree, node.Space)
             );
 
     public static ReportTable Space(StatReading? leader)
     {
         // Master always sends the block of the shardnodes: without a disk it would look full.
-        var types = ClusterFacts
+        var types = DiskFacts
             .NodeTypes(leader)
             .Where(node => node.Type == "blobnode" || !node.Space.Idcs.IsEmpty)
             .Select(node => (Name: $"{node.Type}s", node.Space));
@@ -69,13 +75,13 @@ internal static class StorageGrids
             "worst volumes without it",
             ReportTable.CreateColumns("VOLUME", "CODE", "UNITS MISSING THEN", "CAN STILL LOSE"),
             [
-                .. (impact?.Worst ?? []).Select(one => new ReportRow(
-                    $"{one.Volume.Id}",
+                .. (impact?.Worst ?? []).Select(volume => new ReportRow(
+                    $"{volume.Id}",
                     [
-                        ReportCell.Id(one.Volume.Id),
-                        CodeMode.GetName(one.Volume.CodeMode),
-                        ReportCell.Count<int>(one.Missing),
-                        DiskReports.Left(CodeMode.Find(one.Volume.CodeMode)?.DataLeft(one.Missing), "may be lost"),
+                        ReportCell.Id(volume.Id),
+                        volume.Damage.ModeName,
+                        ReportCell.Count<int>(volume.Damage.Missing),
+                        DiskReports.Left(volume.Damage.DataLeft, "may be lost"),
                     ]
                 )),
             ]
@@ -121,7 +127,7 @@ internal static class StorageGrids
         (string Title, int DropOrder, Func<IdcReading, long?> Count)[] columns =
         [
             ("TOTAL", 2, idc => idc.Total),
-            ("USABLE", 0, ClusterFacts.Usable),
+            ("USABLE", 0, DiskFacts.Usable),
             ("EXPIRED", 0, idc => idc.Expired),
             ("BROKEN", 0, idc => idc.Broken),
             ("REPAIRING", 0, idc => idc.Repairing),

@@ -75,7 +75,7 @@ internal static class SummaryRows
 
     private static string Leader(ClusterAnalysis analysis)
     {
-        if (ClusterFacts.Leader(analysis) is not { } leader)
+        if (analysis.DescribeLeader() is not { } leader)
         {
             return NotKnown;
         }
@@ -97,7 +97,7 @@ internal static class SummaryRows
             .Where(entry => entry.Disks > 0)
             .Select(entry => $"{Number(entry.Disks)} {entry.State.Name}");
         var more = disks.Lists.Values.Any(list => list.Truncated) ? " or more" : "";
-        var silent = ClusterFacts.Disks(analysis, idc => idc.Silent) is > 0 and { } count
+        var silent = DiskFacts.Sum(analysis, analysis.CountSilent) is > 0 and { } count
             ? $"{count} without heartbeat; "
             : "";
         return $"{silent}{Number(disks.All.Length)}{more} not normal{AppendList(": ", states)}"

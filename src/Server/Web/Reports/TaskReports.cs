@@ -19,7 +19,7 @@ internal static class TaskReports
         );
 
     /// <summary>A line for each service, its IDCs in it.</summary>
-    public static ReportTable Services(ClusterSnapshot snapshot) =>
+    public static ReportTable Services(HostAnalysis analysis) =>
         new(
             "services",
             [
@@ -30,9 +30,9 @@ internal static class TaskReports
                 ReportColumn.From(Messages.ProcessStates),
             ],
             [
-                .. snapshot
-                    .Services.Counts.GroupBy(count => count.Service)
-                    .Select(service => Service(snapshot, service.Key, [.. service])),
+                .. analysis
+                    .Snapshot.Services.Counts.GroupBy(count => count.Service)
+                    .Select(service => Service(analysis, service.Key, [.. service])),
             ]
         );
 
@@ -74,11 +74,11 @@ internal static class TaskReports
         };
     }
 
-    private static ReportRow Service(ClusterSnapshot snapshot, string service, List<ServiceCount> idcs)
+    private static ReportRow Service(HostAnalysis analysis, string service, List<ServiceCount> idcs)
     {
-        var hosts = idcs.SelectMany(snapshot.Services.GetOfflineHosts).ToList();
-        var states = snapshot
-            .Hosts.All.Where(host => host.Service == service)
+        var hosts = idcs.SelectMany(analysis.Snapshot.Services.GetOfflineHosts).ToList();
+        var states = analysis
+            .Hosts.Get(service)
             .CountBy(host => host.Liveness)
             .OrderBy(state => state.Key)
             .Select(state => Messages.InState(state.Value, Message.ForState(LabelNames.ToLabel(state.Key))))

@@ -1,0 +1,78 @@
+namespace Clustermgr.Analysis.Clients;
+
+/// <summary>The fifth stage of the analysis: whether clients can write and read.</summary>
+public class ClientAnalysis : VolumeAnalysis
+{
+    /// <summary>What a client would do that queries a member, in configured order.</summary>
+    public ImmutableArray<ClientWrites?> WritesByMember
+    {
+        get => field.IsDefault ? field = [.. Members.Select(member => ClientWrites.FromMember(this, member))] : field;
+        init;
+    }
+
+    /// <summary>Whether clients can write, by the members' responses alone.</summary>
+    public ClientAnswer? ConcludedWrites => field ??= Explain(ClientAnswers.FromMembers(this));
+
+    /// <summary>Whether clients can write, by the members' responses and the canaries.</summary>
+    public ClientAnswer? Writes
+    {
+        get => field ??= Explain(ClientAnswers.Write(this));
+        init;
+    }
+
+    public ClientAnswer? Reads
+    {
+        get => field ??= ClientAnswers.Read(this);
+        init;
+    }
+
+    /// <inheritdoc cref="ClusterMemory.RejectingSince"/>
+    internal DateTimeOffset? RejectingSince =>
+        ConcludedWrites?.Obstacle is null ? null : Memory.RejectingSince ?? Snapshot.At;
+
+    /// <summary>Whether all blobnodes work, and members still count some of their disks as expired.</summary>
+    private bool AreHostsBack =>
+        !Hosts.GetOut(ServiceRecord.Blobnode).Any()
+        && (
+            Snapshot.Services.GetReturnedBlobnodes(Snapshot.At).Count > 0
+            || Snapshot
+                .Members.SelectMany(member => member.Reading?.Blobnodes?.Idcs ?? [])
+                .Any(idc => idc.Expired > CountSilent(ServiceRecord.Blobnode, idc))
+        );
+
+    /// <summary>Names the real obstacle where hosts or volumes only seem to be missing.</summary>
+    private ClientAnswer? Explain(ClientAnswer? answer)
+    {
+        if (
+            answer?.Obstacle
+            is not (WriteObstacle.Hosts or WriteObstacle.Volumes or WriteObstacle.CodeModes or WriteObstacle.Canary)
+        )
+        {
+            return answer;
+        }
+
+        // If running hosts expire, a member that does not respond is at fault even if it takes part in raft.
+        var areHostsBack = AreHostsBack;
+        return Blame(WriteObstacle.Hangs, member => member.IsHung || (areHostsBack && member.Http == HttpState.Hung))
+            ?? Blame(WriteObstacle.Vanished, member => member.BlocksHeartbeats)
+            ?? Blame(WriteObstacle.CutOff, member => member.Raft == RaftStanding.Partitioned)
+            ?? (
+                areHostsBack && answer.Obstacle != WriteObstacle.Canary
+                    ? answer with
+                    {
+                        Obstacle = WriteObstacle.Returning,
+                        Where = [],
+                    }
+                    : answer
+            );
+
+        ClientAnswer? Blame(WriteObstacle obstacle, Func<MemberHealth, bool> isAtFault) =>
+            Members.Any(isAtFault)
+                ? answer with
+                {
+                    Obstacle = obstacle,
+                    Where = [.. Members.Where(isAtFault).Select(member => member.Name)],
+                }
+                : null;
+    }
+}

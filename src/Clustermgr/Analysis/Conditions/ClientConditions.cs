@@ -1,0 +1,127 @@
+namespace Clustermgr.Analysis.Conditions;
+
+/// <summary>Whether clients can write and read, and whether the canaries that show it work.</summary>
+internal static class ClientConditions
+{
+    /// <summary>For the cluster. A sidecar reports only its own member, and the rules combine the sidecars.</summary>
+    public static IEnumerable<Condition> FindRejections(ClientAnalysis analysis) =>
+        analysis.Snapshot.Settings.Sidecar
+            ? analysis
+                .Snapshot.Members.Zip(analysis.WritesByMember)
+                .SelectMany(pair => FindRejectionsBy(analysis, pair.First, pair.Second))
+            : [FindCannotWrite(analysis)];
+
+    public static IEnumerable<Condition> FindCanaries(ClientAnalysis analysis)
+    {
+        var snapshot = analysis.Snapshot;
+        var inconclusive = snapshot.Canaries.RemoveAll(canary => canary.Flaw.Length == 0);
+        var refused = snapshot.Canaries.RemoveAll(canary => canary.RefusedPath.Length == 0);
+        var substituted = snapshot.CanaryTries.Where(tries => tries.Substitute is not null).ToList();
+        return
+        [
+            FindFailing(ConditionKind.CanaryCannotWrite, tries => tries.Put, analysis.Writes, "Writes"),
+            FindFailing(ConditionKind.ClientsCannotRead, tries => tries.Get, analysis.Reads, "Reads"),
+            ConditionKind.CanaryProvesNothing.Decide(
+                Verdicts.Of(!inconclusive.IsEmpty, isKnown: !snapshot.Canaries.Any(canary => canary.Tries.IsEmpty)),
+                () => inconclusive.Select(canary => $"The canary at {canary.Access} proves nothing: {canary.Flaw}.")
+            ),
+            ConditionKind.CanaryPathRefused.Decide(
+                !refused.IsEmpty,
+                () =>
+                    refused.Select(canary =>
+                        $"{canary.Access} refuses a path to the canary: allow /alloc, /putat and /access/status on "
+                        + "the way there, in addition to /put, /get and /delete."
+                    )
+            ),
+            ConditionKind.CodeModeNotLoaded.Decide(
+                substituted.Count > 0,
+                () =>
+                    [
+                        .. substituted.Select(tries =>
+                            $"{tries.Access} writes with {tries.Substitute!.Name} in place of {tries.CodeMode!.Name}."
+                        ),
+                        "Restart proxies and access services: they read the code modes when they start.",
+                    ]
+            ),
+            ConditionKind.DeletionsFail.Decide(
+                snapshot.Canaries.IsEmpty ? false : snapshot.IsKafkaAway,
+                () =>
+                    [
+                        "Deletions fail: the proxies reach no Kafka.",
+                        "Nothing is deleted, and shards that a write missed are not repaired.",
+                    ]
+            ),
+        ];
+
+        Condition FindFailing(
+            ConditionKind kind,
+            Func<CanaryTries, CanaryHistory> get,
+            ClientAnswer? answer,
+            string requests
+        ) =>
+            kind.Decide(
+                Verdicts.Of(
+                    answer is { Failing.IsEmpty: false },
+                    isKnown: snapshot.CanaryTries.All(tries => get(tries).IsFailing is not null)
+                ),
+                () => DescribeFailing(answer!, requests)
+            );
+    }
+
+    private static IEnumerable<Condition> FindRejectionsBy(
+        ClientAnalysis analysis,
+        MemberRecord member,
+        ClientWrites? writes
+    )
+    {
+        bool? isLasting = writes switch
+        {
+            _ when analysis.Writes?.Obstacle == WriteObstacle.CodeModes => true,
+            not null => writes.IsLasting,
+            null => member.Up && analysis.Leader is { Up: true } ? false : null,
+        };
+        yield return ConditionKind.ClientTurnedAway.Decide(isLasting) with
+        {
+            Subject = new(Member: member.Name),
+        };
+        // If all members reject clients, it does not matter for how long each of them would.
+        if (writes is { CanWrite: false, IsFault: true })
+        {
+            yield return ConditionKind.ClientRefused.Yes() with
+            {
+                Subject = new(Member: member.Name),
+            };
+        }
+    }
+
+    private static Condition FindCannotWrite(ClientAnalysis analysis)
+    {
+        // Without a leader it is unknown whether volumes are left.
+        var writes = analysis.Writes;
+        if (analysis.Leader is not { Up: true } && writes is not { Failing.IsEmpty: false })
+        {
+            return ConditionKind.ClientsCannotWrite.Unknown;
+        }
+
+        var isLasting = writes is null ? false : writes.IsLasting;
+        return ConditionKind.ClientsCannotWrite.Decide(
+            isLasting is false && MayFailAgain(analysis) ? null : isLasting,
+            () =>
+                [
+                    .. DescribeFailing(writes!, "Writes"),
+                    .. writes!.Conclusion is { } cause ? [$"Cause: {cause}."] : Array.Empty<string>(),
+                    .. HostConditions.Describe(analysis.Hosts.GetOut(ServiceRecord.Blobnode)),
+                ]
+        );
+    }
+
+    /// <summary>Whether clients may be able to write only by chance: a canary has not tried often enough, or seldom meets
+    /// the member that rejects clients, or a partitioned member accepts them between two refreshes.</summary>
+    private static bool MayFailAgain(ClientAnalysis analysis) =>
+        analysis.Snapshot.CanaryTries.Any(canary => canary.Put.IsFailing is null)
+        || (analysis.Writes?.Tried is not null && analysis.WritesByMember.Any(writes => writes is { CanWrite: false }))
+        || !analysis.Partitioned.IsEmpty;
+
+    private static IEnumerable<string> DescribeFailing(ClientAnswer answer, string requests) =>
+        answer.Failing.Select(canary => $"{requests} through {canary.Name} fail: {canary.Error}.");
+}

@@ -1,0 +1,171 @@
+namespace Clustermgr.Analysis.Conditions;
+
+/// <summary>Whether volumes are left for clients, and how close they are to data loss.</summary>
+internal static class VolumeConditions
+{
+    public static IEnumerable<Condition> Find(ClientAnalysis analysis) =>
+        [
+            FindNoAllocatableVolumes(analysis),
+            FindNoVolumes(analysis.Figures),
+            FindVolumesUnlocking(analysis),
+            FindHostsShortOfChunks(analysis.Snapshot.HostChunks),
+            .. FindStaleData(analysis),
+            FindVolumesNearLoss(analysis, ConditionKind.VolumeAtRisk, left => left <= 0),
+            FindVolumesNearLoss(analysis, ConditionKind.VolumeOneLossLeft, left => left == 1),
+            FindHighRisk(analysis),
+        ];
+
+    /// <summary>Whether unavailable disks are worth a page. An unknown risk is, unless a member's fault hides
+    /// it.</summary>
+    private static Condition FindHighRisk(ClientAnalysis analysis)
+    {
+        var (snapshot, risk) = (analysis.Snapshot, analysis.Risk);
+        var areWritesThreatened =
+            analysis.Writes?.Obstacle is WriteObstacle.Hosts or WriteObstacle.Volumes or WriteObstacle.CodeModes
+            || (risk.Disks.Count > 0 && DiskFacts.GetSpareHosts(analysis).Any(idc => idc.Hosts < 0));
+        var isHidden = snapshot.LinearizableReadUp is not true || analysis.AreHeartbeatsDistorted(snapshot.At);
+        return ConditionKind.RiskHigh.Decide(
+            Verdicts.Of(
+                risk.IsHigh || areWritesThreatened || (risk.Doubt is not null && !isHidden),
+                isKnown: risk.Doubt is null
+            )
+        );
+    }
+
+    /// <summary>A worst case alone leaves the condition unknown: it must not page as a fact.</summary>
+    /// <param name="isNear">Selects volumes by the number of units that they can still lose.</param>
+    private static Condition FindVolumesNearLoss(VolumeAnalysis analysis, ConditionKind kind, Func<int, bool> isNear)
+    {
+        var risk = analysis.Risk;
+        var near = risk
+            .Losses.Where(loss => isNear(loss.Left) && isNear(loss.BestLeft))
+            .Select(loss => (loss.Mode.Name, Left: loss.BestLeft))
+            .ToList();
+        // The health scores of a scan also count disks that cannot be identified.
+        if (near.Count == 0 && risk.Doubt is not null && analysis.Snapshot.VolumeScan is { } scan)
+        {
+            near =
+            [
+                .. scan
+                    .Counts.Keys.Where(damage => damage.DataLeft is { } left && isNear(left))
+                    .Select(damage => (damage.ModeName, damage.DataLeft!.Value)),
+            ];
+        }
+
+        return kind.Decide(
+            Verdicts.Of(
+                near.Count > 0,
+                isKnown: risk.Doubt is null && !risk.Losses.Any(loss => loss.IsBound && loss.Left <= 1)
+            ),
+            () =>
+                [
+                    .. near.Distinct().OrderBy(loss => (loss.Left, loss.Name)).Select(Describe),
+                    "Units on unavailable disks count as lost.",
+                ]
+        );
+
+        static string Describe((string Mode, int Left) loss) =>
+            loss.Left switch
+            {
+                < 0 => $"Volumes of {loss.Mode} may have lost data already.",
+                0 => $"Volumes of {loss.Mode} have no parity left.",
+                _ => $"Volumes of {loss.Mode} can lose only one more unit.",
+            };
+    }
+
+    /// <summary>Only a leader that answers counts: the last response of a lost one describes a cluster that was going
+    /// down.</summary>
+    private static Condition FindNoAllocatableVolumes(MemberAnalysis analysis)
+    {
+        const string Consequence =
+            "Writes fail with error 917 once the volumes that the proxies hold are full or have expired disks.";
+        var (kind, modes, stock) = (
+            ConditionKind.NoAllocatableVolumes,
+            analysis.Snapshot.CodeModes,
+            analysis.Snapshot.VolumeStock
+        );
+        var volumes = analysis.Leader is { Up: true, Reading: { } leader } ? leader.Volumes : null;
+        return volumes switch
+        {
+            // clustermgr counts the volumes of disabled code modes too, and notices only at an allocation.
+            { Allocatable: > 0 }
+                when modes.HasDisabled
+                    && stock is { IsWhole: true, WasNoneLeft: false }
+                    && !modes.Known.Any(mode => stock.Allocatable.Contains(mode.Number)) => kind.Yes(
+                $"No volume of {string.Join(", ", modes.Known.Select(mode => mode.Name))} can be allocated, "
+                    + "whatever clustermgr counts.",
+                Consequence
+            ),
+            { Allocatable: 0, Total: > 0 } => kind.Yes(
+                $"None of {volumes.Total} volumes can be allocated.",
+                Consequence
+            ),
+            { Allocatable: not null, Total: not null } when stock?.IsUndecided(modes) is not true => kind.No,
+            _ => kind.Unknown,
+        };
+    }
+
+    private static Condition FindNoVolumes(StatReading? figures)
+    {
+        var disks = figures?.Blobnodes?.Idcs.Sum(idc => (double)(idc.Available ?? 0));
+        return ConditionKind.NoVolumes.Decide(
+            figures?.Volumes?.Total is { } volumes ? volumes == 0 && disks > 0 : null,
+            () =>
+                [
+                    $"{disks} blobnode disks are available, but there is no volume: nothing can be stored.",
+                    "Creating volumes failed, or its code modes need more disks, hosts or IDCs than there are.",
+                ]
+        );
+    }
+
+    private static Condition FindVolumesUnlocking(DiskAnalysis analysis) =>
+        ConditionKind.VolumesStuckUnlocking.Decide(
+            analysis.Figures?.Volumes?.Unlocking is { } unlocking ? unlocking > 0 : null,
+            () =>
+                [
+                    "Volumes stay in unlocking.",
+                    .. analysis
+                        .Snapshot.UnlockingVolumes.Take(Finding.MaxNames)
+                        .Select(volume =>
+                            $"Volume {volume} may be freed as the runbook says, if all its disks are healthy and none "
+                            + "is being repaired."
+                        ),
+                ]
+        );
+
+    /// <summary>Lists that are missing although reads reach a quorum. The counters of an endpoint do not show this while
+    /// its other requests succeed.</summary>
+    private static IEnumerable<Condition> FindStaleData(MemberAnalysis analysis)
+    {
+        var snapshot = analysis.Snapshot;
+        (Endpoint Endpoint, bool IsMissing)[] lists =
+        [
+            (Endpoint.Disks, snapshot.DisksAttempted && !DiskStates.Listed.All(snapshot.Disks.Has)),
+            (
+                Endpoint.Services,
+                snapshot is { ServicesAttempted: true, Services: { Services.IsEmpty: true, IsNoneRegistered: false } }
+            ),
+        ];
+        return ConditionKind.StaleData.DecideEach(
+            isKnown: true,
+            from list in lists
+            where list.IsMissing && snapshot.LinearizableReadUp is true && analysis.Leader is { Up: true }
+            select new Finding(new(Task: LabelNames.ToLabel(list.Endpoint)))
+        );
+    }
+
+    private static Condition FindHostsShortOfChunks(HostChunks? chunks) =>
+        ConditionKind.HostShortOfChunks.Decide(
+            chunks?.Median is null ? null : !chunks.Sparse.IsEmpty,
+            () =>
+                [
+                    "These hosts have less than a tenth of the free chunks of the median host: "
+                        + string.Join(
+                            ", ",
+                            chunks!.Sparse.Take(Finding.MaxNames).Select(host => $"{host.Host} in {host.Idc}")
+                        )
+                        + (chunks.Sparse.Length > Finding.MaxNames ? ", …." : "."),
+                    "New volumes are placed only on the others; if too few are left, none can be created.",
+                ]
+        );
+}

@@ -1,0 +1,133 @@
+namespace Clustermgr.Analysis.Disks;
+
+/// <summary>The third stage of the analysis: the state of each disk, and the leader's disk statistics.</summary>
+public class DiskAnalysis : HostAnalysis
+{
+    public DiskMap DiskMap => field ??= new(this);
+
+    /// <summary>The leader's /stat; null without a leader.</summary>
+    public StatReading? LeaderStat => field ??= AddOmittedDisks(Leader?.Reading);
+
+    /// <summary>The same, or during an election that of the last leader.</summary>
+    public StatReading? Figures => field ??= AddOmittedDisks(Snapshot.RecentFigures);
+
+    /// <summary>By IDC, the chunks that a repair can use; empty until the disks were listed.</summary>
+    public ImmutableArray<IdcReserve> Reserves =>
+        field.IsDefault ? field = Snapshot.HostChunks?.GetReserves(Hosts.UnusableBlobnodes) ?? [] : field;
+
+    /// <summary>URLs of the blobnodes that work again, and that the members may still count as expired.</summary>
+    private HashSet<string> ReturnedBlobnodes =>
+        field ??= [
+            .. Snapshot.Services.GetReturnedBlobnodes(Snapshot.At).Except(Hosts.UnusableBlobnodes),
+            .. AreHeartbeatsDistorted(Snapshot.At) ? [] : Hosts.Get(Liveness.Running).Select(host => host.Url),
+        ];
+
+    /// <returns>Null while the disks of the IDC were not listed.</returns>
+    public IdcReserve? FindReserve(string idc) =>
+        Snapshot.HostChunks?.Knows(idc) is true
+            ? Reserves.FirstOrDefault(reserve => reserve.Idc == idc) ?? new(idc, 0, 0, null)
+            : null;
+
+    /// <summary>Available disks that are lost, or whose blobnode is out of service.</summary>
+    public long CountOffline(IdcReading idc) =>
+        CountAvailable(idc, Hosts.UnusableBlobnodes, Hosts.LostDisks.Count(lost => lost.Host.Idc == idc.Idc));
+
+    /// <summary>Disks that clustermgr cannot use, even if only because their heartbeats do not arrive.</summary>
+    public long? CountUnheard(IdcReading idc)
+    {
+        var unlisted =
+            Snapshot.Services.Services.GetValueOrDefault(ServiceRecord.Blobnode)?.OfflineHosts.Except(ReturnedBlobnodes)
+            ?? [];
+        return idc.Expired is { } expired
+            ? Math.Max(
+                expired - CountAvailable(idc, ReturnedBlobnodes),
+                Math.Max(CountOffline(idc), CountAvailable(idc, unlisted))
+            )
+            : null;
+    }
+
+    /// <summary>Disks that send no heartbeat. A member that just started takes every disk for live, and a running one
+    /// refreshes its statistics every five minutes; the state of the hosts is right at once.</summary>
+    public long? CountSilent(string type, IdcReading idc)
+    {
+        if (idc.Expired is not { } expired)
+        {
+            return null;
+        }
+
+        if (type != ServiceRecord.Blobnode)
+        {
+            return Math.Min(expired, GetExpiredLimit(type, idc));
+        }
+
+        // Without the list of disks, only clustermgr can count those of a host that is down.
+        var isUncounted = Snapshot.HostChunks is null && Hosts.GetOut(type).Any(host => host.Idc == idc.Idc);
+        expired = Math.Min(
+            expired - CountAvailable(idc, ReturnedBlobnodes),
+            isUncounted ? long.MaxValue : GetExpiredLimit(type, idc)
+        );
+        return Math.Max(expired, CountOffline(idc));
+    }
+
+    /// <inheritdoc cref="ClusterMemory.ExpiredDisks"/>
+    internal ImmutableDictionary<(string Type, string Idc), long> FindUnexplainedExpiry() =>
+        DiskFacts
+            .Idcs(Snapshot.LastFigures)
+            .Where(row =>
+                row.Idc.Expired > 0
+                && CountSilent(row.Type, row.Idc) > (row.Type == ServiceRecord.Blobnode ? CountOffline(row.Idc) : 0)
+            )
+            .ToImmutableDictionary(row => (row.Type, row.Idc.Idc), row => CountSilent(row.Type, row.Idc)!.Value);
+
+    /// <summary>After the fault of a member, and until the members have refreshed their statistics, only the disks count
+    /// that had expired before the fault.</summary>
+    private long GetExpiredLimit(string type, IdcReading idc) =>
+        MemberFault switch
+        {
+            { } fault when Snapshot.At - fault.LastSeen < Thresholds.RefreshesWithin => fault.Began
+            > DateTimeOffset.MinValue
+                ? Memory.ExpiredDisks.GetValueOrDefault((type, idc.Idc))
+                : 0,
+            _ => long.MaxValue,
+        };
+
+    private long CountAvailable(IdcReading idc, IEnumerable<string> hosts, int lost = 0)
+    {
+        var disks = hosts
+            .Select(url => Snapshot.HostChunks?.Hosts.GetValueOrDefault(url))
+            .Sum(host => host?.Idc == idc.Idc ? host.Disks : 0);
+        return Math.Min(idc.Available ?? 0, lost + disks);
+    }
+
+    /// <summary>CubeFS v3.5.1 to v3.5.3 leave dropping, repaired and dropped disks out of /stat until the member
+    /// restarts. They are the only releases with both this spelling and readonly_space.</summary>
+    private StatReading? AddOmittedDisks(StatReading? stat) =>
+        stat is { Dialect: Dialect.CamelCase, Blobnodes: { Readonly: not null } blobnodes }
+        && !Snapshot.Disks.All.IsEmpty
+            ? stat with
+            {
+                Blobnodes = blobnodes with { Idcs = [.. blobnodes.Idcs.Select(AddOmittedDisks)] },
+            }
+            : stat;
+
+    private IdcReading AddOmittedDisks(IdcReading idc)
+    {
+        var dropping = CountOmitted(DiskState.Dropping, idc.Dropping);
+        var repaired = CountOmitted(DiskState.Repaired, idc.Repaired);
+        var dropped = CountOmitted(DiskState.Dropped, idc.Dropped);
+        return idc with
+        {
+            Total = idc.Total + dropping + repaired + dropped,
+            Readonly = idc.Readonly + dropping,
+            Dropping = idc.Dropping + dropping,
+            Repaired = idc.Repaired + repaired,
+            Dropped = idc.Dropped + dropped,
+        };
+
+        long CountOmitted(DiskState state, long? counted) =>
+            Math.Max(
+                0,
+                Snapshot.Disks.All.Count(disk => disk.State == state && disk.Disk.Idc == idc.Idc) - (counted ?? 0)
+            );
+    }
+}

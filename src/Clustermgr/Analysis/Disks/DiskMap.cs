@@ -1,0 +1,121 @@
+namespace Clustermgr.Analysis.Disks;
+
+/// <summary>What clients can do with the units on a disk, the best state first.</summary>
+public enum UnitState
+{
+    Writable,
+
+    /// <summary>The disk is read-only or being dropped.</summary>
+    ReadOnly,
+
+    /// <summary>The blobnode may still serve reads. Such a unit raises no alert about data, and no removal may rely on
+    /// it.</summary>
+    Doubtful,
+    Lost,
+}
+
+/// <summary>The state of every disk. The risk, the volume scan, simulated removals and the guards of commands all read
+/// this map.</summary>
+public sealed class DiskMap
+{
+    private readonly Dictionary<string, UnitState> _hosts = [];
+    private readonly Dictionary<ulong, UnitState> _disks = [];
+    private readonly Dictionary<ulong, string> _unavailable = [];
+    private readonly ImmutableHashSet<ulong> _readOnly;
+    private readonly HashSet<ulong> _unloaded;
+
+    internal DiskMap(DiskAnalysis analysis)
+    {
+        var snapshot = analysis.Snapshot;
+        _readOnly = snapshot.HostChunks?.ReadOnlyDisks ?? [];
+        _unloaded = [.. analysis.Hosts.LostDisks.Select(lost => lost.Disk.Id)];
+        foreach (var host in analysis.Hosts.Unhealthy.Where(host => host.IsBlobnode))
+        {
+            if (GetState(host) is not UnitState.Writable and var state)
+            {
+                _hosts[host.Url] = state;
+            }
+
+            foreach (
+                var disk in GetState(host) == UnitState.Lost
+                    ? snapshot.HostChunks?.GetDisks(host.Url) ?? []
+                    : host.LostDisks
+            )
+            {
+                AddLost(disk.Id, host.Idc);
+            }
+        }
+
+        foreach (var (disk, state, _) in snapshot.Disks.All)
+        {
+            _disks.TryAdd(disk.Id, state == DiskState.Dropping ? UnitState.ReadOnly : UnitState.Lost);
+            if (state is DiskState.Broken or DiskState.Repairing)
+            {
+                AddLost(disk.Id, disk.Idc);
+            }
+            else if (state != DiskState.Dropping)
+            {
+                _unavailable.Remove(disk.Id);
+            }
+        }
+
+        Doubt = FindDoubt(analysis);
+
+        void AddLost(ulong disk, string idc) => (_disks[disk], _unavailable[disk]) = (UnitState.Lost, idc);
+    }
+
+    /// <summary>The IDC of each disk whose units are lost, by id. Repaired and dropped disks are empty, and are left
+    /// out.</summary>
+    public IReadOnlyDictionary<ulong, string> Unavailable => _unavailable;
+
+    /// <summary>Why more disks may be unavailable; null if these are all.</summary>
+    public Message? Doubt { get; }
+
+    public bool AreAllWritable => _hosts.Count + _disks.Count + _readOnly.Count == 0;
+
+    public UnitState GetState(ulong disk, string host)
+    {
+        var own = _disks.GetValueOrDefault(disk, _readOnly.Contains(disk) ? UnitState.ReadOnly : UnitState.Writable);
+        return _hosts.TryGetValue(host, out var shared) && shared > own ? shared : own;
+    }
+
+    /// <summary>Whether the blobnode has not loaded the disk, or is or may be out of service.</summary>
+    public bool IsOffline(DiskReading disk) => _hosts.ContainsKey(disk.Host) || _unloaded.Contains(disk.Id);
+
+    private static UnitState GetState(HostState host) =>
+        host.Liveness switch
+        {
+            // Clients still read from a blobnode whose heartbeats do not arrive.
+            Liveness.Disconnected or Liveness.Unknown => UnitState.Doubtful,
+            { IsOut: true } or Liveness.Retired => UnitState.Lost,
+            _ => UnitState.Writable,
+        };
+
+    private static Message? FindDoubt(DiskAnalysis analysis)
+    {
+        var (snapshot, hosts) = (analysis.Snapshot, analysis.Hosts);
+        var failed = hosts.GetOut(ServiceRecord.Blobnode).ToList();
+        if (
+            analysis.Figures?.Blobnodes is not { } figures
+            || !snapshot.Disks.IsWhole(DiskState.Broken)
+            || !snapshot.Disks.IsWhole(DiskState.Repairing)
+            || failed.Exists(host => snapshot.HostChunks?.Knows(host.Idc) is not true)
+        )
+        {
+            return Messages.DisksNotListed;
+        }
+
+        if (hosts.IsAnyUnknown(ServiceRecord.Blobnode))
+        {
+            return Messages.HostStatesUnknown;
+        }
+
+        return figures.Idcs.Any(idc => analysis.CountSilent(ServiceRecord.Blobnode, idc) > CountExplained(idc.Idc))
+            ? Messages.ExpiredDisksUnknown
+            : null;
+
+        int CountExplained(string idc) =>
+            failed.Where(host => host.Idc == idc).Sum(host => snapshot.HostChunks!.GetDisks(host.Url).Length)
+            + hosts.LostDisks.Count(lost => lost.Host.Idc == idc);
+    }
+}

@@ -1,0 +1,112 @@
+namespace Clustermgr.Analysis.Hosts;
+
+/// <summary>The second stage of the analysis: the state of each blobnode, proxy and scheduler.</summary>
+public class HostAnalysis : MemberAnalysis
+{
+    public HostStates Hosts
+    {
+        get => field ??= new(Snapshot.Hosts, [.. Snapshot.Hosts.Suspects.Select(Decide)]);
+        init;
+    }
+
+    /// <summary>The IDCs whose blobnodes are all out, in order. An IDC of one blobnode is a host that is down, and so
+    /// is a cluster of which no IDC works.</summary>
+    public ImmutableArray<string> FindDeadIdcs()
+    {
+        if (!Hosts.GetOut(ServiceRecord.Blobnode).Any())
+        {
+            return [];
+        }
+
+        var idcs = Hosts
+            .Get(ServiceRecord.Blobnode)
+            .Where(host => host.Liveness != Liveness.Retired)
+            .GroupBy(host => host.Idc, StringComparer.Ordinal)
+            .ToList();
+        var dead = idcs.FindAll(idc => idc.All(host => host.Liveness.IsOut));
+        return dead.Count == idcs.Count
+            ? []
+            : [.. dead.Where(idc => idc.Count() > 1).Select(idc => idc.Key).Order(StringComparer.Ordinal)];
+    }
+
+    /// <summary>The IDCs that have clients or disks in use and no working proxy, in order.</summary>
+    /// <param name="orUnknown">Whether a proxy in an unknown state counts as failed.</param>
+    public IEnumerable<string> FindIdcsWithoutProxy(bool orUnknown = false)
+    {
+        var used = Snapshot
+            .Members.SelectMany(member => member.Reading?.Blobnodes?.Idcs ?? [])
+            .Where(idc => idc.Available > 0)
+            .Select(idc => idc.Idc);
+        return !Hosts.Unhealthy.Any(Fails)
+            ? []
+            : Hosts
+                .Get(ServiceRecord.Proxy)
+                .GroupBy(proxy => proxy.Idc, StringComparer.Ordinal)
+                .Where(idc =>
+                    idc.All(Fails)
+                    && (used.Contains(idc.Key) || idc.Any(proxy => proxy.WasLive || proxy.Probes.HasAnswered))
+                )
+                .Select(idc => idc.Key)
+                .Order(StringComparer.Ordinal);
+
+        bool Fails(HostState proxy) =>
+            proxy.Liveness switch
+            {
+                // Clients keep using a proxy whose heartbeats do not arrive.
+                Liveness.Disconnected => false,
+                // A proxy that never accepted the exporter's connections may accept those of clients.
+                Liveness.NotAccepting => proxy.Probes.HasAnswered,
+                Liveness.Unknown => orUnknown,
+                var liveness => liveness.IsOut,
+            };
+    }
+
+    /// <summary>The leading scheduler is known once it has answered; until then it may be any that is out.</summary>
+    public IEnumerable<HostState> FindLeadingSchedulers() =>
+        Snapshot.Scheduler is { Host: not "", IsForwarded: false } known
+            ? Hosts.Get(ServiceRecord.Scheduler).Where(host => host.Url == known.Host)
+            : Hosts.GetOut(ServiceRecord.Scheduler);
+
+    /// <summary>Whether probes are known to get through. A firewall may reject as well as drop, so a failed probe is
+    /// evidence only where probes have worked: for this service in this IDC. An IDC often has one proxy or scheduler;
+    /// for these it is enough that the port is open elsewhere, and that the IDC is reached.</summary>
+    public bool IsVerified(HostRecord host)
+    {
+        var reached = Snapshot.Hosts.Reached;
+        return reached.Contains((host.Service, host.Idc))
+            || (
+                !host.IsBlobnode
+                && reached.Any(place => place.Service == host.Service)
+                && reached.Any(place => place.Idc == host.Idc)
+            );
+    }
+
+    private HostState Decide(HostRecord host)
+    {
+        var listedAt = Snapshot.Hosts.ListedAt[host.Service];
+        var retired = Snapshot
+            .Disks.ByHost[host.Url]
+            .Where(disk => !disk.IsDropping)
+            .Select(disk => disk.Disk.Id)
+            .ToList();
+        var lost = host.Probes.MissingDisks.RemoveAll(disk => retired.Contains(disk.Id));
+        var liveness = LivenessRules.Decide(
+            new(host.Service, host.Probes.Verdict, IsExpired: host.ExpiredSince is not null)
+            {
+                IsVerified = IsVerified(host),
+                ProbeAge = Snapshot.At - host.Probes.Since,
+                ProbeAgeAtListing = listedAt - host.Probes.Since,
+                IsMemberFaulty = AreHeartbeatsDistorted(listedAt),
+                PredatesMemberFault = host.ExpiredSince < MemberFault?.Began,
+                MayBePartitioned = Snapshot.MayBePartitioned,
+                IsSlow = host.Probes.Latency.IsSlow,
+                HasLostDisks = !lost.IsEmpty,
+                HasNoDisksLeft =
+                    retired.Count > 0
+                    && Snapshot.HostChunks?.Knows(host.Idc) is true
+                    && Snapshot.HostChunks.GetDisks(host.Url).All(disk => retired.Contains(disk.Id)),
+            }
+        );
+        return new(host, liveness) { LostDisks = liveness == Liveness.DiskLost ? lost : [] };
+    }
+}

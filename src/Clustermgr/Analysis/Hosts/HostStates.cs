@@ -1,0 +1,59 @@
+namespace Clustermgr.Analysis.Hosts;
+
+/// <summary>A blobnode, proxy or scheduler with its state. Conditions, causes and guards read the state, and neither
+/// heartbeats nor probes.</summary>
+public sealed record HostState : HostRecord
+{
+    public HostState(HostRecord host, Liveness liveness)
+        : base(host) => Liveness = liveness;
+
+    public Liveness Liveness { get; init; }
+
+    /// <summary>Normal disks that the running blobnode has not loaded.</summary>
+    public ImmutableArray<DiskChunks> LostDisks { get; init; } = [];
+}
+
+/// <param name="decided">The hosts that may not be healthy; all others are.</param>
+public sealed class HostStates(HostRecords records, ImmutableArray<HostState> decided)
+{
+    public ImmutableArray<HostState> Unhealthy { get; } = decided.RemoveAll(host => host.Liveness == Liveness.Healthy);
+
+    /// <summary>By service, live hosts first.</summary>
+    public IEnumerable<HostState> All => records.All.Select(GetState);
+
+    /// <summary>URLs of the blobnodes that can take no data, retired ones included.</summary>
+    public ImmutableHashSet<string> UnusableBlobnodes =>
+        field ??= [
+            .. Unhealthy
+                .Where(host => host.IsBlobnode && (host.Liveness.IsOut || host.Liveness == Liveness.Retired))
+                .Select(host => host.Url),
+        ];
+
+    public IEnumerable<(HostState Host, DiskChunks Disk)> LostDisks =>
+        Unhealthy.SelectMany(host => host.LostDisks, (host, disk) => (host, disk));
+
+    private ILookup<string, HostState> UnhealthyByUrl => field ??= Unhealthy.ToLookup(host => host.Url);
+
+    public IEnumerable<HostState> Get(string service) =>
+        records.All.Where(host => host.Service == service).Select(GetState);
+
+    public IEnumerable<HostState> Get(Liveness liveness) => Unhealthy.Where(host => host.Liveness == liveness);
+
+    /// <summary>The instances of a service that are out of service, by IDC and URL.</summary>
+    public IEnumerable<HostState> GetOut(string service) =>
+        Unhealthy
+            .Where(host => host.Service == service && host.Liveness.IsOut)
+            .OrderBy(host => host.Idc, StringComparer.Ordinal)
+            .ThenBy(host => host.Url, StringComparer.Ordinal);
+
+    public bool IsAnyUnknown(string service) => Get(Liveness.Unknown).Any(host => host.Service == service);
+
+    public HostState? Find(string url) => records.Find(url) is { } host ? GetState(host) : null;
+
+    public Liveness GetLiveness(HostRecord host) => FindUnhealthy(host)?.Liveness ?? Liveness.Healthy;
+
+    private HostState GetState(HostRecord host) => FindUnhealthy(host) ?? new(host, Liveness.Healthy);
+
+    private HostState? FindUnhealthy(HostRecord host) =>
+        Unhealthy.IsEmpty ? null : UnhealthyByUrl[host.Url].FirstOrDefault(other => other.Service == host.Service);
+}

@@ -1,0 +1,156 @@
+namespace Clustermgr.Analysis.Volumes;
+
+/// <summary>The hosts, disks, racks and IDCs whose removal is simulated.</summary>
+/// <param name="Hosts">URLs of blobnodes.</param>
+public sealed record Removal(ImmutableArray<string> Hosts, ImmutableArray<ulong> Disks, ImmutableArray<string> Idcs)
+{
+    public static readonly Removal Nothing = new([], [], []);
+
+    /// <summary>RACK or IDC/RACK.</summary>
+    public ImmutableArray<string> Racks { get; init; } = [];
+
+    public bool HasHosts => !(Hosts.IsEmpty && Idcs.IsEmpty && Racks.IsEmpty);
+
+    public bool IsEmpty => !HasHosts && Disks.IsEmpty;
+}
+
+/// <summary>The effect of a removal on the volumes of one code mode.</summary>
+/// <param name="Affected">Volumes that have a unit on a removed host or disk.</param>
+/// <param name="NothingLeft">Affected volumes that could lose no further unit.</param>
+/// <param name="DataLost">Affected volumes whose data would be lost.</param>
+/// <param name="WritesStop">Affected volumes that accept writes now and would not any more.</param>
+public sealed record CodeModeImpact(string CodeMode, long Affected, long NothingLeft, long DataLost, long WritesStop);
+
+/// <summary>Computes which volumes would lose data or writes if hosts or disks were removed, as before
+/// maintenance.</summary>
+/// <param name="hosts">URLs of blobnodes.</param>
+public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> hosts, IEnumerable<ulong> disks)
+{
+    private readonly HashSet<string> _hosts = new(hosts.Select(NormalizeHost), StringComparer.OrdinalIgnoreCase);
+    private readonly HashSet<ulong> _disks = [.. disks];
+
+    private readonly HashSet<string> _seenHosts = new(StringComparer.OrdinalIgnoreCase);
+    private readonly HashSet<ulong> _seenDisks = [];
+    private readonly Dictionary<int, CodeModeImpact> _modes = [];
+
+    private long _halfLost;
+
+    /// <summary>The effects by code mode. An unknown code mode is named by its number, and only its affected volumes
+    /// are counted.</summary>
+    public IEnumerable<CodeModeImpact> Modes => _modes.OrderBy(mode => mode.Key).Select(mode => mode.Value);
+
+    /// <summary>The worst of the volumes that would be lost or have no parity left.</summary>
+    public ImmutableArray<DamagedVolume> Worst { get; private set; } = [];
+
+    /// <summary>Removed hosts and disks that hold no unit of any volume.</summary>
+    public IEnumerable<string> Unmatched =>
+        [
+            .. _hosts.Except(_seenHosts, StringComparer.OrdinalIgnoreCase),
+            .. _disks.Except(_seenDisks).Select(disk => $"disk {disk}"),
+        ];
+
+    /// <summary>Affected volumes of a code mode that is unknown here.</summary>
+    public long UnknownCodeMode =>
+        _modes
+            .Where(mode => mode.Key != CodeMode.Unread && CodeMode.Find(mode.Key) is null)
+            .Sum(mode => mode.Value.Affected);
+
+    /// <summary>True when data would be lost, writes would stop, or the risk would page.</summary>
+    public bool IsHarmful => _halfLost > 0 || _modes.Values.Any(mode => mode.DataLost > 0 || mode.WritesStop > 0);
+
+    /// <summary>"3 volumes would lose data and 5 volumes would accept no writes".</summary>
+    public string Describe()
+    {
+        var lost = _modes.Values.Sum(mode => mode.DataLost);
+        var stopped = _modes.Values.Sum(mode => mode.WritesStop);
+        string[] harms =
+        [
+            lost > 0 ? $"{Pluralizer.Count(lost, "volume")} would lose data" : "",
+            stopped > 0 ? $"{Pluralizer.Count(stopped, "volume")} would accept no writes" : "",
+            lost + stopped == 0 ? $"{Pluralizer.Count(_halfLost, "volume")} would lack half of their parity" : "",
+        ];
+        return IsHarmful ? string.Join(" and ", harms.Where(impact => impact.Length > 0))
+            : _modes.Values.Sum(mode => mode.Affected) is > 0 and var affected
+                ? $"{Pluralizer.Count(affected, "volume")} would lack a unit, and none would lose data or writes"
+            : "no volume would lack anything";
+    }
+
+    public void Add(VolumeBatch batch)
+    {
+        foreach (var volume in batch.Volumes)
+        {
+            Add(volume);
+        }
+    }
+
+    /// <summary>The IDCs that would keep fewer live hosts than a stripe needs, with these hosts: with host_aware, all
+    /// writes stop then.</summary>
+    public IReadOnlyList<(string Idc, int Hosts)> FindShortIdcs()
+    {
+        var snapshot = analysis.Snapshot;
+        if (!DiskFacts.GetSpareHosts(analysis).Any())
+        {
+            return [];
+        }
+        var gone = snapshot.HostChunks!.Hosts.Keys.Where(host => _hosts.Contains(NormalizeHost(host)));
+        var needed = snapshot.WidestCodeMode!.HostsPerIdc;
+        return snapshot
+            .HostChunks.GetReserves(analysis.Hosts.UnusableBlobnodes.Union(gone))
+            .Where(idc => idc.Hosts < needed)
+            .Select(idc => (idc.Idc, idc.Hosts))
+            .ToList();
+    }
+
+    /// <summary>Counts all volumes as not writable.</summary>
+    public void StopWrites(VolumeScan scan)
+    {
+        foreach (var volumes in scan.Counts.GroupBy(count => count.Key.CodeMode))
+        {
+            var known = _modes.GetValueOrDefault(volumes.Key, new(CodeMode.GetName(volumes.Key), 0, 0, 0, 0));
+            var writable = volumes.Where(count => count.Key.WritesLeft >= 0);
+            _modes[volumes.Key] = known with { WritesStop = writable.Sum(count => count.Value) };
+        }
+    }
+
+    private void Add(VolumeRow volume)
+    {
+        if (volume.Units.RemoveAll(unit => !IsRemoved(unit)) is not { IsEmpty: false } removed)
+        {
+            return;
+        }
+
+        _seenHosts.UnionWith(removed.Select(unit => NormalizeHost(unit.Host)));
+        _seenDisks.UnionWith(removed.Select(unit => unit.DiskId));
+        var (before, after) = (analysis.Evaluate(volume, _ => false), analysis.Evaluate(volume, IsRemoved));
+        var known = _modes.GetValueOrDefault(volume.CodeMode, new(after.ModeName, 0, 0, 0, 0));
+        _halfLost += after.Lost > before.Lost && after.Mode?.IsHalfLost(after.Lost) is true ? 1 : 0;
+        _modes[volume.CodeMode] = known with
+        {
+            Affected = known.Affected + 1,
+            NothingLeft = known.NothingLeft + (after.DataLeft == 0 ? 1 : 0),
+            DataLost = known.DataLost + (after.DataLeft < 0 ? 1 : 0),
+            WritesStop = known.WritesStop + (after.WritesLeft < 0 && before.WritesLeft >= 0 ? 1 : 0),
+        };
+        if (after.DataLeft <= 0)
+        {
+            Worst = DamagedVolume.TakeWorst(Worst.Add(new(volume.Id, after)));
+        }
+    }
+
+    private bool IsRemoved(VolumeUnit unit) =>
+        _disks.Contains(unit.DiskId) || _hosts.Contains(NormalizeHost(unit.Host));
+
+    /// <param name="asked">A URL, host:port or the host alone.</param>
+    public static bool IsHost(string url, string asked)
+    {
+        var (address, name) = (NormalizeHost(url), NormalizeHost(asked));
+        return address == name || address[..Math.Max(0, address.LastIndexOf(':'))] == name;
+    }
+
+    /// <summary>Removes the scheme and a trailing slash.</summary>
+    public static string NormalizeHost(string host)
+    {
+        var at = host.IndexOf("://", StringComparison.Ordinal);
+        return (at < 0 ? host : host[(at + 3)..]).TrimEnd('/');
+    }
+}

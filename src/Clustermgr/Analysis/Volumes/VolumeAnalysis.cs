@@ -1,0 +1,36 @@
+namespace Clustermgr.Analysis.Volumes;
+
+/// <summary>The fourth stage of the analysis: what the state of the disks means for the volumes.</summary>
+public class VolumeAnalysis : DiskAnalysis
+{
+    public VolumeRisk Risk => field ??= VolumeRisk.Find(this);
+
+    /// <inheritdoc cref="VolumeRisk.Describe"/>
+    public Message? RiskText => Risk.Describe(Snapshot.Disks.Disks.Any(disk => disk.State == DiskState.Repairing));
+
+    /// <summary>Counts the units that a volume lacks. The health score alone is not enough: it counts read-only disks,
+    /// takes every disk for live after clustermgr has started, and stays as it is when more than 2,000 disks expire at
+    /// once. It adds the units whose disks cannot be identified.</summary>
+    /// <param name="isRemoved">Selects the units of a simulated removal; null for the present state.</param>
+    /// <param name="trustsScore">False to ignore the health score.</param>
+    public VolumeDamage Evaluate(VolumeRow volume, Func<VolumeUnit, bool>? isRemoved = null, bool trustsScore = true)
+    {
+        var lostFrom = isRemoved is null ? UnitState.Lost : UnitState.Doubtful;
+        var (lost, unwritable, explained) = (default(UnitSet), default(UnitSet), 0);
+        foreach (var (position, unit) in volume.Units.Index())
+        {
+            var state = DiskMap.GetState(unit.DiskId, unit.Host);
+            explained += state == UnitState.Writable ? 0 : 1;
+            state = isRemoved?.Invoke(unit) is true ? UnitState.Lost : state;
+            lost = state >= lostFrom ? lost.Add(position) : lost;
+            unwritable = state == UnitState.Writable ? unwritable : unwritable.Add(position);
+        }
+
+        return VolumeDamage.Create(
+            volume.CodeMode,
+            lost,
+            unwritable,
+            trustsScore ? Math.Max(0, volume.Missing - explained) : 0
+        );
+    }
+}

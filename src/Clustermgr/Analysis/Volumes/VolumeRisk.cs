@@ -1,0 +1,119 @@
+namespace Clustermgr.Analysis.Volumes;
+
+/// <summary>Volumes that have lost equally many units, in the worst case that fits what was read.</summary>
+/// <param name="BestLeft">The units that they can still lose in the best case.</param>
+public sealed record VolumeLoss(CodeMode Mode, int Lost, long Volumes, int BestLeft)
+{
+    /// <inheritdoc cref="CodeMode.DataLeft"/>
+    public int Left => Mode.DataLeft(Lost);
+
+    /// <summary>Whether the truth may be better: a code mode, or the units in some IDC, were not read.</summary>
+    public bool IsBound => BestLeft > Left;
+}
+
+/// <summary>How close the unavailable disks have brought volumes to data loss.</summary>
+/// <param name="Disks">The IDC of each unavailable disk, by id.</param>
+/// <param name="Losses">The worst first.</param>
+/// <param name="Doubt">Why it may be worse; null if it is known.</param>
+public sealed record VolumeRisk(
+    IReadOnlyDictionary<ulong, string> Disks,
+    ImmutableArray<VolumeLoss> Losses,
+    Message? Doubt
+)
+{
+    /// <summary>Whether some volume has used up half of its parity.</summary>
+    public bool IsHigh => Losses.Any(loss => loss.Mode.IsHalfLost(loss.Lost));
+
+    /// <summary>Those that can lose the fewest further units; null if no volume has lost one.</summary>
+    public VolumeLoss? Worst =>
+        Losses is [var first, ..] && Losses.RemoveAll(loss => loss.Left > first.Left) is var worst
+            ? first with
+            {
+                Volumes = worst.Sum(loss => loss.Volumes),
+                BestLeft = worst.Max(loss => loss.BestLeft),
+            }
+            : null;
+
+    internal static VolumeRisk Find(DiskAnalysis analysis)
+    {
+        var (disks, doubt) = (analysis.DiskMap.Unavailable, analysis.DiskMap.Doubt);
+        if (disks.Count == 0)
+        {
+            return new(disks, [], doubt);
+        }
+
+        var (snapshot, counted) = (analysis.Snapshot, analysis.Snapshot.LostUnits);
+        var others = (snapshot.LastFigures?.Volumes?.Total ?? 0) - counted.Counts.Values.Sum();
+        var counts =
+            counted.UnlistedIdcs.IsEmpty || others <= 0
+                ? counted.Counts
+                : counted.Counts.Add(new(CodeMode.Unread, 0, 0, 0), others);
+        var deadIdcs = analysis.FindDeadIdcs().Count(counted.UnlistedIdcs.Contains);
+        var losses = counts.Select(count => FindLoss(snapshot, count.Key, count.Value, deadIdcs)).ToList();
+        doubt ??= counted.Covers(disks) ? null : Messages.UnitsNotCounted;
+        doubt ??= losses.Contains(null) ? Messages.CodeModeUnknown : null;
+        return new(
+            disks,
+            [
+                .. losses
+                    .OfType<VolumeLoss>()
+                    .Where(loss => loss.Lost > 0)
+                    .OrderBy(loss => loss.Left)
+                    .ThenBy(loss => loss.Mode.Number),
+            ],
+            doubt
+        );
+    }
+
+    /// <summary>A sentence; null while all disks are available.</summary>
+    /// <param name="isRepairing">Whether the count changes all the time: it is rounded up then, since texts are labels
+    /// of series.</param>
+    public Message? Describe(bool isRepairing)
+    {
+        if (Doubt is not null || Worst is not { } worst)
+        {
+            return Doubt is not null ? Messages.RiskUnknown(Doubt)
+                : Disks.Count > 0 ? Messages.NoUnitLost
+                : null;
+        }
+        var step = (long)Math.Pow(10, Math.Floor(Math.Log10(worst.Volumes)));
+        var volumes =
+            worst.IsBound ? Messages.WorstCase
+            : worst.Volumes == 1 ? Messages.OneVolume
+            : isRepairing && step > 1 ? Messages.UpToVolumes((worst.Volumes + step - 1) / step * step)
+            : Messages.NVolumes(worst.Volumes);
+        return worst.Left switch
+        {
+            < 0 => Messages.WorstUnreadable(volumes),
+            0 => Messages.WorstHasNoParity(volumes),
+            1 => Messages.WorstCanLoseOne(volumes),
+            var left => Messages.WorstCanLose(left, volumes),
+        };
+    }
+
+    /// <summary>In a dead IDC a volume has lost all its units; in another unlisted IDC, any number of them.</summary>
+    /// <returns>Null for a code mode that is unknown here.</returns>
+    private static VolumeLoss? FindLoss(ClusterSnapshot snapshot, VolumeDamage damage, long volumes, int deadIdcs)
+    {
+        var isUnread = damage.CodeMode == CodeMode.Unread;
+        var modes = isUnread ? snapshot.CodeModes.All : [damage.Mode];
+        if (modes.IsEmpty || modes.Contains(null))
+        {
+            return null;
+        }
+
+        var best = modes.Max(mode =>
+            mode!.DataLeft(Math.Max(0, damage.Lost - (isUnread ? mode.LocalParity : 0)) + CountInIdcs(mode, deadIdcs))
+        );
+        return modes
+            .Select(mode => new VolumeLoss(
+                mode!,
+                damage.Lost + CountInIdcs(mode!, snapshot.LostUnits.UnlistedIdcs.Length),
+                volumes,
+                best
+            ))
+            .MinBy(loss => loss.Left);
+
+        static int CountInIdcs(CodeMode mode, int idcs) => idcs * (mode.Data + mode.Parity) / mode.Azs;
+    }
+}

@@ -1,0 +1,261 @@
+namespace Clustermgr.Collection;
+
+public sealed class DiskCollector(ClusterCollector cluster)
+{
+    /// <summary>Maximum number of disks whose units are counted in one round, one read each.</summary>
+    private const int MaxUnitReads = 32;
+
+    /// <summary>A drop that has not moved a unit for so long waits for something.</summary>
+    private static readonly TimeSpan DropPause = TimeSpan.FromMinutes(2);
+
+    /// <returns>True when every list was read.</returns>
+    public async Task<bool> CollectAsync(CancellationToken ct)
+    {
+        var lists = new Dictionary<DiskState, DiskList>();
+        var round = new ReadRound();
+        var kinds = DiskStates.Listed;
+        foreach (var kind in kinds)
+        {
+            var (outcome, list) = await ReadDiskListAsync(
+                kind,
+                round,
+                (client, from) => client.ListDisksAsync(kind, from, ct)
+            );
+            if (list is not null)
+            {
+                lists.Add(kind, list);
+            }
+            // Without a quorum every list would hang as this one did; a list that the cluster does not support does not
+            // affect the others.
+            if (
+                outcome is not (Outcome.Ok or Outcome.HttpError)
+                && cluster.State.Snapshot.LinearizableReadUp is not true
+            )
+            {
+                break;
+            }
+        }
+        cluster.State.Apply(before => before.Apply(lists));
+        if (lists.Count == kinds.Length)
+        {
+            await CollectNewDisksAsync(round, ct);
+            await CollectUnitsAsync(round, ct);
+            await CollectUnlockingAsync(round, ct);
+            await CollectShardnodeDisksAsync(round, ct);
+        }
+        return lists.Count == kinds.Length;
+    }
+
+    /// <summary>Nobody must pull a disk that stands where a repaired one was, and all normal disks are listed only
+    /// every five minutes.</summary>
+    private async Task CollectNewDisksAsync(ReadRound round, CancellationToken ct)
+    {
+        var (disks, hosts) = (cluster.State.Snapshot.Disks, cluster.State.Snapshot.HostChunks);
+        if (hosts is null || !disks.Replaced.ContainsValue(false))
+        {
+            return;
+        }
+        var newest = Math.Max(hosts.NewestDisk, disks.Disks.Max(disk => disk.Disk.Id));
+        await cluster.AskAsync(
+            Endpoint.Disks,
+            round,
+            client => client.ListNewDisksAsync(newest, ct),
+            (before, batch, _) => before with { Disks = before.Disks.WithReplaced(before.HostChunks, batch.Disks) }
+        );
+    }
+
+    private async Task CollectShardnodeDisksAsync(ReadRound round, CancellationToken ct)
+    {
+        if (cluster.State.Analysis.Leader?.Reading?.Shardnodes?.Idcs.Any(idc => idc.Broken > 0) is true)
+        {
+            await cluster.AskAsync(
+                Endpoint.Disks,
+                round,
+                client => client.ListShardnodeDisksAsync(DiskState.Broken, 0, ct),
+                (before, batch, _) => before with { BrokenShardnodeDisks = batch.Disks }
+            );
+        }
+        else if (!cluster.State.Snapshot.BrokenShardnodeDisks.IsEmpty)
+        {
+            cluster.State.Apply(before => before with { BrokenShardnodeDisks = [] });
+        }
+    }
+
+    private async Task CollectUnlockingAsync(ReadRound round, CancellationToken ct)
+    {
+        if (cluster.State.Analysis.Leader?.Reading?.Volumes?.Unlocking > 0)
+        {
+            await cluster.AskAsync(
+                Endpoint.Disks,
+                round,
+                client => client.ListUnlockingVolumesAsync(ct),
+                (before, batch, _) =>
+                    before with
+                    {
+                        UnlockingVolumes =
+                        [
+                            .. batch.Volumes.Take(Thresholds.MaxUnlockingVolumes).Select(volume => volume.Id),
+                        ],
+                    }
+            );
+        }
+        else if (!cluster.State.Snapshot.UnlockingVolumes.IsEmpty)
+        {
+            cluster.State.Apply(before => before with { UnlockingVolumes = [] });
+        }
+    }
+
+    /// <summary>Reads how many units are left on the disks that are not normal, first those that are being repaired,
+    /// then those that were not read for the longest. A disk that is out of use and empty is read once more after
+    /// some minutes.</summary>
+    private async Task CollectUnitsAsync(ReadRound round, CancellationToken ct)
+    {
+        var disks = cluster.State.Snapshot.Disks;
+        var due = disks
+            .Disks.Where(disk => disks.HasToBeRead(disk, cluster.Clock.Now))
+            .OrderBy(disk => disk.State != DiskState.Repairing)
+            .ThenBy(disk => disks.Progress.GetValueOrDefault(disk.Disk.Id)?.ReadAt)
+            .ThenBy(disk => !disk.IsUnderWay)
+            .Take(MaxUnitReads)
+            .ToList();
+        foreach (var disk in due)
+        {
+            var answer = await cluster.AskAsync(
+                Endpoint.Disks,
+                round,
+                client => client.ListUnitsAsync(disk.Disk.Id, ct),
+                (before, units, at) => before.ApplyUnits(disk, units.Units.Length, at)
+            );
+            if (answer is not { Outcome: Outcome.Ok or Outcome.HttpError })
+            {
+                return; // the others would hang too
+            }
+        }
+        await CollectStuckJobsAsync(round, ct);
+        await CollectActiveVolumesAsync(round, ct);
+    }
+
+    /// <summary>The disks of shardnodes that are in use or wait for their repair; null if they cannot be
+    /// listed.</summary>
+    public async Task<ImmutableArray<ListedDisk>?> ListOfShardnodesAsync(CancellationToken ct)
+    {
+        var disks = new List<ListedDisk>();
+        var round = new ReadRound();
+        foreach (var kind in (DiskState[])[DiskState.Normal, DiskState.Broken, DiskState.Repairing, DiskState.Repaired])
+        {
+            var (_, list) = await ReadDiskListAsync(
+                kind,
+                round,
+                (client, from) => client.ListShardnodeDisksAsync(kind, from, ct)
+            );
+            if (list is not { Truncated: false })
+            {
+                return null;
+            }
+
+            disks.AddRange(list.Rows.Select(disk => new ListedDisk(disk, kind, IsExpired: false)));
+        }
+        return [.. disks];
+    }
+
+    /// <summary>The disks of one blobnode that are normal, read-only or being dropped; null if nobody tells.</summary>
+    /// <param name="host">Its URL.</param>
+    public async Task<ImmutableArray<ListedDisk>?> ListInUseAsync(string host, CancellationToken ct)
+    {
+        var round = new ReadRound();
+        var dropping = await cluster.AskAsync(
+            Endpoint.Disks,
+            round,
+            client => client.ListDisksAsync(DiskState.Dropping, 0, ct)
+        );
+        var normal = await cluster.AskAsync(Endpoint.Disks, round, client => client.ListNormalDisksAsync(host, ct));
+        if (dropping?.Value is not { } dropped || normal?.Value is not { } all)
+        {
+            return null;
+        }
+        return
+        [
+            .. all.Disks.Select(disk => new ListedDisk(
+                disk,
+                dropped.Disks.Any(one => one.Id == disk.Id) ? DiskState.Dropping
+                    : disk.Readonly ? DiskState.Readonly
+                    : DiskState.Normal,
+                IsExpired: false
+            )),
+        ];
+    }
+
+    /// <summary>How many units of volumes are on a disk; null if nobody tells.</summary>
+    public async Task<int?> CountUnitsAsync(ulong disk, CancellationToken ct) =>
+        (await cluster.AskAsync(Endpoint.Disks, new ReadRound(), client => client.ListUnitsAsync(disk, ct)))
+            ?.Value
+            ?.Units
+            .Length;
+
+    /// <summary>Reads whether proxies hold the volumes of a drop that does not advance.</summary>
+    private async Task CollectActiveVolumesAsync(ReadRound round, CancellationToken ct)
+    {
+        var drops = ProgressFacts
+            .GetDisksInProgress(cluster.State.Analysis)
+            .Where(disk => disk is { Task: TaskReading.DiskDrop, IsDone: false });
+        if (cluster.Clock.Now - drops.Max(disk => (DateTimeOffset?)disk.AdvancedAt) >= DropPause)
+        {
+            await cluster.AskAsync(
+                Endpoint.Disks,
+                round,
+                client => client.ListActiveVolumesAsync(ct),
+                (before, active, _) => before.ApplyActiveVolumes(active)
+            );
+        }
+    }
+
+    /// <summary>Reads the jobs of a repair or drop that is stalled, to tell which one is stuck.</summary>
+    private async Task CollectStuckJobsAsync(ReadRound round, CancellationToken ct)
+    {
+        var stuck = ProgressFacts
+            .GetDisksInProgress(cluster.State.Analysis)
+            .Where(disk => ProgressFacts.IsStalled(cluster.State.Analysis, disk))
+            .DistinctBy(disk => disk.Task)
+            .ToList();
+        foreach (var disk in stuck)
+        {
+            await cluster.AskAsync(
+                Endpoint.Disks,
+                round,
+                client => client.ListJobsAsync(disk.Task, disk.Disk, ct),
+                (before, jobs, _) => before.ApplyJobs(disk.Disk, jobs)
+            );
+        }
+    }
+
+    private async Task<(Outcome?, DiskList?)> ReadDiskListAsync(
+        DiskState kind,
+        ReadRound round,
+        Func<ClustermgrClient, ulong, Task<Answer<DiskBatch>>> readBatch
+    )
+    {
+        var rows = ImmutableArray.CreateBuilder<DiskReading>();
+        ulong marker = 0;
+        var markers = new HashSet<ulong>();
+        var cuts = 0;
+        while (true)
+        {
+            var from = marker;
+            var answer = await cluster.AskAsync(Endpoint.Disks, round, client => readBatch(client, from));
+            if (answer is not { Value: { } batch, At: var at })
+            {
+                return (answer?.Outcome, null);
+            }
+            rows.AddRange(batch.Disks);
+            cuts += batch.Cuts;
+            // The last batch still has a marker: only an empty batch ends the list. A marker that comes again would
+            // return the same batches forever, and the rest of the list cannot be read.
+            var ended = kind == DiskState.Dropping || batch.Disks.IsEmpty;
+            if (ended || rows.Count > Thresholds.MaxListedDisks || !markers.Add(batch.Marker))
+            {
+                return (Outcome.Ok, new DiskList(at, rows.DrainToImmutable(), !ended) { Cuts = cuts });
+            }
+            marker = batch.Marker;
+        }
+    }
+}

@@ -1,0 +1,116 @@
+namespace Clustermgr.Collection;
+
+/// <summary>Counts lost units from the unit lists of the unavailable disks. A healthy cluster costs no
+/// request.</summary>
+public sealed class LostUnitCollector(ClusterCollector cluster)
+{
+    /// <summary>Some racks. A list has about 1,000 units, and costs a member a database read for each.</summary>
+    private const int MaxLists = 2000;
+
+    /// <summary>Requests for the code modes of volumes, in one round.</summary>
+    private const int MaxVolumeRequests = 100;
+
+    /// <summary>The code modes of degraded volumes, where a cluster has several.</summary>
+    private readonly Dictionary<ulong, int> _modes = [];
+
+    private bool _needsModes;
+
+    /// <summary>Whether other disks are unavailable than were counted, units have moved, or the risk depends on code
+    /// modes that were not read yet.</summary>
+    public bool IsDue =>
+        !cluster.State.Snapshot.CodeModes.All.IsEmpty
+        && (
+            _needsModes
+            || !cluster.State.Snapshot.LostUnits.Covers(cluster.State.Analysis.Risk.Disks)
+            || cluster.Units.Lists.Keys.Any(HasMoved)
+        );
+
+    /// <returns>False if a read failed.</returns>
+    public async Task<bool> CollectAsync(CancellationToken ct)
+    {
+        if (!IsDue)
+        {
+            return true;
+        }
+
+        var (disks, lists) = (cluster.State.Analysis.Risk.Disks, cluster.Units.Lists);
+        var idcs = disks.GroupBy(disk => disk.Value, disk => disk.Key).OrderBy(idc => idc.Count()).ToList();
+        var total = 0;
+        var exact = idcs.TakeWhile(idc => (total += idc.Count()) <= MaxLists).ToList();
+        var listed = exact.SelectMany(idc => idc).ToHashSet();
+        foreach (var disk in lists.Keys.Where(disk => !listed.Contains(disk) || HasMoved(disk)).ToList())
+        {
+            lists.Remove(disk);
+        }
+
+        var isRead = await cluster.Units.ReadListsAsync(listed, ct);
+        var lost = lists
+            .Values.SelectMany(units => units)
+            .AggregateBy(unit => unit.Volume, default(UnitSet), (units, unit) => units.Add(unit.Position))
+            .ToDictionary();
+        var modes = cluster.State.Snapshot.CodeModes.All;
+        if (_needsModes || !cluster.State.Snapshot.LostUnits.Covers(disks))
+        {
+            isRead &= await ReadModesAsync(lost, modes, ct);
+        }
+
+        var counted = new LostUnits(
+            [.. disks.Keys.Where(disk => lists.ContainsKey(disk) || !listed.Contains(disk))],
+            lost.CountBy(volume => VolumeDamage.Create(FindMode(volume, modes), volume.Value, volume.Value))
+                .ToImmutableDictionary(count => count.Key, count => (long)count.Value),
+            [.. idcs.Except(exact).Select(idc => idc.Key)]
+        );
+        cluster.State.Apply(before => before with { LostUnits = counted });
+        return isRead;
+    }
+
+    /// <summary>Reads the worst volumes first. Later rounds go on while a request has failed, or an unread volume may be
+    /// close to data loss.</summary>
+    private async Task<bool> ReadModesAsync(
+        Dictionary<uint, UnitSet> lost,
+        ImmutableArray<CodeMode?> modes,
+        CancellationToken ct
+    )
+    {
+        foreach (var healed in _modes.Keys.Where(volume => !lost.ContainsKey((uint)volume)).ToList())
+        {
+            _modes.Remove(healed);
+        }
+
+        var (unread, known) = (lost.Where(volume => FindMode(volume, modes) == CodeMode.Unread), _modes.Count);
+        var isRead = await cluster.Units.ReadVolumesAsync(
+            [
+                .. unread
+                    .OrderByDescending(volume => volume.Value.Count)
+                    .ThenBy(volume => volume.Key)
+                    .Select(volume => volume.Key),
+            ],
+            ClustermgrClient.BatchSize,
+            MaxVolumeRequests,
+            batch =>
+            {
+                foreach (var volume in batch.Volumes)
+                {
+                    _modes[volume.Id] = volume.CodeMode;
+                }
+            },
+            ct
+        );
+        _needsModes =
+            !isRead
+            || (
+                _modes.Count > known && unread.Any(volume => modes.Any(mode => mode?.DataLeft(volume.Value.Count) <= 1))
+            );
+        return isRead;
+    }
+
+    /// <summary>A volume need not be read if its lost units fit only one code mode.</summary>
+    private int FindMode(KeyValuePair<uint, UnitSet> volume, ImmutableArray<CodeMode?> modes) =>
+        modes.RemoveAll(mode => mode is not null && !volume.Value.Fits(mode)) is [{ } only]
+            ? only.Number
+            : _modes.GetValueOrDefault(volume.Key, CodeMode.Unread);
+
+    /// <summary>Whether the progress of a repair or drop shows fewer units than the disk's list.</summary>
+    private bool HasMoved(ulong disk) =>
+        cluster.State.Snapshot.Disks.Progress.GetValueOrDefault(disk)?.Left < cluster.Units.Lists[disk].Length;
+}

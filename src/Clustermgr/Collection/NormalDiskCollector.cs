@@ -1,0 +1,89 @@
+namespace Clustermgr.Collection;
+
+/// <summary>Scans the normal disks of a cluster, batch by batch.</summary>
+public sealed class NormalDiskCollector(ClusterCollector cluster)
+{
+    /// <summary>Failures after which the list is given up.</summary>
+    private const int MaxDiskFailures = 3;
+
+    /// <summary>Lists all normal disks.</summary>
+    /// <param name="isUrgent">True to read without pauses, and to give up at the first failure.</param>
+    /// <returns>False when the list did not end.</returns>
+    public async Task<bool> CollectAsync(bool isUrgent, CancellationToken ct)
+    {
+        var (share, failures) = isUrgent ? (ScanShare.Urgent, 1) : (ScanShare.Gentle, MaxDiskFailures);
+        if (await CreateHostScanner(share, failures).ScanAsync(null, ct) is not { } hosts)
+        {
+            return false;
+        }
+        cluster.State.Apply(before => before.Apply(hosts));
+        return true;
+    }
+
+    /// <summary>Reads the disks that are not normal, and then all others.</summary>
+    /// <param name="share">One of <see cref="ScanShare"/>.</param>
+    /// <param name="onProgress">Called with the number of disks so far.</param>
+    /// <returns>Null when the list did not end.</returns>
+    public async Task<DiskInventory?> ListDisksAsync(double share, Action<int> onProgress, CancellationToken ct)
+    {
+        await cluster.Services.CollectAsync(ct);
+        var isComplete =
+            await cluster.Disks.CollectAsync(ct) && DiskStates.Listed.All(cluster.State.Snapshot.Disks.IsWhole);
+        var disks = new List<DiskReading>();
+        var hosts = await CreateHostScanner(share, MaxDiskFailures)
+            .ScanAsync(
+                (batch, _) =>
+                {
+                    disks.AddRange(batch.Disks);
+                    onProgress(disks.Count);
+                },
+                ct
+            );
+        if (hosts is null)
+        {
+            return null;
+        }
+        cluster.State.Apply(before => before.Apply(hosts));
+        return DiskInventory.Create(cluster.State.Analysis, disks, hosts) with { IsComplete = isComplete };
+    }
+
+    private ListScanner<DiskBatch, HostChunks> CreateHostScanner(double share, int maxFailures) =>
+        new(ListWritableDisksAsync, at => new HostChunks(at, at), cluster.State, cluster.Clock, share)
+        {
+            MaxFailures = maxFailures,
+        };
+
+    /// <summary>Lists normal disks, with disks that are being dropped marked read-only: the list does not show it, and
+    /// they accept no writes either. Nothing is read before the dropping disks are known.</summary>
+    private async Task<Answer<DiskBatch>> ListWritableDisksAsync(int member, ulong marker, CancellationToken ct)
+    {
+        if (!cluster.State.Snapshot.Disks.Has(DiskState.Dropping))
+        {
+            return default;
+        }
+        var answer = await cluster.AskAsync<DiskBatch>(
+            member,
+            Endpoint.Disks,
+            client => client.ListNormalDisksAsync(marker, ct),
+            null
+        );
+        var dropping = cluster
+            .State.Snapshot.Disks.All.Where(disk => disk.IsDropping)
+            .Select(disk => disk.Disk.Id)
+            .ToHashSet();
+        return answer.Value is not { } batch
+            ? answer
+            : answer with
+            {
+                Value = batch with
+                {
+                    Disks =
+                    [
+                        .. batch.Disks.Select(disk =>
+                            dropping.Contains(disk.Id) ? disk with { Readonly = true } : disk
+                        ),
+                    ],
+                },
+            };
+    }
+}

@@ -1,0 +1,194 @@
+using System.Collections.Concurrent;
+
+namespace Clustermgr.Collection;
+
+/// <summary>Decides which blobnodes, proxies and schedulers of a cluster are due, and probes them.</summary>
+public sealed class ProbeCollector(
+    ClusterConfig cluster,
+    PollSettings config,
+    ProbeClient client,
+    ProbeBudget budget,
+    ClusterState state,
+    SteadyClock clock,
+    TimeProvider time
+)
+{
+    /// <summary>From a first failure to the probe that decides.</summary>
+    private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(1);
+
+    /// <summary>A round that is early by at most this much is on time.</summary>
+    private static readonly TimeSpan Slack = TimeSpan.FromSeconds(0.5);
+
+    private static readonly TimeSpan MinSweepInterval = TimeSpan.FromMinutes(1);
+
+    /// <summary>A host that has been down for so long is probed like a proxy, and not in every round.</summary>
+    private static readonly TimeSpan SettledAfter = TimeSpan.FromMinutes(15);
+
+    private static readonly TimeSpan SettledInterval = TimeSpan.FromSeconds(30);
+
+    private readonly ConcurrentDictionary<string, DateTimeOffset> _probedAt = new(StringComparer.Ordinal);
+    private DateTimeOffset? _lastRound;
+    private DateTimeOffset _sweptAt;
+    private (bool Clients, bool Members) _trouble;
+    private double _credit;
+    private int _blobnodes;
+    private bool _isCounted;
+
+    /// <summary>Probes those that are due.</summary>
+    /// <param name="ct">The same in every call; when it is cancelled, the cluster leaves the budget.</param>
+    public async Task<bool> CollectAsync(CancellationToken ct)
+    {
+        var hosts = GetProbed().ToList();
+        if (!_isCounted)
+        {
+            _isCounted = true;
+            ct.Register(() => Count(0));
+        }
+        Count(ct.IsCancellationRequested ? 0 : hosts.Count(host => host.IsBlobnode));
+        await ProbeTwiceAsync(ChooseDue(hosts), ct);
+        return true;
+    }
+
+    /// <summary>Probes all of them, for a one-off check.</summary>
+    public async Task SweepAsync(CancellationToken ct)
+    {
+        // Those with an expired heartbeat first: a deadline may end the sweep.
+        var hosts = GetProbed().OrderBy(host => host.ExpiredSince is null);
+        foreach (var batch in hosts.Chunk(ProbeBudget.MaxConcurrent))
+        {
+            await ProbeTwiceAsync([.. batch], ct);
+            // Behind a firewall that drops them, each further batch would cost two timeouts and show nothing.
+            if (
+                !state.Snapshot.Hosts.All.Any(host => host is { IsBlobnode: true, Probes.HasAnswered: true })
+                && batch.Any(host => host is { IsBlobnode: true, ExpiredSince: null })
+            )
+            {
+                return;
+            }
+        }
+    }
+
+    /// <summary>A scheduler that answered for its tasks needs no probe, unless the last ones failed.</summary>
+    public void OnAnswer(Uri scheduler)
+    {
+        var url = scheduler.GetLeftPart(UriPartial.Authority);
+        if (state.Snapshot.Hosts.Find(url)?.Probes.Verdict is null or ProbeOutcome.Answers)
+        {
+            _probedAt[url] = clock.Now + config.PollInterval;
+        }
+    }
+
+    private void Count(int blobnodes) => budget.Add(blobnodes - Interlocked.Exchange(ref _blobnodes, blobnodes));
+
+    private IEnumerable<HostRecord> GetProbed()
+    {
+        var all = state.Snapshot.Hosts.All;
+        return all.Where(host => host.IsBlobnode)
+            .Concat(
+                all.Where(host => !host.IsBlobnode && config.SchedulerInterval > TimeSpan.Zero)
+                    .GroupBy(host => (host.Service, host.Idc))
+                    .SelectMany(idc => idc.Take(Thresholds.MaxAskedHosts))
+            );
+    }
+
+    private List<HostRecord> ChooseDue(List<HostRecord> hosts)
+    {
+        var now = clock.Now;
+        if (hosts.Count == 0 || IsSweepDue(now))
+        {
+            return hosts;
+        }
+        var interval = budget.GetInterval(config.ProbeInterval);
+        var elapsed = now - _lastRound ?? config.ProbeInterval;
+        (_lastRound, _credit) = (now, Math.Min(_blobnodes + 1, _credit + (_blobnodes * (elapsed / interval))));
+        var analysis = state.Analysis;
+        var due = hosts.FindAll(host =>
+            IsSuspect(host)
+                ? now - host.Probes.Since < SettledAfter
+                    || !analysis.Hosts.GetLiveness(host).IsOut
+                    || IsOlder(host, SettledInterval)
+                : !host.IsBlobnode && IsOlder(host, config.SchedulerInterval)
+        );
+        var inTurn = hosts
+            .Where(host => host.IsBlobnode && !IsSuspect(host) && IsOlder(host, config.ProbeInterval))
+            .OrderBy(host => _probedAt.GetValueOrDefault(host.Url))
+            .Take((int)_credit)
+            .ToList();
+        _credit -= inTurn.Count;
+        return [.. due, .. inTurn];
+
+        bool IsOlder(HostRecord host, TimeSpan age) =>
+            host.Probes.Last is null || now - _probedAt.GetValueOrDefault(host.Url) >= age - Slack;
+
+        // A host that probes are known not to reach would be a suspect forever.
+        bool IsSuspect(HostRecord host) =>
+            host.Probes is { IsUndecided: true } or { Latency.Recent: > 0 }
+            || (
+                analysis.Hosts.GetLiveness(host) is not (Liveness.Healthy or Liveness.Retired)
+                && (analysis.IsVerified(host) || host.Probes.Last is null)
+            );
+    }
+
+    /// <summary>Once when clients begin to fail, and once when a member becomes unhealthy.</summary>
+    private bool IsSweepDue(DateTimeOffset now)
+    {
+        var analysis = state.Analysis;
+        var trouble = (
+            Clients: analysis.Writes?.Obstacle is not null
+                || analysis.Snapshot.Canaries.Any(canary => canary.Tries.Any(tries => tries.Put.IsInDoubt)),
+            Members: analysis.AreHeartbeatsDistorted(now)
+                || analysis.Snapshot.Members.Any(member => member is { Outcome: not null, Up: false })
+        );
+        var hasBegun = (trouble.Clients && !_trouble.Clients) || (trouble.Members && !_trouble.Members);
+        if (hasBegun && now - _sweptAt < MinSweepInterval)
+        {
+            return false;
+        }
+        (_trouble, _sweptAt) = (trouble, hasBegun ? now : _sweptAt);
+        return hasBegun;
+    }
+
+    private async Task ProbeTwiceAsync(List<HostRecord> hosts, CancellationToken ct)
+    {
+        if (!await ProbeAsync(hosts, ct))
+        {
+            return;
+        }
+        var urls = hosts.Select(host => host.Url).ToHashSet();
+        if (
+            state.Snapshot.Hosts.All.Where(host => host.Probes.IsUndecided && urls.Contains(host.Url)).ToList()
+            is [_, ..] failed
+        )
+        {
+            await Task.Delay(failed.Exists(state.Analysis.IsVerified) ? RetryAfter : TimeSpan.Zero, time, ct);
+            await ProbeAsync(failed, ct);
+        }
+    }
+
+    /// <returns>Whether anything has changed: only then the snapshot is analysed again.</returns>
+    private async Task<bool> ProbeAsync(List<HostRecord> hosts, CancellationToken ct)
+    {
+        var (expected, now) = (state.Snapshot.HostChunks, clock.Now);
+        var probed = await Task.WhenAll(
+            hosts.Select(async host => (Host: host, Result: await ProbeAsync(host, now, ct)))
+        );
+        var changed = probed
+            .Where(one => one.Result is not null && one.Host.Add(one.Result, expected, now) != one.Host.Probes)
+            .DistinctBy(one => one.Host.Url)
+            .ToDictionary(one => one.Host.Url, one => one.Result!);
+        if (changed.Count > 0)
+        {
+            state.Apply(before => before.ApplyProbes(changed, expected, clock.Now));
+        }
+        return changed.Count > 0;
+    }
+
+    /// <returns>Null for an address that cannot be asked from here.</returns>
+    private async Task<ProbeResult?> ProbeAsync(HostRecord host, DateTimeOffset now, CancellationToken ct)
+    {
+        _probedAt[host.Url] = now;
+        return MemberUrl.ParseAddress(host.Url, out _) is not { } address || !cluster.CanReach(address) ? null
+            : host.IsBlobnode ? await budget.RunAsync(() => client.ProbeAsync(address.Url, isBlobnode: true, ct), ct)
+            : await client.ProbeAsync(address.Url, isBlobnode: false, ct);
+    }
+}

@@ -1,0 +1,60 @@
+namespace Clustermgr.Collection;
+
+/// <summary>Reads the unit lists of some disks, and some volumes, one request at a time and with pauses. Its cost does
+/// not depend on the number of volumes in the cluster.</summary>
+public sealed class UnitReader(ClusterCollector cluster)
+{
+    /// <summary>The units of each disk. A list is read again only after it was removed here.</summary>
+    public Dictionary<ulong, ImmutableArray<UnitId>> Lists { get; } = [];
+
+    /// <returns>False if a list is missing.</returns>
+    public async Task<bool> ReadListsAsync(IReadOnlyCollection<ulong> disks, CancellationToken ct)
+    {
+        var round = new ReadRound();
+        foreach (var disk in disks.Where(disk => !Lists.ContainsKey(disk)))
+        {
+            var answer = await cluster.AskAsync(Endpoint.Disks, round, client => client.ListUnitsAsync(disk, ct));
+            if (answer is not { Outcome: Outcome.Ok or Outcome.HttpError } read)
+            {
+                return false; // the others would hang too
+            }
+            if (read.Value is { } list)
+            {
+                Lists[disk] = list.Units;
+            }
+            await cluster.Clock.DelayAsync(ScanShare.GetPause(read.Took, ScanShare.Patient), ct);
+        }
+        return disks.All(Lists.ContainsKey);
+    }
+
+    /// <summary>Reads volumes in the given order; those with nearby ids share a request.</summary>
+    /// <param name="maxGap">The largest step from one id to the next within a request.</param>
+    /// <returns>False if a request failed.</returns>
+    public async Task<bool> ReadVolumesAsync(
+        IReadOnlyCollection<uint> ids,
+        int maxGap,
+        int maxRequests,
+        Action<VolumeBatch> onBatch,
+        CancellationToken ct
+    )
+    {
+        var (round, left) = (new ReadRound(), new SortedSet<ulong>(ids.Select(id => (ulong)id)));
+        foreach (ulong first in ids.Where(id => left.Contains(id)).Take(maxRequests))
+        {
+            var last = left.GetViewBetween(first, first + ClustermgrClient.BatchSize - 1)
+                .Aggregate((end, id) => id - end <= (ulong)maxGap ? id : end);
+            var answer = await cluster.AskAsync(
+                Endpoint.Volumes,
+                round,
+                client => client.ListVolumesAsync(Math.Max(first, 1) - 1, units: true, ct, (int)(last - first + 1))
+            );
+            if (answer is not { Value: { } batch, Took: var took })
+            {
+                return false;
+            }
+            onBatch(batch with { Volumes = [.. batch.Volumes.Where(volume => left.Remove(volume.Id))] });
+            await cluster.Clock.DelayAsync(ScanShare.GetPause(took, ScanShare.Patient), ct);
+        }
+        return true;
+    }
+}

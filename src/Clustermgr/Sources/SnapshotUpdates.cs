@@ -1,0 +1,167 @@
+namespace Clustermgr.Sources;
+
+/// <summary>The updates that concern every source: request counters, stale values, and a changed
+/// configuration.</summary>
+public static class SnapshotUpdates
+{
+    /// <summary>Counts one request of any endpoint and drops stale data.</summary>
+    public static ClusterSnapshot CountRequest(
+        this ClusterSnapshot before,
+        int index,
+        Endpoint endpoint,
+        Outcome outcome,
+        DateTimeOffset at,
+        TimeSpan took
+    )
+    {
+        var member = before.Members[index];
+        var tally = member.Tallies[(int)endpoint];
+        var counted = new EndpointTally(
+            tally.Polls.SetItem((int)outcome, tally.Polls[(int)outcome] + 1),
+            took,
+            outcome == Outcome.Ok ? at : tally.LastSuccess
+        )
+        {
+            Outcome = outcome,
+            At = at,
+        };
+        member = member with { Tallies = member.Tallies.SetItem((int)endpoint, counted) };
+        return (before with { At = at, Members = before.Members.SetItem(index, member) }).DropStale();
+    }
+
+    /// <summary>Drops the values that were not read again within StaleAfter intervals.</summary>
+    internal static ClusterSnapshot DropStale(this ClusterSnapshot snapshot)
+    {
+        var (settings, disks, services) = (snapshot.Settings, snapshot.Disks, snapshot.Services.Services);
+        if (snapshot.Switches.Any(IsStaleSwitch))
+        {
+            snapshot = snapshot with
+            {
+                Switches =
+                [
+                    .. snapshot.Switches.Select(entry =>
+                        IsStaleSwitch(entry) ? entry with { Reading = null, ReadAt = null } : entry
+                    ),
+                ],
+            };
+        }
+
+        // The next scan is expected to take as long as the last one.
+        if (
+            snapshot.HostChunks is { } chunks
+            && IsStale(chunks.At, HostChunks.ScanInterval + (chunks.At - chunks.BeganAt))
+        )
+        {
+            snapshot = snapshot with { HostChunks = null };
+        }
+
+        if (snapshot.VolumeScan is { } scan && IsStale(scan.At, settings.VolumeScanInterval + (scan.At - scan.BeganAt)))
+        {
+            snapshot = snapshot with { VolumeScan = null };
+        }
+
+        if (
+            disks.Lists.Keys.Where(state => IsStale(disks.Lists[state].ReadAt, settings.DiskInterval)).ToList()
+            is [_, ..] lists
+        )
+        {
+            snapshot = snapshot with
+            {
+                Disks = disks.WithLists(disks.Lists.RemoveRange(lists), snapshot.At, snapshot.HostChunks),
+            };
+        }
+
+        if (
+            services.Keys.Where(name => IsStale(services[name].ReadAt, settings.ServiceInterval)).ToList()
+            is [_, ..] names
+        )
+        {
+            snapshot = snapshot.WithServices(services.RemoveRange(names));
+        }
+
+        return IsStale(snapshot.Scheduler.ReadAt, settings.SchedulerInterval)
+            ? snapshot with
+            {
+                Scheduler = snapshot.Scheduler with { Reading = null, ReadAt = null },
+            }
+            : snapshot;
+
+        bool IsStale(DateTimeOffset? readAt, TimeSpan interval) =>
+            readAt < snapshot.At - (settings.StaleAfter * interval);
+
+        bool IsStaleSwitch(SwitchRecord entry) => IsStale(entry.ReadAt, settings.TaskInterval);
+    }
+
+    /// <summary>Carries what is known of the same cluster over to other settings: counters, first-seen times of disks,
+    /// voters.</summary>
+    /// <param name="initial">An initial snapshot with the other settings.</param>
+    /// <param name="isSameCluster">True when it is known to be the same cluster even if its members changed, because
+    /// the DNS name that stands for them is the same.</param>
+    /// <returns>Null when most members differ: then it is another cluster with the same name.</returns>
+    public static ClusterSnapshot? CarryOverTo(
+        this ClusterSnapshot before,
+        ClusterSnapshot initial,
+        bool isSameCluster = false
+    )
+    {
+        var stayed = initial.Members.Count(member =>
+            before.Members.Any(one => (one.Name, one.Address) == (member.Name, member.Address))
+        );
+        isSameCluster |=
+            initial.Settings.Sidecar == before.Settings.Sidecar
+            && stayed * 2 >= Math.Max(before.Members.Length, initial.Members.Length);
+        if (initial.Cluster != before.Cluster || !isSameCluster)
+        {
+            return null;
+        }
+
+        var (settings, members) = (
+            initial.Settings,
+            before.Members.ToDictionary(member => (member.Name, member.Address))
+        );
+        return before with
+        {
+            Settings = settings,
+            Members =
+            [
+                .. initial.Members.Select(member => members.GetValueOrDefault((member.Name, member.Address), member)),
+            ],
+            Switches =
+            [
+                .. before.Switches.Zip(
+                    initial.Switches,
+                    (entry, anew) => entry with { Expected = anew.Expected, AnsweredAt = null }
+                ),
+            ],
+            Scheduler = settings.SchedulerInterval > TimeSpan.Zero ? before.Scheduler : SchedulerRecord.None,
+            Hosts = before.Hosts.Select(host => settings.Probes ? host : host with { Probes = ProbeHistory.None }),
+            VolumeScan = settings.VolumeScanInterval > TimeSpan.Zero ? before.VolumeScan : null,
+            // The unit lists stay with the previous collector, so the units are counted again.
+            LostUnits = before.LostUnits with
+            {
+                Disks = [],
+            },
+            Canaries =
+            [
+                .. initial.Canaries.Select(canary =>
+                    before.Canaries.FirstOrDefault(known => known.Access == canary.Access) ?? canary
+                ),
+            ],
+        };
+    }
+
+    /// <summary>The snapshot when nothing more will be read. What the leader has said of a peer in every look is no
+    /// flicker, and a round that was cut off counts as ended, so that the judgement reports what is missing.</summary>
+    public static ClusterSnapshot EndOneOffCheck(ClusterSnapshot before)
+    {
+        var ended = before with
+        {
+            Inactive = before.Inactive.ToImmutableDictionary(
+                run => run.Key,
+                run => run.Value with { Before = run.Value.Before ?? false }
+            ),
+        };
+        ended = ended.SwitchesAttempted ? ended : ended.ApplyQuorum(null);
+        return ended.DisksAttempted ? ended : ended.Apply(new Dictionary<DiskState, DiskList>());
+    }
+}

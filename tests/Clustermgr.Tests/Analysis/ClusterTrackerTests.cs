@@ -1,0 +1,59 @@
+namespace Clustermgr.Tests.Analysis;
+
+/// <summary>Since when a condition holds, although it is not decided with every answer.</summary>
+public sealed class ClusterTrackerTests
+{
+    private static readonly Condition Down = new(ConditionKind.MemberDown, new(Member: "c"), ConditionState.Yes);
+
+    [Fact]
+    public void WhatHoldsAfterAPollIsRememberedWithoutAReader()
+    {
+        var analysis = Play(isRead: false, (5.1, Outcome.Refused), (10.1, Outcome.Refused), (15.1, Outcome.Refused));
+
+        Assert.Equal(Cluster.Start.AddSeconds(5.1), analysis.GetBegin(Down));
+    }
+
+    [Fact]
+    public void ItBeginsAgainAfterAPollInWhichItDidNotHold()
+    {
+        var analysis = Play(
+            isRead: false,
+            (5, Outcome.Refused),
+            (10, Outcome.Ok),
+            (15, Outcome.Refused),
+            (20, Outcome.Refused)
+        );
+
+        Assert.Equal(Cluster.Start.AddSeconds(15), analysis.GetBegin(Down));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void WhenItBeganDoesNotDependOnReaders(bool isRead)
+    {
+        var analysis = Play(isRead, (5.1, Outcome.Refused), (5.2, Outcome.Refused), (10, Outcome.Refused));
+
+        Assert.Equal(Cluster.Start.AddSeconds(5.2), analysis.GetBegin(Down));
+    }
+
+    private static ClusterAnalysis Play(bool isRead, params (double At, Outcome Outcome)[] answers)
+    {
+        var tracker = new ClusterTracker(ClusterMemory.None);
+        var analysis = ClusterAnalysis.FromSnapshot(Cluster.Healthy());
+        foreach (var (at, outcome) in answers)
+        {
+            analysis = tracker.Advance(
+                analysis,
+                outcome == Outcome.Ok
+                    ? analysis.Snapshot.Says(2, Cluster.Follower(3, 5, 1), at)
+                    : analysis.Snapshot.Fails(2, outcome, at)
+            );
+            if (isRead)
+            {
+                Assert.Equal(ConditionState.Yes, analysis.GetState(Down));
+            }
+        }
+        return analysis;
+    }
+}
