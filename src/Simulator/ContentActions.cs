@@ -57,6 +57,18 @@ public static class ContentActions
     public static void SetDiskMounted(this SimulatedCluster cluster, uint disk, bool isMounted) =>
         cluster.Update(() => cluster.State.Inventory.Find(disk).UnmountedAt = isMounted ? null : cluster.State.Now);
 
+    /// <summary>clustermgr refuses to mark a disk broken while it is being dropped.</summary>
+    public static void SetDiskFault(this SimulatedCluster cluster, uint id, DiskFault fault) =>
+        cluster.Update(() =>
+        {
+            var disk = cluster.State.Inventory.Find(id);
+            disk.Fault = fault;
+            if (disk is { Fault: DiskFault.Failing, Status: SimulatedDiskStatus.Normal, Dropping: false })
+            {
+                cluster.SetDisk(id, SimulatedDiskStatus.Broken);
+            }
+        });
+
     public static bool SetDiskReadonly(this SimulatedCluster cluster, uint disk, bool value) =>
         cluster.Commit(disk, d => d.Readonly = value);
 

@@ -16,6 +16,9 @@ public enum ProcessFault
 
     /// <summary>Each answer takes two seconds.</summary>
     Slow,
+
+    /// <summary>The process sends heartbeats and does not listen, as during a slow start or a crash loop.</summary>
+    Starting,
 }
 
 /// <summary>What a firewall does with the exporter's requests to blobnodes, proxies and schedulers.</summary>
@@ -66,7 +69,7 @@ public static class ProcessActions
         || (state.Firewall == Firewall.Drop && service.Name != SimulatedAccess.Service);
 
     internal static bool Refuses(this SimulationState state, SimulatedService service) =>
-        service is { Online: false, Fault: not ProcessFault.Hung }
+        service is { Online: false, Fault: not ProcessFault.Hung } or { Fault: ProcessFault.Starting }
         || (state.Firewall == Firewall.Reject && service.Name != SimulatedAccess.Service);
 
     /// <summary>The answer of a blobnode to GET /stat: the disks that it has loaded.</summary>
@@ -80,8 +83,10 @@ public static class ProcessActions
                     )
                     .Select(disk => new JsonObject
                     {
+                        ["cluster_id"] = state.Options.ClusterId,
+                        ["host"] = blobnode.Host,
                         ["path"] = disk.Path,
-                        ["status"] = (int)disk.Status,
+                        ["status"] = (int)(disk.Fault == DiskFault.Failing ? SimulatedDiskStatus.Broken : disk.Status),
                         ["disk_id"] = disk.Id,
                     }),
             ])
@@ -98,7 +103,7 @@ public static class ProcessActions
             services[index] = services[index] with { Fault = fault };
             if (cluster.State.FindBlobnode(service) is { } host)
             {
-                host.IsBlocked = fault == ProcessFault.Blocked;
+                host.IsBlocked = fault is ProcessFault.Blocked or ProcessFault.Starting;
             }
             cluster.NotifyServices();
         });

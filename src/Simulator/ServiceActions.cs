@@ -116,6 +116,7 @@ public static class ServiceActions
             _ when state.Drops(service) => null,
             _ when state.Refuses(service) => SimulatedAnswer.Refused,
             { Fault: ProcessFault.Hung } => null,
+            _ when request.Path == "/" => new(200, "text/plain", "usage:\n\t/\n\t/metrics\n"u8.ToArray()),
             { Name: ProcessActions.BlobnodeService } => request.Path == "/stat"
                 ? state.ListLoadedDisks(service)
                 : SimulatedAnswer.UnknownPath,

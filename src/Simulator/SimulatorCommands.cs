@@ -51,11 +51,12 @@ public static class SimulatorCommands
             Disk
         ),
         ("mount", "mount ID on|off               its blobnode runs on without the disk", Mount),
+        ("io", "io ID FAULT                   the device is failing, hung, slow, corrupt, busy or none", ChangeDevice),
         ("volume", "volume UNITS STATUS           the same for disks with units of one volume", ChangeVolume),
         ("host", "host N|IDC on|off             the Nth blobnode, or all of an IDC", Host),
         (
             "process",
-            "process N|NAME FAULT [IDC]    hung, blocked, slow or none: the Nth blobnode, or a service",
+            "process N|NAME FAULT [IDC]    hung, blocked, slow, starting or none: the Nth blobnode, or a service",
             ChangeProcess
         ),
         (
@@ -134,7 +135,9 @@ public static class SimulatorCommands
                     "heal all",
                     "resume all",
                     "start all",
-                    .. cluster.DiskIds.SelectMany(disk => (string[])[$"disk {disk} normal", $"mount {disk} on"]),
+                    .. cluster.DiskIds.SelectMany(disk =>
+                        (string[])[$"disk {disk} normal", $"mount {disk} on", $"io {disk} none"]
+                    ),
                     .. cluster.Blobnodes.Select((_, i) => $"host {i + 1} on"),
                     .. ((string[])["SCHEDULER", "PROXY", "ACCESS", "WORKER", "BLOBNODE", "SHARDNODE"]).Select(name =>
                         $"service {name} on"
@@ -232,9 +235,7 @@ public static class SimulatorCommands
             "ignorewrites" => new MemberFaults { Writes = WriteFault.Ignore },
             "cutbefore" => new MemberFaults { Writes = WriteFault.CutBefore },
             "cutafter" => new MemberFaults { Writes = WriteFault.CutAfter },
-            var kind when Enum.TryParse<BodyFault>(kind, ignoreCase: true, out var body) && Enum.IsDefined(body) =>
-                new MemberFaults { Body = body },
-            _ => throw new FormatException(),
+            var kind => new MemberFaults { Body = Parse<BodyFault>(kind) },
         };
         return $"{RunOnMember(cluster, args, member => cluster.SetFaults(member, faults))} {args[1]}";
     }
@@ -256,12 +257,12 @@ public static class SimulatorCommands
                 ? "there is no disk in this cluster"
                 : $"there is no disk {disk}; ids go from {known.Min()} to {known.Max()}";
         }
-        var done =
-            args[1] == "dropping" ? cluster.DropDisk(disk)
-            : args[1] == "readonly" ? cluster.SetDiskReadonly(disk, value: true)
-            : Enum.TryParse<SimulatedDiskStatus>(args[1], ignoreCase: true, out var status) && Enum.IsDefined(status)
-                ? cluster.SetDisk(disk, status)
-            : throw new FormatException();
+        var done = args[1] switch
+        {
+            "dropping" => cluster.DropDisk(disk),
+            "readonly" => cluster.SetDiskReadonly(disk, value: true),
+            var status => cluster.SetDisk(disk, Parse<SimulatedDiskStatus>(status)),
+        };
         return FormatCommitted(done, $"disk {disk} {args[1]}; /stat shows it after the next refresh");
     }
 
@@ -270,6 +271,21 @@ public static class SimulatorCommands
         cluster.SetDiskMounted(uint.Parse(args[0], NumberStyles.None, CultureInfo.InvariantCulture), IsOn(args[1]));
         return $"done: disk {args[0]} {args[1]}";
     }
+
+    private static string ChangeDevice(SimulatedCluster cluster, string[] args)
+    {
+        cluster.SetDiskFault(
+            uint.Parse(args[0], NumberStyles.None, CultureInfo.InvariantCulture),
+            Parse<DiskFault>(args[1])
+        );
+        return $"done: disk {args[0]} {args[1]}";
+    }
+
+    private static T Parse<T>(string word)
+        where T : struct, Enum =>
+        Enum.TryParse<T>(word, ignoreCase: true, out var value) && Enum.IsDefined(value)
+            ? value
+            : throw new FormatException();
 
     private static bool IsOn(string word) => word is "on" or "off" ? word == "on" : throw new FormatException();
 
@@ -282,15 +298,11 @@ public static class SimulatorCommands
 
     private static string Host(SimulatedCluster cluster, string[] args)
     {
-        if (args[1] is not ("on" or "off"))
-        {
-            throw new FormatException();
-        }
         var hosts = int.TryParse(args[0], NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             ? cluster.Blobnodes.Skip(number - 1).Take(1)
             : cluster.GetBlobnodes(args[0]);
         var changed = hosts.ToList();
-        changed.ForEach(args[1] == "on" ? cluster.StartBlobnode : cluster.KillBlobnode);
+        changed.ForEach(IsOn(args[1]) ? cluster.StartBlobnode : cluster.KillBlobnode);
         return changed.Count == 0 ? $"there is no blobnode {args[0]}" : $"done: {string.Join(", ", changed)}";
     }
 
@@ -315,23 +327,17 @@ public static class SimulatorCommands
     private static string Service(SimulatedCluster cluster, string[] args)
     {
         var name = args[0].ToUpperInvariant();
-        if (
-            name is not ("SCHEDULER" or "PROXY" or "ACCESS" or "WORKER" or "BLOBNODE" or "SHARDNODE")
-            || args[1] is not ("on" or "off")
-        )
+        if (name is not ("SCHEDULER" or "PROXY" or "ACCESS" or "WORKER" or "BLOBNODE" or "SHARDNODE"))
         {
             throw new FormatException();
         }
-        var changed = cluster.SetService(name, args[1] == "on", args.ElementAtOrDefault(2));
+        var changed = cluster.SetService(name, IsOn(args[1]), args.ElementAtOrDefault(2));
         return string.Create(CultureInfo.InvariantCulture, $"done: {changed} instances changed");
     }
 
     private static string ChangeProcess(SimulatedCluster cluster, string[] args)
     {
-        var fault =
-            Enum.TryParse<ProcessFault>(args[1], ignoreCase: true, out var known) && Enum.IsDefined(known)
-                ? known
-                : throw new FormatException();
+        var fault = Parse<ProcessFault>(args[1]);
         var url = int.TryParse(args[0], NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             ? cluster.Blobnodes.ElementAtOrDefault(number - 1)
             : null;
@@ -349,27 +355,19 @@ public static class SimulatorCommands
 
     private static string ChangeFirewall(SimulatedCluster cluster, string[] args)
     {
-        cluster.SetFirewall(
-            args[0] is "drop" or "reject" or "off"
-                ? Enum.Parse<Firewall>(args[0], ignoreCase: true)
-                : throw new FormatException()
-        );
+        cluster.SetFirewall(Parse<Firewall>(args[0]));
         return $"done: {args[0]}";
     }
 
     private static string Access(SimulatedCluster cluster, string[] args)
     {
-        if (args[1] is not ("on" or "off"))
-        {
-            throw new FormatException();
-        }
-        cluster.SetAccessTrait(Enum.Parse<AccessTraits>(args[0], ignoreCase: true), args[1] == "on");
+        cluster.SetAccessTrait(Parse<AccessTraits>(args[0]), IsOn(args[1]));
         return $"done: {args[0]} {args[1]}";
     }
 
     private static string ChangeLargeMode(SimulatedCluster cluster, string[] args)
     {
-        cluster.SetLargeMode(Enum.Parse<LargeMode>(args[0], ignoreCase: true));
+        cluster.SetLargeMode(Parse<LargeMode>(args[0]));
         return $"done: {args[0]}";
     }
 

@@ -132,8 +132,10 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
             {
                 { Liveness: Liveness.DiskLost } when _targets.All(one => one.IsExpired) => null,
                 { Liveness: Liveness.Down or Liveness.HostDown, ExpiredSince: not null } => null,
+                { Liveness: Liveness.Foreign } =>
+                    $"{First.Host} sends heartbeats, and another process answers at its address",
                 { Liveness: Liveness.Hung } => $"{First.Host} hangs: restart it",
-                { Liveness: Liveness.Down or Liveness.HostDown or Liveness.NotAccepting } =>
+                { Liveness: Liveness.Down or Liveness.HostDown or Liveness.NotAccepting or Liveness.Starting } =>
                     $"{First.Host} accepts no connections, but its heartbeat is live: it may be restarting",
                 _ => $"{First.Host} answers: only a disk that has expired or fails is set broken, and a healthy one "
                     + "is dropped",

@@ -57,7 +57,13 @@ public sealed class ClusterAnalysis : ConditionAnalysis
     /// <summary>The description of an alert about a condition that holds. It begins with the cause and the
     /// remediation.</summary>
     public string Describe(Condition condition) =>
-        FindIncident(condition) is { Fault: not null } incident
-            ? incident.Describe(condition.Sentences)
-            : Incident.Join(condition.Sentences);
+        FindIncident(condition) switch
+        {
+            // The incident's title names only the first of several hosts.
+            { Fault: not null } incident
+                when condition.Kind.Scope == ConditionScope.Host && FindHolding(condition.Kind).Skip(1).Any() =>
+                incident.Describe([], condition.Sentences[0]),
+            { Fault: not null } incident => incident.Describe(condition.Sentences),
+            _ => Incident.Join(condition.Sentences),
+        };
 }

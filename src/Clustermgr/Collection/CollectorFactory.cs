@@ -67,7 +67,7 @@ public sealed class CollectorFactory(TimeProvider time, RequestObserver? request
         var clients = cluster.Members.Select(member => CreateClient(member, cluster, config, transport));
         ProbeCollector? probes =
             config.ProbeInterval > TimeSpan.Zero
-                ? new(cluster, config, new(transport, config.Timeout, time), _probeBudget, state, Clock, time)
+                ? new(cluster, config, new(transport, cluster, config.Timeout, time), _probeBudget, state, Clock, time)
                 : null;
         return new ClusterCollector([.. clients], state, Clock, requestObserver)
         {

@@ -7,12 +7,15 @@ public sealed class ProbeBudget
 {
     public const int MaxConcurrent = 64;
 
+    public const int MaxShare = 48;
+    private const int MinShare = 4;
     private const double PerSecond = 20;
 
     private readonly Channel<bool> _running = Channel.CreateBounded<bool>(
         new BoundedChannelOptions(MaxConcurrent) { AllowSynchronousContinuations = true }
     );
     private int _blobnodes;
+    private int _rounds;
 
     /// <summary>Changes the number of blobnodes that share it.</summary>
     public void Add(int blobnodes) => Interlocked.Add(ref _blobnodes, blobnodes);
@@ -21,17 +24,40 @@ public sealed class ProbeBudget
     public TimeSpan GetInterval(TimeSpan least) =>
         TimeSpan.FromSeconds(Math.Max(least.TotalSeconds, _blobnodes / PerSecond));
 
-    /// <summary>Runs a probe once fewer than <see cref="MaxConcurrent"/> others do.</summary>
-    public async Task<T> RunAsync<T>(Func<Task<T>> probe, CancellationToken ct)
+    /// <summary>Runs the probes of one cluster's round. The round gets a share of the slots, never all, so that
+    /// a cluster whose probes all time out does not delay the others.</summary>
+    public async Task<TResult[]> RunAsync<THost, TResult>(
+        List<THost> hosts,
+        Func<THost, Task<TResult>> probe,
+        CancellationToken ct
+    )
     {
-        await _running.Writer.WriteAsync(true, ct);
+        var (results, next) = (new TResult[hosts.Count], -1);
+        var share = Math.Max(MinShare, MaxShare / Interlocked.Increment(ref _rounds));
         try
         {
-            return await probe();
+            await Task.WhenAll(hosts.Take(share).Select(_ => WorkAsync()));
+            return results;
         }
         finally
         {
-            _running.Reader.TryRead(out _);
+            Interlocked.Decrement(ref _rounds);
+        }
+
+        async Task WorkAsync()
+        {
+            while (Interlocked.Increment(ref next) is var index && index < hosts.Count)
+            {
+                await _running.Writer.WriteAsync(true, ct);
+                try
+                {
+                    results[index] = await probe(hosts[index]);
+                }
+                finally
+                {
+                    _running.Reader.TryRead(out _);
+                }
+            }
         }
     }
 }

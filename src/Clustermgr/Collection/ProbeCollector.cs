@@ -26,6 +26,9 @@ public sealed class ProbeCollector(
 
     private static readonly TimeSpan SettledInterval = TimeSpan.FromSeconds(30);
 
+    /// <summary>Each rejected request appears in the blobnode's error counters and audit log.</summary>
+    private static readonly TimeSpan RetryRejectedAfter = TimeSpan.FromHours(6);
+
     private readonly ConcurrentDictionary<string, DateTimeOffset> _probedAt = new(StringComparer.Ordinal);
     private DateTimeOffset? _lastRound;
     private DateTimeOffset _sweptAt;
@@ -45,6 +48,12 @@ public sealed class ProbeCollector(
             ct.Register(() => Count(0));
         }
         Count(ct.IsCancellationRequested ? 0 : hosts.Count(host => host.IsBlobnode));
+        // A host that is no longer probed must not keep its last verdict.
+        if (hosts.Count < state.Snapshot.Hosts.All.Length)
+        {
+            Apply(state.Snapshot.Hosts.All.Except(hosts).Select(host => (host, ProbeHistory.None)));
+        }
+
         await ProbeTwiceAsync(ChooseDue(hosts), ct);
         return true;
     }
@@ -54,7 +63,7 @@ public sealed class ProbeCollector(
     {
         // Those with an expired heartbeat first: a deadline may end the sweep.
         var hosts = GetProbed().OrderBy(host => host.ExpiredSince is null);
-        foreach (var batch in hosts.Chunk(ProbeBudget.MaxConcurrent))
+        foreach (var batch in hosts.Chunk(ProbeBudget.MaxShare))
         {
             await ProbeTwiceAsync([.. batch], ct);
             // Behind a firewall that drops them, each further batch would cost two timeouts and show nothing.
@@ -165,30 +174,44 @@ public sealed class ProbeCollector(
         }
     }
 
-    /// <returns>Whether anything has changed: only then the snapshot is analysed again.</returns>
     private async Task<bool> ProbeAsync(List<HostRecord> hosts, CancellationToken ct)
     {
-        var (expected, now) = (state.Snapshot.HostChunks, clock.Now);
-        var probed = await Task.WhenAll(
-            hosts.Select(async host => (Host: host, Result: await ProbeAsync(host, now, ct)))
+        var (snapshot, now) = (state.Snapshot, clock.Now);
+        var results = await budget.RunAsync(hosts, host => ProbeAsync(host, now, ct), ct);
+        return Apply(
+            hosts.Zip(
+                results,
+                (host, result) =>
+                    (host, result is null ? ProbeHistory.None : snapshot.AddProbe(host, result, clock.Now))
+            )
         );
+    }
+
+    /// <returns>Whether any history has changed: only then is the snapshot analyzed again.</returns>
+    private bool Apply(IEnumerable<(HostRecord Host, ProbeHistory Probes)> probed)
+    {
         var changed = probed
-            .Where(one => one.Result is not null && one.Host.Add(one.Result, expected, now) != one.Host.Probes)
-            .DistinctBy(one => one.Host.Url)
-            .ToDictionary(one => one.Host.Url, one => one.Result!);
+            .Where(pair => pair.Probes != pair.Host.Probes)
+            .DistinctBy(pair => pair.Host.Url)
+            .ToDictionary(pair => pair.Host.Url, pair => pair.Probes);
         if (changed.Count > 0)
         {
-            state.Apply(before => before.ApplyProbes(changed, expected, clock.Now));
+            state.Apply(before => before.ApplyProbes(changed, clock.Now));
         }
+
         return changed.Count > 0;
     }
 
-    /// <returns>Null for an address that cannot be asked from here.</returns>
+    /// <returns>Null for an address that cannot be probed from here.</returns>
     private async Task<ProbeResult?> ProbeAsync(HostRecord host, DateTimeOffset now, CancellationToken ct)
     {
         _probedAt[host.Url] = now;
-        return MemberUrl.ParseAddress(host.Url, out _) is not { } address || !cluster.CanReach(address) ? null
-            : host.IsBlobnode ? await budget.RunAsync(() => client.ProbeAsync(address.Url, isBlobnode: true, ct), ct)
-            : await client.ProbeAsync(address.Url, isBlobnode: false, ct);
+        return MemberUrl.ParseAddress(host.Url, out _) is { } address && cluster.CanReach(address)
+            ? await client.ProbeAsync(
+                address.Url,
+                listsDisks: host.IsBlobnode && !(now - host.Probes.RejectedAt < RetryRejectedAfter),
+                ct
+            )
+            : null;
     }
 }

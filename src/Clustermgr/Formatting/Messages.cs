@@ -262,6 +262,11 @@ public static class Messages
 
     public static Message IsSlow(string name) => Of($"{name} is slow");
 
+    public static Message IsStarting(string name) => Of($"{name} is starting or crash-looping");
+
+    public static Message DiskFailedInDrop(ulong disk, string path, string host) =>
+        Of($"disk {disk} failed during its drop: {path} on {host}");
+
     public static Message IsStuck(string name) => Of($"{name} is not responding, but still votes");
 
     public static Message ExpiredUnverified(string name) => Of($"{name} expired (unverified)");
@@ -424,10 +429,14 @@ public static class Messages
 
     public static Message CheckLoad(Message names) => Of($"Check CPU, memory and disk load on {names}.");
 
-    public static Message MountDisks(Message paths) => Of($"Mount {paths}, then restart its blobnode.");
+    public static Message MountDisks(Message paths) =>
+        Of($"Check the device at {paths}; only if it works, mount it and restart the blobnode.");
+
+    public static Message CheckLog(Message names) =>
+        Of($"Check the log of {names}; if it is listening, a firewall rejects connections.");
 
     public static Message GiveUpDisk(Message disks) =>
-        Of($"Only if it is lost for good: set disk {disks} broken, so that it is repaired.");
+        Of($"If the device is dead, mark disk {disks} broken, so that it is repaired.");
 
     public static Message FindCause(Message access) =>
         Of($"Follow the runbook: blobstore_access_unhealth of {access} names failing hosts.");
@@ -481,6 +490,9 @@ public static class Messages
     public static Message FixedSchedulerAnswers => Of($"the scheduler answers");
     public static Message FixedLive => Of($"the service is up");
     public static Message FixedFast => Of($"five answers in a row take less than 1 s");
+    public static Message NeverRestartWithDeadDisk =>
+        Of($"restart the blobnode with a dead disk: it may not start again");
+    public static Message WaitForDrop => Of($"the drop rebuilds its units from other disks while disk_drop is enabled");
     public static Message FixedDiskLoaded => Of($"the blobnode lists the disk again, or the disk is repaired");
     public static Message FixedMemberFollows => Of($"it answers, and follows the leader");
 

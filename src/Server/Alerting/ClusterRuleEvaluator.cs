@@ -87,7 +87,7 @@ internal sealed class ClusterRuleEvaluator
     /// <param name="all">Of a file.</param>
     public static AlertList EvaluateOnce(AlertRules all, ClusterAnalysis analysis)
     {
-        var rules = DirectRules.SelectClusterRules(all, analysis.Snapshot.Settings.Sidecar);
+        var rules = DirectRules.SelectClusterRules(all);
         var times = new SampleTimes();
         var evaluator = new ClusterRuleEvaluator(rules, times, null);
         var wall = analysis.Snapshot.WallClockAt;

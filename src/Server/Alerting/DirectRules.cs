@@ -27,10 +27,6 @@ internal static class DirectRules
         "ClustermgrScrapeTooSlow",
     ];
 
-    /// <summary>Alerts that compare the leader's members with those that are watched. One exporter beside a member does
-    /// not know who watches the others; Prometheus does.</summary>
-    private static readonly ImmutableArray<string> NeedingAllMembers = ["ClustermgrVoterMismatch"];
-
     public const string ShippedFile = "clustermgr.rules.yaml";
 
     private static readonly Lazy<AlertRules> Shipped = new(() => AlertRules.Parse(ReadShippedText(), ShippedFile));
@@ -51,11 +47,12 @@ internal static class DirectRules
     public static string ReadShippedText() => Assets.ReadText(ShippedFile);
 
     /// <summary>The rules that are evaluated for each cluster, with its own series.</summary>
-    /// <param name="isSidecar">Only one of its members is watched here.</param>
-    public static AlertRules SelectClusterRules(AlertRules rules, bool isSidecar = false) =>
-        rules.Where(rule =>
-            IsSent(rule) && !IsExporterRule(rule, rules.All) && !(isSidecar && NeedingAllMembers.Contains(rule.Name))
-        );
+    public static AlertRules SelectClusterRules(AlertRules rules) =>
+        rules.Where(rule => IsSent(rule) && !IsExporterRule(rule, rules.All) && !CountsSidecars(rule));
+
+    /// <summary>Only Prometheus knows whether every voter has a sidecar.</summary>
+    private static bool CountsSidecars(Rule rule) =>
+        !rule.IsAlert && rule.Labels.Contains(new("condition", ConditionKind.VoterMismatch.Name));
 
     /// <summary>The rules that are evaluated once, with the exporter's own series.</summary>
     public static AlertRules SelectExporterRules(AlertRules rules) =>
@@ -111,6 +108,7 @@ internal static class DirectRules
         alert
             is "ClustermgrClusterUnwatched"
                 or "ClustermgrConfigNotLoaded"
+                or "ClustermgrExporterImpaired"
                 or "ClustermgrExporterCertificateExpires"
                 or "ClustermgrRulesOutdated"
                 or "ClustermgrExporterOutdated";

@@ -108,7 +108,7 @@ internal sealed class RunningExporter : IAsyncDisposable
     }
 
     private IEnumerable<(string Problem, string Reason)> FindProblems() =>
-        _storage?.Problems.Values.Select(reason => ("storage", reason)) ?? [];
+        [.. _storage?.Problems.Values.Select(reason => ("storage", reason)) ?? [], .. Registry.FindProblems()];
 
     /// <returns>URL of the pages, for links.</returns>
     private async Task<Uri> ServeAsync(ServerOptions options, WebConfig web, int connections, ILogger log)

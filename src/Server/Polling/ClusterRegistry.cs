@@ -71,6 +71,14 @@ internal sealed class ClusterRegistry(
     /// <summary>Links of the current configuration.</summary>
     public PageLinks Links { get; private set; } = new();
 
+    /// <summary>Problems of the exporter itself that its polls show.</summary>
+    public IEnumerable<(string Problem, string Reason)> FindProblems() =>
+        Clusters
+            .SelectMany(poller => poller.Publication.Snapshot.Hosts.Suspects)
+            .Where(host => host is { ExpiredSince: null, Probes.Verdict: ProbeOutcome.LocalFailure })
+            .Select(host => ("probes", $"Hosts cannot be probed: {host.Probes.LocalReason}"))
+            .Distinct();
+
     /// <summary>The cluster of that name; null where none is configured.</summary>
     public ClusterPoller? Find(string name) => _pollers.GetValueOrDefault(name)?.Poller;
 

@@ -10,6 +10,15 @@ public enum SimulatedDiskStatus
     Dropped = 5,
 }
 
+/// <summary>What the device does, whatever clustermgr has recorded.</summary>
+public enum DiskFault
+{
+    None,
+
+    /// <summary>I/O errors: the blobnode marks the disk broken, and reports that to clustermgr.</summary>
+    Failing,
+}
+
 /// <summary>One registered disk, as the log has it.</summary>
 internal sealed class Disk(uint id, uint nodeId, Blobnode host, string path, long size)
 {
@@ -21,6 +30,7 @@ internal sealed class Disk(uint id, uint nodeId, Blobnode host, string path, lon
 
     public SimulatedDiskStatus Status { get; set; } = SimulatedDiskStatus.Normal;
     public bool Readonly { get; set; }
+    public DiskFault Fault { get; set; }
 
     /// <summary>In the dropping list: a flag beside the status.</summary>
     public bool Dropping { get; set; }

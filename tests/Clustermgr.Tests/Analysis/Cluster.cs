@@ -138,8 +138,13 @@ internal static class Cluster
         params (string Url, ProbeOutcome Outcome)[] probes
     )
     {
-        var results = probes.ToDictionary(probe => probe.Url, probe => new ProbeResult(probe.Outcome));
-        return snapshot.ApplyProbes(results, null, at).ApplyProbes(results, null, at);
+        foreach (var (url, outcome) in probes.Concat(probes))
+        {
+            var history = snapshot.AddProbe(snapshot.Hosts.Find(url)!, new(outcome), at);
+            snapshot = snapshot.ApplyProbes(new Dictionary<string, ProbeHistory> { [url] = history }, at);
+        }
+
+        return snapshot;
     }
 
     /// <summary>Folds in a blobnode that answers, which shows that its IDC is reached.</summary>

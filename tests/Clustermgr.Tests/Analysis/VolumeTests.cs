@@ -65,6 +65,18 @@ public sealed class VolumeTests
         Assert.Empty(what.Unmatched);
     }
 
+    [Theory]
+    [InlineData(new[] { 9, 10, 11 }, 3)] // all local parity
+    [InlineData(new[] { 0, 6, 9 }, 1)]
+    public void LocalParityDoesNotCountAgainstGlobalParity(int[] positions, int left)
+    {
+        var lost = positions.Aggregate(default(UnitSet), (units, position) => units.Add(position));
+
+        var damage = VolumeDamage.Create(CodeMode.Find("EC6P3L3")!.Number, lost, lost);
+
+        Assert.Equal((3, left), (damage.Missing, damage.DataLeft));
+    }
+
     [Fact]
     public void WhatNoUnitLiesOnIsSaid()
     {

@@ -6,7 +6,8 @@ public sealed class ProbeClientTests
 {
     [Theory]
     [InlineData(200, ProbeOutcome.Answers)]
-    [InlineData(403, ProbeOutcome.Answers)]
+    [InlineData(403, ProbeOutcome.Foreign)] // CubeFS sends no body with it
+    [InlineData(407, ProbeOutcome.LocalFailure)]
     [InlineData(500, ProbeOutcome.Answers)]
     [InlineData(502, ProbeOutcome.Unreachable)]
     [InlineData(504, ProbeOutcome.Unreachable)]
@@ -21,7 +22,7 @@ public sealed class ProbeClientTests
     [InlineData(SocketError.ConnectionRefused, ProbeOutcome.Refused)]
     [InlineData(SocketError.ConnectionReset, ProbeOutcome.Unreachable)]
     [InlineData(SocketError.HostUnreachable, ProbeOutcome.Unreachable)]
-    [InlineData(SocketError.TooManyOpenSockets, null)]
+    [InlineData(SocketError.TooManyOpenSockets, ProbeOutcome.LocalFailure)]
     public async Task AnErrorOfTheSocketCountsUnlessItIsLocal(SocketError error, ProbeOutcome? expected)
     {
         using var transport = new ThrowingHandler(new HttpRequestException("", new SocketException((int)error)));
@@ -31,13 +32,18 @@ public sealed class ProbeClientTests
 
     private static async Task<ProbeOutcome?> ProbeAsync(HttpMessageHandler transport)
     {
-        var client = new ProbeClient(transport, Timeout.InfiniteTimeSpan, TimeProvider.System);
+        var client = new ProbeClient(
+            transport,
+            new() { Name = "prod", Members = [] },
+            Timeout.InfiniteTimeSpan,
+            TimeProvider.System
+        );
         return (
             await client.ProbeAsync(
                 new("http://127.0.0.1:8889"),
-                isBlobnode: true,
+                listsDisks: true,
                 TestContext.Current.CancellationToken
             )
-        )?.Outcome;
+        ).Outcome;
     }
 }

@@ -3,19 +3,19 @@ namespace Clustermgr.Tests.Collection;
 public sealed class ProbeBudgetTests
 {
     [Fact]
-    public async Task NoMoreThanTheCapRunAtOnceAndTheRestFollow()
+    public async Task AClusterWhoseProbesHangLeavesSlotsForTheOthers()
     {
         var (budget, release, running) = (new ProbeBudget(), new TaskCompletionSource<int>(), 0);
+        var (hosts, ct) = (Enumerable.Range(0, 100).ToList(), TestContext.Current.CancellationToken);
 
-        var probes = Enumerable
-            .Range(0, 100)
-            .Select(_ => budget.RunAsync(Probe, TestContext.Current.CancellationToken))
-            .ToList();
+        var dark = budget.RunAsync(hosts, _ => Probe(), ct);
+        Assert.Equal(hosts, await budget.RunAsync(hosts, Task.FromResult, ct));
+        var second = budget.RunAsync(hosts, _ => Probe(), ct);
 
         Assert.Equal(ProbeBudget.MaxConcurrent, running);
         release.SetResult(0);
-        await Task.WhenAll(probes);
-        Assert.Equal(100, running);
+        await Task.WhenAll(dark, second);
+        Assert.Equal(200, running);
 
         Task<int> Probe()
         {

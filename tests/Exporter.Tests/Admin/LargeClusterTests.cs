@@ -75,6 +75,68 @@ public sealed class LargeClusterTests
         Assert.DoesNotContain(requests, path => path.StartsWith("/volume/list", StringComparison.Ordinal));
     }
 
+    [Fact]
+    public void DiskBrokenReadsOnlyTheDisksVolumesWhileHostsAreUnverified()
+    {
+        using var cli = new AdminCliFixture(ManyVolumes);
+        List<string> requests = [];
+        cli.Network = cluster => new RequestRecorder(cluster) { Requests = requests };
+        cli.Break("firewall drop; mount 1 off");
+        cli.Pass(400);
+
+        cli.Run("disk broken 1 --dry-run");
+
+        var rows = requests
+            .Where(path => path.StartsWith("/volume/list", StringComparison.Ordinal))
+            .Sum(path => int.Parse(Regex.Match(path, @"count=(\d+)").Groups[1].Value, CultureInfo.InvariantCulture));
+        Assert.Contains("units of volumes will be moved", cli.Screen, StringComparison.Ordinal);
+        Assert.InRange(rows, 1, ManyVolumes.Volumes / 10);
+    }
+
+    [Fact]
+    public void StatusJsonHasTheVolumeScanBesideARemoval()
+    {
+        using var cli = new AdminCliFixture(ManyVolumes);
+
+        var report = new StatusCliFixture(cli.Clock)
+        {
+            Scans = new StatusOptions(Json: true, null, default, null) { SimulatedRemoval = new([], [5], []) }.ScansAll,
+        }.Judge(
+            _ => new SimulatorHandler([cli.Cluster], cli.Clock),
+            StatusCliFixture.Config(cli.Cluster),
+            new Removal([], [5], [])
+        )[0];
+
+        Assert.Equal(ManyVolumes.Volumes, report.Analysis.Snapshot.VolumeScan?.Volumes);
+    }
+
+    [Fact]
+    public void ReadOnlyDisksCountAsReadableInARemoval()
+    {
+        using var cli = new AdminCliFixture(new() { BlobnodesPerIdc = 4, DisksPerBlobnode = 1 });
+        cli.Break(string.Join(';', Enumerable.Range(2, 6).Select(disk => $"disk {disk} readonly")));
+        cli.Pass(400);
+
+        var impact = Judge(cli, new(["10.1.0.1"], [], []), scans: true).Impact!;
+
+        Assert.Equal((100, 0), (impact.Modes.Single().Affected, impact.Modes.Single().DataLost));
+    }
+
+    [Theory]
+    [InlineData("10.3.0.1", "proxy 10.3.0.1:9600 runs there too: clients in z0 could neither write nor read", true)]
+    [InlineData("10.0.0.1", "member 10.0.0.1:9998 runs there too: others would take over", false)]
+    [InlineData("10.0.0.1 10.0.0.2", "member 10.0.0.2:9998 runs there too: the quorum would be lost", true)]
+    [InlineData("10.2.0.1", "scheduler 10.2.0.1:9800 runs there too: repairs would stop", true)]
+    public void ARemovalNamesTheOtherProcessesOnItsMachines(string machines, string note, bool isHarmful)
+    {
+        using var cli = new AdminCliFixture(new() { SchedulersRun = true });
+
+        var report = Judge(cli, new([.. machines.Split(' ')], [], []), scans: false);
+
+        Assert.Contains(note, report.Notes);
+        Assert.Equal((isHarmful, false), (report.Impact!.IsHarmful, report.IsImpactUnknown));
+    }
+
     [Theory]
     [InlineData(SimulatedDiskStatus.Repaired)]
     [InlineData(SimulatedDiskStatus.Dropped)]

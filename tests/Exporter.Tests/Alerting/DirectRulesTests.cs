@@ -32,6 +32,7 @@ public sealed class DirectRulesTests
                 "ClustermgrClusterUnwatched",
                 "ClustermgrConfigNotLoaded",
                 "ClustermgrExporterCertificateExpires",
+                "ClustermgrExporterImpaired",
                 "ClustermgrExporterOutdated",
                 "ClustermgrRulesOutdated",
                 "ClustermgrWatchdog",

@@ -62,6 +62,7 @@ internal sealed class IncidentBatch
         || incident
             .Raises.Intersect([
                 "ConfigNotLoaded",
+                "ExporterImpaired",
                 "ExporterCertificateExpires",
                 "ShardMismatch",
                 "LabelClash",

@@ -44,6 +44,11 @@ internal sealed class SimulatedExporter
     /// <summary>Version of the rules that it ships; null for that of this program.</summary>
     public int? RulesVersion { get; set; }
 
+    /// <summary>An address to which only this exporter cannot connect.</summary>
+    public string? Unreachable { get; set; }
+
+    public string? StorageProblem { get; set; }
+
     /// <summary>Of its own pages; null without TLS.</summary>
     public DateTimeOffset? CertificateExpiresAt { get; set; }
 
@@ -128,6 +133,8 @@ internal sealed class SimulatedExporter
         );
         _telemetry.RulesVersion = RulesVersion ?? DirectRules.LoadShipped().Version;
         _telemetry.CertificateExpiry = () => CertificateExpiresAt;
+        _telemetry.FindProblems = () =>
+            StorageProblem is null ? Registry.FindProblems() : [("storage", StorageProblem)];
         var own = _telemetry.Collect();
         var bytes = Samples.Bytes(new MetricsBody(_running.Registry.Pages, own));
         var samples = new Dictionary<string, string>(StringComparer.Ordinal);
@@ -161,7 +168,15 @@ internal sealed class SimulatedExporter
     {
         var log = new LoggerConfiguration().CreateLogger();
         var registry = new ClusterRegistry(
-            (_, _) => _members(),
+            (_, _) =>
+                new RequestRecorder(_members())
+                {
+                    IsRecording = false,
+                    Intercept = (request, _) =>
+                        request.RequestUri!.Authority == Unreachable
+                            ? throw new HttpRequestException("", new SocketException((int)SocketError.HostUnreachable))
+                            : null,
+                },
             _clock,
             log,
             canaryTransport: _ => _cleanup.Wrap(_members())

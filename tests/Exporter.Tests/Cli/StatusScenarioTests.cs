@@ -271,6 +271,29 @@ public sealed class StatusScenarioTests
         Assert.Equal("healthy", report.Verdict.Text);
     }
 
+    [Theory]
+    [InlineData(null)]
+    [InlineData("2026-01-01T00:05:00Z")]
+    public void AnAlertThatTheExporterReportsTooIsListedOnce(string? firesAt)
+    {
+        var polled = Healthy();
+        var alerts = Alert("DiskBroken", "prod-z0", "page", firesAt);
+        var own = new Alert("DiskBroken", Severity.Page, "", "A disk is broken.")
+        {
+            Labels = alerts
+                .List.Alerts[0]
+                .Labels.ToImmutableSortedDictionary(label => label.Name, label => label.Value),
+        };
+        var report = polled with { Page = polled.Page with { Evaluated = new([own], "") }, Alerts = alerts };
+
+        var cells = report
+            .CreateDocument(watched: false)
+            .Tables.SelectMany(table => table.Rows)
+            .SelectMany(row => row.Cells);
+
+        Assert.Single(cells, cell => cell.Text == "DiskBroken");
+    }
+
     [Fact]
     public async Task WithoutAnAnswerOfTheExporterTheClusterIsNotCalledHealthy()
     {

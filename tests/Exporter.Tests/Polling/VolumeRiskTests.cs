@@ -3,32 +3,19 @@ using ClustermgrExporter.Tests.Cli;
 namespace ClustermgrExporter.Tests.Polling;
 
 /// <summary>The risk to data, counted from the unit lists of the unavailable disks.</summary>
-public sealed class VolumeRiskTests : IDisposable
+public sealed class VolumeRiskTests : SimulatedPolling
 {
     private const string UnitLists = "/volume/unit/list";
-
-    private readonly ManualClock _clock = new();
-    private SimulatedCluster _cluster = null!;
-    private RequestRecorder _network = null!;
-    private PollingFixture _polled = null!;
-
-    private VolumeRisk Risk => _polled.Analysis.Risk;
-
-    public void Dispose()
-    {
-        _network.Dispose();
-        _cluster.Dispose();
-    }
 
     [Fact]
     public void AHealthyClusterCostsNoRequestAndEachListIsReadOnce()
     {
         Start(new() { BlobnodesPerIdc = 12 });
-        Assert.Equal((0, null), (_network.Count(UnitLists), _polled.Analysis.RiskText));
+        Assert.Equal((0, null), (Network.Count(UnitLists), Analysis.RiskText));
 
         Play("host 1 off; host 13 off", seconds: 600);
 
-        Assert.Equal(6, _network.Count(UnitLists));
+        Assert.Equal(6, Network.Count(UnitLists));
     }
 
     [Theory]
@@ -49,32 +36,94 @@ public sealed class VolumeRiskTests : IDisposable
 
         Play(commands, seconds: 240);
 
-        var scan = _polled.Analysis.Snapshot.VolumeScan!;
+        var scan = Analysis.Snapshot.VolumeScan!;
         var worst = scan.CountWithDataLeft(one => one == left);
-        Assert.Equal(scan.Counts.Where(count => count.Key.Missing > 0), _polled.Analysis.Snapshot.LostUnits.Counts);
+        Assert.Equal(scan.Counts.Where(count => count.Key.Missing > 0), Analysis.Snapshot.LostUnits.Counts);
         Assert.Equal(
             $"The worst volume can lose {left} more units ({worst} volumes).",
-            $"{_polled.Analysis.Incidents[0].Risk}"
+            $"{Analysis.Incidents[0].Risk}"
         );
         Assert.Contains(
             $"clustermgr_worst_volume_units_left{{cluster=\"prod-z0\",kind=\"exact\"}} {left}\n",
-            _polled.Page,
+            Polled.Page,
             StringComparison.Ordinal
         );
     }
 
     [Fact]
-    public void AnUnreachableHostCountsUntilItsHeartbeatProvesThatItRuns()
+    public void UnreachableHostsAreNoRiskWhileTheirHeartbeatsAreLive()
     {
         Start(new());
 
-        Play("process 1 blocked", seconds: 20);
-        Assert.Equal("blobnode 10.1.0.1:8889 is unreachable", Assert.Single(_polled.Analysis.Incidents).What);
-        Assert.Equal(5, Risk.Worst?.Left);
+        Play("process all blocked z0; process all blocked z1", seconds: 30);
 
-        _polled.Run(180);
+        Assert.Equal(10, Analysis.Hosts.Get(Liveness.HostDown).Count());
         Assert.Empty(Risk.Disks);
+        Assert.DoesNotContain(Analysis.Incidents, incident => incident.Impact == Impact.DataAtRisk);
     }
+
+    [Fact]
+    public void ReadOnlyDisksDegradeNoVolumeInTheScanOrTheSeries()
+    {
+        Start(new(), scans: true, prepare: cluster => cluster.SetDiskReadonly(1, true));
+
+        Polled.Run(120);
+
+        Assert.Equal(0, Analysis.Snapshot.VolumeScan!.Degraded);
+        Assert.DoesNotContain("clustermgr_volumes_degraded{", Polled.Page, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void AWorstCaseDoesNotPageAndTheCodeModesAreReadAgainAfterAFailure()
+    {
+        // With EC12P4, the four units that a volume loses with an IDC would use up its parity.
+        Start(new(), instead: path => path == "/config/get?key=code_mode" ? Modes("EC6P6", "EC12P4") : null);
+        Network.Intercept = (request, _) =>
+            request.RequestUri!.AbsolutePath == "/volume/list" ? Respond(HttpStatusCode.InternalServerError, "") : null;
+
+        Play("host z0 off", seconds: 200);
+
+        Assert.Equal((0, true), (Risk.Worst?.Left, Risk.Worst?.IsBound));
+        Assert.False(Analysis.Holds(ConditionKind.VolumeAtRisk));
+
+        Network.Intercept = (_, _) => null;
+        Polled.Run(70);
+
+        Assert.Equal((2, false), (Risk.Worst?.Left, Risk.Worst?.IsBound));
+    }
+
+    [Fact]
+    public void CodeModesAreReadUntilNoVolumeMayBeCloseToLoss()
+    {
+        Start(
+            new() { Volumes = 20_400 },
+            instead: path => path == "/config/get?key=code_mode" ? Modes("EC6P6", "EC12P4") : null
+        );
+
+        Play("host z0 off", seconds: 200);
+
+        Assert.Equal((2, 20_400, false), (Risk.Worst?.Left, Risk.Worst?.Volumes, Risk.Worst?.IsBound));
+    }
+
+    [Fact]
+    public void ADiskThatFailsWhileItIsDroppedIsReportedAndItsUnitsAreLost()
+    {
+        Start(new());
+
+        Play("disk 5 dropping; io 5 failing", seconds: 120);
+
+        Assert.Equal(
+            "Degraded: disk 5 failed during its drop: /data/disk1 on 10.1.0.2:8889",
+            Analysis.Incidents[0].Title
+        );
+        Assert.Equal([5UL], Risk.Disks.Keys);
+        Assert.Equal(5, Risk.Worst?.Left);
+    }
+
+    private static string Modes(params string[] names) =>
+        JsonSerializer.Serialize(
+            JsonSerializer.Serialize(names.Select(name => new { mode_name = name, enable = true }))
+        );
 
     [Fact]
     public void WithOneCodeModeNoVolumeIsRead()
@@ -87,7 +136,7 @@ public sealed class VolumeRiskTests : IDisposable
 
         Play("host 1 off", seconds: 30);
 
-        Assert.Equal((5, false, 0), (Risk.Worst?.Left, Risk.Worst?.IsBound, _network.Count("/volume/list")));
+        Assert.Equal((5, false, 0), (Risk.Worst?.Left, Risk.Worst?.IsBound, Network.Count("/volume/list")));
     }
 
     [Fact]
@@ -100,7 +149,7 @@ public sealed class VolumeRiskTests : IDisposable
         Play("repair normal", seconds: 35);
 
         Assert.InRange(Risk.Worst!.Volumes, 1, before - 1);
-        Assert.Equal(_polled.Analysis.Snapshot.Disks.Progress[5].Left, Risk.Worst.Volumes);
+        Assert.Equal(Analysis.Snapshot.Disks.Progress[5].Left, Risk.Worst.Volumes);
     }
 
     [Theory]
@@ -114,7 +163,7 @@ public sealed class VolumeRiskTests : IDisposable
         Play(commands, seconds: 300);
 
         Assert.Equal((0, doubt), (Risk.Disks.Count, $"{Risk.Doubt}"));
-        Assert.False(_polled.Analysis.Holds(ConditionKind.VolumeAtRisk));
+        Assert.False(Analysis.Holds(ConditionKind.VolumeAtRisk));
     }
 
     [Fact]
@@ -126,9 +175,19 @@ public sealed class VolumeRiskTests : IDisposable
 
         Assert.Equal(
             "The worst volume can lose 2 more units (a worst-case bound, not a count).",
-            $"{_polled.Analysis.RiskText}"
+            $"{Analysis.RiskText}"
         );
-        Assert.DoesNotContain("clustermgr_volumes_degraded{", _polled.Page, StringComparison.Ordinal);
+        Assert.DoesNotContain("clustermgr_volumes_degraded{", Polled.Page, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void TwoDeadIdcsPageEvenIfTheirUnitListsAreTooManyToRead()
+    {
+        Start(new() { BlobnodesPerIdc = 21, DisksPerBlobnode = 100 });
+
+        Play("host z0 off; host z1 off", seconds: 60);
+
+        Assert.True(Analysis.Holds(ConditionKind.VolumeAtRisk));
     }
 
     [Fact]
@@ -141,7 +200,7 @@ public sealed class VolumeRiskTests : IDisposable
             seconds: 180
         );
 
-        var incident = _polled.Analysis.Incidents[0];
+        var incident = Analysis.Incidents[0];
         Assert.EndsWith("and 101 more", incident.What, StringComparison.Ordinal);
         Assert.Equal(102, incident.Remediation[0].Targets.Length);
         Assert.Contains("10.1.1.2:8889", incident.Remediation[0].Targets);
@@ -154,39 +213,6 @@ public sealed class VolumeRiskTests : IDisposable
     {
         Start(new() { Volumes = volumes }, prepare: cluster => cluster.FillVolumes());
 
-        Assert.Equal(
-            (ClientCan.No, WriteObstacle.CodeModes),
-            (_polled.Analysis.Writes?.Answer, _polled.Analysis.Writes?.Obstacle)
-        );
-    }
-
-    private void Start(
-        SimulatorOptions options,
-        bool scans = false,
-        Func<string, string?>? instead = null,
-        Action<SimulatedCluster>? prepare = null
-    )
-    {
-        _cluster = new(options, _clock);
-        prepare?.Invoke(_cluster);
-        _network = new(new SimulatorHandler([_cluster], _clock)) { Instead = instead ?? (_ => null) };
-        _polled = new PollingFixture(transport: _ => _network, clock: _clock)
-        {
-            Config = new()
-            {
-                Clusters = [StatusCliFixture.Config(_cluster)],
-                VolumeScanInterval = TimeSpan.FromMinutes(scans ? 1 : 0),
-            },
-        }.Start();
-        _polled.Run(30);
-    }
-
-    private void Play(string commands, double seconds)
-    {
-        foreach (var command in commands.Split(';', StringSplitOptions.TrimEntries))
-        {
-            Assert.StartsWith("done", SimulatorCommands.Execute(_cluster, command), StringComparison.Ordinal);
-        }
-        _polled.Run(seconds);
+        Assert.Equal((ClientCan.No, WriteObstacle.CodeModes), (Analysis.Writes?.Answer, Analysis.Writes?.Obstacle));
     }
 }

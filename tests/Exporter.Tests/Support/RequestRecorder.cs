@@ -5,8 +5,14 @@ internal sealed class RequestRecorder(HttpMessageHandler cluster) : DelegatingHa
 {
     public List<string> Requests { get; init; } = [];
 
+    public bool IsRecording { get; init; } = true;
+
     /// <summary>The body of the answer to a path and query; null to pass it on.</summary>
     public Func<string, string?> Instead { get; set; } = _ => null;
+
+    /// <summary>Answers a request, or throws, in place of the cluster; a null result passes the request on.</summary>
+    public Func<HttpRequestMessage, CancellationToken, Task<HttpResponseMessage>?> Intercept { get; set; } =
+        (_, _) => null;
 
     public int Count(string prefix) => Requests.Count(path => path.StartsWith(prefix, StringComparison.Ordinal));
 
@@ -16,9 +22,13 @@ internal sealed class RequestRecorder(HttpMessageHandler cluster) : DelegatingHa
     )
     {
         var path = request.RequestUri!.PathAndQuery;
-        Requests.Add(path);
+        if (IsRecording)
+        {
+            Requests.Add(path);
+        }
+
         return Instead(path) is { } body
             ? Task.FromResult(new HttpResponseMessage { Content = new StringContent(body), RequestMessage = request })
-            : base.SendAsync(request, cancellationToken);
+            : Intercept(request, cancellationToken) ?? base.SendAsync(request, cancellationToken);
     }
 }

@@ -25,13 +25,19 @@ internal static class DiskConditions
             .OfType<DiskProgress>()
             .ToList();
         var isKnown = analysis.Figures is not null && !repairs.Exists(repair => repair is { Left: > 0, Done: 0 });
-        return ConditionKind.DiskBroken.Decide(Verdicts.Of(broken.Count > 0, isKnown), Describe);
+        return ConditionKind.DiskBroken.Decide(
+            Verdicts.Of(broken.Count > 0 || analysis.FailedDrops.Any(), isKnown),
+            Describe
+        );
 
         IEnumerable<string> Describe() =>
             [
                 .. broken.Select(
                     (row, index) =>
                         $"{(index == 0 ? "Broken disks: " : "")}{Pluralizer.Count(row.Disks, $"{row.Type} disk")} in {row.Idc}."
+                ),
+                .. analysis.FailedDrops.Select(record =>
+                    $"Disk {record.Disk.Id} has failed, and clustermgr cannot mark it broken during its drop."
                 ),
                 .. from entry in snapshot.Switches
                 where entry.Key == TaskReading.DiskRepair && broken.Exists(row => row.Type == ServiceRecord.Blobnode)

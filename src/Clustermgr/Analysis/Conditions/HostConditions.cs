@@ -23,6 +23,7 @@ internal static class HostConditions
             Liveness.Hung => "hangs",
             Liveness.HostDown => "is unreachable",
             Liveness.NotAccepting => "accepts no connections",
+            Liveness.Starting => "is starting or crash-looping: check its log",
             Liveness.Disconnected => "runs, and its heartbeat has expired",
             Liveness.Slow => "repeatedly takes over 1 s to answer",
             _ => "has an expired heartbeat (unverified)",
@@ -37,18 +38,28 @@ internal static class HostConditions
         }
 
         var proxies = analysis.Hosts.Get(ServiceRecord.Proxy);
-        return ConditionKind.ProxiesDown.DecideEach(
-            isKnown: (proxies.Any() || !analysis.Snapshot.Services.Services.IsEmpty)
-                && !analysis.FindIdcsWithoutProxy(orUnknown: true).Any(),
-            from idc in analysis.FindIdcsWithoutProxy()
-            select new Finding(
-                new(Idc: idc),
-                [
-                    $"All proxies in {idc} are offline: clients there can neither write nor read.",
-                    .. Describe(proxies.Where(proxy => proxy.Idc == idc)),
-                ]
-            )
-        );
+        var isKnown =
+            (proxies.Any() || !analysis.Snapshot.Services.Services.IsEmpty)
+            && !analysis.FindIdcsWithoutProxy(orUnknown: true).Except(analysis.FindIdcsWithoutProxy()).Any();
+        return
+        [
+            .. ConditionKind.ProxiesDown.DecideEach(
+                isKnown,
+                from idc in analysis.FindIdcsWithoutProxy()
+                select new Finding(
+                    new(Idc: idc),
+                    [
+                        $"All proxies in {idc} are offline: clients there can neither write nor read.",
+                        .. Describe(proxies.Where(proxy => proxy.Idc == idc)),
+                    ]
+                )
+            ),
+            // Overrules an exporter that cannot reach these proxies. Any known value ends the rules' hold of an alert.
+            .. proxies
+                .Where(proxy => isKnown && proxy.Probes.Verdict == ProbeOutcome.Answers)
+                .DistinctBy(proxy => proxy.Idc)
+                .Select(proxy => ConditionKind.ProxiesDown.No with { Subject = new(Idc: proxy.Idc) }),
+        ];
     }
 
     private static IEnumerable<Condition> FindServicesOffline(HostAnalysis analysis) =>
@@ -59,17 +70,14 @@ internal static class HostConditions
         );
 
     /// <summary>One condition for each host, so that a silence can match it. A dead IDC pages instead.</summary>
-    private static IEnumerable<Condition> FindBlobnodesDown(HostAnalysis analysis)
-    {
-        var dead = analysis.FindDeadIdcs();
-        return ConditionKind.BlobnodeDown.DecideEach(
+    private static IEnumerable<Condition> FindBlobnodesDown(HostAnalysis analysis) =>
+        ConditionKind.BlobnodeDown.DecideEach(
             isKnown: !analysis.Snapshot.Services.Services.IsEmpty
                 && !analysis.Hosts.IsAnyUnknown(ServiceRecord.Blobnode),
-            from host in analysis.Hosts.GetOut(ServiceRecord.Blobnode)
-            where !dead.Contains(host.Idc)
-            select new Finding(new(Host: host.Url, Idc: host.Idc), Describe([host]))
+            analysis
+                .FindFailedBlobnodes()
+                .Select(host => new Finding(new(Host: host.Url, Idc: host.Idc), Describe([host])))
         );
-    }
 
     private static IEnumerable<Condition> FindSlow(HostAnalysis analysis) =>
         ConditionKind.SlowProcess.DecideEach(

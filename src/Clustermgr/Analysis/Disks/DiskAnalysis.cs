@@ -5,6 +5,15 @@ public class DiskAnalysis : HostAnalysis
 {
     public DiskMap DiskMap => field ??= new(this);
 
+    /// <summary>Disks that failed while being dropped. clustermgr refuses to mark them broken.</summary>
+    public IEnumerable<DiskRecord> FailedDrops =>
+        Snapshot.Disks.All.Where(record =>
+            record.IsDropping
+            && Snapshot.Hosts.Suspects.Any(host =>
+                host.Url == record.Disk.Host && host.Probes.FailedDisks.Any(disk => disk.Id == record.Disk.Id)
+            )
+        );
+
     /// <summary>The leader's /stat; null without a leader.</summary>
     public StatReading? LeaderStat => field ??= AddOmittedDisks(Leader?.Reading);
 

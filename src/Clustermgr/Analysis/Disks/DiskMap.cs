@@ -46,6 +46,11 @@ public sealed class DiskMap
             }
         }
 
+        foreach (var (disk, _, _) in analysis.FailedDrops)
+        {
+            AddLost(disk.Id, disk.Idc);
+        }
+
         foreach (var (disk, state, _) in snapshot.Disks.All)
         {
             _disks.TryAdd(disk.Id, state == DiskState.Dropping ? UnitState.ReadOnly : UnitState.Lost);
@@ -83,11 +88,13 @@ public sealed class DiskMap
     public bool IsOffline(DiskReading disk) => _hosts.ContainsKey(disk.Host) || _unloaded.Contains(disk.Id);
 
     private static UnitState GetState(HostState host) =>
-        host.Liveness switch
+        host switch
         {
             // Clients still read from a blobnode whose heartbeats do not arrive.
-            Liveness.Disconnected or Liveness.Unknown => UnitState.Doubtful,
-            { IsOut: true } or Liveness.Retired => UnitState.Lost,
+            { Liveness: Liveness.Disconnected or Liveness.Unknown } => UnitState.Doubtful,
+            // While the heartbeat is live, it may be only the exporter that cannot connect.
+            { Liveness: Liveness.HostDown or Liveness.Starting, ExpiredSince: null } => UnitState.Doubtful,
+            { Liveness.IsOut: true } or { Liveness: Liveness.Retired } => UnitState.Lost,
             _ => UnitState.Writable,
         };
 

@@ -29,6 +29,16 @@ public class HostAnalysis : MemberAnalysis
             : [.. dead.Where(idc => idc.Count() > 1).Select(idc => idc.Key).Order(StringComparer.Ordinal)];
     }
 
+    /// <summary>The blobnodes that are out or do not start, apart from those of a dead IDC.</summary>
+    public IEnumerable<HostState> FindFailedBlobnodes()
+    {
+        var dead = FindDeadIdcs();
+        return Hosts
+            .GetOut(ServiceRecord.Blobnode)
+            .Where(host => !dead.Contains(host.Idc))
+            .Concat(Hosts.Get(Liveness.Starting));
+    }
+
     /// <summary>The IDCs that have clients or disks in use and no working proxy, in order.</summary>
     /// <param name="orUnknown">Whether a proxy in an unknown state counts as failed.</param>
     public IEnumerable<string> FindIdcsWithoutProxy(bool orUnknown = false)
@@ -73,6 +83,11 @@ public class HostAnalysis : MemberAnalysis
     public bool IsVerified(HostRecord host)
     {
         var reached = Snapshot.Hosts.Reached;
+        if (host.Probes.Verdict is ProbeOutcome.Foreign or ProbeOutcome.LocalFailure)
+        {
+            return false;
+        }
+
         return reached.Contains((host.Service, host.Idc))
             || (
                 !host.IsBlobnode
@@ -89,7 +104,12 @@ public class HostAnalysis : MemberAnalysis
             .Where(disk => !disk.IsDropping)
             .Select(disk => disk.Disk.Id)
             .ToList();
-        var lost = host.Probes.MissingDisks.RemoveAll(disk => retired.Contains(disk.Id));
+        // clustermgr must agree that a disk sends no heartbeat. It does not count read-only disks as expired.
+        var isAnyExpired =
+            Snapshot.RecentFigures?.Blobnodes?.Idcs.Any(idc => idc.Idc == host.Idc && idc.Expired > 0) is true;
+        var lost = host.Probes.MissingDisks.RemoveAll(disk =>
+            retired.Contains(disk.Id) || !(isAnyExpired || disk.IsReadonly)
+        );
         var liveness = LivenessRules.Decide(
             new(host.Service, host.Probes.Verdict, IsExpired: host.ExpiredSince is not null)
             {

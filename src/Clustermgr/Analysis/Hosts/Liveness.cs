@@ -38,6 +38,13 @@ public enum Liveness
 
     /// <summary>A blobnode that stays registered although all its disks are broken, repaired or dropped.</summary>
     Retired,
+
+    /// <summary>A blobnode whose heartbeat stays live while it refuses connections. It registers before it listens, so
+    /// this is a slow start or a crash loop.</summary>
+    Starting,
+
+    /// <summary>The heartbeat is live, and another process answers at the address.</summary>
+    Foreign,
 }
 
 /// <summary>What is known of one process: the inputs of <see cref="LivenessRules.Decide"/>.</summary>
@@ -112,12 +119,14 @@ public static class LivenessRules
             { Probe: ProbeOutcome.Answers } => Liveness.Healthy,
             { Probe: ProbeOutcome.Hung, IsSlow: true } when host.ProbeAge < SlowAnswersWithin => Liveness.Slow,
             { Probe: ProbeOutcome.Hung } when host.IsVerified || host.IsExpired => Liveness.Hung,
+            { Probe: ProbeOutcome.Refused, IsVerified: true } when staysLive && isBlobnode => Liveness.Starting,
             { Probe: ProbeOutcome.Refused, IsVerified: true } when staysLive => Liveness.NotAccepting,
             { Probe: ProbeOutcome.Refused, IsVerified: true } => Liveness.Down,
             _ when isUnreachable && (host.IsExpired || (isBlobnode && !staysLive)) => Liveness.HostDown,
             _ when isUnreachable => Liveness.NotAccepting,
             { IsExpired: true, IsMemberFaulty: true, PredatesMemberFault: false } => Liveness.Unknown,
             { IsExpired: true } => Liveness.Unverified,
+            { Probe: ProbeOutcome.Foreign } => Liveness.Foreign,
             // The proxy may have died just before this exporter started.
             { Probe: not null, Service: ServiceRecord.Proxy } when !staysLive => Liveness.Unknown,
             _ => Liveness.Healthy,

@@ -222,6 +222,7 @@ internal static class Causes
         {
             Impact = Impact.LessRedundancy,
             Obstacles = [WriteObstacle.Hosts, WriteObstacle.Volumes],
+            Never = Messages.NeverRestartWithDeadDisk,
             FixedWhen = Messages.FixedDiskLoaded,
         },
         new(

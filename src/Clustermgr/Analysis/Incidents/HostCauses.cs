@@ -70,9 +70,10 @@ internal static class HostCauses
 
     public static IEnumerable<Fault> FindFailedBlobnodes(ConditionAnalysis analysis)
     {
-        var dead = analysis.FindDeadIdcs();
-        var hosts = analysis.Hosts.GetOut(ServiceRecord.Blobnode).Where(host => !dead.Contains(host.Idc)).ToList();
-        var gone = hosts.FindAll(host => host.Liveness is not (Liveness.Hung or Liveness.Disconnected));
+        var hosts = analysis.FindFailedBlobnodes().ToList();
+        var gone = hosts.FindAll(host =>
+            host.Liveness is not (Liveness.Hung or Liveness.Disconnected or Liveness.Starting)
+        );
         return Of(analysis, hosts)
             .Select(fault =>
                 fault with
@@ -162,6 +163,7 @@ internal static class HostCauses
             (Liveness.Hung, _) => RemediationAction.RestartScheduler,
             (Liveness.HostDown, _) => RemediationAction.PowerHost,
             (Liveness.NotAccepting, _) => RemediationAction.ConnectHost,
+            (Liveness.Starting, _) => RemediationAction.CheckLog,
             (Liveness.Disconnected, _) => RemediationAction.ConnectClustermgr,
             (Liveness.Slow, _) => RemediationAction.CheckLoad,
             _ => null,
@@ -190,6 +192,7 @@ internal static class HostCauses
             Liveness.Hung => Messages.Hangs(name),
             Liveness.HostDown => Messages.IsUnreachable(name),
             Liveness.NotAccepting => Messages.AcceptsNoConnections(name),
+            Liveness.Starting => Messages.IsStarting(name),
             Liveness.Disconnected => Messages.SendsNoHeartbeat(name),
             Liveness.Slow => Messages.IsSlow(name),
             _ => Messages.ExpiredUnverified(name),

@@ -94,11 +94,12 @@ public sealed record Incident(
 
     /// <summary>The description of an alert about it: title, risk, what to do and what not, then the details that fit
     /// and are new.</summary>
-    public string Describe(IEnumerable<Message> details)
+    public string Describe(IEnumerable<Message> details, Message? first = null)
     {
         Message[] never = Never is null ? [] : [Message.Verbatim($"Do not {Never}.")];
         Message?[] lead =
         [
+            first,
             Message.Verbatim($"{Title}."),
             Risk,
             .. Instructions.Where(step => !step.CanWait).Select(step => step.Sentence),

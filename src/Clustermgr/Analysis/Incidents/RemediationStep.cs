@@ -65,6 +65,9 @@ public enum RemediationAction
 
     /// <summary>No cause is known: follow the runbook.</summary>
     FindCause,
+
+    /// <summary>The blobnode registers, and does not listen.</summary>
+    CheckLog,
 }
 
 /// <summary>One step, as a value: a machine can follow it.</summary>
@@ -166,6 +169,7 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
             RemediationAction.CheckLoad => Messages.CheckLoad(Names),
             RemediationAction.MountDisks => Messages.MountDisks(Names),
             RemediationAction.GiveUpDisk => Messages.GiveUpDisk(Names),
+            RemediationAction.CheckLog => Messages.CheckLog(Names),
             RemediationAction.FindCause => Messages.FindCause(Names),
         };
 #pragma warning restore CS8524

@@ -154,6 +154,17 @@ internal static class RepairCauses
             return [];
         }
         var broken = analysis.Snapshot.Disks.All.Where(disk => disk.State == DiskState.Broken).ToList();
+        if (broken.Count == 0 && analysis.FailedDrops.FirstOrDefault() is { Disk: var failed } drop)
+        {
+            return
+            [
+                new(
+                    Messages.DiskFailedInDrop(failed.Id, failed.Path, failed.Host.Split("://")[^1]),
+                    [RemediationStep.Wait(Messages.WaitForDrop), .. Follow([drop])]
+                ),
+            ];
+        }
+
         return
         [
             new(

@@ -42,6 +42,9 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
     /// <summary>The worst of the volumes that would be lost or have no parity left.</summary>
     public ImmutableArray<DamagedVolume> Worst { get; private set; } = [];
 
+    public ImmutableArray<CoLocated> CoLocated =>
+        field.IsDefault ? field = [.. SharedMachines.Find(analysis, _hosts)] : field;
+
     /// <summary>Removed hosts and disks that hold no unit of any volume.</summary>
     public IEnumerable<string> Unmatched =>
         [
@@ -55,25 +58,18 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
             .Where(mode => mode.Key != CodeMode.Unread && CodeMode.Find(mode.Key) is null)
             .Sum(mode => mode.Value.Affected);
 
-    /// <summary>True when data would be lost, writes would stop, or the risk would page.</summary>
-    public bool IsHarmful => _halfLost > 0 || _modes.Values.Any(mode => mode.DataLost > 0 || mode.WritesStop > 0);
+    /// <summary>True when data would be lost, writes would stop, or an alert would page.</summary>
+    public bool IsHarmful => FindHarm().Any();
 
     /// <summary>"3 volumes would lose data and 5 volumes would accept no writes".</summary>
-    public string Describe()
-    {
-        var lost = _modes.Values.Sum(mode => mode.DataLost);
-        var stopped = _modes.Values.Sum(mode => mode.WritesStop);
-        string[] harms =
-        [
-            lost > 0 ? $"{Pluralizer.Count(lost, "volume")} would lose data" : "",
-            stopped > 0 ? $"{Pluralizer.Count(stopped, "volume")} would accept no writes" : "",
-            lost + stopped == 0 ? $"{Pluralizer.Count(_halfLost, "volume")} would lack half of their parity" : "",
-        ];
-        return IsHarmful ? string.Join(" and ", harms.Where(impact => impact.Length > 0))
-            : _modes.Values.Sum(mode => mode.Affected) is > 0 and var affected
-                ? $"{Pluralizer.Count(affected, "volume")} would lack a unit, and none would lose data or writes"
-            : "no volume would lack anything";
-    }
+    public string Describe() =>
+        _modes.Values.Sum(mode => mode.Affected) switch
+        {
+            _ when IsHarmful => string.Join(" and ", FindHarm()),
+            0 => "no volume would lack anything",
+            var affected =>
+                $"{Pluralizer.Count(affected, "volume")} would lack a unit, and none would lose data or writes",
+        };
 
     public void Add(VolumeBatch batch)
     {
@@ -135,6 +131,21 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
         {
             Worst = DamagedVolume.TakeWorst(Worst.Add(new(volume.Id, after)));
         }
+    }
+
+    private IEnumerable<string> FindHarm()
+    {
+        var (lost, stopped) = (_modes.Values.Sum(mode => mode.DataLost), _modes.Values.Sum(mode => mode.WritesStop));
+        (long Volumes, string Harm)[] harms =
+        [
+            (lost, "would lose data"),
+            (stopped, "would accept no writes"),
+            (lost + stopped == 0 ? _halfLost : 0, "would lack half of their parity"),
+        ];
+        return harms
+            .Where(harm => harm.Volumes > 0)
+            .Select(harm => $"{Pluralizer.Count(harm.Volumes, "volume")} {harm.Harm}")
+            .Union(CoLocated.Select(process => process.Cost).OfType<string>());
     }
 
     private bool IsRemoved(VolumeUnit unit) =>

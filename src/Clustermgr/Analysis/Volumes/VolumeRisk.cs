@@ -50,6 +50,24 @@ public sealed record VolumeRisk(
                 : counted.Counts.Add(new(CodeMode.Unread, 0, 0, 0), others);
         var deadIdcs = analysis.FindDeadIdcs().Count(counted.UnlistedIdcs.Contains);
         var losses = counts.Select(count => FindLoss(snapshot, count.Key, count.Value, deadIdcs)).ToList();
+        // Data is not called lost while clustermgr still receives heartbeats from a host that probes show to be out.
+        if (
+            analysis
+                .Hosts.GetOut(ServiceRecord.Blobnode)
+                .Any(host => host is { ExpiredSince: null, Liveness: not Liveness.HostDown })
+        )
+        {
+            losses = losses.ConvertAll(loss =>
+                loss?.Left < 0
+                    ? loss with
+                    {
+                        Lost = loss.Mode.SurvivesLosses,
+                        BestLeft = Math.Max(0, loss.BestLeft),
+                    }
+                    : loss
+            );
+        }
+
         doubt ??= counted.Covers(disks) ? null : Messages.UnitsNotCounted;
         doubt ??= losses.Contains(null) ? Messages.CodeModeUnknown : null;
         return new(

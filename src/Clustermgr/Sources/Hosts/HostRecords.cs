@@ -18,8 +18,17 @@ public sealed record ProbeHistory
 
     public Latency Latency { get; private init; }
 
-    /// <summary>Normal disks of a blobnode that it has not loaded.</summary>
+    /// <summary>Disks that clustermgr lists as normal, and that the blobnode has not loaded.</summary>
     public ImmutableArray<DiskChunks> MissingDisks { get; private init; } = [];
+
+    /// <summary>Disks that clustermgr lists as normal, and that the blobnode reports as broken.</summary>
+    public ImmutableArray<DiskChunks> FailedDisks { get; private init; } = [];
+
+    /// <summary>When the blobnode last rejected a request for /stat.</summary>
+    public DateTimeOffset? RejectedAt { get; private init; }
+
+    /// <inheritdoc cref="ProbeResult.LocalReason"/>
+    public string? LocalReason { get; private init; }
 
     /// <summary>Whether the next probe decides.</summary>
     public bool IsUndecided => Last is not (null or ProbeOutcome.Answers) && Verdict is null or ProbeOutcome.Answers;
@@ -29,7 +38,10 @@ public sealed record ProbeHistory
     {
         if (result.Outcome == ProbeOutcome.Answers)
         {
-            var missing = expected.RemoveAll(disk => result.Disks?.Contains(disk.Id) is not false);
+            var missing = expected.RemoveAll(disk => result.Disks?.Any(loaded => loaded.Id == disk.Id) is not false);
+            var failed = expected.RemoveAll(disk =>
+                result.Disks?.Any(loaded => loaded.Id == disk.Id && loaded.IsBroken) is not true
+            );
             return new()
             {
                 Last = result.Outcome,
@@ -38,6 +50,8 @@ public sealed record ProbeHistory
                 HasAnswered = true,
                 Latency = Latency.Add(result.Took),
                 MissingDisks = missing.SequenceEqual(MissingDisks) ? MissingDisks : missing,
+                FailedDisks = failed.SequenceEqual(FailedDisks) ? FailedDisks : failed,
+                RejectedAt = result.IsRejected ? at : RejectedAt,
             };
         }
         if (Last is null or ProbeOutcome.Answers)
@@ -51,6 +65,7 @@ public sealed record ProbeHistory
             Last = result.Outcome,
             Verdict = isStillHung ? ProbeOutcome.Hung : result.Outcome,
             Since = IsUndecided ? at : Since,
+            LocalReason = result.LocalReason,
             Latency = result.Outcome == ProbeOutcome.Refused ? default : Latency,
         };
     }
@@ -93,7 +108,13 @@ public sealed class HostRecords(ImmutableArray<HostRecord> all, ImmutableDiction
             host
                 is {
                     ExpiredSince: null,
-                    Probes: { Verdict: null or ProbeOutcome.Answers, Latency.IsSlow: false, MissingDisks.IsEmpty: true }
+                    Probes:
+                    {
+                        Verdict: null or ProbeOutcome.Answers,
+                        Latency.IsSlow: false,
+                        MissingDisks.IsEmpty: true,
+                        FailedDisks.IsEmpty: true
+                    }
                 }
         );
 

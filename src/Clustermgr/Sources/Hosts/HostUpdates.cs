@@ -29,31 +29,40 @@ public static class HostUpdates
         return before with { Hosts = new([.. all], before.Hosts.ListedAt.SetItem(service.Service, service.ReadAt)) };
     }
 
-    /// <summary>Folds probes, by URL.</summary>
-    /// <param name="expected">The disks as they were known before the probes were sent.</param>
+    /// <summary>Applies the new probe histories of some hosts, by URL.</summary>
     public static ClusterSnapshot ApplyProbes(
         this ClusterSnapshot before,
-        IReadOnlyDictionary<string, ProbeResult> results,
-        HostChunks? expected,
+        IReadOnlyDictionary<string, ProbeHistory> probes,
         DateTimeOffset at
     ) =>
         before with
         {
             At = at,
             Hosts = before.Hosts.Select(host =>
-                results.TryGetValue(host.Url, out var result)
-                    ? host with
-                    {
-                        Probes = host.Add(result, expected, at),
-                    }
-                    : host
+                probes.TryGetValue(host.Url, out var history) ? host with { Probes = history } : host
             ),
         };
 
-    internal static ProbeHistory Add(
-        this HostRecord host,
+    /// <summary>Adds a probe to a host's history. After a stale DNS record, NAT or a reused address, the disks in the
+    /// response are those of another blobnode.</summary>
+    /// <param name="snapshot">As it was before the probe was sent.</param>
+    public static ProbeHistory AddProbe(
+        this ClusterSnapshot snapshot,
+        HostRecord host,
         ProbeResult result,
-        HostChunks? expected,
         DateTimeOffset at
-    ) => host.Probes.Add(result, expected?.Hosts.GetValueOrDefault(host.Url)?.Listed ?? [], at);
+    )
+    {
+        var expected = snapshot.HostChunks?.GetDisks(host.Url) ?? [];
+        var isForeign =
+            result.Disks is [_, ..] loaded
+            && (
+                loaded.Any(disk => Differs(disk.Host, host.Url) || Differs(disk.ClusterId, snapshot.ClusterId))
+                || (!expected.IsEmpty && !loaded.Any(disk => expected.Any(known => known.Id == disk.Id)))
+            );
+        return host.Probes.Add(isForeign ? new(ProbeOutcome.Foreign) : result, expected, at);
+
+        static bool Differs<T>(T? reported, T? known) =>
+            reported is not null && known is not null && !reported.Equals(known);
+    }
 }

@@ -4,74 +4,147 @@ namespace Clustermgr.Sources.Hosts;
 
 public enum ProbeOutcome
 {
-    /// <summary>Any HTTP answer of the process, also 403 and 404.</summary>
+    /// <summary>A response that the registered process may have sent, errors included.</summary>
     Answers,
     Refused,
 
-    /// <summary>A new connection was accepted, and no answer came.</summary>
+    /// <summary>A new connection was accepted, and no response came.</summary>
     Hung,
 
-    /// <summary>No connection, a reset, or the error of a proxy in between.</summary>
+    /// <summary>No connection, a reset, or a gateway error of a proxy in between.</summary>
     Unreachable,
+
+    /// <summary>Another process answers at the address.</summary>
+    Foreign,
+
+    /// <summary>The probe failed on the exporter's side, and says nothing about the host.</summary>
+    LocalFailure,
 }
 
-/// <param name="Disks">Ids of the disks that a blobnode has loaded; null if the answer does not list them.</param>
-public sealed record ProbeResult(ProbeOutcome Outcome, TimeSpan Took = default, IReadOnlySet<ulong>? Disks = null);
+/// <summary>A row of a blobnode's /stat. Host and cluster are null if the row lacks them.</summary>
+public sealed record LoadedDisk(ulong Id, bool IsBroken, string? Host, ulong? ClusterId);
 
-/// <summary>Asks a blobnode, proxy or scheduler whether its process works. It sends no token.</summary>
+public sealed record ProbeResult(ProbeOutcome Outcome, TimeSpan Took = default)
+{
+    /// <summary>Null if the response does not list them.</summary>
+    public IReadOnlyList<LoadedDisk>? Disks { get; init; }
+
+    /// <summary>Whether the blobnode requires a token for /stat that the exporter does not have.</summary>
+    public bool IsRejected { get; init; }
+
+    /// <summary>The reason of a <see cref="ProbeOutcome.LocalFailure"/>.</summary>
+    public string? LocalReason { get; init; }
+}
+
+/// <summary>Checks whether a blobnode, proxy or scheduler works.</summary>
 /// <param name="transport">The caller disposes it.</param>
-public sealed class ProbeClient(HttpMessageHandler transport, TimeSpan timeout, TimeProvider time)
+public sealed class ProbeClient(
+    HttpMessageHandler transport,
+    ClusterConfig cluster,
+    TimeSpan timeout,
+    TimeProvider time
+)
 {
     /// <summary>A disk takes about 420 bytes.</summary>
     private const int MaxBodyBytes = 1 << 20;
 
+    private const int BrokenStatus = 2;
+
+    /// <param name="listsDisks">True to request a blobnode's /stat, with the cluster's token, which is valid for that
+    /// path alone. Otherwise the request is for /, which needs no token.</param>
     /// <exception cref="OperationCanceledException"><paramref name="ct"/> was cancelled.</exception>
-    /// <returns>Null if this process has no socket left, which says nothing about the other one.</returns>
-    public async Task<ProbeResult?> ProbeAsync(Uri url, bool isBlobnode, CancellationToken ct)
+    public async Task<ProbeResult> ProbeAsync(Uri url, bool listsDisks, CancellationToken ct)
     {
-        var api = HttpApi.Create<IProbeReads>(transport, url);
-        var (started, isAccepted) = (time.GetTimestamp(), false);
+        var api = HttpApi.Create<IProbeReads>(
+            transport,
+            new ClientOptions(url, listsDisks ? cluster.Secret?.Reveal() : null, timeout, MaxBodyBytes),
+            time
+        );
+        var started = time.GetTimestamp();
+        bool? isAccepted = null;
         try
         {
-            var result = await Deadline.RunAsync(AskAsync, timeout, time, ct);
-            return result with { Took = time.GetElapsedTime(started) };
+            return await Deadline.RunAsync(SendAsync, timeout, time, ct) with { Took = time.GetElapsedTime(started) };
         }
         catch (Exception e) when (HttpApi.IsFailure(e))
         {
             ct.ThrowIfCancellationRequested();
+            var isResolving = isAccepted is null && cluster.Proxy is null && url.HostNameType == UriHostNameType.Dns;
             return e.GetBaseException() switch
             {
-                TimeoutException when isAccepted => new(ProbeOutcome.Hung),
+                TimeoutException when isAccepted is true => new(ProbeOutcome.Hung),
+                SocketException { SocketErrorCode: SocketError.TooManyOpenSockets } => FailedLocally(
+                    "no file descriptor is left"
+                ),
+                SocketException when cluster.Proxy is not null => FailedLocally(
+                    "the proxy of proxy_url cannot be reached"
+                ),
                 SocketException { SocketErrorCode: SocketError.ConnectionRefused } => new(ProbeOutcome.Refused),
-                SocketException { SocketErrorCode: SocketError.TooManyOpenSockets } => null,
+                SocketException
+                {
+                    SocketErrorCode: SocketError.NetworkUnreachable
+                        or SocketError.NetworkDown
+                        or SocketError.AddressNotAvailable
+                        or SocketError.AccessDenied
+                } => FailedLocally("there is no route to them"),
+                var cause
+                    when (cause is TimeoutException && isResolving)
+                        || TransportFailure.FromException(e, url.Scheme).Outcome == Outcome.Dns => FailedLocally(
+                    "their host names do not resolve"
+                ),
                 _ => new(ProbeOutcome.Unreachable),
             };
         }
 
-        async Task<ProbeResult> AskAsync(CancellationToken stop)
+        async Task<ProbeResult> SendAsync(CancellationToken stop)
         {
-            using var response = await (
-                isBlobnode ? api.GetStatAsync(OnConnecting, stop) : api.GetRootAsync(OnConnecting, stop)
-            );
-            if ((int)response.StatusCode is 407 or (>= 502 and <= 504))
+            using var response = await api.GetAsync(listsDisks ? "stat" : "", accepted => isAccepted = accepted, stop);
+            var type = response.Content.Headers.ContentType?.MediaType;
+            return (int)response.StatusCode switch
             {
-                return new(ProbeOutcome.Unreachable);
-            }
-            if (!isBlobnode || !response.IsSuccessStatusCode)
-            {
-                return new(ProbeOutcome.Answers);
-            }
-            await response.Content.LoadIntoBufferAsync(MaxBodyBytes, stop);
-            return new(ProbeOutcome.Answers, Disks: ParseDisks(await response.Content.ReadAsByteArrayAsync(stop)));
+                407 => FailedLocally("the proxy of proxy_url refuses the login"),
+                >= 502 and <= 504 => new(ProbeOutcome.Unreachable),
+                // CubeFS rejects a token without a body, and never sends HTML.
+                403 when type is null && response.Content.Headers.ContentLength is null or 0 => new(
+                    ProbeOutcome.Answers
+                )
+                {
+                    IsRejected = listsDisks,
+                },
+                var status when status == 403 || type == "text/html" => new(ProbeOutcome.Foreign),
+                200 when listsDisks => await ReadDisksAsync(response.Content, stop),
+                < 500 when listsDisks => new(ProbeOutcome.Foreign),
+                _ => new(ProbeOutcome.Answers),
+            };
         }
-
-        void OnConnecting(bool accepted) => isAccepted = accepted;
     }
 
-    private static HashSet<ulong>? ParseDisks(byte[] body) =>
-        JsonBody.Read(
-            body,
-            disks => disks.EnumerateArray().Select(disk => disk.GetProperty("disk_id").GetUInt64()).ToHashSet()
+    private static ProbeResult FailedLocally(string reason) => new(ProbeOutcome.LocalFailure) { LocalReason = reason };
+
+    private static async Task<ProbeResult> ReadDisksAsync(HttpContent content, CancellationToken ct)
+    {
+        try
+        {
+            await content.LoadIntoBufferAsync(MaxBodyBytes, ct);
+        }
+        catch (HttpRequestException e) when (e.HttpRequestError == HttpRequestError.ConfigurationLimitExceeded)
+        {
+            return new(ProbeOutcome.Answers);
+        }
+
+        var disks = JsonBody.Read<List<LoadedDisk>>(
+            await content.ReadAsByteArrayAsync(ct),
+            rows => rows.ValueKind == JsonValueKind.Null ? [] : [.. rows.EnumerateArray().Select(ReadDisk)]
+        );
+        return disks is null ? new(ProbeOutcome.Foreign) : new(ProbeOutcome.Answers) { Disks = disks };
+    }
+
+    private static LoadedDisk ReadDisk(JsonElement row) =>
+        new(
+            row.GetProperty("disk_id").GetUInt64(),
+            row.TryGetProperty("status", out var status) && status.GetInt32() >= BrokenStatus,
+            row.TryGetProperty("host", out var host) ? host.GetString() : null,
+            row.TryGetProperty("cluster_id", out var id) ? id.GetUInt64() : null
         );
 }
 
@@ -79,15 +152,9 @@ public sealed class ProbeClient(HttpMessageHandler transport, TimeSpan timeout, 
 [Headers("Connection: close")]
 public interface IProbeReads
 {
-    [Get("/stat")]
-    Task<HttpResponseMessage> GetStatAsync(
-        [Property(ClustermgrTransport.OnConnecting)] Action<bool> onConnecting,
-        CancellationToken ct
-    );
-
-    /// <summary>404: proxies and schedulers have no page here.</summary>
-    [Get("/")]
-    Task<HttpResponseMessage> GetRootAsync(
+    [Get("/{path}")]
+    Task<HttpResponseMessage> GetAsync(
+        string path,
         [Property(ClustermgrTransport.OnConnecting)] Action<bool> onConnecting,
         CancellationToken ct
     );

@@ -19,6 +19,9 @@ internal sealed record StatusOptions(
     /// <summary>Whether volumes are read, which only the members can tell.</summary>
     public bool Scans => Volumes || !SimulatedRemoval.IsEmpty;
 
+    /// <summary>Scripts read volumeScan beside the effect of a removal.</summary>
+    public bool ScansAll => Volumes || (Json && Scans);
+
     public Removal SimulatedRemoval { get; init; } = Removal.Nothing;
 
     /// <summary>Whether the exporter on this machine may be asked for a sidecar's peers if none is named.</summary>

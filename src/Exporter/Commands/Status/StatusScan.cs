@@ -50,6 +50,11 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
             return;
         }
         Impact = impact;
+        Remarks.AddRange(
+            impact.CoLocated.Select(process =>
+                $"{process.Description} runs there too: {process.Cost ?? "others would take over"}"
+            )
+        );
         foreach (var (idc, hosts) in lacking)
         {
             impact.StopWrites(Scan!);
@@ -97,6 +102,12 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
             .Concat(snapshot.Disks.All.Select(record => (record.Disk.Id, record.Disk.Host)))
             .ToList();
         _registered.UnionWith(blobnodes.Select(host => RemovalImpact.NormalizeHost(host.Url)));
+        _registered.UnionWith(
+            snapshot
+                .Hosts.All.Select(host => host.Name)
+                .Concat(snapshot.Members.Select(member => member.Address))
+                .Select(address => address[..Math.Max(0, address.LastIndexOf(':'))])
+        );
         _registered.UnionWith(disks.Select(disk => $"disk {disk.Id}"));
         List<string> gone =
         [

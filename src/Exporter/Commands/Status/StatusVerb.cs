@@ -80,7 +80,7 @@ internal static class StatusVerb
                     ?? (view.AsksLocalExporter && session.LocalExporter is { } local ? new(local, null) : null),
                 session
             ),
-            Volumes = view.Volumes,
+            Volumes = view.ScansAll,
             SimulatedRemoval = view.SimulatedRemoval,
             Progress = text => ProgramConsole.Error.WriteLine(text),
         };

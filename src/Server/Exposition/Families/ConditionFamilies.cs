@@ -15,7 +15,7 @@ internal static class ConditionFamilies
                 + "All are absent before every member was polled.",
             analysis =>
                 analysis.Conditions.Where(one =>
-                    one.State != ConditionState.No || one.Subject.Member.Length > 0 || one.Kind.IsAlwaysExported
+                    one.State != ConditionState.No || one.Subject != Subject.Cluster || one.Kind.IsAlwaysExported
                 ),
             (lines, one) => lines.Add((long)one.State, GetLabels(one))
         ),

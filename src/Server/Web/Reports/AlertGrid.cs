@@ -1,3 +1,4 @@
+using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Web.Api;
 
 namespace ClustermgrExporter.Web.Reports;
@@ -5,26 +6,23 @@ namespace ClustermgrExporter.Web.Reports;
 /// <summary>The alerts that a running exporter reports as firing or pending, with the time left.</summary>
 internal static class AlertGrid
 {
-    public static ReportTable Create(AlertListDocument? alerts, string cluster) =>
+    public static ReportTable Create(IEnumerable<AlertDocument> alerts, string? at) =>
         new(
             "alerts",
             ReportTable
                 .CreateColumns("ALERT", "STATE", "ACTIVE SINCE")
                 .Add(new ReportColumn("FIRES IN", IsVolatile: true))
                 .Add(new("LABELS", DropOrder: 1)),
-            alerts?.At is not { } at
+            at is null
                 ? []
-                :
-                [
-                    .. alerts
-                        .Of(cluster)
-                        .OrderBy(alert => alert.FiresAt is not null)
-                        .Select(alert => Row(alert, Parse(at))),
-                ]
+                : [.. alerts.OrderBy(alert => alert.FiresAt is not null).Select(alert => Row(alert, Parse(at)))]
         )
         {
             ShowsRemovedRows = true,
         };
+
+    public static bool Is(this AlertDocument listed, Alert alert) =>
+        alert.Labels.All(label => listed.Labels.Any(other => (other.Name, other.Value) == (label.Key, label.Value)));
 
     private static ReportRow Row(AlertDocument alert, DateTimeOffset at)
     {

@@ -31,14 +31,18 @@ internal static class StatusDocument
         var analysis = page.Analysis;
         var snapshot = analysis.Snapshot;
         var leader = analysis.LeaderStat;
+        // Each alert is listed once: a firing one with its text, a pending one with the time that is left.
+        var grid = (alerts?.Of(snapshot.Cluster) ?? [])
+            .Where(listed => listed.FiresAt is not null || !page.Alerts.Any(listed.Is))
+            .ToList();
         return new ReportDocument(
             snapshot.Cluster,
             snapshot.WallClockAt,
             verdict,
             [
                 Now(analysis),
-                Findings(page, showsSince),
-                AlertGrid.Create(alerts, snapshot.Cluster),
+                Findings(page, alert => !grid.Exists(listed => listed.Is(alert)), showsSince),
+                AlertGrid.Create(grid, alerts?.At),
                 StorageGrids.CreateImpactGrid(impact),
                 StorageGrids.Worst(impact),
                 new ReportTable(
@@ -119,21 +123,21 @@ internal static class StatusDocument
         );
     }
 
-    private static ReportTable Findings(ClusterPage page, bool showsSince) =>
-        new(
+    private static ReportTable Findings(ClusterPage page, Func<Alert, bool> isShown, bool showsSince)
+    {
+        ImmutableArray<Alert> distant = page.DistantTickets.Where(isShown).ToList() is { Count: > 1 } tickets
+            ? [.. tickets]
+            : [];
+        var rows = page.Alerts.Where(isShown).Except(distant).SelectMany(alert => ListRows(alert, page, showsSince));
+        return new(
             "findings",
             ReportTable.CreateColumns(NoHeading, NoHeading, NoHeading),
-            page.DistantTickets is { Length: > 1 } distant
-                ?
-                [
-                    .. page.Alerts.Except(distant).SelectMany(alert => ListRows(alert, page, showsSince)),
-                    new("distant", ["pending", "", $"{page.DescribeDistant(distant)}"]),
-                ]
-                : [.. page.Alerts.SelectMany(alert => ListRows(alert, page, showsSince))]
+            distant.IsEmpty ? [.. rows] : [.. rows, new("distant", ["pending", "", $"{page.DescribeDistant(distant)}"])]
         )
         {
             ShowsRemovedRows = true,
         };
+    }
 
     private static IEnumerable<ReportRow> ListRows(Alert alert, ClusterPage page, bool showsSince)
     {

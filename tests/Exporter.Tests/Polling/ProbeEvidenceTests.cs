@@ -1,0 +1,208 @@
+using ClustermgrExporter.Alerting.PromQl;
+using ClustermgrExporter.Tests.Cli;
+
+namespace ClustermgrExporter.Tests.Polling;
+
+/// <summary>A probe proves something only if the blobnode itself answered, and a failed probe only if the exporter is
+/// healthy.</summary>
+public sealed class ProbeEvidenceTests : SimulatedPolling
+{
+    private const string First = "http://10.1.0.1:8889";
+
+    private Liveness StateOfFirst => Analysis.Hosts.Find(First)!.Liveness;
+
+    [Theory]
+    [InlineData("""[{"cluster_id":1,"host":"http://10.1.0.2:8889","disk_id":1,"status":1}]""")]
+    [InlineData("""[{"cluster_id":2,"host":"http://10.1.0.1:8889","disk_id":1,"status":1}]""")]
+    [InlineData("""[{"disk_id":4,"status":1}]""")]
+    public void DisksAreNotLostWhenAnotherBlobnodeAnswersAtTheAddress(string body)
+    {
+        Start(new() { RefreshInterval = TimeSpan.FromSeconds(10) });
+
+        AnswerProbes(_ => Respond(HttpStatusCode.OK, body), First);
+        Polled.Run(120);
+
+        Assert.Equal(Liveness.Foreign, StateOfFirst);
+        Assert.Empty(Risk.Disks);
+        Assert.Empty(Analysis.Incidents);
+    }
+
+    [Fact]
+    public void ADiskIsNotLostWhileClustermgrReceivesItsHeartbeats()
+    {
+        Start(new() { RefreshInterval = TimeSpan.FromSeconds(10) });
+
+        AnswerProbes(_ => Respond(HttpStatusCode.OK, $$"""[{"host":"{{First}}","disk_id":1,"status":1}]"""), First);
+        Polled.Run(120);
+
+        Assert.Empty(Analysis.Hosts.LostDisks);
+    }
+
+    [Theory]
+    [InlineData(HttpStatusCode.OK, "<html>It works!</html>", "text/html")]
+    [InlineData(HttpStatusCode.NotFound, "not found", "text/plain")]
+    [InlineData(HttpStatusCode.Forbidden, "<html>Access denied</html>", "text/html")]
+    public void DataIsAtRiskWhenAWebServerAnswersForDeadBlobnodes(HttpStatusCode status, string body, string type)
+    {
+        Start(new());
+
+        AnswerProbes(_ => Respond(status, body, type), [.. Cluster.GetBlobnodes("z0"), .. Cluster.GetBlobnodes("z1")]);
+        Play("host z0 off; host z1 off", seconds: 200);
+
+        Assert.True(Analysis.Holds(ConditionKind.VolumeAtRisk));
+    }
+
+    [Theory]
+    [InlineData(SocketError.TryAgain, "host names do not resolve")]
+    [InlineData(SocketError.NetworkUnreachable, "there is no route")]
+    [InlineData(SocketError.TooManyOpenSockets, "no file descriptor is left")]
+    public void AFailureOnTheExportersSideBlamesNoHost(SocketError error, string reason)
+    {
+        Start(new());
+
+        AnswerProbes(
+            _ => throw new HttpRequestException("", new SocketException((int)error)),
+            [.. Cluster.Blobnodes.Skip(1)]
+        );
+        Polled.Run(60);
+
+        Assert.Empty(Analysis.Hosts.Unhealthy);
+        Assert.Empty(Analysis.Incidents);
+        Assert.Contains(reason, Assert.Single(Polled.Registry.FindProblems()).Reason, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void ABlobnodeThatRefusesConnectionsWithALiveHeartbeatIsStarting()
+    {
+        Start(new());
+
+        Play("process 1 starting", seconds: 300);
+
+        var incident = Assert.Single(Analysis.Incidents);
+        Assert.Equal("blobnode 10.1.0.1:8889 is starting or crash-looping", incident.What);
+        Assert.StartsWith("Check the log of 10.1.0.1:8889", $"{incident.Remediation[0]}", StringComparison.Ordinal);
+        Assert.True(Analysis.Holds(ConditionKind.BlobnodeDown));
+    }
+
+    [Fact]
+    public void AnOversizedResponseCountsAsAnAnswer()
+    {
+        Start(new());
+
+        AnswerProbes(_ => Respond(HttpStatusCode.OK, $"[{new string(' ', 2 << 20)}]", "application/json"), First);
+        Polled.Run(60);
+
+        Assert.Equal(Liveness.Healthy, StateOfFirst);
+    }
+
+    [Fact]
+    public void ABlobnodeThatRejectsTheTokenIsProbedAtAPathThatNeedsNone()
+    {
+        Start(new());
+        var rejected = 0;
+
+        AnswerProbes(path => path == "/stat" && ++rejected > 0 ? Respond(HttpStatusCode.Forbidden, "") : null, First);
+        Polled.Run(600);
+
+        Assert.Equal((1, Liveness.Healthy), (rejected, StateOfFirst));
+        Play("process 1 hung", seconds: 30);
+        Assert.Equal(Liveness.Hung, StateOfFirst);
+    }
+
+    [Fact]
+    public async Task AVerdictExpiresWhenItsHostIsNoLongerProbed()
+    {
+        Start(new());
+        Play("process PROXY hung z0", seconds: 45);
+        Assert.Single(Analysis.Hosts.Get(Liveness.Hung));
+
+        // Without an interval for schedulers, proxies are not probed either.
+        await Polled.Registry.ApplyAsync(Polled.Config with { SchedulerInterval = TimeSpan.Zero });
+        Polled.Run(10);
+        Assert.Empty(Analysis.Hosts.Get(Liveness.Hung));
+    }
+
+    [Fact]
+    public void EachBlobnodeThatIsDownLeadsItsOwnAlertText()
+    {
+        Start(new() { BlobnodesPerIdc = 12 });
+
+        Play("host 1 off; host 2 off", seconds: 30);
+
+        Assert.Equal(
+            ["http://10.1.0.1:8889 is down.", "http://10.1.0.2:8889 is down."],
+            Analysis.FindHolding(ConditionKind.BlobnodeDown).Select(condition => Analysis.Describe(condition)[..29])
+        );
+    }
+
+    [Fact]
+    public async Task AnIncidentKeepsItsStartOverAReloadThatChangesTheTimeout()
+    {
+        Start(new());
+        Play("kill 3", seconds: 60);
+        var since = Analysis.Incidents[0].Since;
+
+        await Polled.Registry.ApplyAsync(Polled.Config with { Timeout = TimeSpan.FromSeconds(2) });
+        Polled.Run(30);
+
+        Assert.Equal(since, Analysis.Incidents[0].Since);
+        Assert.InRange(Analysis.Snapshot.At - since, TimeSpan.FromSeconds(80), TimeSpan.FromSeconds(90));
+    }
+
+    [Fact]
+    public void ALostDiskIsCheckedBeforeItsBlobnodeIsRestarted()
+    {
+        Start(new() { RefreshInterval = TimeSpan.FromSeconds(10) });
+
+        Play("mount 5 off", seconds: 120);
+
+        Assert.StartsWith(
+            "Check the device at 10.1.0.2:8889:/data/disk1",
+            $"{Analysis.Incidents[0].Remediation[0]}",
+            StringComparison.Ordinal
+        );
+        Assert.StartsWith(
+            "restart the blobnode with a dead disk",
+            $"{Analysis.Incidents[0].Never}",
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public void TheApiCountsABrokenDiskBeforeTheLeadersStatisticsDo()
+    {
+        Start(new() { RefreshInterval = TimeSpan.FromHours(1) });
+
+        Play("disk 5 broken", seconds: 70);
+
+        Assert.Equal(0, Analysis.LeaderStat!.Blobnodes!.Idcs.Sum(idc => idc.Broken));
+        Assert.Equal(1, new ClustermgrExporter.Documents.ClusterDetail(Analysis.Evaluated(), "").BrokenDisks);
+    }
+
+    [Fact]
+    public void ASidecarThatDiscoversNoPeersRaisesNoVoterMismatch()
+    {
+        Start(new() { FirstLeader = 1 });
+        var own = Analysis.Snapshot with
+        {
+            Members = [Analysis.Snapshot.Members[0]],
+            Settings = Analysis.Snapshot.Settings with { Sidecar = true },
+        };
+        var times = new SampleTimes();
+        var evaluator = new ClusterRuleEvaluator(
+            DirectRules.SelectClusterRules(DirectRules.LoadShipped()),
+            times,
+            null
+        );
+
+        var alerts = evaluator.Evaluate(ClusterAnalysis.FromSnapshot(own), times.Add(0, 60), own.At);
+
+        Assert.DoesNotContain(alerts.Alerts, alert => alert.Name == "VoterMismatch");
+    }
+
+    private void AnswerProbes(Func<string, Task<HttpResponseMessage>?> answer, params string[] hosts) =>
+        Network.Intercept = (request, _) =>
+            hosts.Contains(request.RequestUri!.GetLeftPart(UriPartial.Authority))
+                ? answer(request.RequestUri.AbsolutePath)
+                : null;
+}
