@@ -117,6 +117,7 @@ public sealed class NotificationTests
                 annotations = new
                 {
                     summary = $"prod: {title}",
+                    impact = title == Title ? "5" : "2",
                     description = $"{title}. Start it. {string.Concat(Enumerable.Repeat("One more detail. ", 300))}",
                     runbook_url = $"http://exporter:19998/runbooks.md#clustermgr{name.ToLowerInvariant()}",
                     dashboard_url = "http://exporter:19998/?cluster=prod",

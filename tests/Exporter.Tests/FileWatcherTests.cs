@@ -108,10 +108,7 @@ public sealed class FileWatcherTests : IDisposable
         var file = _folder.Write("site.yaml", rules);
         File.AppendAllText(Path.Combine(_folder.Path, "exporter.yaml"), "rules_file: site.yaml\n");
         await using var running = await StartAsync();
-        File.WriteAllText(
-            file,
-            rules[..rules.LastIndexOf("    - alert: ClustermgrWatchdog", StringComparison.Ordinal)]
-        );
+        File.WriteAllText(file, rules[..rules.LastIndexOf("  - alert: ClustermgrWatchdog", StringComparison.Ordinal)]);
         await PollAsync(() => _log.Lines.Any(line => line.Contains("may be truncated", StringComparison.Ordinal)));
         File.WriteAllText(file, rules + "# mended\n");
         await PollAsync(() => _log.Lines.Any(line => line.EndsWith("; other rules apply", StringComparison.Ordinal)));

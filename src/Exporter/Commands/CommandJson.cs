@@ -13,8 +13,6 @@ namespace ClustermgrExporter.Commands;
 [JsonSerializable(typeof(StatusCluster))]
 [JsonSerializable(typeof(JsonObject))]
 [JsonSerializable(typeof(AlertDocument[]), GenerationMode = JsonSourceGenerationMode.Default)]
-[JsonSerializable(typeof(ReportDocument), GenerationMode = JsonSourceGenerationMode.Metadata)]
-[JsonSerializable(typeof(AlertListDocument), GenerationMode = JsonSourceGenerationMode.Metadata)]
 [JsonSerializable(typeof(TaskListDocument))]
 [JsonSerializable(typeof(MemberListDocument))]
 [JsonSerializable(typeof(LeaderShowDocument))]

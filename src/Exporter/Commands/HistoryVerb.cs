@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using ClustermgrExporter.Polling.History;
 
 namespace ClustermgrExporter.Commands;
@@ -6,8 +5,6 @@ namespace ClustermgrExporter.Commands;
 /// <summary>Prints the incidents that a running exporter has recorded.</summary>
 internal static class HistoryVerb
 {
-    private const int MaxBytes = 64 << 20;
-
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(10);
 
     public static Command Create()
@@ -75,41 +72,22 @@ internal static class HistoryVerb
         CancellationToken ct
     )
     {
-        using var http = exporter.Connect(RequestTimeout, MaxBytes, session.CreateExporterTransport?.Invoke());
+        using var client = new ExporterClient(exporter, RequestTimeout, session.CreateExporterTransport?.Invoke());
         try
         {
-            using var answer = await http.GetAsync($"{ApiEndpoints.Incidents.TrimStart('/')}?{query}", ct);
-            var body = await answer.Content.ReadAsByteArrayAsync(ct);
-            if (!answer.IsSuccessStatusCode)
-            {
-                return session.Fail(
-                    answer.StatusCode switch
-                    {
-                        HttpStatusCode.Unauthorized => $"the exporter at {exporter.Url} requires a login; "
-                            + "check --exporter.username and --exporter.password-file",
-                        HttpStatusCode.NotFound when (string?)JsonNode.Parse(body)?["error"] is { } error =>
-                            error.StartsWith("no such path", StringComparison.Ordinal)
-                                ? $"the exporter at {exporter.Url} keeps no history; upgrade it to 1.3.0 or later"
-                                : error,
-                        var status => $"the exporter at {exporter.Url} answers with HTTP {(int)status}",
-                    }
-                );
-            }
-            session.Out.Write(
-                format(JsonSerializer.Deserialize(body, HistoryJson.Default.IncidentList) ?? throw new JsonException())
-            );
+            session.Out.Write(format(await client.GetIncidentsAsync(query, ct)));
             return ExitCodes.Done;
         }
-        catch (Exception e) when (exporter.DescribeFailure(e, RequestTimeout, "--exporter.ca-file") is { } reason)
+        catch (ExporterException e)
         {
             return session.Fail(
-                $"no answer from {exporter.Url}: {reason}; name a running exporter with {ExporterFlags.Name}=URL"
-            );
-        }
-        catch (Exception e) when (e is JsonException or InvalidOperationException)
-        {
-            return session.Fail(
-                $"what answers at {exporter.Url} is not an exporter; name one with {ExporterFlags.Name}=URL"
+                e switch
+                {
+                    { Status: null } => $"{e.Message}; name a running exporter with {ExporterFlags.Name}=URL",
+                    _ when e.Message.StartsWith("no such path", StringComparison.Ordinal) =>
+                        $"the exporter at {exporter.Url} keeps no history; upgrade it to 1.3.0 or later",
+                    _ => e.Message,
+                }
             );
         }
     }

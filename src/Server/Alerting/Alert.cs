@@ -1,3 +1,5 @@
+using ClustermgrExporter.Exposition.Families;
+
 namespace ClustermgrExporter.Alerting;
 
 /// <summary>Whether an alert wakes a person now or waits for the morning.</summary>
@@ -32,8 +34,8 @@ internal sealed record Alert(string Name, Severity Severity, string Subject, str
     /// <summary>The member that it is about; "" for none.</summary>
     public string Member { get; init; } = "";
 
-    /// <summary>What its rule looks for; null if that is no condition of a cluster.</summary>
-    public Condition? Condition { get; init; }
+    /// <inheritdoc cref="Rule.Kind"/>
+    public ConditionKind? Kind { get; init; }
 
     /// <summary>The next step, as a command of this program; "" to look at the cluster.</summary>
     public string Command { get; init; } = "";
@@ -58,6 +60,11 @@ internal sealed record Alert(string Name, Severity Severity, string Subject, str
 
     /// <summary>Of its entry in the runbooks.</summary>
     public string Anchor => $"clustermgr{Name.ToLowerInvariant()}";
+
+    /// <summary>The condition whose series has raised this alert. If a rule decides it, or it no longer holds, the
+    /// result stands for its kind in the whole cluster.</summary>
+    public Condition? FindCondition(ClusterAnalysis analysis) =>
+        analysis.Holding.FirstOrDefault(condition => ConditionFamilies.HasLabels(condition, Labels)) ?? Kind?.No;
 
     /// <summary>Whether it can fire only after <see cref="Outlook"/>: a disk that was repaired may wait days for its
     /// replacement, and the cluster is healthy meanwhile.</summary>

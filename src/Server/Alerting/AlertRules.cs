@@ -21,6 +21,10 @@ internal sealed record Rule(
     public string ShortName =>
         Name.StartsWith(DirectRules.Prefix, StringComparison.Ordinal) ? Name[DirectRules.Prefix.Length..] : Name;
 
+    /// <summary>Null unless the alert has the name of a condition.</summary>
+    public ConditionKind? Kind { get; } =
+        ConditionKind.Find(LabelNames.ToSnakeCase(Name.Replace(DirectRules.Prefix, "", StringComparison.Ordinal)));
+
     /// <summary>page, ticket or none; "" for a recording rule. A template as it is written: see the label of the
     /// alert.</summary>
     public string Severity => Labels.FirstOrDefault(label => label.Key == "severity").Value ?? "";

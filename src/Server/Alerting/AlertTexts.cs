@@ -116,7 +116,14 @@ internal sealed record AlertTexts(ImmutableArray<KeyValuePair<string, string>> A
             [
                 .. Annotations
                     .Where(text => text.Key != CommandAnnotation)
-                    .Select(text => text.Key == DescriptionAnnotation ? new(text.Key, Ending) : text),
+                    .Select(text =>
+                        text.Key switch
+                        {
+                            DescriptionAnnotation => new(text.Key, Ending),
+                            "impact" => new(text.Key, "0"),
+                            _ => text,
+                        }
+                    ),
             ],
         };
 

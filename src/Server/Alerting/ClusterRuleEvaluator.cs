@@ -320,7 +320,7 @@ internal sealed class ClusterRuleEvaluator
             SeverityLabel = alert.Labels["severity"],
             Command = texts.Command,
             Member = alert.Labels["member"],
-            Condition = FindCondition(alert),
+            Kind = alert.Rule.Kind,
             Key = string.Join(' ', subject.Select(label => $"{label.Key}={label.Value}")),
             Labels = alert.Labels.Pairs.ToImmutableSortedDictionary(StringComparer.Ordinal),
             Since = since,
@@ -328,21 +328,5 @@ internal sealed class ClusterRuleEvaluator
             FiredAt = alert.FiredAt is { } fired ? wall - TimeSpan.FromSeconds(at.SteadySeconds - fired) : null,
             MayBeOlder = alert.ActiveAt >= _began && alert.ActiveAt < _began + FirstEvaluation,
         };
-    }
-
-    private static Condition? FindCondition(ActiveAlert alert)
-    {
-        var labels = alert.Labels;
-        var name = labels["condition"] is { Length: > 0 } named ? named : LabelNames.ToSnakeCase(alert.Rule.ShortName);
-        if (ConditionKind.Find(name) is not { } kind)
-        {
-            return null;
-        }
-        var task =
-            kind.Scope == ConditionScope.Service && labels["task"].Length == 0
-                ? labels["service"] + labels["node_type"]
-                : labels["task"];
-        Subject subject = new(labels["member"], labels["peer"], labels["host"], labels["idc"], task, labels["disk_id"]);
-        return new(kind, subject, ConditionState.Yes);
     }
 }

@@ -40,7 +40,8 @@ internal sealed record ClusterPage(ClusterAnalysis Analysis, RenderFault? Fault 
         Incidents.IsEmpty
         && Alerts.Where(alert => alert.FiresAt is null).ToList() is { Count: > 0 } firing
         && firing.TrueForAll(alert =>
-            alert is { FiredAt: not null, Condition: { } condition }
+            alert.FiredAt is not null
+            && alert.FindCondition(Analysis) is { } condition
             && Analysis.GetState(condition) == ConditionState.No
         );
 
@@ -77,7 +78,7 @@ internal sealed record ClusterPage(ClusterAnalysis Analysis, RenderFault? Fault 
             .. Alerts.Where(alert =>
                 alert.Severity == Severity.Ticket
                 && alert.IsDistant(Snapshot.WallClockAt)
-                && Analysis.FindIncident(alert.Condition) is null
+                && Analysis.FindIncident(alert.FindCondition(Analysis)) is null
             ),
         ];
 
@@ -100,14 +101,14 @@ internal sealed record ClusterPage(ClusterAnalysis Analysis, RenderFault? Fault 
     public string GetDetail(Alert alert)
     {
         if (
-            Analysis.FindIncident(alert.Condition) is not { Fault: not null } incident
+            Analysis.FindIncident(alert.FindCondition(Analysis)) is not { Fault: not null } incident
             || !alert.Sentence.StartsWith(incident.Title, StringComparison.Ordinal)
         )
         {
             return alert.Sentence;
         }
         return (
-            Analysis.Holding.FirstOrDefault(alert.Condition!.IsSameAs) is { Text.Length: > 0 } condition
+            Analysis.Holding.FirstOrDefault(alert.FindCondition(Analysis)!.IsSameAs) is { Text.Length: > 0 } condition
                 ? condition.Text
                 : alert.Sentence.Replace(incident.Describe([]), "", StringComparison.Ordinal)
         ).Trim();

@@ -4,7 +4,7 @@ namespace ClustermgrExporter.Tests.Alerting;
 
 /// <summary>Evaluates a rule of the test for one cluster, in steps of ten seconds, and records the alerts that are
 /// sent.</summary>
-internal sealed class AlertHarness
+internal sealed class AlertHarness : IDisposable
 {
     public const string Rule = """
         groups:
@@ -116,6 +116,8 @@ internal sealed class AlertHarness
 
     /// <summary>Ends like a killed process: nothing more is written, and the folder is released.</summary>
     public void Kill() => _storage?.Dispose();
+
+    public void Dispose() => Kill();
 
     public void Ticks(int count, bool? up, bool sends = true)
     {

@@ -409,9 +409,7 @@ public sealed class SiteRulesTests : IDisposable
     public void AKeyOfAGroupThatIsIgnoredHereIsAWarning(string line)
     {
         var (_, problems) = Parse(
-            Alerts
-                .AlertFiles.Text(Alerts.Rules.File)
-                .Replace("    interval: 10s", $"    {line}", StringComparison.Ordinal)
+            Alerts.AlertFiles.Text(Alerts.Rules.File).Replace("  interval: 1m", $"  {line}", StringComparison.Ordinal)
         );
 
         Assert.Contains($"{line.Split(':')[0]} is ignored", Assert.Single(problems.Warnings), StringComparison.Ordinal);

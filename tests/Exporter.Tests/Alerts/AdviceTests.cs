@@ -177,7 +177,7 @@ public sealed class AdviceTests
     [InlineData("process PROXY blocked z1", "1:00", "proxies_down", "ConnectHost 10.3.1.1:9600")]
     [InlineData("process SCHEDULER hung z0", "2:00", "scheduler_down", "RestartScheduler 10.2.0.1:9800")]
     [InlineData("process ACCESS hung z0", "3:00", "access_fails", "RestartAccess 10.4.0.1:9500")]
-    [InlineData("mount 5 off", "0:30", "disk_lost", "MountDisks 10.1.0.2:8889:/data/disk1")]
+    [InlineData("mount 5 off", "2:00", "disk_lost", "MountDisks 10.1.0.2:8889:/data/disk1")]
     public void TheFirstStepFitsWhatTheProbeFinds(string fault, string at, string cause, string step) =>
         Assert.Equal(step, GetSteps(Play(at, $"0:10 {fault}", "jobs=2 canary"), cause)[0]);
 

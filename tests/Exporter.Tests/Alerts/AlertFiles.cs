@@ -37,7 +37,15 @@ internal static class AlertFiles
 
     public static string Text(this YamlMappingNode node, string key) => ((YamlScalarNode)node.Children[key]).Value!;
 
-    public static YamlMappingNode Map(this YamlMappingNode node, string key) => (YamlMappingNode)node.Children[key];
+    /// <summary>With the entries under a merge key.</summary>
+    public static YamlMappingNode Map(this YamlMappingNode node, string key) =>
+        (YamlMappingNode)node.Children[key] is var map && map.Children.TryGetValue("<<", out var merged)
+            ? new(
+                map.Children.Where(entry => entry.Value != merged)
+                    .Concat(((YamlMappingNode)merged).Children)
+                    .DistinctBy(entry => entry.Key)
+            )
+            : map;
 
     /// <summary>The elements of a list; empty if the key is missing.</summary>
     public static IEnumerable<YamlNode> List(this YamlMappingNode node, string key) =>

@@ -54,7 +54,7 @@ public sealed partial class CoverageTests
         using var folder = new TempFolder();
         var cut = folder.Write(
             "rules.yaml",
-            text[..text.IndexOf("    - alert: ClustermgrClusterBlind\n", StringComparison.Ordinal)]
+            text[..text.IndexOf("  - alert: ClustermgrClusterBlind\n", StringComparison.Ordinal)]
         );
         var (exit, output) = await ExternalTool.RunAsync("promtool", ["check", "rules", cut], null, Ct);
 
@@ -168,7 +168,7 @@ public sealed partial class CoverageTests
             "  - {eval_time: 11m, alertname: ClustermgrExporterOutdated}"
         );
 
-        Assert.Equal(fires, output.Contains("An exporter is older than these rules", StringComparison.Ordinal));
+        Assert.Equal(fires, output.Contains("an exporter is older than the alert rules", StringComparison.Ordinal));
     }
 
     /// <summary>The annotations as they arrive, with the values and names of an incident.</summary>
@@ -196,7 +196,7 @@ public sealed partial class CoverageTests
                 .ToDictionary(match => match.Groups[1].Value, match => match.Groups[2].Value);
             Assert.Equal(
                 ["dashboard_url", "description", "runbook_url", "summary"],
-                annotations.Keys.Where(key => key != "command").Order(StringComparer.Ordinal)
+                annotations.Keys.Except(["command", "impact"]).Order(StringComparer.Ordinal)
             );
             Assert.Matches(
                 $@"^https://docs\.example\.com/runbooks\.md(\?cluster=(prod|second))?#clustermgr{alert.ToLowerInvariant()}$",

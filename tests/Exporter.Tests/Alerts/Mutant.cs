@@ -11,7 +11,7 @@ internal sealed partial record Mutant(ShippedRule Original, ShippedRule Rule, st
     public static IEnumerable<Mutant> Of(ShippedRule rule)
     {
         var from = rule.Text.IndexOf("expr:", StringComparison.Ordinal);
-        var to = rule.Text.IndexOf("\n      labels:", StringComparison.Ordinal) is var labels and > 0
+        var to = rule.Text.IndexOf("\n    labels:", StringComparison.Ordinal) is var labels and > 0
             ? labels
             : rule.Text.Length;
         foreach (Match match in Comparison().Matches(rule.Text[..to]))
@@ -61,7 +61,7 @@ internal sealed partial record Mutant(ShippedRule Original, ShippedRule Rule, st
         }
         else if (Labels().Match(rule.Text) is { Success: true } start)
         {
-            yield return Made(rule, start, "keep_firing_for: 1d\n      labels:");
+            yield return Made(rule, start, "keep_firing_for: 1d\n    labels:");
         }
     }
 
@@ -142,12 +142,12 @@ internal sealed partial record Mutant(ShippedRule Original, ShippedRule Rule, st
     [GeneratedRegex("""(?<==~"[a-z_|]*)(?<=["|])[a-z_]+\||\|[a-z_]+(?=")""")]
     private static partial Regex Alternative();
 
-    [GeneratedRegex("(?<=\n        )for: [0-9]+[hms]")]
+    [GeneratedRegex("(?<=\n    )for: [0-9]+[hms]")]
     private static partial Regex Wait();
 
-    [GeneratedRegex("(?<=\n        )keep_firing_for: [0-9]+[hms]")]
+    [GeneratedRegex("(?<=\n    )keep_firing_for: [0-9]+[hms]")]
     private static partial Regex Keeps();
 
-    [GeneratedRegex("(?<=\n        )labels:")]
+    [GeneratedRegex("(?<=\n    )labels:")]
     private static partial Regex Labels();
 }

@@ -35,10 +35,10 @@ internal sealed partial record ShippedRule(string Name, bool IsAlert, string Tex
                     )
             );
 
-    [GeneratedRegex("^      for: ([0-9]+)([hms])$", RegexOptions.Multiline)]
+    [GeneratedRegex("^    for: ([0-9]+)([hms])$", RegexOptions.Multiline)]
     private static partial Regex Wait();
 
-    [GeneratedRegex("^      keep_firing_for: ([0-9]+)([hms])$", RegexOptions.Multiline)]
+    [GeneratedRegex("^    keep_firing_for: ([0-9]+)([hms])$", RegexOptions.Multiline)]
     private static partial Regex Keep();
 }
 
@@ -68,7 +68,7 @@ internal sealed partial record Rules(ImmutableArray<ShippedRule> All)
     public Rules WithoutTexts =>
         new([
             .. All.Select(rule =>
-                rule.Text.IndexOf("        annotations:", StringComparison.Ordinal) is var texts and > 0
+                rule.Text.IndexOf("    annotations:", StringComparison.Ordinal) is var texts and > 0
                     ? rule with
                     {
                         Text = rule.Text[..texts],
@@ -157,6 +157,17 @@ internal sealed partial record Rules(ImmutableArray<ShippedRule> All)
             text = text.Replace($": *{shared.Groups[1]}\n", $": {shared.Groups[2]}\n", StringComparison.Ordinal)
                 .Replace($"&{shared.Groups[1]} ", "", StringComparison.Ordinal);
         }
+        var mapping = Regex.Match(text, @": &(\w+)\n((?: {6}.*\n)+)");
+        var entries = mapping
+            .Groups[2]
+            .Value.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+        text = text.Replace(
+                $": *{mapping.Groups[1]}\n",
+                $": {{ {string.Join(", ", entries)} }}\n",
+                StringComparison.Ordinal
+            )
+            .Replace($" &{mapping.Groups[1]}\n", "\n", StringComparison.Ordinal);
+
         var starts = Start().Matches(text);
         var ends = starts.Skip(1).Select(next => next.Index).Append(text.Length);
         return new Rules([
@@ -166,7 +177,7 @@ internal sealed partial record Rules(ImmutableArray<ShippedRule> All)
                 {
                     var lines = text[start.Index..end]
                         .Split('\n')
-                        .TakeWhile(line => !line.StartsWith("  - name:", StringComparison.Ordinal));
+                        .TakeWhile(line => !line.StartsWith("- name:", StringComparison.Ordinal));
                     var isAlert = start.Groups[1].Value == "alert";
                     return new ShippedRule(
                         isAlert ? start.Groups[2].Value[AlertTimeline.Prefix.Length..] : start.Groups[2].Value,
@@ -184,7 +195,7 @@ internal sealed partial record Rules(ImmutableArray<ShippedRule> All)
     [GeneratedRegex(": &(\\w+) (.*)$", RegexOptions.Multiline)]
     private static partial Regex Shared();
 
-    [GeneratedRegex("^    - (alert|record): (\\S+)", RegexOptions.Multiline)]
+    [GeneratedRegex("^  - (alert|record): (\\S+)", RegexOptions.Multiline)]
     private static partial Regex Start();
 
     [GeneratedRegex("(?<![A-Za-z0-9_:])clustermgr_[a-z_]+(?![a-z_:])")]

@@ -16,10 +16,10 @@ public sealed class OlderExporterTests
         {
             Instead = path => path.EndsWith("/clusters?report", StringComparison.Ordinal) ? list.ToJsonString() : null,
         };
-        using var http = new HttpClient(older) { BaseAddress = site.Http.BaseAddress };
+        using var client = new ExporterClient(new(site.Http.BaseAddress!, null), TimeSpan.FromMinutes(1), older);
         var alerts = new ExporterAlerts(new("2026-01-01T00:00:30Z", null, []), null);
 
-        var told = await alerts.ReadClustersAsync(http, ["prod-z0"], TestContext.Current.CancellationToken);
+        var told = await alerts.ReadClustersAsync(client, ["prod-z0"], TestContext.Current.CancellationToken);
 
         Assert.Equal(VerdictKind.Healthy, told.Reports["prod-z0"].Kind);
     }

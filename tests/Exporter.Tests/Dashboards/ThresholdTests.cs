@@ -26,7 +26,7 @@ public sealed class ThresholdTests
                 "condition=\"no_quorum_margin\"",
                 "voters that follow - majority <= 0"
             ),
-            new("IDCs with lost disks", 2, "BrokenInTwoIdcs", ") >= 2"),
+            new("IDCs with lost disks", 2, "BrokenInTwoIdcs", ":count >= 2"),
             new("Broken disks", 1, "DiskBroken", "condition=\"disk_broken\"", "broken > 0"),
             new(
                 "Space left at this rate",

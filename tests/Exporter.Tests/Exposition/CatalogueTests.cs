@@ -48,6 +48,7 @@ public sealed class CatalogueTests
                         or "clustermgr_condition"
                         or "clustermgr_condition_info"
                         or "clustermgr_condition_command_info"
+                        or "clustermgr_condition_impact"
                         or "clustermgr_incident"
                         or "clustermgr_worst_volume_units_left"
                     )

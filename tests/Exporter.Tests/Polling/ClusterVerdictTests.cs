@@ -39,15 +39,11 @@ public sealed class ClusterVerdictTests
     [Fact]
     public void WhatIsOverIsNotCalledBroken()
     {
-        var ended = Page with
-        {
-            Condition = new(ConditionKind.NoLeader, Subject.Cluster, ConditionState.Yes),
-            FiredAt = Start,
-        };
+        var ended = Page with { Kind = ConditionKind.NoLeader, FiredAt = Start };
         Assert.Equal((VerdictKind.Findings, "recovered, 2 pages still firing"), Verdict(Judged(ended, ended)));
-        var ofRule = ended with { Condition = new(ConditionKind.LeaderFlapping, Subject.Cluster, ConditionState.Yes) };
+        var ofRule = ended with { Kind = ConditionKind.LeaderFlapping };
         Assert.Equal((VerdictKind.Findings, "not healthy, 2 pages"), Verdict(Judged(ended, ofRule)));
-        var unread = ended with { Condition = new(ConditionKind.ProxiesDown, Subject.Cluster, ConditionState.Yes) };
+        var unread = ended with { Kind = ConditionKind.ProxiesDown };
         Assert.Equal((VerdictKind.Findings, "not healthy, 1 page"), Verdict(Judged(unread)));
     }
 

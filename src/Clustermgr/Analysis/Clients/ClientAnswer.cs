@@ -81,7 +81,10 @@ public sealed record ClientAnswer(ClientCan Answer, WriteObstacle? Obstacle, Imm
 
     /// <summary>All of it: "no: too few live hosts in z1; access:9500 answers: HTTP 500: Unexpected Error".</summary>
     public string Describe() =>
-        Obstacle is null ? $"{Word}"
-        : Conclusion is null || Errors.Length == 0 ? $"{Word}: {Reason}"
-        : $"{Word}: {Conclusion}; {Errors}";
+        this switch
+        {
+            { Obstacle: null } => $"{Word}",
+            { Conclusion: null } or { Errors: "" } => $"{Word}: {Reason}",
+            _ => $"{Word}: {Conclusion}; {Errors}",
+        };
 }

@@ -159,7 +159,7 @@ public sealed class ConditionKind
     /// <summary>Whether only an alerting rule decides it. Causes explain such alerts too.</summary>
     public bool IsDecidedByRule { get; private init; }
 
-    internal Condition No { get; }
+    public Condition No { get; }
 
     internal Condition Unknown { get; }
 

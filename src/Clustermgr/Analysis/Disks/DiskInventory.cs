@@ -31,9 +31,8 @@ public sealed record DiskInventory(ImmutableArray<ListedDisk> Disks, HostChunks 
                     .DistinctBy(disk => disk.Id)
                     .Select(disk => new ListedDisk(
                         disk,
-                        others.TryGetValue(disk.Id, out var record) ? record.State
-                            : disk.Readonly ? DiskState.Readonly
-                            : DiskState.Normal,
+                        others.GetValueOrDefault(disk.Id)?.State
+                            ?? (disk.Readonly ? DiskState.Readonly : DiskState.Normal),
                         analysis.DiskMap.IsOffline(disk)
                     )),
             ],

@@ -6,16 +6,21 @@ public static class Handicaps
     /// <summary>Why a voter must not lead although it replicates, as a sentence that follows its name; null if nothing
     /// is known against it.</summary>
     public static string? FindHandicap(ClusterSnapshot snapshot, MemberRecord? leader, MemberRecord member) =>
-        IsApplyStalled(member) is true ? "does not apply entries that are committed"
-        : CountsOtherVolumes(snapshot, leader, member) ? "has other metadata than the leader"
-        : null;
+        member switch
+        {
+            _ when IsApplyStalled(member) is true => "does not apply entries that are committed",
+            _ when CountsOtherVolumes(snapshot, leader, member) => "has other metadata than the leader",
+            _ => null,
+        };
 
     /// <summary>Null while one answer is all that shows it: a busy member is often an entry behind.</summary>
     public static bool? IsApplyStalled(MemberRecord member) =>
-        member is not { Up: true, NotAppliedSince: { } since } ? false
-        : member.HasApplied ? member.RequestedAt - since >= Thresholds.AppliesWithin
-        : member.RequestedAt - since >= Thresholds.FirstAppliesWithin ? true
-        : null;
+        (member.Up ? member.RequestedAt - member.NotAppliedSince : null) switch
+        {
+            null => false,
+            var wait when member.HasApplied => wait >= Thresholds.AppliesWithin,
+            var wait => wait >= Thresholds.FirstAppliesWithin ? true : null,
+        };
 
     /// <summary>Whether a member is in a state that healthy ones pass through, so that one answer proves
     /// nothing.</summary>

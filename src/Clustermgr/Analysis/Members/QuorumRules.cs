@@ -137,8 +137,6 @@ public static class QuorumRules
             var answering = rest.Count(peer => peer is { IsHealthy: true, Member: not null });
             sure = Math.Min(sure, answering + FindUnidentified(snapshot).Count(other => other.Outcome == Outcome.Auth));
         }
-        return sure >= majority ? true
-            : possible >= majority ? null
-            : false;
+        return sure < majority && possible >= majority ? null : sure >= majority;
     }
 }

@@ -88,18 +88,22 @@ public sealed record VolumeRisk(
     /// of series.</param>
     public Message? Describe(bool isRepairing)
     {
-        if (Doubt is not null || Worst is not { } worst)
+        if (Doubt is not null)
         {
-            return Doubt is not null ? Messages.RiskUnknown(Doubt)
-                : Disks.Count > 0 ? Messages.NoUnitLost
-                : null;
+            return Messages.RiskUnknown(Doubt);
+        }
+        if (Worst is not { } worst)
+        {
+            return Disks.Count > 0 ? Messages.NoUnitLost : null;
         }
         var step = (long)Math.Pow(10, Math.Floor(Math.Log10(worst.Volumes)));
-        var volumes =
-            worst.IsBound ? Messages.WorstCase
-            : worst.Volumes == 1 ? Messages.OneVolume
-            : isRepairing && step > 1 ? Messages.UpToVolumes((worst.Volumes + step - 1) / step * step)
-            : Messages.NVolumes(worst.Volumes);
+        var volumes = worst switch
+        {
+            { IsBound: true } => Messages.WorstCase,
+            { Volumes: 1 } => Messages.OneVolume,
+            _ when isRepairing && step > 1 => Messages.UpToVolumes((worst.Volumes + step - 1) / step * step),
+            _ => Messages.NVolumes(worst.Volumes),
+        };
         return worst.Left switch
         {
             < 0 => Messages.WorstUnreadable(volumes),

@@ -35,12 +35,12 @@ internal sealed class RuleFile(ImmutableList<RuleBlock> blocks)
     }
 
     private static bool IsHead(string line) =>
-        line.StartsWith("    - alert:", StringComparison.Ordinal)
-        || line.StartsWith("    - record:", StringComparison.Ordinal)
-        || line.StartsWith("  - name:", StringComparison.Ordinal);
+        line.StartsWith("  - alert:", StringComparison.Ordinal)
+        || line.StartsWith("  - record:", StringComparison.Ordinal)
+        || line.StartsWith("- name:", StringComparison.Ordinal);
 
     private static bool IsOwnComment(string line) =>
-        line.StartsWith("    #", StringComparison.Ordinal) || line.StartsWith("  #", StringComparison.Ordinal);
+        line.StartsWith("  #", StringComparison.Ordinal) || line.StartsWith('#');
 
     /// <summary>Finds an alert by its name with or without the prefix; null when there is none.</summary>
     public string? Find(string alert) =>
@@ -59,7 +59,11 @@ internal sealed class RuleFile(ImmutableList<RuleBlock> blocks)
             if (_blocks.Find(block => block.Text.Contains(alias, StringComparison.Ordinal)) is { } next)
             {
                 var at = next.Text.IndexOf(alias, StringComparison.Ordinal);
-                var text = next.Text[..at] + definition + next.Text[(at + alias.Length)..];
+                // Below a merge key, the keys of a mapping are one level deeper.
+                var value = next.Text[..at].EndsWith("<<", StringComparison.Ordinal)
+                    ? definition.Replace("\n ", "\n   ", StringComparison.Ordinal)
+                    : definition;
+                var text = next.Text[..at] + value + next.Text[(at + alias.Length)..];
                 _blocks = _blocks.Replace(next, next with { Text = text });
             }
         }
@@ -78,14 +82,18 @@ internal sealed partial record RuleBlock(string? Alert, string Text)
     public static RuleBlock From(string text) =>
         new(Name().Match(text) is { Success: true } name ? name.Groups["name"].Value : null, text);
 
-    /// <summary>Values that it defines for other rules too, with how those refer to them.</summary>
+    /// <summary>The YAML anchors that this rule defines, with the alias by which other rules refer to each. A shared
+    /// mapping comes first, and has aliases in place of the anchors inside it.</summary>
     public IEnumerable<(string Alias, string Definition)> Shared =>
-        SharedValue().Matches(Text).Select(value => ($": *{value.Groups["name"]}\n", $"{value.Value}\n"));
+        SharedMapping()
+            .Matches(Text)
+            .Select(map => ($": *{map.Groups["name"]}\n", SharedValue().Replace(map.Value, ": *${name}")))
+            .Concat(SharedValue().Matches(Text).Select(value => ($": *{value.Groups["name"]}\n", $"{value.Value}\n")));
 
     /// <param name="key">for or keep_firing_for.</param>
     public RuleBlock WithDuration(string key, string duration)
     {
-        var line = $"      {key}: {duration}\n";
+        var line = $"    {key}: {duration}\n";
         if (FindLine(key) is { } old)
         {
             return this with { Text = Text[..old] + line + Text[(Text.IndexOf('\n', old) + 1)..] };
@@ -96,19 +104,19 @@ internal sealed partial record RuleBlock(string? Alert, string Text)
 
     public TimeSpan? For =>
         FindLine("for") is { } start
-            ? DurationText.ParseUnbounded(Text[(start + "      for: ".Length)..Text.IndexOf('\n', start)])
+            ? DurationText.ParseUnbounded(Text[(start + "    for: ".Length)..Text.IndexOf('\n', start)])
             : null;
 
     /// <summary>The start of the line of a key of the rule; null when it has none.</summary>
     private int? FindLine(string key) =>
-        Text.IndexOf($"\n      {key}: ", StringComparison.Ordinal) is var end and >= 0 ? end + 1 : null;
+        Text.IndexOf($"\n    {key}: ", StringComparison.Ordinal) is var end and >= 0 ? end + 1 : null;
 
     public string Severity => SeverityLabel().Match(Text).Groups["severity"].Value;
 
     public RuleBlock WithSeverity(string severity) =>
         this with
         {
-            Text = SeverityLabel().Replace(Text, label => $"{label.Groups["before"]}{severity} }}"),
+            Text = SeverityLabel().Replace(Text, label => $"{label.Groups["before"]}{severity}"),
         };
 
     /// <summary>Changes the URL of its entry in the runbooks.</summary>
@@ -150,7 +158,7 @@ internal sealed partial record RuleBlock(string? Alert, string Text)
     {
         // The expression is plain text of YAML, but queries in annotations are strings of Go's templates, with escaped
         // quotes.
-        var annotations = Text.IndexOf("\n      annotations:", StringComparison.Ordinal);
+        var annotations = Text.IndexOf("\n    annotations:", StringComparison.Ordinal);
         var rule = annotations < 0 ? Text : Text[..annotations];
         return this with
         {
@@ -164,25 +172,28 @@ internal sealed partial record RuleBlock(string? Alert, string Text)
         };
     }
 
-    [GeneratedRegex("""^ {4}- alert: Clustermgr(?<name>\w+)$""", RegexOptions.Multiline)]
+    [GeneratedRegex("""^ {2}- alert: Clustermgr(?<name>\w+)$""", RegexOptions.Multiline)]
     private static partial Regex Name();
 
-    [GeneratedRegex("""(?<before>^ {6}labels: \{ severity: )(?<severity>\w+) \}""", RegexOptions.Multiline)]
+    [GeneratedRegex("""(?<before>^ {4}labels: \{ severity: )(?<severity>\w+)""", RegexOptions.Multiline)]
     private static partial Regex SeverityLabel();
 
-    [GeneratedRegex("""(?<before>^ {8}runbook_url: (?:&\w+ )?').*#(?<anchor>.+)'$""", RegexOptions.Multiline)]
+    [GeneratedRegex("""(?<before>^ {6,}runbook_url: (?:&\w+ )?').*#(?<anchor>.+)'$""", RegexOptions.Multiline)]
     private static partial Regex Runbook();
 
     [GeneratedRegex(""": &(?<name>\w+) .*$""", RegexOptions.Multiline)]
     private static partial Regex SharedValue();
 
+    [GeneratedRegex(""": &(?<name>\w+)\n( {6}.*\n)+""")]
+    private static partial Regex SharedMapping();
+
     [GeneratedRegex(
-        """(?<before>^ {8}dashboard_url: &\w+ ').*?(?<path>/d/[^']*?)(\{\{ else \}\}.*)?'$""",
+        """(?<before>^ {6,}dashboard_url: &\w+ ').*?(?<path>/d/[^']*?)(\{\{ else \}\}.*)?'$""",
         RegexOptions.Multiline
     )]
     private static partial Regex Dashboard();
 
-    [GeneratedRegex("""^ {6}expr:.*\n( {8}.*\n|\n)*""", RegexOptions.Multiline)]
+    [GeneratedRegex("""^ {4}expr:.*\n( {6}.*\n|\n)*""", RegexOptions.Multiline)]
     private static partial Regex Expression();
 
     /// <summary>The text of a string that a template sends to query, directly or through printf.</summary>

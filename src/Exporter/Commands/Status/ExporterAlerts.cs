@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace ClustermgrExporter.Commands.Status;
 
 /// <summary>What a running exporter says: the alerts of all its clusters, and its view of those that are asked
@@ -8,8 +6,6 @@ namespace ClustermgrExporter.Commands.Status;
 /// <param name="Note">Why the alerts are unknown, as a sentence; null when they are known.</param>
 internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
 {
-    private const int MaxBytes = 256 << 20;
-
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(5);
 
     private static readonly AlertListDocument Unknown = new(null, null, []);
@@ -79,99 +75,56 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
         CancellationToken ct
     )
     {
-        using var http = exporter.Connect(RequestTimeout, MaxBytes);
-        ExporterAlerts? read = null;
+        using var client = new ExporterClient(exporter, RequestTimeout);
+        ExporterAlerts? alerts = null;
         try
         {
-            using var answer = await http.GetAsync(ApiEndpoints.Alerts.TrimStart('/'), ct);
-            if (answer.StatusCode == HttpStatusCode.TooManyRequests)
-            {
-                return TooBusy;
-            }
-            if (answer.StatusCode != HttpStatusCode.OK)
-            {
-                return CreateUnknown(
-                    answer.StatusCode != HttpStatusCode.Unauthorized ? $"it answers with HTTP {(int)answer.StatusCode}"
-                    : exporter.Login is null
-                        ? "it requires a password; give --exporter.username and --exporter.password-file"
-                    : "it refuses the login"
-                );
-            }
-            var alerts = Read(await answer.Content.ReadAsByteArrayAsync(ct)) with
+            alerts = Read(await client.GetAlertsAsync(ct)) with
             {
                 Runbooks = exporter.Socket is null ? $"{exporter.Url}runbooks#" : null,
                 PageSeverities = pageSeverities,
             };
-            read = alerts;
-            return await alerts.ReadClustersAsync(http, [.. clusters], ct);
+            return await alerts.ReadClustersAsync(client, [.. clusters], ct);
         }
-        catch (Exception e) when (exporter.DescribeFailure(e, RequestTimeout, "--exporter.ca-file") is { } reason)
+        catch (ExporterException e)
         {
-            return read ?? CreateUnknown($"no answer from {exporter.Url}: {reason}");
-        }
-        catch (Exception e)
-            when (e is JsonException or InvalidOperationException or KeyNotFoundException or FormatException)
-        {
-            return CreateUnknown($"what answers at {exporter.Url} is not an exporter, or has another version");
+            return alerts ?? (e.Status == HttpStatusCode.TooManyRequests ? TooBusy : CreateUnknown(e.Message));
         }
     }
 
-    /// <summary>Reads its view of all clusters at once: of hundreds, a limit of its requests would refuse
-    /// some.</summary>
-    /// <param name="asked">Those that are to be shown as it sees them.</param>
+    /// <summary>Reads all clusters in one request: hundreds of requests would exceed the exporter's rate
+    /// limit.</summary>
+    /// <param name="wanted">The clusters to show as the exporter sees them.</param>
     internal async Task<ExporterAlerts> ReadClustersAsync(
-        HttpClient http,
-        ImmutableArray<string> asked,
+        ExporterClient client,
+        ImmutableArray<string> wanted,
         CancellationToken ct
     )
     {
-        var query = asked.IsEmpty || List.At is null ? "" : $"?{ApiEndpoints.Report}";
-        var answer = JsonNode.Parse(
-            await http.GetByteArrayAsync($"{ApiEndpoints.Clusters.TrimStart('/')}{query}", ct)
-        )!;
-        var watching = this with { Clusters = [.. answer["clusters"]!.AsArray().Select(one => (string)one!["name"]!)] };
-        var pages = answer["reports"]?.AsArray().ToList() ?? [];
-        // 1.1.0 has a report of one cluster at a time.
-        foreach (
-            var cluster in asked.Where(name =>
-                answer["reports"] is null && query.Length > 0 && watching.Clusters.Contains(name)
-            )
-        )
+        var withReports = !wanted.IsEmpty && List.At is not null;
+        var list = await client.GetClustersAsync(withReports, ct);
+        var watching = this with { Clusters = [.. list.Clusters.Select(cluster => cluster.Name)] };
+        var pages = list.Reports?.ToList() ?? [];
+        // 1.1.0 reports one cluster at a time.
+        foreach (var cluster in withReports && list.Reports is null ? wanted.Intersect(watching.Clusters) : [])
         {
-            using var one = await http.GetAsync(
-                $"{ApiEndpoints.Clusters.TrimStart('/')}/{Uri.EscapeDataString(cluster)}{query}",
-                ct
-            );
-            if (!one.IsSuccessStatusCode)
-            {
-                break;
-            }
-            pages.Add(JsonNode.Parse(await one.Content.ReadAsByteArrayAsync(ct)));
+            pages.Add(await client.GetClusterAsync(cluster, withReport: true, ct));
         }
         return watching with
         {
-            Reports = ReadReports(pages, watching)
-                .Where(one => asked.Contains(one.Cluster))
-                .ToImmutableDictionary(one => one.Cluster, StringComparer.Ordinal),
+            // A sidecar that polls one member does not see the others.
+            Reports = pages
+                .Where(page => !page.Facts.Sidecar && page.Report is { } report && wanted.Contains(report.Cluster))
+                .Select(page => new WatchedCluster(page, page.Report!, watching))
+                .ToImmutableDictionary(cluster => cluster.Cluster, StringComparer.Ordinal),
         };
     }
-
-    /// <summary>A sidecar that polls one member does not see the others.</summary>
-    private static IEnumerable<WatchedCluster> ReadReports(List<JsonNode?> pages, ExporterAlerts alerts) =>
-        from page in pages
-        let facts = page["cluster"]!.AsObject()
-        where !(bool)facts["sidecar"]! && page["report"] is not null
-        select new WatchedCluster(
-            facts,
-            page["report"]!.Deserialize(CommandJsonContext.Default.ReportDocument)!,
-            alerts
-        );
 
     private static ExporterAlerts CreateUnknown(string why, string gap = "the exporter does not answer") =>
         new(Unknown, $"pending and firing alerts are not known: {why}") { Gap = gap };
 
-    private static ExporterAlerts Read(byte[] body) =>
-        JsonSerializer.Deserialize(body, CommandJsonContext.Default.AlertListDocument) is { At: not null } list
+    private static ExporterAlerts Read(AlertListDocument list) =>
+        list.At is not null
             ? new(list, null)
             : CreateUnknown(
                 "the exporter has just started, or is older than this program",

@@ -3,17 +3,15 @@ using System.Text.Json.Nodes;
 namespace ClustermgrExporter.Commands.Status;
 
 /// <summary>A cluster as a running exporter sees it, which polls it all the time.</summary>
-/// <param name="facts">The cluster as the API describes it.</param>
-internal sealed class WatchedCluster(JsonObject facts, ReportDocument document, ExporterAlerts alerts) : IClusterReport
+internal sealed class WatchedCluster(ApiClusterPage page, ReportDocument document, ExporterAlerts alerts)
+    : IClusterReport
 {
     public string Cluster => document.Cluster;
 
     public DateTimeOffset At => document.At;
 
     public VerdictKind Kind =>
-        IsPageFiring is true
-            ? VerdictKind.Findings
-            : Enum.Parse<VerdictKind>((string)facts["verdict"]!, ignoreCase: true);
+        IsPageFiring is true ? VerdictKind.Findings : Enum.Parse<VerdictKind>(page.Facts.Verdict, ignoreCase: true);
 
     public Severity? GetWorst(bool onlyNow) => alerts.GetSeverities(Cluster, onlyNow).Max();
 
@@ -24,13 +22,13 @@ internal sealed class WatchedCluster(JsonObject facts, ReportDocument document, 
     public int Urgency =>
         Kind == VerdictKind.Healthy
             ? 0
-            : ClusterPage.GetUrgency(GetImpact()) + (10 * (int)facts["pages"]!) + (int)facts["tickets"]!;
+            : ClusterPage.GetUrgency(GetImpact()) + (10 * page.Facts.Pages) + page.Facts.Tickets;
 
     public ReportDocument CreateDocument(bool watched) => document;
 
     public object CreateJson(ExitRule exit)
     {
-        var cluster = facts.DeepClone().AsObject();
+        var cluster = page.Cluster.DeepClone().AsObject();
         cluster.Remove("history");
         cluster.Remove("events");
         foreach (var finding in cluster["findings"]!.AsArray())
@@ -50,17 +48,16 @@ internal sealed class WatchedCluster(JsonObject facts, ReportDocument document, 
 
     /// <summary>Exporters before 1.2 send no incidents.</summary>
     private Impact GetImpact() =>
-        Enum.TryParse<Impact>(
-            ((string?)facts["incidents"]?.AsArray().FirstOrDefault()?["harm"])?.Replace(
-                "_",
-                "",
-                StringComparison.Ordinal
-            ),
-            ignoreCase: true,
-            out var impact
-        )
-            ? impact
-        : Kind == VerdictKind.Unknown ? Impact.ClientsSoon
-        : (int)facts["pages"]! > 0 ? Impact.LessRedundancy
-        : Impact.None;
+        page.Facts switch
+        {
+            { Incidents: [var worst, ..] }
+                when Enum.TryParse<Impact>(
+                    worst.Harm.Replace("_", "", StringComparison.Ordinal),
+                    ignoreCase: true,
+                    out var impact
+                ) => impact,
+            _ when Kind == VerdictKind.Unknown => Impact.ClientsSoon,
+            { Pages: > 0 } => Impact.LessRedundancy,
+            _ => Impact.None,
+        };
 }

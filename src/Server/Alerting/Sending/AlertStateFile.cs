@@ -69,7 +69,14 @@ internal sealed class AlertStateFile(StorageDirectory storage) : IAsyncDisposabl
         }
         _saved = changes;
         _savedAtSeconds = now;
-        Written = Task.Run(() => storage.TryWrite(Name, text));
+        Written = WriteAsync(text);
+    }
+
+    /// <summary>Leaves the caller's thread first: a slow disk must not delay the evaluation of alerts.</summary>
+    private async Task WriteAsync(byte[] text)
+    {
+        await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        storage.TryWrite(Name, text);
     }
 
     /// <summary>Returns null if there is no usable file. All alerts then start from scratch.</summary>

@@ -4,11 +4,13 @@ namespace ClustermgrExporter.Exposition.Families;
 
 internal static class ConditionFamilies
 {
+    private const string Labels = "condition member peer host idc task disk_id";
+
     public static readonly ImmutableArray<FamilyRenderer<ClusterAnalysis>> All =
     [
         Each(
             "clustermgr_condition",
-            "condition member peer host idc task disk_id",
+            Labels,
             "Whether something is wrong: 0 no, 1 yes, 2 this exporter cannot tell.",
             "condition is the name of an alert: quorum_lost is decided for QuorumLost. Where another exporter may "
                 + "know better, the least value is the best view; other conditions are absent while they do not hold. "
@@ -23,7 +25,7 @@ internal static class ConditionFamilies
             // A gauge: as an info, OpenMetrics would take it for a part of the family before.
             new Family(
                 "clustermgr_condition_info",
-                "cluster condition member peer host idc task disk_id text",
+                $"cluster {Labels} text",
                 "What is wrong, in words.",
                 "Absent while nothing is. If it is not known any more, the last text, with its time.",
                 MetricType.Gauge
@@ -68,6 +70,21 @@ internal static class ConditionFamilies
             }
         ),
         Each(
+            "clustermgr_condition_impact",
+            "condition",
+            "The impact of the incident that a condition belongs to, as in clustermgr_incident.",
+            "2 if it belongs to none. Absent unless the condition holds, or has been unknown since it held.",
+            analysis =>
+                analysis
+                    .Whole.Holding.Concat(analysis.Whole.NoLongerKnown.Select(past => past.Condition))
+                    .Where(condition => !condition.Sentences.IsEmpty)
+                    .GroupBy(
+                        condition => condition.Kind,
+                        condition => analysis.Whole.FindIncident(condition)?.Impact ?? Impact.LessRedundancy
+                    ),
+            (lines, impacts) => lines.Add(ToNumber(impacts.Min()), impacts.Key.Name)
+        ),
+        Each(
             "clustermgr_incident",
             "cause harm title",
             "What is broken, and its impact (the label harm), from 1 to 6.",
@@ -75,13 +92,7 @@ internal static class ConditionFamilies
                 + "3: clients are at risk, 2: degraded, 1: no "
                 + "client impact. One for each cause; absent while nothing is wrong.",
             analysis => analysis.Snapshot.PolledOnce ? analysis.Whole.Incidents : [],
-            (lines, one) =>
-                lines.Add(
-                    1 + (long)Impact.None - (long)one.Impact,
-                    one.Cause,
-                    LabelNames.ToLabel(one.Impact),
-                    one.Title
-                )
+            (lines, one) => lines.Add(ToNumber(one.Impact), one.Cause, LabelNames.ToLabel(one.Impact), one.Title)
         ),
         Each(
             "clustermgr_named_leader_info",
@@ -101,6 +112,15 @@ internal static class ConditionFamilies
             }
         ),
     ];
+
+    /// <summary>Whether the series of a condition has these labels.</summary>
+    public static bool HasLabels(Condition condition, IReadOnlyDictionary<string, string> labels) =>
+        Labels
+            .Split(' ')
+            .Zip(GetLabels(condition))
+            .All(label => labels.GetValueOrDefault(label.First, "") == label.Second);
+
+    private static long ToNumber(Impact impact) => 1 + (long)Impact.None - (long)impact;
 
     private static string[] GetLabels(Condition condition)
     {

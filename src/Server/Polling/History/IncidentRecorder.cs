@@ -96,7 +96,7 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
             current.AddFailures(GetRecent(_writes), GetRecent(_reads));
             foreach (var alert in alerts.Where(alert => alert.FiredAt is not null))
             {
-                (Find(analysis.FindIncident(alert.Condition)?.Cause) ?? current).AddAlert(
+                (Find(analysis.FindIncident(alert.FindCondition(analysis))?.Cause) ?? current).AddAlert(
                     alert.Name,
                     alert.FiredAt!.Value
                 );

@@ -74,6 +74,8 @@ internal static class DiskTables
         var known = counts.OfType<Message>().ToList();
         var title = known.Count > 0 ? Messages.NodesByIdc(type, known.Aggregate(Messages.List)) : Messages.ByIdc(type);
 
+        IdcReserve? FindReserve(IdcReading idc) =>
+            type == ServiceRecord.Blobnode ? analysis.FindReserve(idc.Idc) : null;
         return Markup.From(
             $"""
             <table class="idcs" data-key="{type}"><caption>{title}</caption>
@@ -82,7 +84,7 @@ internal static class DiskTables
                 Markup.From(
                     $"""
                     <tr data-key="{idc.Idc}"><th scope="row">{idc.Idc}</th><td>{Bars(idc)}
-                    <p class="legend">{RenderAsText(idc, type == ServiceRecord.Blobnode ? analysis.FindReserve(idc.Idc) : null)}</p></td></tr>
+                    <p class="legend">{RenderAsText(idc, FindReserve(idc))}</p></td></tr>
 
                     """
                 )

@@ -15,13 +15,13 @@ internal static class IncidentView
         foreach (var (i, incident) in incidents.Index())
         {
             var explained = alerts
-                .Where(alert => analysis.FindIncident(alert.Condition) == incident)
+                .Where(alert => analysis.FindIncident(alert.FindCondition(analysis)) == incident)
                 .ToImmutableArray();
             told.Add(Render(page, incident, explained, isFirst: i == 0));
         }
         var distant = page.DistantTickets;
         var others = alerts
-            .Where(alert => analysis.FindIncident(alert.Condition) is null)
+            .Where(alert => analysis.FindIncident(alert.FindCondition(analysis)) is null)
             .Except(distant)
             .ToImmutableArray();
         // An alert that began later is about something else.

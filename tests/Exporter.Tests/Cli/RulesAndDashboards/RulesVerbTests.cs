@@ -132,11 +132,10 @@ public sealed class RulesVerbTests
                 .Where(rule => rule.Children.ContainsKey("alert"))
                 .Select(rule => rule.Text("alert"))
         );
-        const string comment =
-            "      # may delay /stat for 6 s (10 s at worst). With a poll every 5 s, this lasts up to 36 s.";
+        const string comment = "  # A normal failover takes up to 36 s.";
         Assert.Contains(comment, lines); // the comment of a rule that is dropped, which leaves with it
         Assert.DoesNotContain(comment, printed);
-        Assert.Contains("  # A separate group: no ticket delays a page, and tickets can wait longer.", printed);
+        Assert.Contains("# For your own rules and dashboards. You may delete this group.", printed);
         // The remaining lines keep their order.
         var at = -1;
         Assert.All(
@@ -241,8 +240,8 @@ public sealed class RulesVerbTests
     public void LinksLeadWhereTheSiteHasItsPages()
     {
         var rules = Print("--runbook-url=https://wiki/runbooks", "--dashboard-url=https://grafana.example.com/");
-        var alert = Alert(rules, "ServiceOffline").Map("annotations");
-        Assert.Equal("https://wiki/runbooks#clustermgrserviceoffline", alert.Text("runbook_url"));
+        var alert = Alert(rules, "TermChurn").Map("annotations");
+        Assert.Equal("https://wiki/runbooks#clustermgrtermchurn", alert.Text("runbook_url"));
         Assert.Equal(
             "https://grafana.example.com/d/clustermgr-cluster?var-cluster={{ $labels.cluster | urlquery }}",
             alert.Text("dashboard_url")
@@ -253,10 +252,8 @@ public sealed class RulesVerbTests
         );
         Assert.DoesNotContain("externalLabels", rules, StringComparison.Ordinal);
         Assert.Equal(
-            "https://wiki/clustermgrserviceoffline.html",
-            Alert(Print("--runbook-url=https://wiki/{alert}.html"), "ServiceOffline")
-                .Map("annotations")
-                .Text("runbook_url")
+            "https://wiki/clustermgrtermchurn.html",
+            Alert(Print("--runbook-url=https://wiki/{alert}.html"), "TermChurn").Map("annotations").Text("runbook_url")
         );
     }
 

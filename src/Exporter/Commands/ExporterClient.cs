@@ -1,0 +1,109 @@
+using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
+using ClustermgrExporter.Polling.History;
+
+namespace ClustermgrExporter.Commands;
+
+/// <summary>Reads the API of a running exporter. Every failure is an <see cref="ExporterException"/>.</summary>
+/// <param name="transport">Replaces the connection in tests.</param>
+internal sealed class ExporterClient(ExporterAddress address, TimeSpan timeout, HttpMessageHandler? transport = null)
+    : IDisposable
+{
+    private const int MaxBytes = 256 << 20;
+
+    private readonly HttpClient _http = address.Connect(timeout, MaxBytes, transport);
+
+    public Task<AlertListDocument> GetAlertsAsync(CancellationToken ct) =>
+        GetAsync(ApiEndpoints.Alerts, ExporterJson.Default.AlertListDocument, ct);
+
+    public Task<ApiClusterList> GetClustersAsync(bool withReports, CancellationToken ct) =>
+        GetAsync(ApiEndpoints.Clusters + FormatQuery(withReports), ExporterJson.Default.ApiClusterList, ct);
+
+    public Task<ApiClusterPage> GetClusterAsync(string name, bool withReport, CancellationToken ct) =>
+        GetAsync(FormatPath(name) + FormatQuery(withReport), ExporterJson.Default.ApiClusterPage, ct);
+
+    public Task<IncidentList> GetIncidentsAsync(string query, CancellationToken ct) =>
+        GetAsync($"{ApiEndpoints.Incidents}?{query}", HistoryJson.Default.IncidentList, ct);
+
+    public void Dispose() => _http.Dispose();
+
+    private static string FormatPath(string cluster) => $"{ApiEndpoints.Clusters}/{Uri.EscapeDataString(cluster)}";
+
+    private static string FormatQuery(bool withReport) => withReport ? $"?{ApiEndpoints.Report}" : "";
+
+    private async Task<T> GetAsync<T>(string path, JsonTypeInfo<T> type, CancellationToken ct)
+    {
+        try
+        {
+            using var response = await _http.GetAsync(path.TrimStart('/'), ct);
+            var body = await response.Content.ReadAsByteArrayAsync(ct);
+            return response.IsSuccessStatusCode
+                ? JsonSerializer.Deserialize(body, type) ?? throw new JsonException()
+                : throw new ExporterException(DescribeRefusal(response.StatusCode, body), response.StatusCode);
+        }
+        catch (Exception e) when (address.DescribeFailure(e, timeout, "--exporter.ca-file") is { } reason)
+        {
+            throw new ExporterException($"no answer from {address.Url}: {reason}");
+        }
+        catch (JsonException)
+        {
+            throw new ExporterException($"what answers at {address.Url} is not an exporter, or has another version");
+        }
+    }
+
+    private string DescribeRefusal(HttpStatusCode status, byte[] body) =>
+        status switch
+        {
+            HttpStatusCode.Unauthorized when address.Login is null =>
+                $"the exporter at {address.Url} requires a login; give --exporter.username and --exporter.password-file",
+            HttpStatusCode.Unauthorized => $"the exporter at {address.Url} refuses the login",
+            HttpStatusCode.NotFound when JsonSerializer.Deserialize(body, ExporterJson.Default.ApiError) is { } error =>
+                error.Error,
+            _ => $"the exporter at {address.Url} answers with HTTP {(int)status}",
+        };
+}
+
+/// <param name="status">Null if no exporter responded.</param>
+internal sealed class ExporterException(string message, HttpStatusCode? status = null) : Exception(message)
+{
+    public HttpStatusCode? Status => status;
+}
+
+internal sealed record ApiError(string Error);
+
+/// <param name="Reports">Null unless requested, and from exporters before 1.2.0.</param>
+internal sealed record ApiClusterList(ApiName[] Clusters, ApiClusterPage[]? Reports = null);
+
+internal sealed record ApiName(string Name, string? Address = null);
+
+/// <param name="Cluster">Kept as JSON, because <c>status -o json</c> passes on fields that it does not know.</param>
+internal sealed record ApiClusterPage(JsonObject Cluster, ReportDocument? Report = null)
+{
+    public ApiCluster Facts { get; } = Cluster.Deserialize(ExporterJson.Default.ApiCluster)!;
+}
+
+/// <summary>The fields of a cluster that commands use. Exporters before 1.2.0 send no incidents.</summary>
+internal sealed record ApiCluster(
+    bool Sidecar,
+    string Verdict,
+    int Pages,
+    int Tickets,
+    ApiName[] MemberList,
+    ApiService[]? Services = null,
+    ApiIncident[]? Incidents = null
+);
+
+internal sealed record ApiService(string[]? OfflineHosts = null, int[]? OfflineSeconds = null);
+
+internal sealed record ApiIncident(string Harm);
+
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    RespectRequiredConstructorParameters = true
+)]
+[JsonSerializable(typeof(AlertListDocument))]
+[JsonSerializable(typeof(ApiClusterList))]
+[JsonSerializable(typeof(ApiError))]
+internal sealed partial class ExporterJson : JsonSerializerContext;

@@ -1,0 +1,95 @@
+using static Clustermgr.Tests.Analysis.Cluster;
+
+namespace Clustermgr.Tests.Analysis;
+
+/// <summary>Each row describes member c of three; a is the leader.</summary>
+public sealed class MemberHealthTests
+{
+    private static readonly Dictionary<string, Row> Rows = new()
+    {
+        ["not polled"] = new(Of("a", "b", "c"), HttpState.NotPolled, RaftStanding.Unknown),
+        ["follows"] = new(Healthy(), HttpState.Answers, RaftStanding.Working),
+        ["refuses"] = new(Healthy().Fails(2, Outcome.Refused), HttpState.Refused, RaftStanding.Unknown),
+        ["rejects the token"] = new(Healthy().Fails(2, Outcome.Auth), HttpState.Failing, RaftStanding.Unknown),
+        ["waits for an election"] = new(
+            Healthy().Fails(0, Outcome.Refused).Says(2, Follower(3, 5, 0)),
+            HttpState.Answers,
+            RaftStanding.Leaderless
+        ),
+        ["has lost a leader that answers"] = new(
+            Healthy().Says(2, Follower(3, 5, 0)),
+            HttpState.Answers,
+            RaftStanding.Partitioned
+        ),
+        ["is no longer listed"] = new(Healthy().Says(0, Leader(1, 5, [1, 2])), HttpState.Answers, RaftStanding.Removed),
+        ["is hung, and inactive in one reading"] = new(
+            Silent(Unresponsiveness.Hangs, inactiveReadings: 1),
+            HttpState.Hung,
+            RaftStanding.Unknown
+        ),
+        ["is hung, and inactive in two readings"] = new(
+            Silent(Unresponsiveness.Hangs, inactiveReadings: 2),
+            HttpState.Hung,
+            RaftStanding.Unheard,
+            BlocksHeartbeats: true
+        ),
+        ["is hung in a quorum that works"] = new(
+            Silent(Unresponsiveness.Hangs, inactiveReadings: 0) with
+            {
+                LinearizableReadUp = true,
+            },
+            HttpState.Hung,
+            RaftStanding.Stuck
+        ),
+        ["has been unreachable for 959 s"] = new(
+            Silent(Unresponsiveness.Unreachable, inactiveReadings: 2, at: 959),
+            HttpState.Unreachable,
+            RaftStanding.Unheard,
+            BlocksHeartbeats: true
+        ),
+        ["has been unreachable for 960 s"] = new(
+            Silent(Unresponsiveness.Unreachable, inactiveReadings: 2, at: 960),
+            HttpState.Unreachable,
+            RaftStanding.Unheard
+        ),
+    };
+
+    public static TheoryData<string> Situations => [.. Rows.Keys];
+
+    [Theory]
+    [MemberData(nameof(Situations))]
+    public void ResponsesDecideTheHealthOfAMember(string situation)
+    {
+        var row = Rows[situation];
+
+        var health = ClusterAnalysis.FromSnapshot(row.Snapshot).Members[2];
+
+        Assert.Equal((row.Http, row.Raft, row.BlocksHeartbeats), (health.Http, health.Raft, health.BlocksHeartbeats));
+    }
+
+    [Fact]
+    public void TheTableHasARowForEveryState()
+    {
+        Assert.Empty(Enum.GetValues<HttpState>().Except(Rows.Values.Select(row => row.Http)));
+        Assert.Empty(Enum.GetValues<RaftStanding>().Except(Rows.Values.Select(row => row.Raft)));
+    }
+
+    private static ClusterSnapshot Silent(Unresponsiveness how, int inactiveReadings, double at = 0)
+    {
+        var timeout = new Answer<StatReading>(Outcome.Timeout, null, "", Start, TimeSpan.FromSeconds(3));
+        var snapshot = Healthy().Apply(2, timeout with { Unresponsiveness = how });
+        for (var i = 0; i < inactiveReadings; i++)
+        {
+            snapshot = snapshot.Says(0, Leader(1, 5, [Peer(1), Peer(2), Peer(3, active: false)]), at);
+        }
+
+        return snapshot;
+    }
+
+    private sealed record Row(
+        ClusterSnapshot Snapshot,
+        HttpState Http,
+        RaftStanding Raft,
+        bool BlocksHeartbeats = false
+    );
+}
