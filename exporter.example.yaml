@@ -31,6 +31,9 @@ scheduler_interval: 30s
 # of proxies and schedulers. Default: 10s.
 probe_interval: 10s
 
+# How often a blobnode's /metrics is read at most, to find hung, slow and corrupt disks. 0 turns that off. Default: 30s.
+disk_health_interval: 30s
+
 # How often all volumes are listed, to find how many units each can still lose: 0 for never, or 1m to 24h, such as 1h.
 # Alerts do not need it. It takes at most 2 % of one member's time. Default: 0.
 volume_scan_interval: 0

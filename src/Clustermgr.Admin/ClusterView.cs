@@ -308,4 +308,8 @@ public sealed class ClusterView(
 public sealed record ExporterKnowledge(
     ImmutableArray<MemberConfig> Members,
     IReadOnlyDictionary<string, TimeSpan> OfflineFor
-);
+)
+{
+    /// <summary>By disk id; null if the exporter does not measure disks.</summary>
+    public IReadOnlyDictionary<string, DiskMeasurement>? Disks { get; init; }
+}

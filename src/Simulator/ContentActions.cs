@@ -62,8 +62,8 @@ public static class ContentActions
         cluster.Update(() =>
         {
             var disk = cluster.State.Inventory.Find(id);
-            disk.Fault = fault;
-            if (disk is { Fault: DiskFault.Failing, Status: SimulatedDiskStatus.Normal, Dropping: false })
+            disk.Device.SetFault(fault, cluster.State.Now);
+            if (disk is { Device.Fault: DiskFault.Failing, Status: SimulatedDiskStatus.Normal, Dropping: false })
             {
                 cluster.SetDisk(id, SimulatedDiskStatus.Broken);
             }
@@ -132,6 +132,9 @@ public static class ContentActions
                 };
                 state.FindBlobnode(service)?.SetSending(online, state.Now);
 
+                state
+                    .Inventory.Disks.FindAll(disk => disk.Host.Url == service.Host)
+                    .ForEach(disk => disk.Device.Restart());
                 state.Heartbeats.Begin(service.Host);
             });
             cluster.NotifyServices();

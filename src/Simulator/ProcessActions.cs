@@ -86,11 +86,27 @@ public static class ProcessActions
                         ["cluster_id"] = state.Options.ClusterId,
                         ["host"] = blobnode.Host,
                         ["path"] = disk.Path,
-                        ["status"] = (int)(disk.Fault == DiskFault.Failing ? SimulatedDiskStatus.Broken : disk.Status),
+                        ["status"] = (int)(
+                            disk.Device.Fault == DiskFault.Failing ? SimulatedDiskStatus.Broken : disk.Status
+                        ),
                         ["disk_id"] = disk.Id,
                     }),
             ])
         );
+
+    /// <summary>The answer of a blobnode to GET /metrics. The series of a repaired disk stay.</summary>
+    internal static SimulatedAnswer ListMetrics(this SimulationState state, SimulatedService blobnode)
+    {
+        var text = new StringBuilder();
+        foreach (
+            var disk in state.Inventory.Disks.Where(disk => disk.Host.Url == blobnode.Host && disk.UnmountedAt is null)
+        )
+        {
+            var labels = $"cluster_id=\"{state.Options.ClusterId}\",disk_id=\"{disk.Id}\"";
+            disk.Device.WriteMetrics(text, labels, blobnode.Host, state.Now);
+        }
+        return new(200, "text/plain", Encoding.UTF8.GetBytes(text.ToString()));
+    }
 
     private static bool IsSame(SimulatedService one, SimulatedService other) =>
         (one.Name, one.Host) == (other.Name, other.Host);

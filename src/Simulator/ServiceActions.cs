@@ -117,9 +117,12 @@ public static class ServiceActions
             _ when state.Refuses(service) => SimulatedAnswer.Refused,
             { Fault: ProcessFault.Hung } => null,
             _ when request.Path == "/" => new(200, "text/plain", "usage:\n\t/\n\t/metrics\n"u8.ToArray()),
-            { Name: ProcessActions.BlobnodeService } => request.Path == "/stat"
-                ? state.ListLoadedDisks(service)
-                : SimulatedAnswer.UnknownPath,
+            { Name: ProcessActions.BlobnodeService } => request.Path switch
+            {
+                "/stat" => state.ListLoadedDisks(service),
+                "/metrics" when state.Options.Version >= ServerVersion.V35 => state.ListMetrics(service),
+                _ => SimulatedAnswer.UnknownPath,
+            },
             { Name: SimulatedAccess.Service } => state.Access.Answer(service, request),
             { Name: SimulatedAccess.Proxy } => SimulatedAnswer.UnknownPath,
             _ when state.Options.SchedulersRun => SchedulerAnswers.Create(

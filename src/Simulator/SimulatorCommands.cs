@@ -51,7 +51,11 @@ public static class SimulatorCommands
             Disk
         ),
         ("mount", "mount ID on|off               its blobnode runs on without the disk", Mount),
-        ("io", "io ID FAULT                   the device is failing, hung, slow, corrupt, busy or none", ChangeDevice),
+        (
+            "io",
+            "io ID FAULT                   the device is failing, hung, slow, corrupt, busy, idle or none",
+            ChangeDevice
+        ),
         ("volume", "volume UNITS STATUS           the same for disks with units of one volume", ChangeVolume),
         ("host", "host N|IDC on|off             the Nth blobnode, or all of an IDC", Host),
         (
@@ -64,7 +68,11 @@ public static class SimulatorCommands
             "firewall drop|reject|off      between the exporter and blobnodes, proxies and schedulers",
             ChangeFirewall
         ),
-        ("repair", "repair STATE                  normal, stalled, failing, or held (drops wait for proxies)", Repair),
+        (
+            "repair",
+            "repair STATE                  normal, stalled, failing, losing (blobs), or held (drops wait for proxies)",
+            Repair
+        ),
         ("switch", "switch KEY VALUE|-            store a task switch; - makes it unset", Switch),
         ("service", "service NAME on|off [IDC]     SCHEDULER, PROXY, ACCESS, WORKER, BLOBNODE or SHARDNODE", Service),
         (
@@ -308,13 +316,14 @@ public static class SimulatorCommands
 
     private static string Repair(SimulatedCluster cluster, string[] args)
     {
-        if (args[0] is not ("normal" or "stalled" or "failing" or "held"))
+        if (args[0] is not ("normal" or "stalled" or "failing" or "losing" or "held"))
         {
             throw new FormatException();
         }
         cluster.SetRepairStalled(args[0] == "stalled");
         cluster.SetVolumesHeld(args[0] == "held");
         cluster.SetRepairErrors(args[0] == "failing" ? 0.5 : 0);
+        cluster.Update(() => cluster.State.Scheduler.LosesBlobs = args[0] == "losing");
         return $"done: {args[0]}";
     }
 

@@ -98,7 +98,7 @@ public sealed class PagesTests
         var leader = well.Label(well.Simulated.Leader!.Value).Replace(":", "<wbr>:", StringComparison.Ordinal);
         Assert.Contains($">{leader}</td>", rows.well, StringComparison.Ordinal);
         Assert.Contains(">2 of 3</span></td>", rows.ill, StringComparison.Ordinal);
-        Assert.Contains("disk 5 of ", rows.ill, StringComparison.Ordinal);
+        Assert.Contains("disk 5 is broken", rows.ill, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -207,7 +207,7 @@ public sealed class StatusPageAccessTests(
         var text = await opened.Page.EvaluateAsync<string>("() => navigator.clipboard.readText()");
         Assert.StartsWith("prod-disk: Degraded: disk ", text, StringComparison.Ordinal);
         Assert.Matches(
-            @"(?m)^page    DiskBroken: Broken disks: 1 blobnode disk in z0\. .*Since 20\d\d-\d\d-\d\dT[0-9:.]+Z, (will page|since the exporter started;) .+\.$",
+            @"(?m)^page    DiskBroken: Disk 5 has failed: .*Since 20\d\d-\d\d-\d\dT[0-9:.]+Z, (will page|since the exporter started;) .+\.$",
             text
         );
         Assert.Matches(@"(?m)^Members up +3 of 3$", text);

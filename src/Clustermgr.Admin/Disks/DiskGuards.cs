@@ -12,6 +12,9 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
 
     private DiskReading First => _targets[0].Disk;
 
+    /// <summary>Clients cannot read such disks, so marking them broken takes no redundancy away.</summary>
+    private bool AreTargetsDead => _targets.All(disk => disk.Measured.Health is DiskHealth.Failed or DiskHealth.Hung);
+
     private string Subject => _order.Disk is { } disk ? $"{disk}" : $"--host={ShellText.Quote(_order.Host)}";
 
     /// <summary>Why it is not clear which disks are meant, or why none of them can be changed; null if all is
@@ -49,13 +52,16 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
     {
         string?[] forcible =
         [
-            _order.Change == DiskChange.Broken ? FindSignOfLife() : null,
+            _order.Change == DiskChange.Broken && !AreTargetsDead ? FindSignOfLife() : null,
+            _order.Change == DiskChange.Drop && AreTargetsDead
+                ? $"a drop would have to read a disk that does not work; run {call($"disk broken {Subject}")}"
+                : null,
             _order.Change == DiskChange.Drop && _targets[0].IsExpired
                 ? $"{First.Host} has an expired heartbeat: start it, or set its disks broken if it is lost for good"
                 : null,
             FindStoppedWrites(),
             _order.MovesUnits ? FindSwitchOff(task) : null,
-            _order.MovesUnits ? FindBrokenElsewhere() : null,
+            _order.MovesUnits && !AreTargetsDead ? FindBrokenElsewhere() : null,
         ];
         return new(
             [
@@ -137,8 +143,9 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
                 { Liveness: Liveness.Hung } => $"{First.Host} hangs: restart it",
                 { Liveness: Liveness.Down or Liveness.HostDown or Liveness.NotAccepting or Liveness.Starting } =>
                     $"{First.Host} accepts no connections, but its heartbeat is live: it may be restarting",
-                _ => $"{First.Host} answers: only a disk that has expired or fails is set broken, and a healthy one "
-                    + "is dropped",
+                _ =>
+                    $"{First.Host} answers: only a disk that has expired, fails or is hung is set broken, and a healthy one "
+                        + "is dropped",
             };
         }
 

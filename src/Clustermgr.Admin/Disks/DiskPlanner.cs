@@ -22,7 +22,7 @@ public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Acti
             Verify = (_, _) => Task.FromResult(new Observation(false, "nothing was sent")),
             FollowUpVerb = "disk list",
         };
-        if (await DiskSurvey.ReadAsync(order, view, ct) is not { } survey)
+        if (await DiskSurvey.ReadAsync(order, view, say, ct) is not { } survey)
         {
             return plan with { Guards = GuardResult.Refused("the disks and their hosts cannot be listed; try again") };
         }
@@ -82,7 +82,7 @@ public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Acti
     private string Describe(ListedDisk one) =>
         $"disk {one.Disk.Id}: {one.Disk.Path} on {(order.IsOfShardnode is true ? "shardnode" : "blobnode")} "
         + $"{one.Disk.Host} in {one.Disk.Idc}, "
-        + $"{one.State.Name}{(one.IsExpired ? ", heartbeat expired" : "")}";
+        + $"{one.Condition}{(one.IsExpired ? ", heartbeat expired" : "")}";
 
     private string DescribeNextStep(ImmutableArray<ListedDisk> targets) =>
         order switch

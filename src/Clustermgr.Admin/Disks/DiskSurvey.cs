@@ -23,7 +23,12 @@ public sealed record DiskSurvey(
         (Order.IsOfShardnode is true ? OfBlobnodes : OfShardnodes).FirstOrDefault(Order.Means);
 
     /// <returns>Null unless all disks, and which hosts are live, could be read.</returns>
-    public static async Task<DiskSurvey?> ReadAsync(DiskOrder order, ClusterView view, CancellationToken ct)
+    public static async Task<DiskSurvey?> ReadAsync(
+        DiskOrder order,
+        ClusterView view,
+        Action<string> say,
+        CancellationToken ct
+    )
     {
         var collector = view.Collector;
         var shardnodes = view.Analysis.Snapshot.Members.Any(member => member.Reading?.Shardnodes?.Idcs.IsEmpty is false)
@@ -38,13 +43,21 @@ public sealed record DiskSurvey(
         if (collector.Probes is { } probes && inventory.Disks.Any(order.Means))
         {
             await probes.SweepAsync(ct);
+            if (order.MovesUnits && collector.DiskIo is { } io)
+            {
+                await io.MeasureAsync(TimeSpan.Zero, say, ct);
+            }
         }
 
         var analysis = collector.State.Analysis;
         return new(
             order,
             analysis,
-            [.. inventory.Disks.Select(one => one with { IsExpired = analysis.DiskMap.IsOffline(one.Disk) })],
+            [
+                .. inventory
+                    .WithHealth(analysis.Health.Measure)
+                    .Disks.Select(one => one with { IsExpired = analysis.DiskMap.IsOffline(one.Disk) }),
+            ],
             shardnodes.Value
         );
     }

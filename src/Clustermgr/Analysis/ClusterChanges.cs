@@ -40,6 +40,7 @@ public static class ClusterChanges
             LeaderChange(old, now),
             QuorumChange(old.LinearizableReadUp, now.LinearizableReadUp),
             .. old.Disks.Disks == now.Disks.Disks ? [] : DiskChanges(old.Disks, now.Disks),
+            .. ReferenceEquals(old.DiskIo, now.DiskIo) ? [] : HealthChanges(before.Health, after.Health, now),
             .. old.Switches.Zip(now.Switches, SwitchChange),
         ];
         return changes.OfType<ClusterChange>();
@@ -165,6 +166,28 @@ public static class ClusterChanges
                 Messages.DiskIsNoLonger(Message.ForState(record.State.Name), record.Disk.Host, record.Disk.Path)
             );
         }
+    }
+
+    private static IEnumerable<ClusterChange> HealthChanges(DiskHealths old, DiskHealths now, ClusterSnapshot snapshot)
+    {
+        var began = now.Unhealthy.ExceptBy(old.Unhealthy.Select(GetKey), GetKey);
+        var ended = old
+            .Unhealthy.ExceptBy(now.Unhealthy.Select(GetKey), GetKey)
+            .Where(disk => !snapshot.Disks.HasLeftService(disk.Disk.Host, disk.Disk.Id));
+        return
+        [
+            .. ended.Select(disk =>
+                Create(disk, false, Messages.DiskIsNoLonger(GetState(disk), disk.Disk.Host, disk.Disk.Path))
+            ),
+            .. began.Select(disk =>
+                Create(disk, true, Messages.DiskIs(GetState(disk), disk.Disk.Host, disk.Disk.Path, disk.Disk.Idc))
+            ),
+        ];
+
+        static (ulong, DiskHealth) GetKey(UnhealthyDisk disk) => (disk.Disk.Id, disk.Health);
+        static Message GetState(UnhealthyDisk disk) => Message.ForState(LabelNames.ToLabel(disk.Health));
+        static ClusterChange Create(UnhealthyDisk disk, bool isBad, Message text) =>
+            new(ClusterChange.Disk, $"{disk.Disk.Id}", isBad, text) { Part = "health" };
     }
 
     private static ClusterChange? SwitchChange(SwitchRecord old, SwitchRecord now)

@@ -17,6 +17,9 @@ public sealed record ClusterMemory
     /// them.</summary>
     public ImmutableDictionary<(string Type, string Idc), long> ExpiredDisks { get; init; } = [];
 
+    /// <summary>By id, the disks that were hung lately, or until they were marked broken.</summary>
+    public ImmutableDictionary<ulong, (DateTimeOffset Began, DateTimeOffset LastSeen)> HungDisks { get; init; } = [];
+
     /// <summary>Since when the members' responses show that clients are rejected, or are about to be.</summary>
     public DateTimeOffset? RejectingSince { get; init; }
 
@@ -53,6 +56,7 @@ internal sealed class ClusterTracker(ClusterMemory memory)
             Partitioned = last.Partitioned,
             MemberFault = last.MemberFault,
             ExpiredDisks = last.FindUnexplainedExpiry(),
+            HungDisks = last.FindHungDisks(),
             RejectingSince = last.RejectingSince,
             Conditions = last.Conditions.IsEmpty
                 ? last.Memory.Conditions

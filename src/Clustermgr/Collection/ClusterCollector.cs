@@ -42,6 +42,9 @@ public sealed class ClusterCollector(
     /// <summary>Null if probes are off.</summary>
     public ProbeCollector? Probes { get; init; }
 
+    /// <summary>Null if disks are not measured.</summary>
+    public DiskIoCollector? DiskIo { get; init; }
+
     internal SteadyClock Clock => clock;
 
     public async Task CollectStatAsync(int member, CancellationToken ct)

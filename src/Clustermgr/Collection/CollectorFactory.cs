@@ -37,6 +37,7 @@ public sealed class CollectorFactory(TimeProvider time, RequestObserver? request
             SchedulerInterval = config.SchedulerInterval,
             VolumeScanInterval = config.VolumeScanInterval,
             Probes = config.ProbeInterval > TimeSpan.Zero,
+            MeasuresDisks = config.MeasuresDisks,
         };
         var start = ClusterSnapshot.CreateInitial(
             cluster.Name,
@@ -65,9 +66,10 @@ public sealed class CollectorFactory(TimeProvider time, RequestObserver? request
     {
         var state = new ClusterState(initial ?? CreateAnalysis(cluster, config, null, out _), Clock, analysisObserver);
         var clients = cluster.Members.Select(member => CreateClient(member, cluster, config, transport));
+        var probeClient = new ProbeClient(transport, cluster, config.Timeout, time);
         ProbeCollector? probes =
             config.ProbeInterval > TimeSpan.Zero
-                ? new(cluster, config, new(transport, cluster, config.Timeout, time), _probeBudget, state, Clock, time)
+                ? new(cluster, config, probeClient, _probeBudget, state, Clock, time)
                 : null;
         return new ClusterCollector([.. clients], state, Clock, requestObserver)
         {
@@ -79,6 +81,7 @@ public sealed class CollectorFactory(TimeProvider time, RequestObserver? request
                     }
                     : null,
             Probes = probes,
+            DiskIo = config.MeasuresDisks ? new(config, probeClient, _probeBudget, state, Clock, time) : null,
         };
 
         SchedulerClient Connect(Uri host) =>

@@ -13,6 +13,7 @@ public sealed record RepeatedRead(TimeSpan Interval, Func<CancellationToken, Tas
 public sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig config)
 {
     private static readonly TimeSpan HeartbeatRecheckInterval = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan FailureRecheckInterval = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan StockInterval = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan EmptyStockInterval = TimeSpan.FromMinutes(1);
 
@@ -62,6 +63,10 @@ public sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig config
             yield return new(config.PollInterval, probes.CollectAsync, (_, _) => true);
         }
 
+        if (cluster.DiskIo is { } io)
+        {
+            yield return new(config.PollInterval, io.CollectAsync, (_, _) => true);
+        }
         yield return new(StockInterval, cluster.Volumes.CollectStockAsync, When(IsStockDue));
         if (config.VolumeScanInterval > TimeSpan.Zero)
         {
@@ -105,12 +110,16 @@ public sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig config
         return cluster.Disks.CollectAsync(ct);
     }
 
-    /// <summary>Whether the leader's counts have changed, or the progress of a repair is old: units leave a disk faster
+    /// <summary>Whether the leader's counts have changed, a blobnode reports a failure, or the progress of a repair is old: units leave a disk faster
     /// than the lists change.</summary>
     private bool AreDisksDue()
     {
         var due = Snapshot.At - config.SchedulerInterval + (config.PollInterval / 2);
+        var hasUnlistedFailure = Analysis
+            .Health.Get(DiskHealth.Failed)
+            .Any(disk => !Snapshot.Disks.ByHost[disk.Host].Any(record => record.Disk.Id == disk.Id));
         return (CountAbnormalDisks() is { } counts && counts != _listedDiskCounts)
+            || (hasUnlistedFailure && Snapshot.At - _disksListedAt >= FailureRecheckInterval)
             || (
                 config.SchedulerInterval > TimeSpan.Zero
                 && _disksListedAt <= due

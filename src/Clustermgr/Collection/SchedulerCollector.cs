@@ -25,14 +25,16 @@ public sealed class SchedulerCollector(
     private int _failures;
     private SchedulerClient? _last;
 
-    /// <summary>By host and task, as last read.</summary>
+    private const string LostBlobs = "lost blobs";
+
+    /// <summary>By host and counter, as last read.</summary>
     private readonly Dictionary<(Uri Host, string Task), long> _errors = [];
 
-    /// <summary>By task, of all hosts. A sum that fell, when one of them restarts or is missing, would look like a
+    /// <summary>By counter, of all hosts. A sum that fell, when one of them restarts or is missing, would look like a
     /// restart of all: Prometheus would count every error again.</summary>
     private readonly Dictionary<string, long> _allErrors = (state.Snapshot.Scheduler.Reading?.Tasks ?? [])
-        .Where(task => task.Errors is not null)
-        .ToDictionary(task => task.Task, task => task.Errors!.Value, StringComparer.Ordinal);
+        .SelectMany(GetCounters)
+        .ToDictionary();
 
     /// <summary>Called with each scheduler that answers in time.</summary>
     public Action<Uri>? OnAnswer { get; init; }
@@ -149,29 +151,32 @@ public sealed class SchedulerCollector(
     /// <param name="isFirst">In the first round all errors count; later those of a new host are old.</param>
     private void Count(Uri host, SchedulerReading? reading, bool isFirst)
     {
-        foreach (var task in reading?.Tasks ?? [])
+        foreach (var (name, errors) in (reading?.Tasks ?? []).SelectMany(GetCounters))
         {
-            if (task.Errors is not { } errors)
-            {
-                continue;
-            }
-            var last = _errors.GetValueOrDefault((host, task.Task), isFirst ? 0 : errors);
-            _errors[(host, task.Task)] = errors;
-            _allErrors[task.Task] = _allErrors.GetValueOrDefault(task.Task) + (errors >= last ? errors - last : errors);
+            var last = _errors.GetValueOrDefault((host, name), isFirst ? 0 : errors);
+            _errors[(host, name)] = errors;
+            _allErrors[name] = _allErrors.GetValueOrDefault(name) + (errors >= last ? errors - last : errors);
         }
     }
+
+    private static IEnumerable<(string Name, long Errors)> GetCounters(TaskReading task) =>
+        from counter in new[] { (Name: task.Task, task.Errors), (Name: LostBlobs, Errors: task.LostBlobErrors) }
+        where counter.Errors is not null
+        select (counter.Name, counter.Errors!.Value);
 
     private SchedulerReading WithAllErrors(SchedulerReading reading) =>
         new([
             .. reading.Tasks.Select(task =>
-                task.Errors is not null && _allErrors.TryGetValue(task.Task, out var errors)
-                    ? task with
-                    {
-                        Errors = errors,
-                    }
-                    : task
+                task with
+                {
+                    Errors = GetSum(task.Task, task.Errors),
+                    LostBlobErrors = GetSum(LostBlobs, task.LostBlobErrors),
+                }
             ),
         ]);
+
+    private long? GetSum(string name, long? own) =>
+        own is { } errors ? _allErrors.GetValueOrDefault(name, errors) : null;
 
     private void Apply(SchedulerClient client, SchedulerReading reading, bool isForwarded, DateTimeOffset at) =>
         state.Apply(before => before.Apply(reading, client.Url.GetLeftPart(UriPartial.Authority), isForwarded, at));

@@ -23,6 +23,11 @@ public record PollSettings
     /// <summary>Least time between two probes of a healthy blobnode; zero to probe no process.</summary>
     public TimeSpan ProbeInterval { get; init; } = TimeSpan.FromSeconds(10);
 
+    /// <summary>Least time between two reads of a blobnode's disk counters; zero for none.</summary>
+    public TimeSpan DiskHealthInterval { get; init; } = TimeSpan.FromSeconds(30);
+
+    public bool MeasuresDisks => ProbeInterval > TimeSpan.Zero && DiskHealthInterval > TimeSpan.Zero;
+
     /// <summary>Interval of volume scans; zero for none.</summary>
     public TimeSpan VolumeScanInterval { get; init; }
 

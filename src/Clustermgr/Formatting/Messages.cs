@@ -148,6 +148,13 @@ public static class Messages
     public static Message MembersCaption =>
         Of($"What each member reports; lag in log entries, as the leader reports it");
     public static Message DisksToRepairOrDrop => Of($"Disks to repair or drop");
+    public static Message Health => Of($"Health");
+    public static Message LatencyAndPeers => Of($"Latency (median of peers)");
+    public static Message UnhealthyDisks => Of($"Unhealthy disks that clustermgr lists as normal");
+
+    public static Message DisksMeasured(object ok, object unmeasured) =>
+        Of($"Disks measured as ok: {ok}. Idle or unmeasured: {unmeasured}.");
+
     public static Message DisksThatAreNotNormal => Of($"Disks that are not normal");
     public static Message SwitchesCaption => Of($"Switches of the scheduler; only the exact value true enables a task");
     public static Message ServicesCaption => Of($"Services by IDC, as clustermgr reports them");
@@ -264,8 +271,8 @@ public static class Messages
 
     public static Message IsStarting(string name) => Of($"{name} is starting or crash-looping");
 
-    public static Message DiskFailedInDrop(ulong disk, string path, string host) =>
-        Of($"disk {disk} failed during its drop: {path} on {host}");
+    public static Message DiskFailedInDrop(ulong disk, Message place) =>
+        Of($"disk {disk} failed during its drop: {place}");
 
     public static Message IsStuck(string name) => Of($"{name} is not responding, but still votes");
 
@@ -336,11 +343,25 @@ public static class Messages
     public static Message SchedulerDown => Of($"the leading scheduler is down, and nothing is repaired");
     public static Message RepairStalled => Of($"a repair or drop is stalled");
 
-    public static Message DiskBroken(ulong disk, string host) => Of($"disk {disk} of {host} is broken");
+    public static Message PathOnHost(string path, string host) => Of($"{path} on {host}");
+
+    public static Message DiskBroken(ulong disk, Message place) => Of($"disk {disk} is broken: {place}");
+
+    public static Message DiskInRepair(ulong disk, Message place) => Of($"disk {disk} failed, is in repair: {place}");
+
+    public static Message DiskRepaired(ulong disk, Message place) => Of($"disk {disk} failed, is repaired: {place}");
+
+    public static Message DiskHung(ulong disk, Message place) => Of($"disk {disk} is hung: {place}");
+
+    public static Message DiskSlow(ulong disk, Message place) => Of($"disk {disk} is slow: {place}");
+
+    public static Message DiskCorrupt(ulong disk, Message place) => Of($"disk {disk} corrupts data: {place}");
+
+    public static Message AllDisksAre(string host, Message state) => Of($"all disks of {host} are {state}");
+
+    public static Message ClientsAreSlow => Of($"Clients are slow");
 
     public static Message SomeDisksBroken => Of($"disks are broken");
-
-    public static Message DisksBroken(int count) => Of($"{count} disks are broken");
 
     // Remediation
     public static Message RestartMember(Message names) => Of($"Restart clustermgr on {names}.");
@@ -435,6 +456,15 @@ public static class Messages
     public static Message CheckLog(Message names) =>
         Of($"Check the log of {names}; if it is listening, a firewall rejects connections.");
 
+    public static Message CheckDevice(Message devices) => Of($"Check the kernel log and SMART data for {devices}.");
+
+    public static Message CheckController(Message hosts) =>
+        Of($"Check the disk controller, the kernel log and the load of {hosts}.");
+
+    public static Message CloseDisk(Message disk) => Of($"Make disk {disk} read-only.");
+
+    public static Message DropDisk(Message disk) => Of($"Drop disk {disk}, and replace it when it is empty.");
+
     public static Message GiveUpDisk(Message disks) =>
         Of($"If the device is dead, mark disk {disks} broken, so that it is repaired.");
 
@@ -483,6 +513,8 @@ public static class Messages
     public static Message FixedDeletions => Of($"deletions work");
     public static Message FixedCanary => Of($"four writes and reads in a row work");
     public static Message FixedDisksRepaired => Of($"the disks are repaired");
+    public static Message FixedDiskWorksOrBroken => Of($"the disk works again, or is marked broken");
+    public static Message FixedDiskDropped => Of($"the disk is dropped, or works normally again");
     public static Message FixedRepaired => Of($"they are repaired");
     public static Message FixedRepairMoves => Of($"the repair makes progress");
     public static Message FixedUnitsMove => Of($"the migration makes progress");

@@ -86,6 +86,14 @@ internal sealed class JsonFields(JsonElement json, string path, SchemaLog log)
         return text;
     }
 
+    /// <summary>The texts in a list; anything else counts as an empty list.</summary>
+    public IEnumerable<string> Texts(ReadOnlySpan<byte> name) =>
+        Find(name, default, Absent.Anywhere) is { ValueKind: JsonValueKind.Array } list
+            ? list.EnumerateArray()
+                .Where(item => item.ValueKind == JsonValueKind.String)
+                .Select(item => item.GetString()!)
+            : [];
+
     public T? Object<T>(ReadOnlySpan<byte> name, Func<JsonFields, T?> read, Absent absent = Absent.Never)
         where T : class =>
         Find(name, default, absent, JsonValueKind.Object) is { } value

@@ -46,6 +46,8 @@ public sealed record ClusterSnapshot
 
     public DiskRecords Disks { get; init; } = DiskRecords.None;
 
+    public DiskIoRecords DiskIo { get; init; } = DiskIoRecords.None;
+
     public ServiceRecords Services { get; init; } = ServiceRecords.None;
 
     public SchedulerRecord Scheduler { get; init; } = SchedulerRecord.None;
@@ -184,6 +186,8 @@ public sealed record AnalysisSettings(
 
     /// <summary>Whether processes are probed.</summary>
     public bool Probes { get; init; }
+
+    public bool MeasuresDisks { get; init; }
 
     /// <summary>Interval of volume scans; stale likewise. Zero when volumes are not scanned.</summary>
     public TimeSpan VolumeScanInterval { get; init; }

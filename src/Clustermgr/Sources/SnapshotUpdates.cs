@@ -135,6 +135,7 @@ public static class SnapshotUpdates
             ],
             Scheduler = settings.SchedulerInterval > TimeSpan.Zero ? before.Scheduler : SchedulerRecord.None,
             Hosts = before.Hosts.Select(host => settings.Probes ? host : host with { Probes = ProbeHistory.None }),
+            DiskIo = settings.MeasuresDisks ? before.DiskIo : DiskIoRecords.None,
             VolumeScan = settings.VolumeScanInterval > TimeSpan.Zero ? before.VolumeScan : null,
             // The unit lists stay with the previous collector, so the units are counted again.
             LostUnits = before.LostUnits with

@@ -18,19 +18,24 @@ internal sealed class ExporterClient(ExporterAddress address, TimeSpan timeout, 
         GetAsync(ApiEndpoints.Alerts, ExporterJson.Default.AlertListDocument, ct);
 
     public Task<ApiClusterList> GetClustersAsync(bool withReports, CancellationToken ct) =>
-        GetAsync(ApiEndpoints.Clusters + FormatQuery(withReports), ExporterJson.Default.ApiClusterList, ct);
+        GetAsync(
+            ApiEndpoints.Clusters + (withReports ? $"?{ApiEndpoints.Report}" : ""),
+            ExporterJson.Default.ApiClusterList,
+            ct
+        );
 
-    public Task<ApiClusterPage> GetClusterAsync(string name, bool withReport, CancellationToken ct) =>
-        GetAsync(FormatPath(name) + FormatQuery(withReport), ExporterJson.Default.ApiClusterPage, ct);
+    /// <param name="extra">A parameter of <see cref="ApiEndpoints"/> that adds a part to the response.</param>
+    public Task<ApiClusterPage> GetClusterAsync(string name, string extra, CancellationToken ct) =>
+        GetAsync(
+            $"{ApiEndpoints.Clusters}/{Uri.EscapeDataString(name)}?{extra}",
+            ExporterJson.Default.ApiClusterPage,
+            ct
+        );
 
     public Task<IncidentList> GetIncidentsAsync(string query, CancellationToken ct) =>
         GetAsync($"{ApiEndpoints.Incidents}?{query}", HistoryJson.Default.IncidentList, ct);
 
     public void Dispose() => _http.Dispose();
-
-    private static string FormatPath(string cluster) => $"{ApiEndpoints.Clusters}/{Uri.EscapeDataString(cluster)}";
-
-    private static string FormatQuery(bool withReport) => withReport ? $"?{ApiEndpoints.Report}" : "";
 
     private async Task<T> GetAsync<T>(string path, JsonTypeInfo<T> type, CancellationToken ct)
     {
@@ -78,7 +83,11 @@ internal sealed record ApiClusterList(ApiName[] Clusters, ApiClusterPage[]? Repo
 internal sealed record ApiName(string Name, string? Address = null);
 
 /// <param name="Cluster">Kept as JSON, because <c>status -o json</c> passes on fields that it does not know.</param>
-internal sealed record ApiClusterPage(JsonObject Cluster, ReportDocument? Report = null)
+internal sealed record ApiClusterPage(
+    JsonObject Cluster,
+    ReportDocument? Report = null,
+    DiskHealthDocument[]? Disks = null
+)
 {
     public ApiCluster Facts { get; } = Cluster.Deserialize(ExporterJson.Default.ApiCluster)!;
 }

@@ -20,7 +20,7 @@ internal sealed class ExporterQuery(ExporterAddress? exporter, AdminSession sess
         using var client = new ExporterClient(exporter, RequestTimeout, session.CreateExporterTransport?.Invoke());
         try
         {
-            return Read((await client.GetClusterAsync(cluster.Name, withReport: false, ct)).Facts, cluster);
+            return Read(await client.GetClusterAsync(cluster.Name, ApiEndpoints.Disks, ct), cluster);
         }
         catch (ExporterException e)
         {
@@ -32,8 +32,9 @@ internal sealed class ExporterQuery(ExporterAddress? exporter, AdminSession sess
         }
     }
 
-    private static ExporterKnowledge? Read(ApiCluster facts, ClusterConfig cluster)
+    private static ExporterKnowledge? Read(ApiClusterPage page, ClusterConfig cluster)
     {
+        var facts = page.Facts;
         var members = facts.MemberList.Select(member => ReadMember(member, cluster)).ToList();
         if (members.Contains(null) || !members.Intersect(cluster.Members).Any())
         {
@@ -44,7 +45,22 @@ internal sealed class ExporterQuery(ExporterAddress? exporter, AdminSession sess
             .SelectMany(service => (service.OfflineHosts ?? []).Zip(service.OfflineSeconds ?? []))
             .DistinctBy(host => host.First)
             .ToDictionary(host => host.First, host => TimeSpan.FromSeconds(host.Second));
-        return new([.. members.OfType<MemberConfig>()], offline);
+        return new([.. members.OfType<MemberConfig>()], offline)
+        {
+            Disks = page
+                .Disks?.DistinctBy(disk => disk.Id)
+                .ToDictionary(
+                    disk => disk.Id,
+                    disk => new DiskMeasurement(
+                        Enum.TryParse<DiskHealth>(disk.Health, ignoreCase: true, out var health)
+                            ? health
+                            : DiskHealth.Unmeasured,
+                        disk.LatencySeconds,
+                        disk.PeerLatencySeconds,
+                        disk.BadShards
+                    )
+                ),
+        };
     }
 
     /// <returns>Null for an address that is invalid, or means another machine here.</returns>

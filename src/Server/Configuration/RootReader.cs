@@ -31,6 +31,7 @@ internal static class RootReader
             ServiceInterval = top.Duration("service_interval") ?? config.ServiceInterval,
             SchedulerInterval = top.DurationOrOff("scheduler_interval") ?? config.SchedulerInterval,
             ProbeInterval = top.DurationOrOff("probe_interval") ?? config.ProbeInterval,
+            DiskHealthInterval = top.DurationOrOff("disk_health_interval") ?? config.DiskHealthInterval,
             VolumeScanInterval = top.Parse<TimeSpan?>("volume_scan_interval", ParseVolumeScanInterval) ?? TimeSpan.Zero,
             StaleAfter =
                 top.Number("stale_after", 1, 100, "must be a number of failed polls from 1 to 100, such as 3")

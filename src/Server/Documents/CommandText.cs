@@ -44,6 +44,8 @@ internal static partial class CommandText
                 $"disk broken --host={ShellText.Quote(remedy.Targets.FirstOrDefault(IsThere, remedy.Targets[0]))} "
                     + "--dry-run",
             RemediationAction.GiveUpDisk => $"disk broken {remedy.Targets[0]} --dry-run",
+            RemediationAction.CloseDisk => $"disk readonly on {remedy.Targets[0]}",
+            RemediationAction.DropDisk => $"disk drop {remedy.Targets[0]} --dry-run",
             RemediationAction.FindCause => "runbook ClientsCannotWrite",
             _ => null,
         };

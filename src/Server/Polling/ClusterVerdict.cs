@@ -34,7 +34,7 @@ internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
         {
             return new(VerdictKind.Unknown, worst ?? Messages.CannotTell(doubt));
         }
-        if (alerts.IsEmpty)
+        if (alerts.IsEmpty && analysis.Holding.All(condition => condition.Kind.HasAlert))
         {
             return new(
                 VerdictKind.Healthy,

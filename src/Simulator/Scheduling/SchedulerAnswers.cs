@@ -55,7 +55,11 @@ internal static class SchedulerAnswers
                     ["time_out_per_min"] = NoCounts,
                 }
                 : null,
-            ["shard_repair"] = CreateMessageTask(scheduler.IsEnabled("shard_repair"), (long)scheduler.Errors),
+            ["shard_repair"] = CreateMessageTask(
+                scheduler.IsEnabled("shard_repair"),
+                (long)scheduler.Errors,
+                (long)Math.Ceiling(scheduler.LostBlobErrors)
+            ),
             ["blob_delete"] = CreateMessageTask(scheduler.IsEnabled("blob_delete"), scheduler.DeletionErrors),
         };
         return SimulatedAnswer.Json(
@@ -109,13 +113,13 @@ internal static class SchedulerAnswers
         ]).OmitNulls();
     }
 
-    private static JsonObject CreateMessageTask(bool enabled, long errors) =>
+    private static JsonObject CreateMessageTask(bool enabled, long errors, long lost = 0) =>
         new()
         {
             ["enable"] = enabled,
             ["success_per_min"] = NoCounts,
             ["failed_per_min"] = NoCounts,
-            ["total_err_cnt"] = errors,
-            ["err_stats"] = null,
+            ["total_err_cnt"] = errors + lost,
+            ["err_stats"] = lost == 0 ? null : new JsonArray($"shard may be lost: 100.00%[{lost}]"),
         };
 }

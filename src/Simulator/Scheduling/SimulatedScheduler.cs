@@ -47,6 +47,11 @@ internal sealed class SimulatedScheduler(SimulationState state)
 
     public double Errors { get; private set; }
 
+    /// <summary>Whether a blob cannot be rebuilt. The scheduler tries it again every ten minutes.</summary>
+    public bool LosesBlobs { get; set; }
+
+    public double LostBlobErrors { get; private set; }
+
     /// <summary>Each deletion on a volume with a broken disk fails until the repair ends.</summary>
     public long DeletionErrors { get; private set; }
 
@@ -67,6 +72,7 @@ internal sealed class SimulatedScheduler(SimulationState state)
             return; // no other takes over
         }
         Errors += ErrorsPerSecond * TickInterval.TotalSeconds;
+        LostBlobErrors += LosesBlobs ? TickInterval / TimeSpan.FromMinutes(10) : 0;
         DeletionErrors += state.Inventory.Disks.Any(disk =>
             disk.Status is SimulatedDiskStatus.Broken or SimulatedDiskStatus.Repairing
         )

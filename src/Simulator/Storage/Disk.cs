@@ -10,15 +10,6 @@ public enum SimulatedDiskStatus
     Dropped = 5,
 }
 
-/// <summary>What the device does, whatever clustermgr has recorded.</summary>
-public enum DiskFault
-{
-    None,
-
-    /// <summary>I/O errors: the blobnode marks the disk broken, and reports that to clustermgr.</summary>
-    Failing,
-}
-
 /// <summary>One registered disk, as the log has it.</summary>
 internal sealed class Disk(uint id, uint nodeId, Blobnode host, string path, long size)
 {
@@ -30,7 +21,7 @@ internal sealed class Disk(uint id, uint nodeId, Blobnode host, string path, lon
 
     public SimulatedDiskStatus Status { get; set; } = SimulatedDiskStatus.Normal;
     public bool Readonly { get; set; }
-    public DiskFault Fault { get; set; }
+    public Device Device { get; } = new();
 
     /// <summary>In the dropping list: a flag beside the status.</summary>
     public bool Dropping { get; set; }
@@ -38,7 +29,10 @@ internal sealed class Disk(uint id, uint nodeId, Blobnode host, string path, lon
     /// <summary>Whether clients reach what is on it: broken disks are not read any more, even if they could
     /// be.</summary>
     public bool IsLive =>
-        Status != SimulatedDiskStatus.Broken && Host is { SilentSince: null, IsBlocked: false } && UnmountedAt is null;
+        Status != SimulatedDiskStatus.Broken
+        && Host is { SilentSince: null, IsBlocked: false }
+        && UnmountedAt is null
+        && Device.Fault != DiskFault.Hung;
 
     /// <summary>Since when its blobnode runs without it: it stays normal, and its heartbeat expires.</summary>
     public DateTimeOffset? UnmountedAt { get; set; }

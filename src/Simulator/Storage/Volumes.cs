@@ -121,7 +121,16 @@ internal sealed class VolumeSet
                 (inventory.IsHostAware ? idc.DistinctBy(disk => disk.Host) : idc).Take(Units / idcs.Count).ToList()
             )
             .ToList();
-        if (All.Count == 0 || places.Count < idcs.Count || places.Exists(idc => idc.Count < Units / idcs.Count))
+        // Creating a volume waits for a hung disk.
+        var isWaiting = inventory.Disks.Exists(disk =>
+            disk is { Status: SimulatedDiskStatus.Normal, Device.Fault: DiskFault.Hung }
+        );
+        if (
+            isWaiting
+            || All.Count == 0
+            || places.Count < idcs.Count
+            || places.Exists(idc => idc.Count < Units / idcs.Count)
+        )
         {
             return false;
         }

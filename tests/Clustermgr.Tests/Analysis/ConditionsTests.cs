@@ -361,7 +361,7 @@ public sealed class ConditionsTests
                             }
                         )
                 ),
-            "disk_broken: Broken disks: 2 blobnode disks in z0.",
+            "disk_broken: Waiting for repair: 2 blobnode disks in z0.",
             "disks_silent: 1 blobnode disk in z0 sends no heartbeat."
         );
 

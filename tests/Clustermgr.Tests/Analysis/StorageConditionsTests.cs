@@ -140,7 +140,7 @@ public sealed class StorageConditionsTests
             Healthy()
                 .Says(0, Leader(1, 5, [1, 2, 3]).WithSpace(disks))
                 .Apply("disk_repair", new SwitchReading("false"), Start),
-            "disk_broken: Broken disks: 1 blobnode disk in z0. disk_repair is disabled, so they are not repaired.",
+            "disk_broken: Waiting for repair: 1 blobnode disk in z0. disk_repair is disabled, so they are not repaired.",
             "repair_off_with_broken_disks: Disks wait for repair: 1 broken in z0, 2 repairing in z0. disk_repair is disabled, "
                 + "so they are not repaired."
         );
@@ -162,7 +162,7 @@ public sealed class StorageConditionsTests
     [Fact]
     public void WhileTheRiskIsUnknownAScanTellsWhatVolumesCanStillLose()
     {
-        const string WorstCase = "Units on unavailable disks count as lost.";
+        const string WorstCase = "Units on unavailable or corrupt disks count as lost.";
         var counts = new Dictionary<(int CodeMode, int Missing), long>
         {
             [(2, 0)] = 90,

@@ -118,8 +118,8 @@ internal sealed class AdminCliFixture : IDisposable
             },
             TestContext.Current.CancellationToken
         );
-        // In steps of 0.1 s, for at most 120 s.
-        for (var i = 0; i < 1200 && !running.IsCompleted; i++)
+        // In steps of 0.1 s, for at most 180 s.
+        for (var i = 0; i < 1800 && !running.IsCompleted; i++)
         {
             Clock.Advance(TimeSpan.FromSeconds(0.1));
         }
@@ -178,7 +178,7 @@ internal sealed class AdminCliFixture : IDisposable
                 new HttpResponseMessage
                 {
                     Content = new StringContent(
-                        ApiAnswers.AskCluster(exporter.Registry, request.RequestUri!.AbsolutePath)
+                        ApiAnswers.AskCluster(exporter.Registry, request.RequestUri!.PathAndQuery)
                     ),
                 }
             );

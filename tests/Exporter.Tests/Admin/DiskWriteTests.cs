@@ -108,7 +108,7 @@ public class DiskWriteTests : IDisposable
     }
 
     [Theory]
-    [InlineData("", "broken 1", "http://10.1.0.1:8889 answers: only a disk that has expired or fails")]
+    [InlineData("", "broken 1", "http://10.1.0.1:8889 answers: only a disk that has expired, fails or is hung")]
     [InlineData(
         "host 1 off; switch disk_repair Enable",
         "broken 1",

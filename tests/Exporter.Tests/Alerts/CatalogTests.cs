@@ -26,7 +26,6 @@ public sealed partial class CatalogTests
                 ConditionKind.AnotherDiskBroken,
             ]
         ),
-        ("It says which clients are affected, which no other page does.", []),
         (
             "It needs its own remediation, also during another incident.",
             [
@@ -39,6 +38,9 @@ public sealed partial class CatalogTests
                 ConditionKind.SchedulerLeaderDown,
                 ConditionKind.DropStalled,
                 ConditionKind.SlowProcess,
+                ConditionKind.DiskHung,
+                ConditionKind.DiskSlow,
+                ConditionKind.DiskCorrupt,
                 ConditionKind.VolumesStuckUnlocking,
             ]
         ),
@@ -53,7 +55,8 @@ public sealed partial class CatalogTests
         ),
     ];
 
-    public static TheoryData<string> Kinds => [.. ConditionKind.All.Select(kind => kind.Name)];
+    public static TheoryData<string> Kinds =>
+        [.. ConditionKind.All.Where(kind => kind.HasAlert).Select(kind => kind.Name)];
 
     [Theory]
     [MemberData(nameof(Kinds))]

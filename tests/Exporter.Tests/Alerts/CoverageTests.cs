@@ -194,6 +194,7 @@ public sealed partial class CoverageTests
             var annotations = Annotation()
                 .Matches(Annotated().Match(output).Groups[1].Value)
                 .ToDictionary(match => match.Groups[1].Value, match => match.Groups[2].Value);
+            Assert.True(annotations.Count > 0, $"{alert} in {incident.Name}: {output}");
             Assert.Equal(
                 ["dashboard_url", "description", "runbook_url", "summary"],
                 annotations.Keys.Except(["command", "impact"]).Order(StringComparer.Ordinal)

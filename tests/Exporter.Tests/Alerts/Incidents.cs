@@ -198,6 +198,10 @@ internal static class Incidents
         {
             "quorum-lost" => ["QuorumLost"],
             "leader-hung" or "follower-hung" => ["MemberHangs"],
+            "disk-broken" or "disk-failing" or "repair-progress" or "repair-stalled" => ["DiskBroken"],
+            "disk-hung" => ["DiskHung"],
+            "disk-slow" => ["DiskSlow"],
+            "disk-corrupt" => ["DiskCorrupt"],
             "repair-off" => ["DiskBroken", "RepairOffWithBrokenDisks"],
             "disk-expired" => ["BlobnodeDown", "NoSpareHost"],
             "member-isolated" => ["ClientsCannotWrite", "MemberIsolated"],

@@ -16,6 +16,7 @@ internal static class RecordedIncidents
     public static string[] Raises(string recording) =>
         recording switch
         {
+            "disks-and-switches" => ["DiskBroken"],
             "quorum-lost" => ["QuorumLost"],
             "disks-expired" => ["ClientsCannotWrite"],
             _ => [],

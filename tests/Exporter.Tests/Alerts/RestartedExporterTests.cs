@@ -6,9 +6,10 @@ namespace ClustermgrExporter.Tests.Alerts;
 /// no alert may end or begin again for that.</summary>
 public sealed class RestartedExporterTests
 {
-    /// <summary>Some of their alerts begin in time only by earlier probes: see Limits in deploy.md.</summary>
+    /// <summary>Some of their alerts begin or end in time only by earlier readings: see Limits in deploy.md.</summary>
     private static readonly ImmutableArray<string> NeedEarlierProbes =
     [
+        "a-nearly-empty-disk-returns-io-errors",
         "a-power-cut",
         "a-power-cut-beside-a-canary",
         "the-schedulers-vanish-with-two-members",

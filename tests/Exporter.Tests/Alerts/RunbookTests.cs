@@ -35,7 +35,7 @@ public sealed partial class RunbookTests
         );
 
     [Fact]
-    public void TheyAreShort() => Assert.InRange(AlertFiles.Text(Runbooks).Length, 20_000, 55_000);
+    public void TheyAreShort() => Assert.InRange(AlertFiles.Text(Runbooks).Length, 20_000, 58_000);
 
     /// <summary>The condition stands before the first call that changes a cluster, and no paste makes two.</summary>
     [Fact]

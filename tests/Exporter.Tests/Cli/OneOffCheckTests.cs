@@ -20,7 +20,11 @@ public sealed class OneOffCheckTests
         var (output, exit) = _asked.Status(cluster);
 
         Assert.Equal(ExitCodes.Findings, exit);
-        Assert.StartsWith("prod-z0: degraded: disk 5 of 10.1.0.2:8889 is broken\n", output, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "prod-z0: degraded: disk 5 is broken: /data/disk1 on 10.1.0.2:8889\n",
+            output,
+            StringComparison.Ordinal
+        );
         Assert.Contains(
             "clustermgr-exporter disk show 5 --watch --cluster=prod-z0\n",
             output,

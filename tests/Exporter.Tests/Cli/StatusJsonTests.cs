@@ -35,6 +35,7 @@ public sealed class StatusJsonTests
             ["pollIntervalSeconds"] = 5,
             ["cluster"] = cut,
             ["report"] = null,
+            ["disks"] = null,
         };
         Assert.Equal(
             [],

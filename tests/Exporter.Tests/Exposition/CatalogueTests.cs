@@ -43,6 +43,8 @@ public sealed class CatalogueTests
                 series.Name
                     is not (
                         "clustermgr_member_duplicate_info"
+                        or "clustermgr_disk_health_info"
+                        or "clustermgr_lost_blob_errors_total"
                         or "clustermgr_leader_unlisted_info"
                         or "clustermgr_named_leader_info"
                         or "clustermgr_condition"

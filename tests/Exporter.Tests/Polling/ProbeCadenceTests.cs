@@ -4,8 +4,8 @@ namespace ClustermgrExporter.Tests.Polling;
 public sealed class ProbeCadenceTests
 {
     [Theory]
-    [InlineData(5, 10, 15 * 30)] // each every 10 s
-    [InlineData(100, 10, 20 * 300)] // 20 a second
+    [InlineData(5, 10, 15 * 40)] // each is probed every 10 s, and measured every 30 s
+    [InlineData(100, 10, 30 * 300)] // 20 probes and 10 measurements a second
     [InlineData(5, 0, 0)]
     public void HealthyBlobnodesShareABudget(int hostsPerIdc, int intervalSeconds, int expected)
     {

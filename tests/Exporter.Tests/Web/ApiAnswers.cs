@@ -31,7 +31,11 @@ internal sealed record ApiAnswers(ClusterPage Page, ImmutableDictionary<string, 
     }
 
     public static string AskCluster(ClusterRegistry registry, string path) =>
-        Ask(new ApiEndpoints(registry, "/metrics", new()).ClusterAsync, "", path);
+        Ask(
+            new ApiEndpoints(registry, "/metrics", new()).ClusterAsync,
+            new Uri(new("http://exporter"), path).Query,
+            path
+        );
 
     private static string Ask(
         RequestDelegate endpoint,

@@ -144,10 +144,18 @@ public sealed partial class StatusPageTests
         });
         site.Polled.Run(60);
         var page = await site.TextAsync("/");
-        Assert.Contains("<title>degraded: disk 5 of 10.1.0.2:8889 is broken · prod-z0", page, StringComparison.Ordinal);
+        Assert.Contains(
+            "<title>degraded: disk 5 is broken: /data/disk1 on 10.1.0.2:8889 · prod-z0",
+            page,
+            StringComparison.Ordinal
+        );
         Assert.Contains("<h1 tabindex=\"-1\">prod-z0</h1>", page, StringComparison.Ordinal);
         Assert.DoesNotContain("All clusters", page, StringComparison.Ordinal); // there is no other
-        Assert.Contains("<b>DiskBroken</b>\n<span class=\"sentence\">Broken disks: ", page, StringComparison.Ordinal);
+        Assert.Contains(
+            "<b>DiskBroken</b>\n<span class=\"sentence\">Disk 5 has failed",
+            page,
+            StringComparison.Ordinal
+        );
         Assert.Contains("<li>Start clustermgr on 10.0.0.3:9998.</li>", page, StringComparison.Ordinal);
         Assert.Contains("<caption>Disks that are not normal</caption>", page, StringComparison.Ordinal);
         Assert.Matches(

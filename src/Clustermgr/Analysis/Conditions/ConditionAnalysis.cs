@@ -49,6 +49,7 @@ public class ConditionAnalysis : ClientAnalysis
             .. ClientConditions.FindCanaries(Whole),
             .. VolumeConditions.Find(Whole),
             .. HostConditions.Find(Whole),
+            .. DiskHealthConditions.Find(Whole),
             .. DiskConditions.Find(Whole),
             .. TaskConditions.Find(Whole),
         ];

@@ -114,6 +114,12 @@ public sealed class ConditionKind
 
     // Disks
     public static readonly ConditionKind DiskBroken = new(Scope.Cluster);
+    public static readonly ConditionKind DiskHung = new(Scope.Cluster);
+    public static readonly ConditionKind DiskCorrupt = new(Scope.Disk);
+    public static readonly ConditionKind DiskSlow = new(Scope.Disk);
+
+    /// <summary>Keeps the incident of a failed disk open until its repair is over.</summary>
+    public static readonly ConditionKind DiskRepairing = new(Scope.Cluster) { HasAlert = false };
     public static readonly ConditionKind DisksSilent = new(Scope.Service);
     public static readonly ConditionKind DiskNotReplaced = new(Scope.Disk, Role.Informational);
     public static readonly ConditionKind UnitsLeftBehind = new(Scope.Disk);
@@ -158,6 +164,9 @@ public sealed class ConditionKind
 
     /// <summary>Whether only an alerting rule decides it. Causes explain such alerts too.</summary>
     public bool IsDecidedByRule { get; private init; }
+
+    /// <summary>False for a condition that only opens an incident.</summary>
+    public bool HasAlert { get; private init; } = true;
 
     public Condition No { get; }
 

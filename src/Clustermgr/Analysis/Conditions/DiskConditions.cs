@@ -1,11 +1,10 @@
 namespace Clustermgr.Analysis.Conditions;
 
-/// <summary>Disks that are broken, expired or not replaced, and whether their data has a place to go.</summary>
+/// <summary>Disks that are expired or not replaced, and whether the data of failed disks has a place to go.</summary>
 internal static class DiskConditions
 {
     public static IEnumerable<Condition> Find(DiskAnalysis analysis) =>
         [
-            FindDiskBroken(analysis),
             .. FindRepairsWithoutTarget(analysis),
             .. FindExpiredDisks(analysis),
             .. FindDisksNotReplaced(analysis.Snapshot.Disks),
@@ -13,52 +12,6 @@ internal static class DiskConditions
             .. FindReservesLow(analysis),
             .. FindIdcsWithoutSpareDisk(analysis),
         ];
-
-    /// <summary>Until a repair has moved its first unit, it is unknown whether it works: a firing alert continues, and
-    /// none begins.</summary>
-    private static Condition FindDiskBroken(DiskAnalysis analysis)
-    {
-        var (snapshot, broken) = (analysis.Snapshot, DiskFacts.GetBroken(analysis).ToList());
-        var repairs = snapshot
-            .Disks.Disks.Where(disk => disk.State == DiskState.Repairing)
-            .Select(disk => snapshot.Disks.Progress.GetValueOrDefault(disk.Disk.Id))
-            .OfType<DiskProgress>()
-            .ToList();
-        var isKnown = analysis.Figures is not null && !repairs.Exists(repair => repair is { Left: > 0, Done: 0 });
-        return ConditionKind.DiskBroken.Decide(
-            Verdicts.Of(broken.Count > 0 || analysis.FailedDrops.Any(), isKnown),
-            Describe
-        );
-
-        IEnumerable<string> Describe() =>
-            [
-                .. broken.Select(
-                    (row, index) =>
-                        $"{(index == 0 ? "Broken disks: " : "")}{Pluralizer.Count(row.Disks, $"{row.Type} disk")} in {row.Idc}."
-                ),
-                .. analysis.FailedDrops.Select(record =>
-                    $"Disk {record.Disk.Id} has failed, and clustermgr cannot mark it broken during its drop."
-                ),
-                .. from entry in snapshot.Switches
-                where entry.Key == TaskReading.DiskRepair && broken.Exists(row => row.Type == ServiceRecord.Blobnode)
-                let state = TaskSwitches.GetState(entry.Key, entry.Reading)
-                where state is not (SwitchState.Enabled or SwitchState.Unknown)
-                select $"disk_repair is {LabelNames.ToLabel(state)}, so they are not repaired.",
-                .. snapshot
-                    .Disks.Disks.Where(disk => disk.State == DiskState.Broken)
-                    .Select(disk => $"Disk {disk.Disk.Id} is {disk.Disk.Path} on {disk.Disk.Host}.")
-                    .Concat(
-                        snapshot.BrokenShardnodeDisks.Select(disk =>
-                            $"Disk {disk.Id} of the shardnodes is {disk.Path} on {disk.Host}."
-                        )
-                    )
-                    .Take(Finding.MaxNames),
-                .. repairs
-                    .Where(repair => repair.Done > 0)
-                    .Take(1)
-                    .Select(repair => $"One disk is repaired at a time, now disk {repair.Disk}."),
-            ];
-    }
 
     /// <summary>A unit can move only to a normal, writable disk of a live host in the same IDC that its volume does not
     /// use. The rule of RepairLacksHost also checks whether units move: then there is a host, whatever the numbers

@@ -60,7 +60,7 @@ internal static class VolumeConditions
             () =>
                 [
                     .. near.Distinct().OrderBy(loss => (loss.Left, loss.Name)).Select(Describe),
-                    "Units on unavailable disks count as lost.",
+                    "Units on unavailable or corrupt disks count as lost.",
                 ]
         );
 

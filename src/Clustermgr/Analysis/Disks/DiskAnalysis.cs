@@ -3,16 +3,11 @@ namespace Clustermgr.Analysis.Disks;
 /// <summary>The third stage of the analysis: the state of each disk, and the leader's disk statistics.</summary>
 public class DiskAnalysis : HostAnalysis
 {
+    private static readonly TimeSpan HangRemembered = TimeSpan.FromMinutes(2);
+
     public DiskMap DiskMap => field ??= new(this);
 
-    /// <summary>Disks that failed while being dropped. clustermgr refuses to mark them broken.</summary>
-    public IEnumerable<DiskRecord> FailedDrops =>
-        Snapshot.Disks.All.Where(record =>
-            record.IsDropping
-            && Snapshot.Hosts.Suspects.Any(host =>
-                host.Url == record.Disk.Host && host.Probes.FailedDisks.Any(disk => disk.Id == record.Disk.Id)
-            )
-        );
+    public DiskHealths Health => field ??= new(Snapshot);
 
     /// <summary>The leader's /stat; null without a leader.</summary>
     public StatReading? LeaderStat => field ??= AddOmittedDisks(Leader?.Reading);
@@ -88,6 +83,22 @@ public class DiskAnalysis : HostAnalysis
             )
             .ToImmutableDictionary(row => (row.Type, row.Idc.Idc), row => CountSilent(row.Type, row.Idc)!.Value);
 
+    /// <inheritdoc cref="ClusterMemory.HungDisks"/>
+    internal ImmutableDictionary<ulong, (DateTimeOffset Began, DateTimeOffset LastSeen)> FindHungDisks()
+    {
+        var known = Memory.HungDisks;
+        var recovered = known.Where(hang =>
+            Snapshot.At - hang.Value.LastSeen > HangRemembered && !Snapshot.Disks.FailedAt.ContainsKey(hang.Key)
+        );
+        return known
+            .RemoveRange(recovered.Select(hang => hang.Key))
+            .SetItems(
+                from disk in Health.Get(DiskHealth.Hung)
+                let began = known.TryGetValue(disk.Id, out var hang) ? hang.Began : Snapshot.At
+                select KeyValuePair.Create(disk.Id, (began, Snapshot.At))
+            );
+    }
+
     /// <summary>After the fault of a member, and until the members have refreshed their statistics, only the disks count
     /// that had expired before the fault.</summary>
     private long GetExpiredLimit(string type, IdcReading idc) =>
@@ -104,7 +115,11 @@ public class DiskAnalysis : HostAnalysis
     {
         var disks = hosts
             .Select(url => Snapshot.HostChunks?.Hosts.GetValueOrDefault(url))
-            .Sum(host => host?.Idc == idc.Idc ? host.Disks : 0);
+            .Sum(host =>
+                host?.Idc == idc.Idc
+                    ? host.Listed.Count(disk => !disk.IsReadonly && !Snapshot.Disks.HasLeftService(host.Host, disk.Id))
+                    : 0
+            );
         return Math.Min(idc.Available ?? 0, lost + disks);
     }
 

@@ -5,6 +5,17 @@ namespace Clustermgr.Analysis.Disks;
 /// <param name="IsExpired">It is lost, or its blobnode is out of service.</param>
 public sealed record ListedDisk(DiskReading Disk, DiskState State, bool IsExpired)
 {
+    public DiskMeasurement Measured { get; init; } =
+        new(
+            State is DiskState.Broken or DiskState.Repairing or DiskState.Repaired
+                ? DiskHealth.Failed
+                : DiskHealth.Unmeasured
+        );
+
+    /// <summary>The state in one word. A bad health takes the place of "normal" and "readonly".</summary>
+    public string Condition =>
+        Measured.Health < DiskHealth.Ok && IsInUse ? LabelNames.ToLabel(Measured.Health) : State.Name;
+
     /// <summary>Whether it holds units that nobody moves.</summary>
     public bool IsInUse => State is DiskState.Normal or DiskState.Readonly;
 
@@ -18,6 +29,23 @@ public sealed record DiskInventory(ImmutableArray<ListedDisk> Disks, HostChunks 
 {
     /// <summary>False if there may be more disks that are broken, repaired or dropped.</summary>
     public bool IsComplete { get; init; } = true;
+
+    /// <param name="measure">Returns the health of a disk that is in service.</param>
+    public DiskInventory WithHealth(Func<DiskReading, DiskMeasurement?> measure) =>
+        this with
+        {
+            Disks =
+            [
+                .. Disks.Select(listed =>
+                    listed.IsInUse || listed.State == DiskState.Dropping
+                        ? listed with
+                        {
+                            Measured = measure(listed.Disk) ?? listed.Measured,
+                        }
+                        : listed
+                ),
+            ],
+        };
 
     /// <param name="normal">Disks that are in no list of the snapshot, except for those that are being dropped.</param>
     public static DiskInventory Create(DiskAnalysis analysis, IEnumerable<DiskReading> normal, HostChunks hosts)

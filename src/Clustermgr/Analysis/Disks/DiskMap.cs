@@ -46,9 +46,17 @@ public sealed class DiskMap
             }
         }
 
-        foreach (var (disk, _, _) in analysis.FailedDrops)
+        foreach (var (disk, health) in analysis.Health.Unhealthy)
         {
-            AddLost(disk.Id, disk.Idc);
+            if (health is DiskHealth.Failed or DiskHealth.Hung)
+            {
+                AddLost(disk.Id, disk.Idc);
+            }
+            else if (health == DiskHealth.Corrupt)
+            {
+                // Clients still use the disk, but any shard on it may be the one that a repair needs.
+                _unavailable[disk.Id] = disk.Idc;
+            }
         }
 
         foreach (var (disk, state, _) in snapshot.Disks.All)
@@ -69,7 +77,7 @@ public sealed class DiskMap
         void AddLost(ulong disk, string idc) => (_disks[disk], _unavailable[disk]) = (UnitState.Lost, idc);
     }
 
-    /// <summary>The IDC of each disk whose units are lost, by id. Repaired and dropped disks are empty, and are left
+    /// <summary>The IDC of each disk whose units are lost or corrupt, by id. Repaired and dropped disks are empty, and are left
     /// out.</summary>
     public IReadOnlyDictionary<ulong, string> Unavailable => _unavailable;
 

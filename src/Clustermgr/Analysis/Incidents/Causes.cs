@@ -46,7 +46,7 @@ internal static class Causes
         ],
         // What clustermgr reports while it does not hear hosts that are running.
         OfFigures = [NoAllocatableVolumes, NoVolumes, WritableSpaceCritical],
-        OfRepair = [DiskBroken, AnotherDiskBroken, BrokenInTwoIdcs, VolumeAtRisk, VolumeOneLossLeft];
+        OfRepair = [DiskBroken, DiskRepairing, AnotherDiskBroken, BrokenInTwoIdcs, VolumeAtRisk, VolumeOneLossLeft];
 
     private static readonly Message ServicesStay = Messages.NeverRestartServices,
         ClientsWrite = Messages.FixedWritesAndQuorum;
@@ -226,6 +226,17 @@ internal static class Causes
             FixedWhen = Messages.FixedDiskLoaded,
         },
         new(
+            "disk_hung",
+            DiskCauses.FindHung,
+            [DiskHung, NoAllocatableVolumes, VolumeAtRisk, VolumeOneLossLeft, .. OfClients]
+        )
+        {
+            Impact = Impact.ClientsSoon,
+            Obstacles = [WriteObstacle.Volumes, WriteObstacle.NoVolume, WriteObstacle.CodeModes, WriteObstacle.Canary],
+            Never = Messages.NeverRestartWithDeadDisk,
+            FixedWhen = Messages.FixedDiskWorksOrBroken,
+        },
+        new(
             "too_few_disks",
             RepairCauses.FindTooFewDisks,
             [NoSpareDisk, NoAllocatableVolumes, RepairStalled, RepairReserveLow, .. OfClients, .. OfRepair]
@@ -271,6 +282,13 @@ internal static class Causes
             Impact = Impact.LessRedundancy,
             Obstacles = [WriteObstacle.Canary],
             FixedWhen = Messages.FixedFast,
+        },
+        new("disk_slow", analysis => DiskCauses.FindSlow(analysis, slowsClients: true), [DiskSlow, .. OfClients])
+        {
+            Impact = Impact.LessRedundancy,
+            ImpactText = Messages.ClientsAreSlow,
+            Obstacles = [WriteObstacle.Canary],
+            FixedWhen = Messages.FixedDiskDropped,
         },
         new("cause_unknown", StorageCauses.FindUnexplained, OfClients)
         {
@@ -325,11 +343,22 @@ internal static class Causes
             Never = Messages.NeverPullBrokenDisk,
             FixedWhen = Messages.FixedUnitsMove,
         },
-        new("disks_broken", RepairCauses.FindBroken, OfRepair)
+        new("disks_broken", DiskCauses.FindFailed, [DiskHung, .. OfRepair])
         {
             Impact = Impact.LessRedundancy,
             Never = Messages.NeverPullBeforeRepaired,
             FixedWhen = Messages.FixedRepaired,
+        },
+        new("disk_corrupt", DiskCauses.FindCorrupt, [DiskCorrupt, VolumeAtRisk, VolumeOneLossLeft])
+        {
+            Impact = Impact.LessRedundancy,
+            Never = Messages.NeverPullBeforeEmpty,
+            FixedWhen = Messages.FixedDiskDropped,
+        },
+        new("disk_slow", analysis => DiskCauses.FindSlow(analysis, slowsClients: false), [DiskSlow])
+        {
+            Impact = Impact.None,
+            FixedWhen = Messages.FixedDiskDropped,
         },
         new("service_down", HostCauses.FindOfflineServices, [ServiceOffline])
         {

@@ -60,7 +60,7 @@ public enum RemediationAction
     CheckLoad,
     MountDisks,
 
-    /// <summary>Set a lost disk broken.</summary>
+    /// <summary>Mark a lost or hung disk broken.</summary>
     GiveUpDisk,
 
     /// <summary>No cause is known: follow the runbook.</summary>
@@ -68,6 +68,16 @@ public enum RemediationAction
 
     /// <summary>The blobnode registers, and does not listen.</summary>
     CheckLog,
+
+    /// <summary>The targets are host:port:path.</summary>
+    CheckDevice,
+
+    /// <summary>All disks of a host have the same fault.</summary>
+    CheckController,
+
+    /// <summary>Make a disk read-only.</summary>
+    CloseDisk,
+    DropDisk,
 }
 
 /// <summary>One step, as a value: a machine can follow it.</summary>
@@ -170,6 +180,10 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
             RemediationAction.MountDisks => Messages.MountDisks(Names),
             RemediationAction.GiveUpDisk => Messages.GiveUpDisk(Names),
             RemediationAction.CheckLog => Messages.CheckLog(Names),
+            RemediationAction.CheckDevice => Messages.CheckDevice(Names),
+            RemediationAction.CheckController => Messages.CheckController(Names),
+            RemediationAction.CloseDisk => Messages.CloseDisk(Names),
+            RemediationAction.DropDisk => Messages.DropDisk(Names),
             RemediationAction.FindCause => Messages.FindCause(Names),
         };
 #pragma warning restore CS8524

@@ -147,41 +147,11 @@ internal static class RepairCauses
             ]
             : [];
 
-    public static IEnumerable<Fault> FindBroken(ConditionAnalysis analysis)
-    {
-        if (!analysis.Holds(ConditionKind.DiskBroken))
-        {
-            return [];
-        }
-        var broken = analysis.Snapshot.Disks.All.Where(disk => disk.State == DiskState.Broken).ToList();
-        if (broken.Count == 0 && analysis.FailedDrops.FirstOrDefault() is { Disk: var failed } drop)
-        {
-            return
-            [
-                new(
-                    Messages.DiskFailedInDrop(failed.Id, failed.Path, failed.Host.Split("://")[^1]),
-                    [RemediationStep.Wait(Messages.WaitForDrop), .. Follow([drop])]
-                ),
-            ];
-        }
-
-        return
-        [
-            new(
-                broken switch
-                {
-                    [] => Messages.SomeDisksBroken,
-                    [var (disk, _, _)] => Messages.DiskBroken(disk.Id, disk.Host.Split("://")[^1]),
-                    _ => Messages.DisksBroken(broken.Count),
-                },
-                [RemediationStep.Wait(Messages.WaitForRepair), .. Follow(broken)]
-            ),
-        ];
-    }
-
-    private static Fault Of(DiskAnalysis analysis, string idc, Message what, RemediationAction action)
+    /// <summary>A blobnode that only has to be started comes before new hardware.</summary>
+    private static Fault Of(ConditionAnalysis analysis, string idc, Message what, RemediationAction action)
     {
         var snapshot = analysis.Snapshot;
+        var revive = HostCauses.Revive(analysis, analysis.FindFailedBlobnodes().Where(host => host.Idc == idc));
         // Disks that are being dropped count as read-only too.
         ImmutableArray<string> closed =
         [
@@ -198,7 +168,7 @@ internal static class RepairCauses
             what,
             [
                 .. closed.IsEmpty ? [] : (RemediationStep[])[new(RemediationAction.OpenDisks, closed)],
-                new(action, idc),
+                .. revive.IsEmpty ? [new(action, idc)] : revive,
                 .. Follow(
                     snapshot.Disks.Disks.Where(disk =>
                         disk.State is DiskState.Broken or DiskState.Repairing && disk.Disk.Idc == idc

@@ -19,7 +19,15 @@ public sealed record DiskRecords
     public ImmutableArray<DiskRecord> All { get; private init; } = [];
 
     /// <summary>The same, by the URL of their blobnode.</summary>
-    public ILookup<string, DiskRecord> ByHost => field ??= All.ToLookup(record => record.Disk.Host);
+    public ILookup<string, DiskRecord> ByHost { get; private init; } =
+        Array.Empty<DiskRecord>().ToLookup(record => record.Disk.Host);
+
+    /// <summary>By id, when this exporter saw a disk fail; null if its repair had begun before the exporter's
+    /// start.</summary>
+    public ImmutableDictionary<ulong, DateTimeOffset?> FailedAt { get; private init; } = [];
+
+    /// <summary>The lists that were read to their end at least once.</summary>
+    private ImmutableHashSet<DiskState> OnceWhole { get; init; } = [];
 
     /// <summary>Those that are shown and followed: at most <see cref="Thresholds.MaxDiskRows"/>.</summary>
     public ImmutableArray<DiskRecord> Disks { get; init; } = [];
@@ -49,6 +57,11 @@ public sealed record DiskRecords
         Has(DiskState.Broken) && Has(DiskState.Repairing) ? Lists.Values.Max(list => list.ReadAt) : null;
 
     public bool Has(DiskState kind) => Lists.ContainsKey(kind);
+
+    /// <summary>Whether a disk is broken, in repair, repaired or dropped. The list of normal disks may be five minutes
+    /// older.</summary>
+    public bool HasLeftService(string host, ulong disk) =>
+        ByHost[host].Any(record => record.Disk.Id == disk && !record.IsDropping);
 
     /// <summary>Whether <see cref="All"/> has every disk in that state.</summary>
     public bool IsWhole(DiskState kind) => Lists.GetValueOrDefault(kind) is { Truncated: false };
@@ -92,11 +105,28 @@ public sealed record DiskRecords
     )
     {
         var both = round.ContainsKey(DiskState.Broken) && round.ContainsKey(DiskState.Repairing);
-        return WithLists(
+        var next = WithLists(
             Lists.SetItems(round.Where(list => both || list.Key is not (DiskState.Broken or DiskState.Repairing))),
             at,
             normal
         );
+        var failed = next
+            .All.Where(disk => disk.State is DiskState.Broken or DiskState.Repairing or DiskState.Repaired)
+            .ToList();
+        var known =
+            round.Count < DiskStates.Listed.Length
+                ? FailedAt
+                : FailedAt.RemoveRange(FailedAt.Keys.Except(failed.Select(disk => disk.Disk.Id)));
+        return next with
+        {
+            FailedAt = known.AddRange(
+                from disk in failed
+                where !known.ContainsKey(disk.Disk.Id)
+                let isNew = disk.State == DiskState.Broken || OnceWhole.Contains(disk.State)
+                select KeyValuePair.Create(disk.Disk.Id, isNew ? at : (DateTimeOffset?)null)
+            ),
+            OnceWhole = OnceWhole.Union(next.Lists.Keys.Where(next.IsWhole)),
+        };
     }
 
     /// <summary>Finds out which repaired disks were replaced. One that was registered later at the same place is the
@@ -176,10 +206,11 @@ public sealed record DiskRecords
         var remembered = FirstSeen
             .Where(seen => unread.Contains(seen.Key.State))
             .Concat(disks.Select(disk => KeyValuePair.Create((disk.Disk.Id, disk.State), disk.Since)));
-        return new DiskRecords
+        return this with
         {
             Lists = lists,
             All = [.. disks],
+            ByHost = disks.ToLookup(record => record.Disk.Host),
             Disks = [.. wanted.Take(Thresholds.MaxDiskRows).OrderBy(disk => disk.Disk.Id)],
             FirstCut = lists
                 .Where(list => list.Value.Truncated)
@@ -187,7 +218,7 @@ public sealed record DiskRecords
                 .Append(wanted.ElementAtOrDefault(Thresholds.MaxDiskRows)?.State)
                 .Min(),
             FirstSeen = remembered.ToImmutableDictionary(),
-            Replaced = Replaced,
+
             // Kept while a list is unknown, so that an outage does not reset how long a disk has stood still.
             Progress = unread.Count > 0 ? Progress : Progress.RemoveRange(Progress.Keys.Except(states.Keys)),
         };

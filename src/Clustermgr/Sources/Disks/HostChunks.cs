@@ -17,6 +17,9 @@ public readonly record struct DiskChunks(ulong Id, string Path, long Used, long 
 {
     public bool IsReadonly { get; init; }
 
+    /// <summary>In bytes; 0 if it is unknown.</summary>
+    public long Size { get; init; }
+
     /// <summary>From 0 to 1, in thousandths; null without chunks.</summary>
     public double? UsedShare => Used + (double)Free is > 0 and var all ? Math.Round(1000.0 * Used / all) / 1000 : null;
 }
@@ -87,7 +90,11 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
                 Free = AddSaturating(host.Free, disk.UsableChunks ?? 0),
                 Used = AddSaturating(host.Used, disk.UsedChunks ?? 0),
                 Listed = host.Listed.Add(
-                    new(disk.Id, disk.Path, disk.UsedChunks ?? 0, disk.FreeChunks ?? 0) { IsReadonly = disk.Readonly }
+                    new(disk.Id, disk.Path, disk.UsedChunks ?? 0, disk.FreeChunks ?? 0)
+                    {
+                        IsReadonly = disk.Readonly,
+                        Size = disk.Size ?? 0,
+                    }
                 ),
             };
         }

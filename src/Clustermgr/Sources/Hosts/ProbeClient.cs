@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using Refit;
 
 namespace Clustermgr.Sources.Hosts;
@@ -119,6 +120,35 @@ public sealed class ProbeClient(
         }
     }
 
+    /// <summary>Reads a blobnode's /metrics, which needs no token.</summary>
+    /// <returns>Null if the request fails.</returns>
+    public async Task<Dictionary<ulong, DiskCounters>?> ReadDiskCountersAsync(
+        Uri url,
+        ulong? clusterId,
+        CancellationToken ct
+    )
+    {
+        try
+        {
+            return await Deadline.RunAsync(ReadAsync, timeout, time, ct);
+        }
+        catch (Exception e) when (HttpApi.IsFailure(e) || e is InvalidDataException)
+        {
+            ct.ThrowIfCancellationRequested();
+            return null;
+        }
+
+        async Task<Dictionary<ulong, DiskCounters>?> ReadAsync(CancellationToken stop)
+        {
+            using var response = await HttpApi.Create<IProbeReads>(transport, url).GetMetricsAsync(stop);
+            var raw = await response.EnsureSuccessStatusCode().Content.ReadAsStreamAsync(stop);
+            await using var body = response.Content.Headers.ContentEncoding.Contains("gzip")
+                ? new GZipStream(raw, CompressionMode.Decompress)
+                : raw;
+            return await DiskMetricsParser.ParseAsync(body, clusterId, stop);
+        }
+    }
+
     private static ProbeResult FailedLocally(string reason) => new(ProbeOutcome.LocalFailure) { LocalReason = reason };
 
     private static async Task<ProbeResult> ReadDisksAsync(HttpContent content, CancellationToken ct)
@@ -152,6 +182,10 @@ public sealed class ProbeClient(
 [Headers("Connection: close")]
 public interface IProbeReads
 {
+    [Get("/metrics")]
+    [Headers("Accept-Encoding: gzip")]
+    Task<HttpResponseMessage> GetMetricsAsync(CancellationToken ct);
+
     [Get("/{path}")]
     Task<HttpResponseMessage> GetAsync(
         string path,

@@ -64,7 +64,20 @@ internal static class SchedulerParser
             NotNegative(task.Signed("total_tasks_cnt"u8, absent: Absent.Anywhere)),
             NotNegative(task.Signed("repaired_tasks_cnt"u8, absent: Absent.Anywhere)),
             task.Figure("total_err_cnt"u8, absent: Absent.Anywhere)
-        );
+        )
+        {
+            LostBlobErrors =
+                name == "shard_repair"
+                    ? task.Texts("err_stats"u8).Select(CountLostBlobs).FirstOrDefault(count => count > 0)
+                    : null,
+        };
+
+    /// <param name="entry">For example "shard may be lost: 12.00%[5]".</param>
+    private static long CountLostBlobs(string entry) =>
+        entry.StartsWith("shard may be lost", StringComparison.Ordinal)
+        && long.TryParse(entry.Split('[')[^1].TrimEnd(']'), CultureInfo.InvariantCulture, out var count)
+            ? count
+            : 0;
 
     private static long? NotNegative(long? count) => count is < 0 ? 0 : count;
 }

@@ -31,4 +31,8 @@ public sealed record TaskReading(
     public const string DiskRepair = "disk_repair",
         DiskDrop = "disk_drop",
         ShardDiskRepair = "shard_disk_repair";
+
+    /// <summary>Those errors of shard_repair in which too few shards were left to rebuild a blob; null for other
+    /// tasks.</summary>
+    public long? LostBlobErrors { get; init; }
 }

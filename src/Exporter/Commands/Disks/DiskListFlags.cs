@@ -21,6 +21,7 @@ internal sealed record DiskListOptions(
                     States.IsEmpty
                     || States.Contains(one.IsExpired ? "silent" : one.State.Name)
                     || States.Contains(one.State.Name)
+                    || States.Contains(LabelNames.ToLabel(one.Measured.Health))
                 )
             ),
         ];
@@ -41,6 +42,11 @@ internal sealed class DiskListFlags
         "dropping",
         "dropped",
         "silent",
+        "failed",
+        "hung",
+        "corrupt",
+        "slow",
+        "unmeasured",
     ];
 
     private readonly Option<string[]> _idc = Flag.Texts(

@@ -47,7 +47,7 @@ internal sealed class DiskListing(string cluster, DiskInventory inventory, DiskL
                     yield return Row(
                         $"      {disk.Disk.Id} {disk.Disk.Path}",
                         "",
-                        disk.State.Name,
+                        disk.Condition,
                         DiskUse.Of([disk]),
                         average
                     );
@@ -100,7 +100,7 @@ internal sealed class DiskListing(string cluster, DiskInventory inventory, DiskL
     private static string DescribeStates(List<ListedDisk> disks)
     {
         var silent = disks.Where(one => one.IsExpired).Select(one => one.Disk.Host).Distinct().Count();
-        var states = disks.GroupBy(one => one.State.Name).OrderByDescending(state => state.Count()).ToList();
+        var states = disks.GroupBy(one => one.Condition).OrderByDescending(state => state.Count()).ToList();
         var words = states is [var only]
             ? only.Key
             : string.Join(", ", states.Select(state => $"{state.Count()} {state.Key}"));
@@ -153,6 +153,10 @@ internal sealed class ListedDiskDocument(ListedDisk listed)
     public string Path => Disk.Path;
     public string State => listed.State.Name;
     public bool Silent => listed.IsExpired;
+    public string Health => LabelNames.ToLabel(listed.Measured.Health);
+    public double? LatencySeconds => listed.Measured.LatencySeconds;
+    public double? PeerLatencySeconds => listed.Measured.PeerLatencySeconds;
+    public long? BadShards => listed.Measured.BadShards;
     public long? SizeBytes => Disk.Size;
     public long? UsedBytes => Disk.Used;
 

@@ -88,15 +88,33 @@ internal sealed record DiskReport(
             {
                 return (null, scan.Notes.FirstOrDefault("its volumes cannot be scanned now"));
             }
-            var next =
-                listed.IsExpired ? "; its heartbeat has expired: start its host"
-                : impact.IsHarmful ? ""
-                : "; drop it first";
+            var next = listed switch
+            {
+                { Measured.Health: DiskHealth.Hung or DiskHealth.Failed } => "; mark it broken first",
+                { IsExpired: true } => "; its heartbeat has expired: start its host",
+                _ => impact.IsHarmful ? "" : "; drop it first",
+            };
             return (false, impact.Describe() + next);
         }
     }
 
     public string DescribeVerdict() => $"{(MayBePulled is { } may ? (may ? "yes" : "no") : "unknown")}: {Reason}";
+
+    private string DescribeHealth()
+    {
+        var (own, peers) = (
+            DiskMeasurement.Format(Disk.LatencySeconds),
+            DiskMeasurement.Format(Disk.PeerLatencySeconds)
+        );
+        return Disk switch
+        {
+            { BadShards: > 0 and var shards } => $"{Disk.Health}: {Pluralizer.Count(shards, "bad shard")}",
+            { LatencySeconds: not null } =>
+                $"{Disk.Health}: {own} for each operation; the median of its peers is {peers}",
+            { Health: "unmeasured" } => "unmeasured: the disk is idle, or no running exporter measures it",
+            _ => Disk.Health,
+        };
+    }
 
     public string ToText() =>
         new PlainLines()
@@ -104,6 +122,7 @@ internal sealed record DiskReport(
             .AddTable([
                 ["may be pulled", DescribeVerdict()],
                 ["state", Disk.State],
+                ["health", DescribeHealth()],
                 .. Outlook.Length > 0 ? new[] { ImmutableArray.Create("outlook", Outlook) } : [],
                 ["units on it", ReportCell.Count(Units).Text],
                 ["host", Disk.Silent ? $"{Disk.Host}, heartbeat expired" : Disk.Host],

@@ -54,6 +54,7 @@ internal static class DiskShowVerb
         {
             return ExitCodes.CannotTell;
         }
+        inventory = await DiskVerb.AddHealthAsync(inventory, session, view, needsLatency: false, ct);
         var found = inventory.Disks.Where(listed => subject.Means(listed.Disk)).OrderBy(one => one.Disk.Id).ToList();
         if (found.Count == 0)
         {

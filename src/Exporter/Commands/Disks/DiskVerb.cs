@@ -50,12 +50,46 @@ internal static class DiskVerb
                     {
                         return ExitCodes.CannotTell;
                     }
+                    inventory = await AddHealthAsync(
+                        inventory,
+                        session,
+                        view,
+                        needsLatency: options.States.Contains("slow"),
+                        ct
+                    );
                     var listing = new DiskListing(view.Cluster.Name, inventory, options);
                     session.Out.Write(json ? listing.ToJson() : listing.ToText());
                     return ExitCodes.Done;
                 };
             }
         );
+    }
+
+    /// <summary>Takes the health of the disks from a running exporter, or measures it. Only the latency takes
+    /// minutes to measure.</summary>
+    public static async Task<DiskInventory> AddHealthAsync(
+        DiskInventory inventory,
+        AdminSession session,
+        ClusterView view,
+        bool needsLatency,
+        CancellationToken ct
+    )
+    {
+        if (await view.AskExporterAsync(view.Cluster, ct) is { Disks: { } known })
+        {
+            return inventory.WithHealth(disk => known.GetValueOrDefault($"{disk.Id}"));
+        }
+        if (view.Collector is not { Probes: { } probes, DiskIo: { } io })
+        {
+            return inventory;
+        }
+        if (needsLatency)
+        {
+            session.WriteError("measuring latencies for 2 minutes; a running exporter knows them: --exporter=URL");
+        }
+        await probes.SweepAsync(ct);
+        await io.MeasureAsync(needsLatency ? DiskHealthRules.SlowAfter : TimeSpan.Zero, session.WriteError, ct);
+        return inventory.WithHealth(view.Analysis.Health.Measure);
     }
 
     /// <summary>Returns null after saying why the disks are not known.</summary>

@@ -108,7 +108,7 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
         // 1.1.0 reports one cluster at a time.
         foreach (var cluster in withReports && list.Reports is null ? wanted.Intersect(watching.Clusters) : [])
         {
-            pages.Add(await client.GetClusterAsync(cluster, withReport: true, ct));
+            pages.Add(await client.GetClusterAsync(cluster, ApiEndpoints.Report, ct));
         }
         return watching with
         {

@@ -102,6 +102,11 @@ internal sealed class StatusPoll(
             // look. Of a healthy peer too the leader says now and then that it does not hear it, for about a second.
             await RunGuardedAsync(PollAgainAsync, deadline.Token, ct);
         }
+        if (collector.DiskIo is { } io)
+        {
+            await RunGuardedAsync(stop => io.MeasureAsync(TimeSpan.Zero, Progress, stop), ct, ct);
+            await RunGuardedAsync(collector.LostUnits.CollectAsync, ct, ct);
+        }
         collector.State.Apply(SnapshotUpdates.EndOneOffCheck);
         var analysis = collector.State.Analysis;
         var report = new StatusReport(

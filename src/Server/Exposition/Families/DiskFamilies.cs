@@ -63,6 +63,30 @@ internal static class DiskFamilies
             }
         ),
         Each(
+            "clustermgr_disks_by_health",
+            "state",
+            "Blobnode disks by their measured health: hung, corrupt, slow, ok or unmeasured.",
+            "/stat and /metrics of each blobnode. Failed disks are in clustermgr_disks. Absent before the first listing of all disks; hung, corrupt and slow also while they are 0.",
+            analysis =>
+                analysis
+                    .Health.Unhealthy.Select(disk => disk.Health)
+                    .Union([DiskHealth.Ok, DiskHealth.Unmeasured])
+                    .Except([DiskHealth.Failed]),
+            (lines, analysis, health) => lines.Add(analysis.Health.Count(health), LabelNames.ToLabel(health))
+        ),
+        Each(
+            "clustermgr_disk_health_info",
+            "disk_id host path idc state",
+            "Each disk that is failed, hung, corrupt or slow while clustermgr lists it as normal, at most 500 per cluster.",
+            "/stat and /metrics of each blobnode. Absent if there is none.",
+            analysis => analysis.Health.Unhealthy.Take(Thresholds.MaxDiskRows),
+            (lines, unhealthy) =>
+            {
+                var (disk, health) = unhealthy;
+                lines.Add(true, $"{disk.Id}", disk.Host, disk.Path, disk.Idc, LabelNames.ToLabel(health));
+            }
+        ),
+        Each(
             "clustermgr_shardnode_disk_info",
             "disk_id host path idc state",
             "Each broken disk of a shardnode, at most 200 per cluster.",

@@ -80,6 +80,12 @@ internal static class SchedulerFamilies
             GetTasks,
             (lines, task) => lines.Add(task.Errors, task.Task)
         ),
+        PerCluster(
+            "clustermgr_lost_blob_errors_total",
+            "Shard repairs that found too few shards to rebuild a blob, of all schedulers.",
+            $"/stats: \"shard may be lost\" in err_stats of shard_repair. Each retry of a blob counts. {Absent}",
+            analysis => GetTasks(analysis).Max(task => task.LostBlobErrors)
+        ),
     ];
 
     private static IEnumerable<TaskReading> GetTasks(ClusterAnalysis analysis) =>

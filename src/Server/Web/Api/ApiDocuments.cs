@@ -43,8 +43,34 @@ internal sealed record ClusterPageDocument(
     string At,
     double PollIntervalSeconds,
     ClusterWithHistory Cluster,
-    ReportDocument? Report = null
+    ReportDocument? Report = null,
+    IEnumerable<DiskHealthDocument>? Disks = null
 );
+
+internal sealed record DiskHealthDocument(
+    string Id,
+    string Health,
+    double? LatencySeconds,
+    double? PeerLatencySeconds,
+    long? BadShards
+)
+{
+    /// <returns>Null unless the disks are listed and measured.</returns>
+    public static IEnumerable<DiskHealthDocument>? List(DiskAnalysis analysis) =>
+        analysis.Snapshot is { HostChunks: { } chunks, DiskIo.BeganAt: not null }
+            ? from host in chunks.Hosts.Values
+            from disk in host.Listed
+            let measured = analysis.Health.Measure(host.Host, disk)
+            orderby disk.Id
+            select new DiskHealthDocument(
+                JsonText.FormatId(disk.Id),
+                LabelNames.ToLabel(measured.Health),
+                measured.LatencySeconds,
+                measured.PeerLatencySeconds,
+                measured.BadShards
+            )
+            : null;
+}
 
 /// <summary>/api/v1/events, the newest first.</summary>
 internal sealed record EventListDocument(string? At, ImmutableArray<EventDocument> Events);

@@ -17,6 +17,9 @@ internal sealed class ApiEndpoints(ClusterRegistry registry, string telemetryPat
     /// <summary>Parameter of a request for one cluster or all: adds what status shows.</summary>
     public const string Report = "report";
 
+    /// <summary>Parameter of a request for one cluster: adds the health of every disk.</summary>
+    public const string Disks = "disks";
+
     /// <summary>Relative to the page at the root.</summary>
     private const string Runbooks = "runbooks#";
 
@@ -67,7 +70,8 @@ internal sealed class ApiEndpoints(ClusterRegistry registry, string telemetryPat
                 new ClusterWithHistory(page, poller.Publication.History, Runbooks),
                 context.Request.Query.ContainsKey(Report)
                     ? CreateReport(page, AlertListDocument.Create(alerting.Current))
-                    : null
+                    : null,
+                context.Request.Query.ContainsKey(Disks) ? DiskHealthDocument.List(page.Analysis) : null
             ),
             ApiJsonContext.Default.ClusterPageDocument
         );

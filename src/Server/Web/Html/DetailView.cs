@@ -76,7 +76,8 @@ internal static class DetailView
                 Section(
                     Messages.Disks,
                     DiskTables.ByIdc(analysis),
-                    DiskTables.Progress(analysis),
+                    DiskTables.Health(analysis),
+DiskTables.Progress(analysis),
                     DiskTables.NotNormal(analysis.Snapshot)
                 ),
                 Section(Messages.TaskSwitches, TaskTables.Switches(analysis.Snapshot)),

@@ -26,6 +26,17 @@ internal static class DiskTables
     public static bool IsInUse((string Type, SpaceReading Space) node) =>
         node.Type == "blobnode" || node.Space is { Nodes: > 0 } or { Disks: > 0 } or { Total: > 0 };
 
+    public static Markup Health(DiskAnalysis analysis)
+    {
+        var (table, health) = (DiskReports.Unhealthy(analysis), analysis.Health);
+        var rows = table.Rows.IsEmpty ? null : Table.Render(Messages.UnhealthyDisks, table);
+        var counts = Messages.DisksMeasured(
+            HtmlText.Count(health.Count(DiskHealth.Ok)),
+            HtmlText.Count(health.Count(DiskHealth.Unmeasured))
+        );
+        return Markup.From($"""<div data-key="health">{rows}<p class="none">{counts}</p></div>""");
+    }
+
     /// <summary>Null if there is nothing to show.</summary>
     public static Markup? Progress(ClusterAnalysis analysis) =>
         DiskReports.Progress(analysis) is { Rows.IsEmpty: false } table

@@ -6,7 +6,7 @@ internal static class HostTable
     private const int MaxHosts = 30;
 
     /// <param name="chosen">URL of the host whose disks are shown; "" for none.</param>
-    public static Markup Render(HostAnalysis analysis, string chosen)
+    public static Markup Render(DiskAnalysis analysis, string chosen)
     {
         var snapshot = analysis.Snapshot;
         if (snapshot.HostChunks is not { Hosts.IsEmpty: false } chunks)
@@ -14,7 +14,10 @@ internal static class HostTable
             var none = snapshot.HostChunks is null ? Messages.NotKnownYet : Messages.NoBlobnode;
             return Markup.From($"""<p class="none" data-key="list">{none}</p>""");
         }
-        var unhealthy = analysis.Hosts.Unhealthy.Select(host => host.Url).ToHashSet();
+        var unhealthy = analysis
+            .Hosts.Unhealthy.Select(host => host.Url)
+            .Concat(analysis.Health.Unhealthy.Select(disk => disk.Disk.Host))
+            .ToHashSet();
         var hosts = chunks
             .Hosts.Values.OrderByDescending(host => unhealthy.Contains(host.Host))
             .ThenByDescending(GetShare)
@@ -24,7 +27,7 @@ internal static class HostTable
                 ? Messages.FullestHosts(MaxHosts, HtmlText.Count(chunks.Hosts.Count))
                 : Messages.HostsCaption;
         var updated = Messages.Updated(TimeText.Ago(snapshot.ToWallClock(chunks.At)));
-        var disks = chunks.Hosts.TryGetValue(chosen, out var one) ? Disks(one) : null;
+        var disks = chunks.Hosts.TryGetValue(chosen, out var one) ? Disks(analysis.Health, one) : null;
         ImmutableArray<ReportColumn> columns =
         [
             ReportColumn.From(Messages.Host),
@@ -92,19 +95,32 @@ internal static class HostTable
     private static string Link(string cluster, string host) =>
         $"?cluster={Uri.EscapeDataString(cluster)}&host={Uri.EscapeDataString(host)}#hosts";
 
-    private static Markup Disks(HostSpace host) =>
+    private static Markup Disks(DiskHealths healths, HostSpace host) =>
         Table.Render(
             Messages.DisksOf(host.Host),
             new(
                 "disks",
-                [ReportColumn.From(Messages.Disk), ReportColumn.From(Messages.Path), .. Columns],
                 [
-                    .. host
-                        .Listed.OrderByDescending(disk => (double)disk.Used / Math.Max(1, disk.Used + disk.Free))
-                        .Select(disk => new ReportRow(
-                            $"{disk.Id}",
-                            [ReportCell.Id(disk.Id), ReportCell.From(disk.Path), .. Cells(disk.Used, disk.Free)]
-                        )),
+                    ReportColumn.From(Messages.Disk),
+                    ReportColumn.From(Messages.Path),
+                    ReportColumn.From(Messages.Health),
+                    ReportColumn.From(Messages.LatencyAndPeers, isNumeric: true, isVolatile: true),
+                    .. Columns,
+                ],
+                [
+                    .. from disk in host.Listed
+                    orderby disk.UsedShare descending
+                    let measured = healths.Measure(host.Host, disk)
+                    select new ReportRow(
+                        $"{disk.Id}",
+                        [
+                            ReportCell.Id(disk.Id),
+                            ReportCell.From(disk.Path),
+                            DiskReports.Health(measured.Health),
+                            ReportCell.From(measured.FormatLatencies()),
+                            .. Cells(disk.Used, disk.Free),
+                        ]
+                    ),
                 ]
             )
         );

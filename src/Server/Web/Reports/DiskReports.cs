@@ -42,6 +42,35 @@ internal static class DiskReports
             ]
         );
 
+    public static ReportTable Unhealthy(DiskAnalysis analysis) =>
+        new(
+            "unhealthy disks",
+            [
+                ReportColumn.From(Messages.Disk),
+                ReportColumn.From(Messages.Health),
+                ReportColumn.From(Messages.Host),
+                ReportColumn.From(Messages.Path),
+                new("IDC", DropOrder: 1),
+            ],
+            [
+                .. from unhealthy in analysis.Health.Unhealthy.Take(Thresholds.MaxDiskRows)
+                let disk = unhealthy.Disk
+                select new ReportRow(
+                    $"{disk.Id}",
+                    [
+                        ReportCell.Id(disk.Id),
+                        Health(unhealthy.Health),
+                        ReportCell.FromAddress(disk.Host),
+                        ReportCell.From(disk.Path),
+                        ReportCell.From(disk.Idc),
+                    ]
+                ),
+            ]
+        );
+
+    public static ReportCell Health(DiskHealth health) =>
+        ReportCell.From(Message.ForState(LabelNames.ToLabel(health)), isOdd: health < DiskHealth.Ok);
+
     /// <summary>The progress of each disk that is being repaired or dropped.</summary>
     public static ReportTable Progress(ClusterAnalysis analysis) =>
         new(

@@ -53,6 +53,7 @@ internal static class StatusDocument
                 MemberReports.Members(analysis).ForTerminal(),
                 MemberReports.Peers(analysis),
                 .. StorageGrids.Disks(analysis),
+                DiskReports.Unhealthy(analysis),
                 DiskReports.Progress(analysis).ForTerminal(),
                 DiskReports.NotNormal(snapshot).ForTerminal(),
                 StorageGrids.Space(leader),

@@ -100,7 +100,12 @@ internal static class SummaryRows
         var silent = DiskFacts.Sum(analysis, analysis.CountSilent) is > 0 and { } count
             ? $"{count} without heartbeat; "
             : "";
-        return $"{silent}{Number(disks.All.Length)}{more} not normal{AppendList(": ", states)}"
+        var unhealthy = string.Concat(
+            analysis
+                .Health.Unhealthy.CountBy(disk => disk.Health)
+                .Select(same => $"{same.Value} {LabelNames.ToLabel(same.Key)}; ")
+        );
+        return $"{unhealthy}{silent}{Number(disks.All.Length)}{more} not normal{AppendList(": ", states)}"
             + AppendList("; not read: ", unread);
     }
 

@@ -1,0 +1,116 @@
+namespace Clustermgr.Analysis.Conditions;
+
+/// <summary>Disks that have failed, or are hung, corrupt or slow.</summary>
+internal static class DiskHealthConditions
+{
+    /// <summary>The repair of a nearly empty disk ends within seconds, and a hung disk may fail at once. Their
+    /// conditions hold for this long, so that they are scraped and page.</summary>
+    private static readonly TimeSpan MinDuration = TimeSpan.FromMinutes(1.5);
+
+    /// <summary>DiskBroken ends once a repair has been progressing for this long.</summary>
+    private static readonly TimeSpan RepairProvenAfter = TimeSpan.FromMinutes(15);
+
+    /// <summary>After a start of the exporter, a firing DiskHung continues until the disks have been measured.</summary>
+    private static readonly TimeSpan MeasuredWithin = TimeSpan.FromMinutes(4);
+
+    public static IEnumerable<Condition> Find(DiskAnalysis analysis)
+    {
+        var (snapshot, health) = (analysis.Snapshot, analysis.Health);
+        var isMeasured =
+            !snapshot.Settings.MeasuresDisks
+            || (snapshot.HostChunks is not null && snapshot.At - snapshot.DiskIo.BeganAt >= MeasuredWithin);
+        var unrepaired = snapshot
+            .Disks.Disks.Where(disk => disk.State is DiskState.Broken or DiskState.Repairing)
+            .Select(record => record.Disk)
+            .Concat(health.Get(DiskHealth.Failed))
+            .ToList();
+        var wasHung = FindRecentFailures(snapshot).Where(disk => IsBriefHang(analysis, disk)).ToList();
+        var hung = health.Get(DiskHealth.Hung).ToList();
+        return
+        [
+            FindBroken(analysis),
+            ConditionKind.DiskRepairing.Decide(unrepaired.Count > 0, () => Describe(unrepaired, "is not repaired yet")),
+            ConditionKind.DiskHung.Decide(
+                Verdicts.Of(hung.Count + wasHung.Count > 0, isMeasured),
+                () =>
+                    [
+                        .. Describe(hung, "is hung"),
+                        .. Describe(wasHung.Select(record => record.Disk), "was hung, and is marked broken"),
+                    ]
+            ),
+            .. ConditionKind.DiskCorrupt.DecideEach(
+                isKnown: true,
+                health.Get(DiskHealth.Corrupt).Take(Thresholds.MaxDiskRows).Select(disk => About(disk, "corrupts data"))
+            ),
+            .. ConditionKind.DiskSlow.DecideEach(
+                isKnown: true,
+                health
+                    .Get(DiskHealth.Slow)
+                    .Take(Thresholds.MaxDiskRows)
+                    .GroupBy(disk => disk.Host)
+                    .SelectMany(disks =>
+                        health.AreWholeHost(disks)
+                            ? [new(new(Host: disks.Key, Idc: disks.First().Idc), $"All disks of {disks.Key} are slow.")]
+                            : disks.Select(disk => About(disk, "is much slower than its peers"))
+                    )
+            ),
+        ];
+    }
+
+    /// <summary>The disks that are broken or in repair, and those that failed and were repaired a moment ago.</summary>
+    public static IEnumerable<DiskRecord> FindRecentFailures(ClusterSnapshot snapshot) =>
+        snapshot.Disks.Disks.Where(disk =>
+            disk.State is DiskState.Broken or DiskState.Repairing
+            || snapshot.At - snapshot.Disks.FailedAt.GetValueOrDefault(disk.Disk.Id) < MinDuration
+        );
+
+    private static Finding About(DiskReading disk, string predicate) =>
+        new(new(Host: disk.Host, Idc: disk.Idc, Disk: $"{disk.Id}"), Describe([disk], predicate));
+
+    private static IEnumerable<string> Describe(IEnumerable<DiskReading> disks, string predicate) =>
+        disks.Take(Finding.MaxNames).Select(disk => $"Disk {disk.Id} {predicate}: {disk.Path} on {disk.Host}.");
+
+    private static bool IsBriefHang(DiskAnalysis analysis, DiskRecord disk) =>
+        analysis.Memory.HungDisks.TryGetValue(disk.Disk.Id, out var hang)
+        && analysis.Snapshot.At - hang.Began < MinDuration / 3;
+
+    /// <summary>A disk that paged as hung does not page again. A repair that began before this exporter started may
+    /// have paged long ago, so it leaves the condition unknown: a firing alert continues, and none begins.</summary>
+    private static Condition FindBroken(DiskAnalysis analysis)
+    {
+        var (snapshot, disks) = (analysis.Snapshot, analysis.Snapshot.Disks);
+        var recent = FindRecentFailures(snapshot).ToList();
+        var open = recent.FindAll(disk => !WasHung(disk.Disk) && !IsRepairProven(disk));
+        var reported = analysis.Health.Get(DiskHealth.Failed).Where(disk => !WasHung(disk)).ToList();
+        var witnessed = open.FindAll(disk => disks.FailedAt.GetValueOrDefault(disk.Disk.Id) is not null);
+        var broken = DiskFacts.GetBroken(analysis).ToList();
+        var waitingHung = recent.Count(disk => disk.State == DiskState.Broken && WasHung(disk.Disk));
+        return ConditionKind.DiskBroken.Decide(
+            Verdicts.Of(
+                reported.Count + witnessed.Count > 0 || broken.Sum(row => (double)row.Disks) > waitingHung,
+                isKnown: analysis.Figures is not null && open.Count == 0
+            ),
+            () =>
+                [
+                    .. Describe(reported.Concat(witnessed.Select(record => record.Disk)), "has failed"),
+                    .. broken.Select(row =>
+                        $"Waiting for repair: {Pluralizer.Count(row.Disks, $"{row.Type} disk")} in {row.Idc}."
+                    ),
+                    .. from entry in snapshot.Switches
+                    where
+                        entry.Key == TaskReading.DiskRepair && broken.Exists(row => row.Type == ServiceRecord.Blobnode)
+                    let state = TaskSwitches.GetState(entry.Key, entry.Reading)
+                    where state is not (SwitchState.Enabled or SwitchState.Unknown)
+                    select $"disk_repair is {LabelNames.ToLabel(state)}, so they are not repaired.",
+                    .. Describe(snapshot.BrokenShardnodeDisks, "of the shardnodes has failed"),
+                ]
+        );
+
+        bool WasHung(DiskReading disk) => analysis.Memory.HungDisks.ContainsKey(disk.Id);
+
+        bool IsRepairProven(DiskRecord disk) =>
+            disk.State == DiskState.Repairing
+            && disks.Progress.GetValueOrDefault(disk.Disk.Id) is { Done: > 0 } progress
+            && progress.AdvancedAt - disk.Since >= RepairProvenAfter;
+    }
+}

@@ -1,0 +1,72 @@
+namespace Clustermgr.Analysis.Disks;
+
+/// <summary>What a disk does, the worst state first. docs/alerting.md gives the reasons for the thresholds.</summary>
+public enum DiskHealth
+{
+    /// <summary>The blobnode or clustermgr reports the disk as broken, in repair or repaired.</summary>
+    Failed,
+    Hung,
+    Corrupt,
+    Slow,
+    Ok,
+
+    /// <summary>The disk is idle, or the counters of its blobnode cannot be read.</summary>
+    Unmeasured,
+}
+
+/// <summary>The health of a disk, with the figures behind it. Latencies are null while the disk is idle.</summary>
+/// <param name="PeerLatencySeconds">The median of the disks of a similar size; null if there are too few.</param>
+public sealed record DiskMeasurement(
+    DiskHealth Health,
+    double? LatencySeconds = null,
+    double? PeerLatencySeconds = null,
+    long? BadShards = null
+)
+{
+    /// <summary>"300 ms (8 ms)"; null while the disk is idle.</summary>
+    public string? FormatLatencies() =>
+        LatencySeconds is null ? null : $"{Format(LatencySeconds)} ({Format(PeerLatencySeconds)})";
+
+    public static string Format(double? seconds) =>
+        seconds is null ? "-" : string.Create(CultureInfo.InvariantCulture, $"{seconds * 1000:0.#} ms");
+}
+
+public static class DiskHealthRules
+{
+    public static readonly TimeSpan HungAfter = TimeSpan.FromSeconds(30);
+
+    /// <summary>Two windows, with the first sample and a margin.</summary>
+    public static readonly TimeSpan SlowAfter = TimeSpan.FromMinutes(2);
+
+    private const int HungSamples = 3;
+    private const double SlowFactor = 5;
+    private const double SlowFloorMilliseconds = 100;
+
+    public static bool IsHung(DiskIo io) =>
+        io.Stalls.Any(stall => stall.Samples >= HungSamples && io.ReadAt - stall.Since >= HungAfter);
+
+    /// <summary>Whether a disk is worth comparing with its peers.</summary>
+    internal static bool IsSuspect(DiskIo io) => IsHung(io) || io.BadShards > 0 || IsAboveFloor(io);
+
+    /// <summary>The first row that matches decides.</summary>
+    /// <param name="peers">The medians of similar disks; null if no disk is to be called slow.</param>
+    internal static DiskHealth Decide(DiskIo? io, IoWindow? peers) =>
+        io switch
+        {
+            null => DiskHealth.Unmeasured,
+            _ when IsHung(io) => DiskHealth.Hung,
+            { BadShards: > 0 } => DiskHealth.Corrupt,
+            { Last: { } last, Previous: { } previous }
+                when peers is { } median && IsAboveFloor(io) && Exceeds(last, median) && Exceeds(previous, median) =>
+                DiskHealth.Slow,
+            { Last: not null } => DiskHealth.Ok,
+            _ => DiskHealth.Unmeasured,
+        };
+
+    private static bool IsAboveFloor(DiskIo io) =>
+        io is { Last.Milliseconds: > SlowFloorMilliseconds, Previous.Milliseconds: > SlowFloorMilliseconds };
+
+    /// <summary>A disk with twice the operations of its peers may take twice as long.</summary>
+    private static bool Exceeds(IoWindow own, IoWindow peers) =>
+        own.Milliseconds > SlowFactor * peers.Milliseconds * Math.Max(1, own.PerSecond / peers.PerSecond);
+}

@@ -1,0 +1,134 @@
+namespace Clustermgr.Analysis.Disks;
+
+public sealed record UnhealthyDisk(DiskReading Disk, DiskHealth Health);
+
+/// <summary>The <see cref="DiskHealth"/> of every disk of a cluster.</summary>
+public sealed class DiskHealths
+{
+    private const int MinPeers = 4;
+
+    /// <summary>If more than this share of the disks is slow, on more than two hosts, the cause is load or another
+    /// kind of device.</summary>
+    private const double MaxSlowShare = 0.2;
+
+    private readonly ClusterSnapshot _snapshot;
+
+    internal DiskHealths(ClusterSnapshot snapshot)
+    {
+        _snapshot = snapshot;
+        var reported =
+            from host in snapshot.Hosts.Suspects
+            from disk in host.Probes.FailedDisks
+            where !snapshot.Disks.HasLeftService(host.Url, disk.Id)
+            select new UnhealthyDisk(new(disk.Id, host.Url, disk.Path, host.Idc, "", false), DiskHealth.Failed);
+        var measured = (
+            from entry in FindMeasured(DiskHealthRules.IsSuspect)
+            let health = DiskHealthRules.Decide(entry.Io, FindPeers(entry.Disk))
+            where health < DiskHealth.Ok
+            let disk = new DiskReading(entry.Disk.Id, entry.Host.Host, entry.Disk.Path, entry.Host.Idc, "", false)
+            select new UnhealthyDisk(disk with { Readonly = entry.Disk.IsReadonly }, health)
+        ).ToList();
+        var slow = measured.FindAll(disk => disk.Health == DiskHealth.Slow);
+        var isCommon = slow.DistinctBy(disk => disk.Disk.Host).Count() > 2 && slow.Count > MaxSlowShare * CountActive();
+        Unhealthy =
+        [
+            .. reported
+                .Concat(measured.Where(disk => !(isCommon && disk.Health == DiskHealth.Slow)))
+                .DistinctBy(disk => disk.Disk.Id)
+                .OrderBy(disk => (disk.Health, disk.Disk.Id)),
+        ];
+    }
+
+    /// <summary>The disks that are not well although clustermgr still lists them as normal, the worst first.</summary>
+    public ImmutableArray<UnhealthyDisk> Unhealthy { get; }
+
+    /// <summary>By size class, the median latency and the median rate of the active disks.</summary>
+    private Dictionary<int, IoWindow> Medians =>
+        field ??= FindMeasured(io => io.Last is not null)
+            .GroupBy(entry => GetSizeClass(entry.Disk), entry => entry.Io.Last!.Value)
+            .Where(peers => peers.Count() >= MinPeers)
+            .ToDictionary(
+                peers => peers.Key,
+                peers => new IoWindow(
+                    GetMedian(peers.Select(window => window.Milliseconds)),
+                    GetMedian(peers.Select(window => window.PerSecond))
+                )
+            );
+
+    public IEnumerable<DiskReading> Get(DiskHealth health) =>
+        Unhealthy.Where(disk => disk.Health == health).Select(disk => disk.Disk);
+
+    public DiskMeasurement Measure(DiskReading disk) =>
+        Measure(disk.Host, new(disk.Id, disk.Path, 0, 0) { Size = disk.Size ?? 0 });
+
+    /// <summary>The health of a disk that clustermgr lists as normal.</summary>
+    public DiskMeasurement Measure(string host, DiskChunks disk)
+    {
+        var io = _snapshot.DiskIo.ByHost.GetValueOrDefault(host, []).FirstOrDefault(io => io.Id == disk.Id);
+        var health = _snapshot.Disks.HasLeftService(host, disk.Id)
+            ? DiskHealth.Failed
+            : Unhealthy.FirstOrDefault(other => other.Disk.Id == disk.Id)?.Health ?? DiskHealthRules.Decide(io, null);
+        var peers = io?.Last is null ? null : FindPeers(disk);
+        return new(health, io?.Last?.Milliseconds / 1000, peers?.Milliseconds / 1000, io?.BadShards);
+    }
+
+    /// <summary>The number of disks in service in each state. Null until the disks were listed.</summary>
+    public long? Count(DiskHealth health)
+    {
+        if (_snapshot.HostChunks is not { } chunks)
+        {
+            return null;
+        }
+
+        return health switch
+        {
+            DiskHealth.Ok => CountActive(),
+            DiskHealth.Unmeasured => chunks.Hosts.Values.Sum(host => CountInService(host.Host))
+                - CountActive()
+                - Unhealthy.Length,
+            _ => Get(health).Count(),
+        };
+    }
+
+    /// <summary>Whether these are all disks of their host, and several: then the host is at fault.</summary>
+    public bool AreWholeHost(IGrouping<string, DiskReading> disks) =>
+        disks.Count() > 1
+        && !FindMeasured(io => io.Last is not null || DiskHealthRules.IsHung(io))
+            .Any(entry => entry.Host.Host == disks.Key && !disks.Any(disk => disk.Id == entry.Disk.Id));
+
+    /// <summary>Disks of one class differ in size by less than half: SSDs are rarely as large as hard disks.</summary>
+    private static int GetSizeClass(DiskChunks disk) => (int)Math.Round(Math.Log(1.0 + disk.Size, 1.5));
+
+    private static double GetMedian(IEnumerable<double> values) => values.Order().ElementAt((values.Count() - 1) / 2);
+
+    private IoWindow? FindPeers(DiskChunks disk) =>
+        Medians.TryGetValue(GetSizeClass(disk), out var peers) ? peers : null;
+
+    private int CountActive() =>
+        FindMeasured(io => io.Last is not null)
+            .Count(entry => Unhealthy.IsDefault || !Unhealthy.Any(disk => disk.Disk.Id == entry.Disk.Id));
+
+    private int CountInService(string host) =>
+        _snapshot.HostChunks!.GetDisks(host).Count(disk => !_snapshot.Disks.HasLeftService(host, disk.Id));
+
+    /// <summary>A blobnode keeps the series of a repaired disk, with its hung operation: only disks in service
+    /// count.</summary>
+    private IEnumerable<(HostSpace Host, DiskChunks Disk, DiskIo Io)> FindMeasured(Func<DiskIo, bool> isWanted)
+    {
+        foreach (var (url, disks) in _snapshot.DiskIo.ByHost)
+        {
+            foreach (var io in disks)
+            {
+                if (
+                    isWanted(io)
+                    && _snapshot.HostChunks?.Hosts.GetValueOrDefault(url) is { } host
+                    && host.Listed.FirstOrDefault(disk => disk.Id == io.Id) is { Path: not null } disk
+                    && !_snapshot.Disks.HasLeftService(url, io.Id)
+                )
+                {
+                    yield return (host, disk, io);
+                }
+            }
+        }
+    }
+}

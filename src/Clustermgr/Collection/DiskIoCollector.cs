@@ -1,0 +1,100 @@
+namespace Clustermgr.Collection;
+
+/// <summary>Reads the disk counters of the blobnodes that answer their probes.</summary>
+public sealed class DiskIoCollector(
+    PollSettings config,
+    ProbeClient client,
+    ProbeBudget budget,
+    ClusterState state,
+    SteadyClock clock,
+    TimeProvider time
+)
+{
+    private static readonly TimeSpan OneOffInterval = TimeSpan.FromSeconds(2);
+
+    private readonly Dictionary<string, (DateTimeOffset At, int Failures)> _attempts = [];
+
+    private DiskIoRecords Records => state.Snapshot.DiskIo;
+
+    private IEnumerable<string> Answering =>
+        from host in state.Snapshot.Hosts.All
+        where host is { IsBlobnode: true, Probes.Verdict: ProbeOutcome.Answers }
+        select host.Url;
+
+    /// <summary>Reads the blobnodes that are due. A busy disk has operations in flight in most samples, so a host is
+    /// read early only after a second sample without progress.</summary>
+    public async Task<bool> CollectAsync(CancellationToken ct)
+    {
+        var interval = TimeSpan.FromTicks(
+            Math.Max(config.DiskHealthInterval.Ticks, 2 * budget.GetInterval(TimeSpan.Zero).Ticks)
+        );
+        var due = clock.Now - interval + (config.PollInterval / 2);
+        await ReadAsync(
+            [.. Answering.Where(host => _attempts.GetValueOrDefault(host).At <= due || IsUndecided(host, samples: 2))],
+            ct
+        );
+        return true;
+    }
+
+    /// <summary>Reads all blobnodes for a command, and then those with operations in flight until each disk has made
+    /// progress or is hung.</summary>
+    /// <param name="duration">The minimum time for which all disks are observed.</param>
+    /// <param name="say">Called once if the command has to wait.</param>
+    public async Task MeasureAsync(TimeSpan duration, Action<string>? say, CancellationToken ct)
+    {
+        var (began, hosts) = (clock.Now, Answering.ToList());
+        await ReadAsync(hosts, ct);
+        while (clock.Now - began < duration)
+        {
+            await Task.Delay(DiskHealthRules.HungAfter, time, ct);
+            await ReadAsync(hosts, ct);
+        }
+
+        // Only the stalls of this sample are followed: a busy disk has a new one in each.
+        began = clock.Now;
+        for (var round = 0; (hosts = hosts.FindAll(host => IsUndecided(host, 1, began))).Count > 0; round++)
+        {
+            if (round == 1)
+            {
+                say?.Invoke($"a disk of {hosts[0]} completes no operation; watching it for up to 30 s");
+            }
+            await Task.Delay(OneOffInterval, time, ct);
+            await ReadAsync(hosts, ct);
+        }
+    }
+
+    private bool IsUndecided(string host, int samples, DateTimeOffset? stalledBy = null) =>
+        Records
+            .ByHost.GetValueOrDefault(host, [])
+            .Any(disk =>
+                disk.Stalls.Any(stall => stall.Samples >= samples && !(stall.Since > stalledBy))
+                && !DiskHealthRules.IsHung(disk)
+                && !state.Snapshot.Disks.HasLeftService(host, disk.Id)
+            );
+
+    private async Task ReadAsync(List<string> hosts, CancellationToken ct)
+    {
+        var clusterId = state.Snapshot.ClusterId;
+        var samples = await budget.RunAsync(
+            hosts,
+            async host => (Counters: await client.ReadDiskCountersAsync(new(host), clusterId, ct), At: clock.Now),
+            ct
+        );
+        var records = Records;
+        foreach (var (host, (counters, at)) in hosts.Zip(samples))
+        {
+            var failures = counters is null ? _attempts.GetValueOrDefault(host).Failures + 1 : 0;
+            _attempts[host] = (at, failures);
+            records = failures == 0 || failures >= config.StaleAfter ? records.Add(host, counters, at) : records;
+        }
+
+        if (records.ByHost.Keys.Except(Answering).ToList() is [_, ..] silent)
+        {
+            records = records with { ByHost = records.ByHost.RemoveRange(silent) };
+        }
+        if (records != Records)
+        {
+            state.Apply(before => before with { At = clock.Now, DiskIo = records });
+        }
+    }
+}

@@ -1,0 +1,99 @@
+namespace Clustermgr.Sources.Disks;
+
+/// <summary>The work of a disk during a minute or more.</summary>
+/// <param name="Milliseconds">The mean service time of reads and writes. Background work has larger operations.</param>
+/// <param name="PerSecond">Operations of all kinds.</param>
+public readonly record struct IoWindow(double Milliseconds, double PerSecond);
+
+/// <summary>Consecutive samples in which an IO pool had operations in flight, and completed none.</summary>
+public readonly record struct IoStall(int Pool, long Completed, DateTimeOffset Since, int Samples);
+
+/// <summary>The recent samples of one disk's counters.</summary>
+public sealed record DiskIo(ulong Id, DateTimeOffset ReadAt, long BadShards)
+{
+    private const int MinOperations = 20;
+
+    private static readonly TimeSpan MinWindow = TimeSpan.FromMinutes(1);
+
+    /// <summary>A disk that takes longer for <see cref="MinOperations"/> is idle.</summary>
+    private static readonly TimeSpan MaxWindow = TimeSpan.FromMinutes(10);
+
+    public ImmutableArray<IoStall> Stalls { get; private init; } = [];
+
+    /// <summary>The last complete window; null while the disk is idle.</summary>
+    public IoWindow? Last { get; private init; }
+
+    public IoWindow? Previous { get; private init; }
+
+    private Totals WindowStart { get; init; }
+
+    /// <summary>Lower counters than these mean that the blobnode has restarted.</summary>
+    private Totals Latest { get; init; }
+
+    /// <param name="before">Null for the first sample.</param>
+    public static DiskIo Add(DiskIo? before, ulong id, DiskCounters counters, DateTimeOffset at)
+    {
+        var (read, write, other) = (counters.Pools[0], counters.Pools[1], counters.Pools[2]);
+        var timed = read.Completed + write.Completed;
+        var now = new Totals(at, timed, read.Milliseconds + write.Milliseconds, timed + other.Completed);
+        if (before is null || now.All < before.Latest.All || now.Milliseconds < before.Latest.Milliseconds)
+        {
+            before = new(id, at, 0) { WindowStart = now };
+        }
+
+        var next = before with
+        {
+            ReadAt = at,
+            BadShards = counters.BadShards,
+            Stalls = [.. counters.Pools.Index().Where(IsBusy).Select(before.ExtendStall(at))],
+            Latest = now,
+        };
+        var (start, elapsed) = (before.WindowStart, at - before.WindowStart.At);
+        if (timed - start.Timed is >= MinOperations and var operations && elapsed >= MinWindow)
+        {
+            var mean = (now.Milliseconds - start.Milliseconds) / operations;
+            var window = new IoWindow(mean, (now.All - start.All) / elapsed.TotalSeconds);
+            return next with { WindowStart = now, Last = window, Previous = before.Last };
+        }
+
+        return elapsed < MaxWindow ? next : next with { WindowStart = now, Last = null, Previous = null };
+
+        static bool IsBusy((int Index, PoolCounters Item) pool) => pool.Item.Started > pool.Item.Completed;
+    }
+
+    private Func<(int Index, PoolCounters Item), IoStall> ExtendStall(DateTimeOffset at) =>
+        pool =>
+            Stalls.FirstOrDefault(stall => (stall.Pool, stall.Completed) == (pool.Index, pool.Item.Completed))
+                is { Samples: > 0 } known
+                ? known with
+                {
+                    Samples = known.Samples + 1,
+                }
+                : new(pool.Index, pool.Item.Completed, at, 1);
+
+    private readonly record struct Totals(DateTimeOffset At, long Timed, double Milliseconds, long All);
+}
+
+/// <summary>The samples of all disks, by the URL of their blobnode.</summary>
+/// <param name="BeganAt">When the first blobnode was read; null before.</param>
+public sealed record DiskIoRecords(ImmutableDictionary<string, ImmutableArray<DiskIo>> ByHost, DateTimeOffset? BeganAt)
+{
+    public static readonly DiskIoRecords None = new([], null);
+
+    /// <param name="counters">Null to forget the host.</param>
+    public DiskIoRecords Add(string host, Dictionary<ulong, DiskCounters>? counters, DateTimeOffset at)
+    {
+        var known = ByHost.GetValueOrDefault(host, []);
+        return new(
+            counters is null
+                ? ByHost.Remove(host)
+                : ByHost.SetItem(
+                    host,
+                    [.. counters.Select(disk => DiskIo.Add(Find(disk.Key), disk.Key, disk.Value, at))]
+                ),
+            BeganAt ?? at
+        );
+
+        DiskIo? Find(ulong id) => known.FirstOrDefault(disk => disk.Id == id);
+    }
+}

@@ -1,0 +1,111 @@
+using System.Buffers;
+
+namespace Clustermgr.Sources.Disks;
+
+/// <summary>The counters of one IO pool of one disk, since the blobnode started.</summary>
+/// <param name="Started">Operations that a worker has taken.</param>
+/// <param name="Milliseconds">The service time of the completed operations.</param>
+public readonly record struct PoolCounters(long Started, long Completed, double Milliseconds);
+
+/// <summary>What a blobnode's /metrics says about one disk.</summary>
+public sealed class DiskCounters
+{
+    /// <summary>Read, write, and all others: master adds pools for background work and deletions.</summary>
+    public PoolCounters[] Pools { get; } = new PoolCounters[3];
+
+    /// <summary>Found since the current round of the inspection began. A shard may count twice.</summary>
+    public long BadShards { get; set; }
+}
+
+/// <summary>Streams a blobnode's /metrics, and keeps the three families that show the health of its disks.</summary>
+public static class DiskMetricsParser
+{
+    /// <summary>A disk takes about 6 KB.</summary>
+    private const int MaxBytes = 16 << 20;
+
+    private const int MaxLineBytes = 32 << 10;
+
+    private const int MaxDisks = 1024;
+
+    /// <param name="clusterId">Series of another cluster are skipped; null to accept all.</param>
+    /// <returns>The counters by disk id; null if the response is too large.</returns>
+    public static async Task<Dictionary<ulong, DiskCounters>?> ParseAsync(
+        Stream body,
+        ulong? clusterId,
+        CancellationToken ct
+    )
+    {
+        var disks = new Dictionary<ulong, DiskCounters>();
+        using var lease = MemoryPool<byte>.Shared.Rent(MaxLineBytes);
+        var (buffer, unparsed, total) = (lease.Memory, 0, 0);
+        while (await body.ReadAsync(buffer[unparsed..], ct) is > 0 and var read)
+        {
+            unparsed = ParseLines(buffer.Span[..(unparsed + read)], clusterId, disks);
+            if ((total += read) > MaxBytes || unparsed == buffer.Length || disks.Count > MaxDisks)
+            {
+                return null;
+            }
+        }
+
+        return disks;
+    }
+
+    /// <returns>The length of the incomplete last line, which is moved to the start of the buffer.</returns>
+    private static int ParseLines(Span<byte> buffer, ulong? clusterId, Dictionary<ulong, DiskCounters> disks)
+    {
+        var rest = buffer;
+        for (int end; (end = rest.IndexOf((byte)'\n')) >= 0; rest = rest[(end + 1)..])
+        {
+            ParseLine(rest[..end], clusterId, disks);
+        }
+
+        rest.CopyTo(buffer);
+        return rest.Length;
+    }
+
+    private static void ParseLine(ReadOnlySpan<byte> line, ulong? clusterId, Dictionary<ulong, DiskCounters> disks)
+    {
+        var isCount = line.StartsWith("blobstore_blobnode_iopool_count{"u8);
+        var isInspection = line.StartsWith("blobstore_blobnode_data_inspect{"u8);
+        if (
+            !(isCount || isInspection || line.StartsWith("blobstore_blobnode_iopool_sum{"u8))
+            || !ulong.TryParse(FindLabel(line, "disk_id=\""u8), out var id)
+            || (
+                ulong.TryParse(FindLabel(line, "cluster_id=\""u8), out var cluster) && cluster != (clusterId ?? cluster)
+            )
+            || !double.TryParse(line[(line.LastIndexOf((byte)'}') + 1)..], CultureInfo.InvariantCulture, out var value)
+            || value is not (>= 0 and < 1e18)
+        )
+        {
+            return;
+        }
+
+        var disk = disks.TryGetValue(id, out var known) ? known : disks[id] = new();
+        if (isInspection)
+        {
+            disk.BadShards += (long)value;
+            return;
+        }
+
+        var type = FindLabel(line, "pool_type=\""u8);
+        ref var pool = ref disk.Pools[
+            type.SequenceEqual("read"u8) ? 0
+            : type.SequenceEqual("write"u8) ? 1
+            : 2
+        ];
+        var stage = FindLabel(line, "op_stage=\""u8);
+        pool = (isCount, stage.SequenceEqual("dequeue"u8), stage.SequenceEqual("disk"u8)) switch
+        {
+            (true, true, _) => pool with { Started = pool.Started + (long)value },
+            (true, _, true) => pool with { Completed = pool.Completed + (long)value },
+            (false, _, true) => pool with { Milliseconds = pool.Milliseconds + value },
+            _ => pool,
+        };
+    }
+
+    private static ReadOnlySpan<byte> FindLabel(ReadOnlySpan<byte> line, ReadOnlySpan<byte> opening)
+    {
+        var value = line.IndexOf(opening) is >= 0 and var start ? line[(start + opening.Length)..] : [];
+        return value[..Math.Max(0, value.IndexOf((byte)'"'))];
+    }
+}

@@ -1,0 +1,168 @@
+using static Clustermgr.Tests.Analysis.Cluster;
+
+namespace Clustermgr.Tests.Analysis;
+
+/// <summary>Ten hosts of three disks are sampled every 30 s for five minutes. Host 0 has the disks 1 to 3.</summary>
+public sealed class DiskHealthTests
+{
+    private const int LastSample = 10;
+
+    private static readonly Work Usual = new(300, 8),
+        Slow = new(100, 300),
+        Stuck = new(0, 0, InFlight: 1);
+
+    private static readonly Dictionary<string, Row> Rows = new()
+    {
+        ["all well"] = new((_, _) => Usual, ""),
+        ["no progress in three samples"] = new((disk, sample) => disk == 1 && sample > 7 ? Stuck : Usual, "1 Hung"),
+        ["no progress in two samples"] = new((disk, sample) => disk == 1 && sample > 8 ? Stuck : Usual, ""),
+        ["hung, and then working again"] = new(
+            (disk, sample) => disk == 1 && sample is > 2 and < 10 ? Stuck : Usual,
+            ""
+        ),
+        ["always in flight, and progressing"] = new((_, _) => Usual with { InFlight = 4 }, ""),
+        ["idle"] = new((disk, _) => disk == 1 ? new(0, 0) : Usual, ""),
+        ["slow"] = new((disk, _) => disk == 1 ? Slow : Usual, "1 Slow"),
+        ["slow for one minute"] = new((disk, sample) => disk == 1 && sample > 8 ? Slow : Usual, ""),
+        ["slow for two minutes"] = new((disk, sample) => disk == 1 && sample > 6 ? Slow : Usual, "1 Slow"),
+        ["one very slow sample"] = new((disk, sample) => disk == 1 && sample == 9 ? new(300, 20_000) : Usual, ""),
+        ["slow in too few operations"] = new((disk, _) => disk == 1 ? new(1, 300) : Usual, ""),
+        ["at the floor"] = new((disk, _) => disk == 1 ? new(300, 100) : Usual, ""),
+        ["just above the floor"] = new((disk, _) => disk == 1 ? new(300, 101) : Usual, "1 Slow"),
+        ["five times its peers"] = new((disk, _) => new(300, disk == 1 ? 200 : 40), ""),
+        ["just above five times its peers"] = new((disk, _) => new(300, disk == 1 ? 201 : 40), "1 Slow"),
+        ["busy with heavy writes"] = new((disk, _) => disk == 1 ? new(3000, 150, InFlight: 4) : Usual, ""),
+        ["busy with a repair"] = new((disk, _) => disk == 1 ? new(300, 150, Background: 3000) : Usual, ""),
+        ["all disks of a host slow"] = new((disk, _) => disk <= 3 ? Slow : Usual, "1 Slow, 2 Slow, 3 Slow"),
+        ["all disks of the cluster slow"] = new((_, _) => Slow, ""),
+        ["a third of the disks slow"] = new((disk, _) => disk % 3 == 0 ? Slow : Usual, ""),
+        ["a few hard disks beside SSDs"] = new((disk, _) => disk <= 4 ? new(300, 120) : new(300, 1), "")
+        {
+            LargeDisks = 4,
+        },
+        ["a slow hard disk beside SSDs"] = new(
+            (disk, _) => disk <= 4 ? new(300, disk == 1 ? 700 : 120) : new(300, 1),
+            "1 Slow"
+        )
+        {
+            LargeDisks = 4,
+        },
+        ["a blobnode that restarts"] = new((disk, sample) => Usual with { Restarts = disk <= 3 && sample == 8 }, ""),
+        ["slow before a restart"] = new(
+            (disk, sample) => (disk == 1 && sample < 10 ? Slow : Usual) with { Restarts = sample == 10 },
+            ""
+        ),
+        ["the stale series of a repaired disk"] = new((disk, _) => disk == 1 ? Stuck : Usual, "")
+        {
+            IsFirstRepaired = true,
+        },
+        ["bad shards"] = new((disk, sample) => Usual with { BadShards = disk == 2 ? sample : 0 }, "2 Corrupt"),
+    };
+
+    public static TheoryData<string> Situations => [.. Rows.Keys];
+
+    [Theory]
+    [MemberData(nameof(Situations))]
+    public void CountersDecideWhichDisksAreUnhealthy(string situation) =>
+        Assert.Equal(
+            Rows[situation].Unhealthy,
+            string.Join(", ", Analyze(situation).Health.Unhealthy.Select(disk => $"{disk.Disk.Id} {disk.Health}"))
+        );
+
+    [Theory]
+    [InlineData("all well", 30, 0)]
+    [InlineData("idle", 29, 1)]
+    [InlineData("slow", 29, 0)]
+    [InlineData("a blobnode that restarts", 30, 0)]
+    [InlineData("the stale series of a repaired disk", 29, 0)]
+    public void OnlyDisksThatWorkCountAsOk(string situation, long ok, long unmeasured)
+    {
+        var health = Analyze(situation).Health;
+
+        Assert.Equal((ok, unmeasured), (health.Count(DiskHealth.Ok), health.Count(DiskHealth.Unmeasured)));
+    }
+
+    [Theory]
+    [InlineData("no progress in three samples", "Writes at risk: disk 1 is hung: /data/1 on 10.1.0.0:8889")]
+    [InlineData("slow", "No client impact yet: disk 1 is slow: /data/1 on 10.1.0.0:8889")]
+    [InlineData("all disks of a host slow", "No client impact yet: all disks of 10.1.0.0:8889 are slow")]
+    [InlineData("bad shards", "Degraded: disk 2 corrupts data: /data/2 on 10.1.0.0:8889")]
+    public void OneIncidentNamesTheDiskOrItsHost(string situation, string title) =>
+        Assert.Equal([title], Analyze(situation).Incidents.Select(incident => incident.Title));
+
+    private static ClusterAnalysis Analyze(string situation)
+    {
+        var row = Rows[situation];
+        var disks = Enumerable
+            .Range(1, 30)
+            .Select(id => new DiskReading(
+                (ulong)id,
+                $"http://10.1.0.{(id - 1) / 3}:8889",
+                $"/data/{id}",
+                "z0",
+                "",
+                false
+            )
+            {
+                FreeChunks = 100,
+                UsedChunks = 10,
+                Size = id <= row.LargeDisks ? 16L << 40 : 2L << 40,
+            })
+            .ToList();
+        var (records, totals) = (DiskIoRecords.None, new (long Done, double Milliseconds, long Background)[31]);
+        for (var sample = 0; sample <= LastSample; sample++)
+        {
+            foreach (var host in disks.GroupBy(disk => disk.Host))
+            {
+                records = records.Add(
+                    host.Key,
+                    host.ToDictionary(disk => disk.Id, disk => Count((int)disk.Id, sample)),
+                    Start.AddSeconds(30 * sample)
+                );
+            }
+        }
+
+        var snapshot = Healthy().Apply(new HostChunks(Start, Start).Add(new([.. disks], 0), Start).Complete(Start));
+        return ClusterAnalysis.FromSnapshot(
+            snapshot.Fold(DiskState.Repaired, new(Start, row.IsFirstRepaired ? [disks[0]] : [], false)) with
+            {
+                DiskIo = records,
+            }
+        );
+
+        DiskCounters Count(int disk, int sample)
+        {
+            var work = row.GetWork(disk, sample);
+            var (done, milliseconds, background) = work.Restarts ? default : totals[disk];
+            (done, milliseconds, background) = totals[disk] = (
+                done + work.Operations,
+                milliseconds + (work.Operations * work.Milliseconds),
+                background + work.Background
+            );
+            var counters = new DiskCounters { BadShards = work.BadShards };
+            (counters.Pools[1], counters.Pools[2]) = (
+                new(done + work.InFlight, done, milliseconds),
+                new(background, background, background * 500)
+            );
+            return counters;
+        }
+    }
+
+    /// <summary>What a disk did since the previous sample.</summary>
+    private sealed record Work(
+        int Operations,
+        double Milliseconds,
+        int InFlight = 0,
+        int Background = 0,
+        int BadShards = 0,
+        bool Restarts = false
+    );
+
+    /// <param name="GetWork">By disk id and sample.</param>
+    private sealed record Row(
+        Func<int, int, Work> GetWork,
+        string Unhealthy,
+        int LargeDisks = 0,
+        bool IsFirstRepaired = false
+    );
+}

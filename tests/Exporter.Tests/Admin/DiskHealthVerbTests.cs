@@ -1,0 +1,84 @@
+namespace ClustermgrExporter.Tests.Admin;
+
+public sealed class DiskHealthVerbTests : IDisposable
+{
+    private readonly AdminCliFixture _cli = new(
+        new()
+        {
+            FirstLeader = 1,
+            Volumes = 10,
+            SchedulersRun = true,
+        }
+    );
+
+    public void Dispose() => _cli.Dispose();
+
+    [Theory]
+    [InlineData("hung", false)]
+    [InlineData("hung", true)]
+    [InlineData("slow", false)]
+    [InlineData("slow", true)]
+    [InlineData("corrupt", false)]
+    [InlineData("corrupt", true)]
+    public void DiskListSelectsDisksByHealthWithOrWithoutAnExporter(string fault, bool hasExporter)
+    {
+        _cli.Break($"io 5 {fault}; io 9 busy");
+        Watch(hasExporter);
+
+        var (exit, output, _) = _cli.Run($"disk list --state={fault} -o json");
+
+        Assert.Equal(ExitCodes.Done, exit);
+        var disk = Assert.Single(JsonNode.Parse(output)!["disks"]!.AsArray())!;
+        Assert.Equal(("5", "normal", fault), ((string?)disk["id"], (string?)disk["state"], (string?)disk["health"]));
+    }
+
+    [Fact]
+    public void DiskShowComparesTheLatencyWithThatOfThePeers()
+    {
+        _cli.Break("io 5 slow");
+
+        Watch(hasExporter: true);
+
+        var (_, output, _) = _cli.Run("disk show 5");
+
+        Assert.Contains(
+            "slow: 300 ms for each operation; the median of its peers is 8 ms",
+            output,
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public void DiskBrokenAcceptsAHungDiskWithoutForceWhileAnotherIdcIsRepairing()
+    {
+        _cli.Break("repair stalled; disk 40 broken; io 5 hung");
+
+        var (exit, output, error) = _cli.Run("disk broken 5 --yes");
+
+        Assert.True(exit == ExitCodes.Done, output + error);
+        Assert.Contains("watching it for up to 30 s", error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("busy", "broken")]
+    [InlineData("slow", "broken")]
+    [InlineData("hung", "drop")]
+    public void AWorkingDiskIsNotMarkedBrokenAndAHungOneIsNotDropped(string fault, string verb)
+    {
+        _cli.Break($"disk 5 readonly; io 5 {fault}");
+
+        var (exit, _, _) = _cli.Run($"disk {verb} 5 --yes");
+
+        Assert.Equal((ExitCodes.Findings, 0), (exit, _cli.Cluster.WritesReceived));
+    }
+
+    private void Watch(bool hasExporter)
+    {
+        if (hasExporter)
+        {
+            _cli.StartExporter();
+        }
+        _cli.Run("member list");
+        _cli.Pass(200);
+    }
+}
