@@ -47,17 +47,25 @@ route:
           group_interval: 1m
           repeat_interval: 1h
 
-        # One notification per cluster, however much of it is broken. If your rules have another severity for pages than
-        # page or critical, add it here and above.
+        # Each of these is a single alert, so its group has nothing to wait for. A group is one incident in PagerDuty or
+        # Opsgenie: an open page never swallows an outage, or data at risk. If your rules have another severity for pages
+        # than page or critical, add it to all three routes.
+        - matchers:
+            - alertname =~ "Clustermgr(Outage|VolumeAtRisk|DiskBroken|DiskHung)"
+            - severity =~ "page|critical"
+          receiver: clustermgr-pages
+          group_by: [cluster, exported_cluster, alertname, scope, rehearsal]
+          group_wait: 3s
+          group_interval: 10s
+          repeat_interval: 1h
+
         - matchers:
             - severity =~ "page|critical"
           receiver: clustermgr-pages
-          group_by: [cluster, exported_cluster, rehearsal]
           # Long enough for all alerts of one evaluation to arrive, including an inhibiting one.
           group_wait: 10s
-          # How long the second page of a cluster waits after the first was sent. The default of 5m would be too late.
-          # "Resolved" waits for it too. Prometheus repeats resolved alerts every 70 s, for 15 minutes: with a shorter
-          # interval, those of an earlier incident make each flush a new notification.
+          # Prometheus repeats resolved alerts every 70 s, for 15 minutes. With a shorter interval, those of an earlier
+          # incident would make each flush a new notification.
           group_interval: 70s
           repeat_interval: 1h
 
@@ -76,15 +84,21 @@ time_intervals:
 # An alert inhibits those that it explains, so that one cause is one notification, always within one cluster. A label that
 # is missing on both sides counts as equal, so real alerts, which have no `rehearsal`, inhibit real ones, and a rehearsal
 # never silences a real page. If a scrape lacks honor_labels, exported_cluster distinguishes the clusters.
-# Nothing inhibits ClusterBlind, ClusterUnwatched, ExporterAbsent, StaleData and Watchdog: they report missing
-# visibility.
+# Nothing inhibits Outage, nor ClusterUnwatched, ExporterAbsent, StaleData and Watchdog, which report missing visibility.
 inhibit_rules:
+  # Outage is the one page of an outage, and has the text of its worst symptom. Without it, the symptoms page.
+  - source_matchers:
+      - alertname = "ClustermgrOutage"
+    target_matchers:
+      - alertname =~ "Clustermgr(ClusterBlind|QuorumLost|NoLeader|MemberHangs|ClientsCannotWrite|ClientsCannotRead|ProxiesDown|SchedulerLeaderDown|NoQuorumMargin|DiskHung|LeaderFlapping|NoAllocatableVolumes)"
+    equal: [cluster, exported_cluster, rehearsal]
+
   # No member answers: everything else that still fires is outdated, including tickets.
   - source_matchers:
       - alertname = "ClustermgrClusterBlind"
     target_matchers:
       - alertname =~ "Clustermgr.+"
-      - alertname !~ "Clustermgr(ClusterBlind|ClusterUnwatched|ExporterAbsent|StaleData|Watchdog)"
+      - alertname !~ "Clustermgr(Outage|ClusterBlind|ClusterUnwatched|ExporterAbsent|StaleData|Watchdog)"
     equal: [cluster, exported_cluster, rehearsal]
 
   # No quorum: there is no leader and no margin, peers do not answer, and eventually every disk in every IDC expires.

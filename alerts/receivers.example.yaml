@@ -21,6 +21,7 @@ receivers:
     opsgenie_configs:
       - api_url: https://api.opsgenie.com/
         api_key: REPLACE
+        update_alerts: true # otherwise the title of an open alert never changes
         message: '{{ template "clustermgr.title" . }}'
         description: '{{ template "clustermgr.body" . }}'
     email_configs:

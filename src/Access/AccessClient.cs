@@ -19,6 +19,8 @@ internal sealed class AccessClient(
     /// <summary>An access service tries a silent blobnode three times, 5 s each: then it tells what is wrong.</summary>
     private static readonly TimeSpan WriteTimeout = TimeSpan.FromSeconds(18);
 
+    private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(4);
+
     private static readonly ResponseFormat<AccessStatus> Status = new(AccessStatus.Parse);
 
     private readonly IAccessApi _api = HttpApi.Create<IAccessApi>(
@@ -27,6 +29,7 @@ internal sealed class AccessClient(
         time
     );
     private readonly ApiCaller _caller = new(CreateOptions(url, secret, maxSize, RequestTimeout), time);
+    private readonly ApiCaller _prober = new(CreateOptions(url, secret, maxSize, ProbeTimeout), time);
     private readonly ApiCaller _writer = new(CreateOptions(url, secret, maxSize, WriteTimeout), time);
 
     /// <summary>When the certificate expires of the last answer; null without TLS.</summary>
@@ -136,6 +139,10 @@ internal sealed class AccessClient(
             ),
             ct
         );
+
+    /// <summary>Whether the process responds at all. Its status needs no other service.</summary>
+    public Task<Answer<AccessStatus>> ProbeAsync(CancellationToken ct) =>
+        _prober.AskAsync(Status, _api.GetStatusAsync, ct);
 
     public Task<Answer<AccessStatus>> GetStatusAsync(CancellationToken ct) =>
         _caller.AskAsync(Status, _api.GetStatusAsync, ct);

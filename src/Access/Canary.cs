@@ -28,6 +28,10 @@ public sealed class Canary(
     private readonly LeftBlobs _left = new(time);
     private readonly ConcurrentDictionary<CodeMode, bool> _worked = [];
     private int _turn;
+    private Answer<AccessStatus>? _failedProbe;
+
+    private bool IsUnresponsive =>
+        state.Snapshot.Canaries.Any(canary => canary.Access == access.Name && canary.IsUnresponsive);
 
     private BlobWriter Writer => field ??= new(_client, config.Size, _left, time);
 
@@ -57,15 +61,16 @@ public sealed class Canary(
         await _left.DeleteAsync(DeleteAsync, isLast: false, ct);
     }
 
-    /// <summary>Between tries, notices that an access service has been restarted.</summary>
-    public async Task RecheckAsync(CancellationToken ct)
+    /// <summary>Between tries, checks that the access service responds. Two failures in a row decide.</summary>
+    public async Task ProbeAsync(CancellationToken ct)
     {
-        if (
-            state.Snapshot.Canaries.Any(canary => canary.Access == access.Name && canary.IsUnresponsive)
-            && (await _client.GetStatusAsync(ct)).Outcome is Outcome.Ok or Outcome.HttpError
-        )
+        var answer = await _client.ProbeAsync(ct);
+        Answer<AccessStatus>? failure = answer.Outcome is Outcome.Refused or Outcome.Timeout ? answer : null;
+        var isUnresponsive = failure is not null && _failedProbe is not null;
+        _failedProbe = failure;
+        if (isUnresponsive != IsUnresponsive)
         {
-            state.Apply(before => before.ApplyCanaryProcess(access.Name, isUnresponsive: false));
+            state.Apply(before => before.ApplyCanaryProcess(access.Name, isUnresponsive));
         }
     }
 
@@ -99,17 +104,19 @@ public sealed class Canary(
 
     private async Task TryAsync(CodeMode? mode, CancellationToken ct)
     {
+        // Requests to a hung service would each wait for their timeout, and delay the page.
+        if (IsUnresponsive && _failedProbe is { Outcome: Outcome.Timeout } hung)
+        {
+            Report(CanaryStep.Put, mode, hung);
+            Report(CanaryStep.Get, mode, hung);
+            return;
+        }
+
         var write = await WriteAsync(mode, ct);
         state.Apply(before =>
             before.ApplyCanaryService(access.Name, write.Flaw, write.RefusedPath, _client.CertificateExpiresAt)
         );
         Report(CanaryStep.Put, mode, write.Answer);
-        // A write may time out behind the service; its status needs nothing else.
-        var outcome =
-            write.Answer.Outcome == Outcome.Timeout ? (await _client.GetStatusAsync(ct)).Outcome : write.Answer.Outcome;
-        state.Apply(before =>
-            before.ApplyCanaryProcess(access.Name, isUnresponsive: outcome is Outcome.Refused or Outcome.Timeout)
-        );
         if ((write.Answer.Value ?? _left.FindKept(mode)) is { } blob)
         {
             var read = await _client.GetAsync(blob, ct);
@@ -177,6 +184,7 @@ public sealed class Canary(
         var attempt = new CanaryAttempt(clock.Now, answer.Took, answer.Value is null ? answer.Detail : "")
         {
             IsAnswered = answer.Outcome is Outcome.Ok or Outcome.HttpError,
+            WasLate = answer.WasLate,
         };
         var isLeaderless = state.Analysis.IsLeaderless;
         state.Apply(before => before.ApplyCanary(access.Name, mode, step, attempt, isLeaderless));

@@ -8,8 +8,12 @@ public sealed class ClusterAnalysis : ConditionAnalysis
 
     public override ClusterAnalysis Whole => _whole ?? this;
 
-    /// <summary>Worst first.</summary>
-    public ImmutableArray<Incident> Incidents => field.IsDefault ? field = IncidentFinder.Find(this) : field;
+    /// <summary>As this round finds them, worst first. The history records these.</summary>
+    public ImmutableArray<Incident> FoundIncidents => field.IsDefault ? field = IncidentFinder.Find(this) : field;
+
+    /// <summary>As people are shown them: see <see cref="LeadingIncident"/>.</summary>
+    public ImmutableArray<Incident> Incidents =>
+        field.IsDefault ? field = LeadingIncident.AddSecondFault(LeadingIncident.Hold(this, FoundIncidents)) : field;
 
     /// <summary>What a scrape shows. A sidecar shows only its own member, and the rules combine the sidecars: in a split
     /// network, each of them takes the members on the other side for dead.</summary>
@@ -31,7 +35,7 @@ public sealed class ClusterAnalysis : ConditionAnalysis
             return new()
             {
                 Snapshot = snapshot,
-                Memory = Memory with { Conditions = [] },
+                Memory = Memory with { Conditions = [], Leading = null },
                 MemberFault = MemberFault,
                 Hosts = Hosts,
                 SafeToRestart = Snapshot.MayBePartitioned ? default : [SafeToRestart[index]],

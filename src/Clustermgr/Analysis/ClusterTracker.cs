@@ -23,6 +23,8 @@ public sealed record ClusterMemory
     /// <summary>Since when the members' responses show that clients are rejected, or are about to be.</summary>
     public DateTimeOffset? RejectingSince { get; init; }
 
+    public PastIncident? Leading { get; init; }
+
     /// <summary>The conditions that held, or that have been unknown since they held.</summary>
     public ImmutableArray<PastCondition> Conditions { get; init; } = [];
 }
@@ -57,6 +59,7 @@ internal sealed class ClusterTracker(ClusterMemory memory)
             MemberFault = last.MemberFault,
             ExpiredDisks = last.FindUnexplainedExpiry(),
             HungDisks = last.FindHungDisks(),
+            Leading = LeadingIncident.Remember(last),
             RejectingSince = last.RejectingSince,
             Conditions = last.Conditions.IsEmpty
                 ? last.Memory.Conditions

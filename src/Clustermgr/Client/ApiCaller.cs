@@ -44,6 +44,7 @@ internal sealed class ApiCaller(ClientOptions options, TimeProvider time)
         return new(read.Outcome, read.Value, options.Sanitize(read.Detail), time.GetUtcNow(), took)
         {
             Unresponsiveness = silence,
+            WasLate = WatchedTime.WasLate(time, took),
             Reason = read.Reason,
         };
     }

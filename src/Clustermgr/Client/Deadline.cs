@@ -3,6 +3,11 @@ namespace Clustermgr.Client;
 /// <summary>The deadline of a request: connect, headers and body together.</summary>
 public static class Deadline
 {
+    /// <summary>A request times out only after this long without a late timer.</summary>
+    private static readonly TimeSpan QuietPeriod = TimeSpan.FromSeconds(2);
+
+    private static readonly TimeSpan MaxExtension = TimeSpan.FromMinutes(1);
+
     /// <summary>
     /// Ends a request at its deadline, whether or not the transport observes cancellation. A lock of the runtime's
     /// connection pool that is never released was seen about once in 3,000 first connections on a busy machine; it
@@ -24,7 +29,21 @@ public static class Deadline
         var running = request(stop.Token);
         try
         {
-            return await running.WaitAsync(timeout, time, ct);
+            var started = time.GetTimestamp();
+            for (var wait = timeout; ; wait = QuietPeriod)
+            {
+                try
+                {
+                    return await running.WaitAsync(wait, time, ct);
+                }
+                catch (TimeoutException)
+                    when (WatchedTime.WasLate(time, QuietPeriod)
+                        && time.GetElapsedTime(started) < timeout + MaxExtension
+                    )
+                {
+                    // The response may be waiting for this process.
+                }
+            }
         }
         catch when (!running.IsCompleted)
         {

@@ -118,6 +118,9 @@ public readonly record struct Answer<T>(Outcome Outcome, T? Value, string Detail
     /// <summary>Null if it was answered or refused, and where a used connection or a proxy tells nothing.</summary>
     public Unresponsiveness? Unresponsiveness { get; init; }
 
+    /// <summary>Whether the exporter's own timers ran late during the request.</summary>
+    public bool WasLate { get; init; }
+
     /// <summary><see cref="Detail"/> without the server's own words, which may hold the number of a request; null or ""
     /// if it has none.</summary>
     public string? Reason { get; init; }

@@ -249,7 +249,7 @@ public static class Messages
 
     public static Message MemberHostUnreachable(string member) => Of($"host {member} is unreachable");
 
-    public static Message Hangs(string name) => Of($"{name} hangs");
+    public static Message Hangs(string name) => Of($"{name} is hung");
 
     public static Message Partitioned(string member) => Of($"{member} is partitioned from the other members");
 
@@ -313,6 +313,12 @@ public static class Messages
 
     public static Message NoCauseFound => Of($"no cause was found");
 
+    public static Message IdcHung(string idcs) => Of($"all blobnodes in {idcs} are hung");
+
+    public static Message IdcUnreachable(string idcs) => Of($"all blobnodes in {idcs} are unreachable");
+
+    public static Message IdcDisconnected(string idcs) => Of($"no heartbeat arrives from {idcs}");
+
     public static Message IdcExpired(string idcs) => Of($"all blobnodes in {idcs} are down");
 
     public static Message ProxiesDown(string idc) => Of($"all proxies in {idc} are down");
@@ -340,6 +346,7 @@ public static class Messages
     public static Message DropWaits(ulong disk, long volumes) =>
         Of($"the drop of disk {disk} waits for {volumes} active volumes");
 
+    public static Message SchedulerHung => Of($"the leading scheduler is hung, and nothing is repaired");
     public static Message SchedulerDown => Of($"the leading scheduler is down, and nothing is repaired");
     public static Message RepairStalled => Of($"a repair or drop is stalled");
 
@@ -477,6 +484,7 @@ public static class Messages
     public static Message WaitForVolumeRelease => Of($"units move once the proxies release their volumes");
     public static Message WaitForElection => Of($"an election takes up to 40 s");
     public static Message WaitForRefresh => Of($"clustermgr refreshes disk status within 5 minutes");
+    public static Message WaitForClients => Of($"the cause is gone, and clients recover within a minute");
     public static Message WaitForRepair => Of($"the scheduler repairs one disk at a time");
 
     // What makes an incident worse, after the words "do not"
@@ -484,6 +492,7 @@ public static class Messages
         Of($"restart a blobnode, proxy, scheduler or access service: they need the quorum to start");
     public static Message NeverRestartMember => Of($"restart a member meanwhile");
     public static Message NeverRestartAnotherMember => Of($"restart another member meanwhile");
+    public static Message NeverTouchOthers => Of($"restart any other process, or mark disks as broken");
     public static Message NeverRestartMemberOrBlobnode => Of($"restart another member, or a blobnode");
     public static Message NeverTouchHealthyBlobnodes =>
         Of($"restart blobnodes or mark disks as broken: they are healthy");

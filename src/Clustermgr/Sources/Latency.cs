@@ -9,8 +9,14 @@ public readonly record struct Latency(byte Recent, bool IsSlow)
 {
     public static readonly TimeSpan SlowAbove = TimeSpan.FromSeconds(1);
 
-    public Latency Add(TimeSpan took)
+    /// <param name="wasLate">Whether the exporter's own timers ran late meanwhile: a slow response proves nothing
+    /// then.</param>
+    public Latency Add(TimeSpan took, bool wasLate = false)
     {
+        if (wasLate && took > SlowAbove)
+        {
+            return this;
+        }
         var recent = (byte)((Recent << 1) | (took > SlowAbove ? 1 : 0));
         return (recent & 0b11111) == 0 && IsSlow ? default : new(recent, IsSlow || BitOperations.PopCount(recent) >= 3);
     }

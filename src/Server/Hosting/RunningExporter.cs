@@ -1,3 +1,4 @@
+using Clustermgr.Timing;
 using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Discovery;
 using ClustermgrExporter.Web;
@@ -14,6 +15,7 @@ internal sealed class RunningExporter : IAsyncDisposable
     private readonly ExporterMetrics _exporterPage;
     private readonly StorageDirectory? _storage;
     private readonly HistoryFiles? _history;
+    private readonly WatchedTime _time;
     private RuleMonitor? _rules;
     private ExporterServer? _server;
 
@@ -29,7 +31,7 @@ internal sealed class RunningExporter : IAsyncDisposable
         _telemetry.RulesVersion = DirectRules.LoadShipped().Version;
         Registry = new ClusterRegistry(
             new SharedTransports(_names).Acquire,
-            time,
+            _time = new(time),
             log,
             _telemetry.RecordRequest,
             canary => CollectorFactory.CreateCanaryTransport(canary, _names)
@@ -108,7 +110,13 @@ internal sealed class RunningExporter : IAsyncDisposable
     }
 
     private IEnumerable<(string Problem, string Reason)> FindProblems() =>
-        [.. _storage?.Problems.Values.Select(reason => ("storage", reason)) ?? [], .. Registry.FindProblems()];
+        [
+            .. _storage?.Problems.Values.Select(reason => ("storage", reason)) ?? [],
+            .. Registry.FindProblems(),
+            .. _time.IsOverloaded
+                ? [("overload", "Its timers run late, so it reports timeouts late: give it more CPU")]
+                : Array.Empty<(string, string)>(),
+        ];
 
     /// <returns>URL of the pages, for links.</returns>
     private async Task<Uri> ServeAsync(ServerOptions options, WebConfig web, int connections, ILogger log)
@@ -133,6 +141,7 @@ internal sealed class RunningExporter : IAsyncDisposable
             await _server.DisposeAsync();
         }
         await _config.DisposeAsync();
+        _time.Dispose();
         if (_history is not null)
         {
             await _history.DisposeAsync();

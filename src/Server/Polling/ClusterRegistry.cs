@@ -238,7 +238,7 @@ internal sealed class ClusterRegistry(
     {
         await Task.WhenAll(
             _scheduler.RunAsync(interval, phase.Offset, canary.TryAsync, ct, phase.Since),
-            _scheduler.RunAsync(interval / 5, phase.Offset, canary.RecheckAsync, ct, phase.Since)
+            _scheduler.RunAsync(interval / 5, phase.Offset, canary.ProbeAsync, ct, phase.Since)
         );
         await canary.CleanUpAsync();
     }

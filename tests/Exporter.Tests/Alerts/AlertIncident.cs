@@ -6,6 +6,27 @@ namespace ClustermgrExporter.Tests.Alerts;
 /// <param name="Raises">Names of alerts, without their prefix; empty if none may fire.</param>
 internal sealed record AlertIncident(string Name, string Lasts, string[] Raises, Action<IncidentRun> Tell)
 {
+    private static readonly string[] OutageSymptoms =
+    [
+        "ClusterBlind",
+        "QuorumLost",
+        "NoLeader",
+        "MemberHangs",
+        "ClientsCannotWrite",
+        "ClientsCannotRead",
+        "ProxiesDown",
+    ];
+
+    public string[] Raises
+    {
+        get;
+        init => field = AddOutage(value);
+    } = AddOutage(Raises);
+
+    /// <summary>Outage must fire with any of its symptoms, and never without one.</summary>
+    public static string[] AddOutage(string[] alerts) =>
+        alerts.Intersect(OutageSymptoms).Any() ? [.. alerts.Union(["Outage"])] : alerts;
+
     /// <summary>Interval between scrapes, and between evaluations of the rules.</summary>
     public double StepSeconds { get; init; } = 15;
 

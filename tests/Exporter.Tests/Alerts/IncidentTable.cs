@@ -113,7 +113,7 @@ internal static class IncidentTable
             "both" => incident with { Watching = ExporterPlacement.Both },
             "sidecars" => incident with
             {
-                RaisesBesideMembers = value.Split(',', StringSplitOptions.RemoveEmptyEntries),
+                RaisesBesideMembers = AlertIncident.AddOutage(value.Split(',', StringSplitOptions.RemoveEmptyEntries)),
             },
             "clash" => incident with
             {

@@ -127,6 +127,48 @@ internal sealed class InputSeries(TimeSpan interval)
     public AlertTimeline Evaluate(AlertRules rules) =>
         Evaluate(rules, times => new() { [""] = new(rules, times, null) }, static (_, _) => "");
 
+    /// <summary>The pages that Prometheus sends, with their titles.</summary>
+    public List<SentPage> GetSentPages(AlertRules rules)
+    {
+        var titles = new Dictionary<(string Alert, string Labels, double At), string>();
+        var timeline = Evaluate(
+            rules,
+            times => new() { [""] = new(rules, times, null) },
+            static (_, _) => "",
+            onStep: AddTitles
+        );
+        return
+        [
+            .. timeline.Pages.Select(page => new SentPage(
+                page.Alert,
+                page.Labels,
+                (int)page.From.TotalSeconds,
+                page.To < (Scrapes - 1) * interval ? (int)(page.To + interval).TotalSeconds : null,
+                titles[(page.Alert, page.Labels, page.From.TotalSeconds)],
+                titles[(page.Alert, page.Labels, page.To.TotalSeconds)]
+            )),
+        ];
+
+        void AddTitles(ClusterRuleEvaluator evaluator, Instant at)
+        {
+            evaluator.Site = AlertSite.Create(new() { Alertmanagers = [] }, new("http://exporter:19998/"));
+            var messages = new AlertDispatcher().GetMessages(
+                evaluator,
+                at,
+                true,
+                false,
+                false,
+                DateTimeOffset.UnixEpoch,
+                new() { Alertmanagers = [] }
+            );
+            foreach (var message in messages)
+            {
+                var (alert, _, labels) = AlertTimeline.Read(message.Labels.ToDictionary());
+                titles[(alert, labels, at.UnixSeconds)] = message.Annotations.ToDictionary()["summary"];
+            }
+        }
+    }
+
     /// <summary>Evaluates as the program does: each cluster from its own series, and the exporter from its
     /// own.</summary>
     /// <param name="restarts">When the program is restarted, with its alerts in a file of this folder; null for
@@ -167,7 +209,8 @@ internal sealed class InputSeries(TimeSpan interval)
         AlertRules rules,
         Func<SampleTimes, Dictionary<string, ClusterRuleEvaluator>> arrange,
         Func<string, KeyValuePair<string, string>[], string> clusterOf,
-        (IReadOnlySet<TimeSpan> At, string Folder)? restarts = null
+        (IReadOnlySet<TimeSpan> At, string Folder)? restarts = null,
+        Action<ClusterRuleEvaluator, Instant>? onStep = null
     )
     {
         var times = new SampleTimes();
@@ -204,6 +247,7 @@ internal sealed class InputSeries(TimeSpan interval)
             foreach (var judge in judges.Values)
             {
                 judge.Evaluate(new Instant(judge.Store, sample, now), isComplete: true);
+                onStep?.Invoke(judge, new Instant(judge.Store, sample, now));
                 if (step % 30 == 0)
                 {
                     judge.Store.Forget(

@@ -17,8 +17,8 @@ internal static class RecordedIncidents
         recording switch
         {
             "disks-and-switches" => ["DiskBroken"],
-            "quorum-lost" => ["QuorumLost"],
-            "disks-expired" => ["ClientsCannotWrite"],
+            "quorum-lost" => ["Outage", "QuorumLost"],
+            "disks-expired" => ["ClientsCannotWrite", "Outage"],
             _ => [],
         };
 

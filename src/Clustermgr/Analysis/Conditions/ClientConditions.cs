@@ -21,6 +21,11 @@ internal static class ClientConditions
         [
             FindFailing(ConditionKind.CanaryCannotWrite, tries => tries.Put, analysis.Writes, "Writes"),
             FindFailing(ConditionKind.ClientsCannotRead, tries => tries.Get, analysis.Reads, "Reads"),
+            // If no member answers, the exporter's own network may be down.
+            ConditionKind.AccessUnresponsive.Decide(
+                !snapshot.IsBlind && snapshot.Canaries.Any(canary => canary.IsUnresponsive),
+                () => ["An access service is not responding."]
+            ),
             ConditionKind.CanaryProvesNothing.Decide(
                 Verdicts.Of(!inconclusive.IsEmpty, isKnown: !snapshot.Canaries.Any(canary => canary.Tries.IsEmpty)),
                 () => inconclusive.Select(canary => $"The canary at {canary.Access} proves nothing: {canary.Flaw}.")

@@ -20,7 +20,7 @@ internal static class HostConditions
         liveness switch
         {
             Liveness.Down => "is down",
-            Liveness.Hung => "hangs",
+            Liveness.Hung => "is hung",
             Liveness.HostDown => "is unreachable",
             Liveness.NotAccepting => "accepts no connections",
             Liveness.Starting => "is starting or crash-looping: check its log",
@@ -93,7 +93,7 @@ internal static class HostConditions
     /// <summary>A firewall may keep only this exporter out, so it counts only if clients fail or are slow.</summary>
     private static Condition FindBlocked(HostAnalysis analysis)
     {
-        var blocked = analysis.Hosts.Get(Liveness.NotAccepting);
+        var blocked = analysis.Hosts.Get(Liveness.NotAccepting).Where(host => host.Service != ServiceRecord.Scheduler);
         return ConditionKind.ConnectionsBlocked.Decide(
             blocked.Any()
                 && analysis.Snapshot.CanaryTries.Any(tries =>

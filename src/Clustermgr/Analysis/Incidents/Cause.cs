@@ -39,6 +39,9 @@ internal sealed record Cause(
     /// <summary>Whether it is the aftermath of an earlier incident.</summary>
     public bool IsRecovery { get; init; }
 
+    /// <summary>Whether a probe shows it, whatever the members do.</summary>
+    public bool IsProbed { get; init; }
+
     /// <summary>Whether it is about hosts or disks.</summary>
     public bool StatesRisk =>
         Explains.Contains(ConditionKind.VolumeOneLossLeft) && !Explains.Contains(ConditionKind.ClusterBlind);

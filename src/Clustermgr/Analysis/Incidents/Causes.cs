@@ -182,6 +182,7 @@ internal static class Causes
             ],
             Never = Messages.NeverSetBrokenEarly,
             FixedWhen = Messages.FixedIdcHeartbeats,
+            IsProbed = true,
         },
         new(
             "proxies_down",
@@ -192,6 +193,7 @@ internal static class Causes
             Impact = Impact.SomeClients,
             Obstacles = [WriteObstacle.Proxies, WriteObstacle.Canary],
             FixedWhen = Messages.FixedProxyAnswers,
+            IsProbed = true,
         },
         new("kafka_away", StorageCauses.FindKafkaAway, [DeletionsFail])
         {
@@ -199,9 +201,10 @@ internal static class Causes
             Never = Messages.NeverRestartWithoutKafka,
             FixedWhen = Messages.FixedDeletions,
         },
-        new("access_fails", StorageCauses.FindUnresponsiveAccess, OfClients)
+        new("access_fails", StorageCauses.FindUnresponsiveAccess, [AccessUnresponsive, .. OfClients])
         {
             Impact = Impact.SomeClients,
+            IsProbed = true,
             Obstacles = [WriteObstacle.Canary],
             FixedWhen = Messages.FixedCanary,
         },
@@ -217,6 +220,7 @@ internal static class Causes
             Obstacles = [WriteObstacle.Hosts, WriteObstacle.Volumes, WriteObstacle.CodeModes, WriteObstacle.Canary],
             Never = Messages.NeverSetBrokenEarly,
             FixedWhen = Messages.FixedHeartbeats,
+            IsProbed = true,
         },
         new("disk_lost", HostCauses.FindLostDisks, [.. OfClients, .. OfHosts])
         {
@@ -235,6 +239,7 @@ internal static class Causes
             Obstacles = [WriteObstacle.Volumes, WriteObstacle.NoVolume, WriteObstacle.CodeModes, WriteObstacle.Canary],
             Never = Messages.NeverRestartWithDeadDisk,
             FixedWhen = Messages.FixedDiskWorksOrBroken,
+            IsProbed = true,
         },
         new(
             "too_few_disks",
@@ -277,7 +282,11 @@ internal static class Causes
             ],
             FixedWhen = Messages.FixedWrites,
         },
-        new("hosts_slow", HostCauses.FindSlowHosts, [SlowProcess, .. OfClients])
+        new(
+            "hosts_slow",
+            analysis => HostCauses.FindSlowHosts(analysis, serveClients: true),
+            [SlowProcess, .. OfClients]
+        )
         {
             Impact = Impact.LessRedundancy,
             Obstacles = [WriteObstacle.Canary],
@@ -359,6 +368,11 @@ internal static class Causes
         {
             Impact = Impact.None,
             FixedWhen = Messages.FixedDiskDropped,
+        },
+        new("hosts_slow", analysis => HostCauses.FindSlowHosts(analysis, serveClients: false), [SlowProcess])
+        {
+            Impact = Impact.None,
+            FixedWhen = Messages.FixedFast,
         },
         new("service_down", HostCauses.FindOfflineServices, [ServiceOffline])
         {

@@ -15,10 +15,21 @@ internal static class HostCauses
         var isDark = hosts.Exists(host =>
             host is { IsBlobnode: true, Liveness: Liveness.HostDown or Liveness.Unverified }
         );
+        Func<string, Message> describe = hosts
+            .Where(host => host.IsBlobnode)
+            .Select(host => host.Liveness)
+            .Distinct()
+            .ToList() switch
+        {
+            [Liveness.Hung] => Messages.IdcHung,
+            [Liveness.HostDown] => Messages.IdcUnreachable,
+            [Liveness.Disconnected] => Messages.IdcDisconnected,
+            _ => Messages.IdcExpired,
+        };
         return
         [
             new(
-                Messages.IdcExpired(string.Join(" and ", dead)),
+                describe(string.Join(" and ", dead)),
                 isDark
                     ?
                     [
@@ -89,9 +100,24 @@ internal static class HostCauses
             ? Of(analysis, [.. analysis.Hosts.Get(Liveness.NotAccepting)])
             : [];
 
-    public static IEnumerable<Fault> FindSlowHosts(ConditionAnalysis analysis) =>
-        Of(analysis, [.. analysis.Hosts.Get(Liveness.Slow)])
-            .Select(fault => fault with { CanCause = condition => condition.Subject.Member.Length == 0 });
+    /// <param name="serveClients">False for schedulers, which are never in a client's path.</param>
+    public static IEnumerable<Fault> FindSlowHosts(ConditionAnalysis analysis, bool serveClients) =>
+        Of(
+                analysis,
+                [
+                    .. analysis
+                        .Hosts.Get(Liveness.Slow)
+                        .Where(host => (host.Service != ServiceRecord.Scheduler) == serveClients),
+                ]
+            )
+            .Select(fault =>
+                fault with
+                {
+                    CanCause = condition =>
+                        condition.Subject.Member.Length == 0
+                        && (condition.Subject.Task != ServiceRecord.Scheduler) == serveClients,
+                }
+            );
 
     public static IEnumerable<Fault> FindLostDisks(ConditionAnalysis analysis) =>
         analysis

@@ -57,6 +57,15 @@ public sealed record Incident(
     /// <inheritdoc cref="Incidents.Cause.IsRecovery"/>
     public bool IsRecovery { get; init; }
 
+    /// <inheritdoc cref="Incidents.Cause.IsProbed"/>
+    internal bool IsProbed { get; init; }
+
+    /// <summary>Whether title and impact are those of an earlier round.</summary>
+    internal bool IsHeld { get; init; }
+
+    /// <summary>A second fault, whose remediation is included; null for none.</summary>
+    internal Message? Also { get; init; }
+
     /// <summary>How close volumes are to data loss, as a sentence; null unless it is about hosts or disks.</summary>
     public Message? Risk { get; init; }
 
@@ -101,7 +110,7 @@ public sealed record Incident(
         [
             first,
             Message.Verbatim($"{Title}."),
-            Risk,
+            Also is null ? Risk : Message.Verbatim($"Also, {Also}."),
             .. Instructions.Where(step => !step.CanWait).Select(step => step.Sentence),
         ];
         var head = Join(lead.OfType<Message>(), MaxDescription - never.Sum(sentence => $" {sentence}".Length));

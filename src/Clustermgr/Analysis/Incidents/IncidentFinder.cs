@@ -93,6 +93,7 @@ internal static partial class IncidentFinder
         {
             Fault = fault.What,
             IsRecovery = cause.IsRecovery,
+            IsProbed = cause.IsProbed,
             Risk = cause.StatesRisk ? analysis.RiskText : null,
             Explains = one => cause.IsExplained(fault, one),
         };

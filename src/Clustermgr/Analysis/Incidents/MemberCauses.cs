@@ -22,7 +22,15 @@ internal static class MemberCauses
 
     public static IEnumerable<Fault> FindUnresponsiveCluster(ConditionAnalysis analysis) =>
         analysis.Holds(ConditionKind.ClusterBlind) && !FindRejectedSecret(analysis).Any()
-            ? [new(Messages.NoMemberAnswers, Revive(analysis.Members))]
+            ?
+            [
+                new(Messages.NoMemberAnswers, Revive(analysis.Members))
+                {
+                    // A blobnode that refuses connections, or is hung, is a fault of its own.
+                    CanCause = condition =>
+                        analysis.Hosts.Find(condition.Subject.Host)?.Liveness is not (Liveness.Down or Liveness.Hung),
+                },
+            ]
             : [];
 
     public static IEnumerable<Fault> FindLostQuorum(ConditionAnalysis analysis)

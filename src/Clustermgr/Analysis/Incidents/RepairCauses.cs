@@ -108,7 +108,9 @@ internal static class RepairCauses
         return
         [
             new(
-                Messages.SchedulerDown,
+                analysis.FindLeadingSchedulers().Any(host => host.Liveness == Liveness.Hung)
+                    ? Messages.SchedulerHung
+                    : Messages.SchedulerDown,
                 !steps.IsEmpty
                     ? steps
                     : [new(isRunning ? RemediationAction.RestartScheduler : RemediationAction.StartScheduler)]

@@ -3,7 +3,8 @@ namespace Clustermgr.Analysis.Incidents;
 /// <summary>What else is broken between clients and disks: the access service, Kafka, space.</summary>
 internal static class StorageCauses
 {
-    private static readonly TimeSpan ClientsRecoverWithin = TimeSpan.FromMinutes(1);
+    /// <summary>Clients take up to this long to use a process again that has returned.</summary>
+    public static readonly TimeSpan ClientsRecoverWithin = TimeSpan.FromMinutes(1);
 
     public static IEnumerable<Fault> FindKafkaAway(ConditionAnalysis analysis) =>
         analysis.Holds(ConditionKind.DeletionsFail)
@@ -17,10 +18,10 @@ internal static class StorageCauses
 
     /// <summary>The access service itself refuses connections, or hangs.</summary>
     public static IEnumerable<Fault> FindUnresponsiveAccess(ConditionAnalysis analysis) =>
-        GetFailing(analysis)
-            .RemoveAll(access =>
-                !analysis.Snapshot.Canaries.Any(canary => canary.Access == access && canary.IsUnresponsive)
-            )
+        analysis
+            .Snapshot.Canaries.Where(canary => canary.IsUnresponsive)
+            .Select(canary => canary.Access)
+            .ToImmutableArray()
             is [var first, ..] dead
             ? [new(Messages.AccessNotResponding(first), new RemediationStep(RemediationAction.RestartAccess, dead))]
             : [];

@@ -15,6 +15,9 @@ public sealed record CanaryAttempt(DateTimeOffset At, TimeSpan Took, string Erro
     /// <summary>Whether the access service answered, with success or an error: then it is not the exporter's own
     /// network that fails.</summary>
     public bool IsAnswered { get; init; }
+
+    /// <inheritdoc cref="Answer{T}.WasLate"/>
+    public bool WasLate { get; init; }
 }
 
 /// <summary>The requests of one kind.</summary>
@@ -68,7 +71,7 @@ public sealed record CanaryHistory
         return new()
         {
             Recent = recent,
-            Latency = works ? Latency.Add(attempt.Took) : Latency,
+            Latency = works ? Latency.Add(attempt.Took, attempt.WasLate) : Latency,
             Last = attempt,
             LastSuccess = works ? attempt.At : LastSuccess,
             IsFailing = isFailing,

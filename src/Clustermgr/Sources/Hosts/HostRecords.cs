@@ -48,7 +48,7 @@ public sealed record ProbeHistory
                 Verdict = result.Outcome,
                 Since = Verdict == ProbeOutcome.Answers ? Since : at,
                 HasAnswered = true,
-                Latency = Latency.Add(result.Took),
+                Latency = Latency.Add(result.Took, result.WasLate),
                 MissingDisks = missing.SequenceEqual(MissingDisks) ? MissingDisks : missing,
                 FailedDisks = failed.SequenceEqual(FailedDisks) ? FailedDisks : failed,
                 RejectedAt = result.IsRejected ? at : RejectedAt,

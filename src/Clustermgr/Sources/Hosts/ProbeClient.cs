@@ -33,6 +33,9 @@ public sealed record ProbeResult(ProbeOutcome Outcome, TimeSpan Took = default)
     /// <summary>Whether the blobnode requires a token for /stat that the exporter does not have.</summary>
     public bool IsRejected { get; init; }
 
+    /// <inheritdoc cref="Answer{T}.WasLate"/>
+    public bool WasLate { get; init; }
+
     /// <summary>The reason of a <see cref="ProbeOutcome.LocalFailure"/>.</summary>
     public string? LocalReason { get; init; }
 }
@@ -65,7 +68,9 @@ public sealed class ProbeClient(
         bool? isAccepted = null;
         try
         {
-            return await Deadline.RunAsync(SendAsync, timeout, time, ct) with { Took = time.GetElapsedTime(started) };
+            var result = await Deadline.RunAsync(SendAsync, timeout, time, ct);
+            var took = time.GetElapsedTime(started);
+            return result with { Took = took, WasLate = WatchedTime.WasLate(time, took) };
         }
         catch (Exception e) when (HttpApi.IsFailure(e))
         {

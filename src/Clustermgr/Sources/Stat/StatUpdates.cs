@@ -44,8 +44,8 @@ public static class StatUpdates
                 // A single timeout was a slow answer.
                 Outcome.Ok when member is { Outcome: Outcome.Timeout, ConsecutiveFailures: 1 } => member
                     .Latency.Add(TimeSpan.MaxValue)
-                    .Add(answer.Took),
-                Outcome.Ok => member.Latency.Add(answer.Took),
+                    .Add(answer.Took, answer.WasLate),
+                Outcome.Ok => member.Latency.Add(answer.Took, answer.WasLate),
                 Outcome.Timeout => member.Latency,
                 _ => default,
             },

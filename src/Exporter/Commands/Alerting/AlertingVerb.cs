@@ -125,7 +125,7 @@ internal static class AlertingVerb
             var timing = AlertmanagerRouting.LoadShipped();
             session.Out.WriteLine(
                 $"{Name} fires until {alert.EndsAt:HH:mm:ss} UTC. Your receiver is notified after the group_wait of "
-                    + $"its route: {DurationText.Format(timing.Pages.Wait)} for pages and "
+                    + $"its route: {DurationText.Format(timing.Pages[^1].Wait)} for pages and "
                     + $"{DurationText.Format(timing.Tickets.Wait)} for tickets in alertmanager.example.yaml."
             );
         }

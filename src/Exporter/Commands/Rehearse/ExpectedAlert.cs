@@ -23,9 +23,7 @@ internal sealed record ExpectedAlert(Rule Rule, TimeSpan FiresAt, TimeSpan Notif
         [
             .. first.Select(alert =>
             {
-                var page = isPage(alert.Rule);
-                var group = page ? first.Where(other => isPage(other.Rule)).Min(other => other.At) : alert.At;
-                var told = (page ? routes.Pages : routes.Tickets).GetNotificationTime(group, alert.At);
+                var told = alert.At + routes.GetRoute(alert.Rule.Name, isPage(alert.Rule)).Wait;
                 var by = first.Find(other =>
                     other.At <= told && routes.Inhibitions.Any(rule => rule.Applies(other.Rule.Name, alert.Rule.Name))
                 );

@@ -119,6 +119,13 @@ internal sealed partial record RuleBlock(string? Alert, string Text)
             Text = SeverityLabel().Replace(Text, label => $"{label.Groups["before"]}{severity}"),
         };
 
+    /// <summary>Changes the severity by which a query selects pages.</summary>
+    public RuleBlock WithPageSeverity(string severity) =>
+        this with
+        {
+            Text = Text.Replace("severity=~\"page|", $"severity=~\"{severity}|", StringComparison.Ordinal),
+        };
+
     /// <summary>Changes the URL of its entry in the runbooks.</summary>
     /// <param name="url">May contain {alert} for the alert's name in lower case; otherwise the name becomes its
     /// fragment.</param>

@@ -61,7 +61,9 @@ internal static class RulesVerb
                 var (runbookUrl, dashboardUrl) = (Url(values, runbooks), Url(values, dashboards));
                 var rules = RuleFile.Parse(DirectRules.ReadShippedText());
                 // All severities are renamed first; a severity of --set is then stored under its new name.
-                rules.Change(block => block.WithSeverity(options.Rename(block.Severity)));
+                rules.Change(block =>
+                    block.WithSeverity(options.Rename(block.Severity)).WithPageSeverity(options.Rename("page"))
+                );
                 foreach (var set in parse.GetValue(sets) ?? [])
                 {
                     Set(rules, set, options, values);

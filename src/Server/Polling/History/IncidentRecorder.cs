@@ -82,11 +82,11 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
     {
         lock (_lock)
         {
-            if (_isRestarted || _observedAt is not { } now || (_open.Count == 0 && analysis.Incidents.IsEmpty))
+            if (_isRestarted || _observedAt is not { } now || (_open.Count == 0 && analysis.FoundIncidents.IsEmpty))
             {
                 return;
             }
-            var present = analysis.Incidents.ToLookup(incident =>
+            var present = analysis.FoundIncidents.ToLookup(incident =>
                 Find(incident.Cause)
                 ?? Join(analysis.Snapshot.ToWallClock(incident.Since), now)
                 ?? Open(incident, analysis.Snapshot, now)

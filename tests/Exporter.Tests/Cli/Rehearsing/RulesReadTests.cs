@@ -7,8 +7,9 @@ public sealed class RulesReadTests
     public void TheRoutesAndInhibitionsAreThoseOfTheExample()
     {
         var routes = AlertmanagerRouting.LoadShipped();
-        Assert.Equal(new GroupTiming(TimeSpan.FromSeconds(10), TimeSpan.FromSeconds(70)), routes.Pages);
-        Assert.Equal(new GroupTiming(TimeSpan.FromMinutes(5), TimeSpan.FromMinutes(5)), routes.Tickets);
+        Assert.Equal(TimeSpan.FromSeconds(3), routes.GetRoute("ClustermgrOutage", isPage: true).Wait);
+        Assert.Equal(TimeSpan.FromSeconds(10), routes.GetRoute("ClustermgrQuorumLost", isPage: true).Wait);
+        Assert.Equal(TimeSpan.FromMinutes(5), routes.GetRoute("ClustermgrMemberDown", isPage: false).Wait);
         Assert.True(HeldBack("QuorumLost", "NoLeader"));
         Assert.False(HeldBack("NoLeader", "QuorumLost"));
         Assert.True(HeldBack("RepairOffWithBrokenDisks", "DiskBroken"));
@@ -17,19 +18,6 @@ public sealed class RulesReadTests
         bool HeldBack(string target, string by) =>
             routes.Inhibitions.Any(rule => rule.Applies("Clustermgr" + target, "Clustermgr" + by));
     }
-
-    [Theory]
-    [InlineData("0:58", "0:58", "1:08")] // the first of a group waits for others
-    [InlineData("0:58", "1:08", "1:08")]
-    [InlineData("0:58", "1:09", "2:18")] // later ones wait for the group's next interval
-    [InlineData("0:58", "15:45", "16:18")]
-    public void AGroupIsToldInItsTurns(string first, string fires, string told) =>
-        Assert.Equal(
-            IncidentRun.Time(told),
-            AlertmanagerRouting
-                .LoadShipped()
-                .Pages.GetNotificationTime(IncidentRun.Time(first), IncidentRun.Time(fires))
-        );
 
     [Fact]
     public void WhatAnotherAlertSaysIsNotTold()

@@ -1,0 +1,111 @@
+namespace Clustermgr.Analysis.Incidents;
+
+/// <summary>The worst incident of an earlier round of polls.</summary>
+/// <param name="ConfirmedAt">When the analysis last found it.</param>
+public sealed record PastIncident(Incident Incident, DateTimeOffset ConfirmedAt);
+
+/// <summary>The first incident is the title of the status page and of a notification. It holds still, and it names a
+/// second fault that a probe has confirmed.</summary>
+internal static class LeadingIncident
+{
+    /// <summary>A milder reading of the same trouble replaces the title after this time.</summary>
+    private static readonly TimeSpan FallsAfter = TimeSpan.FromSeconds(30);
+
+    /// <summary>Keeps the previous title while its trouble lasts in a milder form. The remediation is always the
+    /// current one.</summary>
+    public static ImmutableArray<Incident> Hold(ConditionAnalysis analysis, ImmutableArray<Incident> found)
+    {
+        if (
+            analysis.Memory.Leading is not var (past, confirmedAt)
+            || (found is [var worst, ..] && !IsWorse(past, worst))
+        )
+        {
+            return found;
+        }
+
+        var age = analysis.Snapshot.At - confirmedAt;
+        var remaining = analysis.Holding.Where(past.Explains).ToList();
+        if (found.FirstOrDefault(incident => remaining.Exists(incident.Explains.Invoke)) is { } successor)
+        {
+            var held = past with { Remediation = successor.Remediation, Explains = successor.Explains, IsHeld = true };
+            return age < FallsAfter
+                ? [held with { Never = successor.Never, Risk = successor.Risk }, .. found.Remove(successor)]
+                : found;
+        }
+
+        // The cause is gone, and clients still fail.
+        var waiting = past with
+        {
+            Remediation = [RemediationStep.Wait(Messages.WaitForClients)],
+            Never = null,
+            IsHeld = true,
+        };
+        return age < StorageCauses.ClientsRecoverWithin && analysis.Writes?.Obstacle is not null && remaining.Count > 0
+            ? [waiting, .. found]
+            : found;
+    }
+
+    /// <summary>Adds to an urgent incident the first other fault that a probe has confirmed: clients may keep failing
+    /// until both are fixed.</summary>
+    public static ImmutableArray<Incident> AddSecondFault(ImmutableArray<Incident> found)
+    {
+        if (
+            found is not [{ IsUrgent: true, IsRecovery: false, Fault: { } fault } first, ..]
+            || found.Skip(1).FirstOrDefault(other => other.IsProbed && other.Cause != first.Cause) is not { } second
+        )
+        {
+            return found;
+        }
+
+        var steps = second.Remediation.Where(step =>
+            !step.CanWait && !first.Remediation.Any(known => $"{known}" == $"{step}")
+        );
+        return found.SetItem(
+            0,
+            first with
+            {
+                Also = second.Fault,
+                Remediation =
+                [
+                    .. first.Remediation.Where(step => !step.CanWait),
+                    .. steps,
+                    .. first.Remediation.Where(step => step.CanWait),
+                ],
+                Never = IsAboutMembers(first) ? Messages.NeverTouchOthers : first.Never,
+            }
+        );
+    }
+
+    /// <summary>What the next round needs: an incident that is urgent or about a member. An incident refers to its
+    /// analysis, so the copy keeps only the kinds of the conditions that its cause explains.</summary>
+    public static PastIncident? Remember(ClusterAnalysis analysis)
+    {
+        if (analysis.Incidents is not [var first, ..] || !(first.IsUrgent || IsAboutMembers(first)))
+        {
+            return null;
+        }
+        if (first.IsHeld)
+        {
+            return analysis.Memory.Leading;
+        }
+
+        var kinds = Causes
+            .All.Where(cause => cause.Name == first.Cause)
+            .SelectMany(cause => cause.Explains)
+            .ToHashSet();
+        return new(first with { Explains = CreateFilter(kinds) }, analysis.Snapshot.At);
+    }
+
+    private static Func<Condition, bool> CreateFilter(HashSet<ConditionKind> kinds) =>
+        condition => kinds.Contains(condition.Kind);
+
+    private static bool IsAboutMembers(Incident incident) =>
+        Causes.All.Any(cause => cause.Name == incident.Cause && cause.Explains.Contains(ConditionKind.MemberDown));
+
+    /// <summary>At the same impact, a cause that comes earlier in the table is the deeper one.</summary>
+    private static bool IsWorse(Incident past, Incident current) =>
+        past.Impact < current.Impact || (past.Impact == current.Impact && GetRank(past) < GetRank(current));
+
+    private static uint GetRank(Incident incident) =>
+        (uint)Causes.All.Select(cause => cause.Name).ToList().IndexOf(incident.Cause);
+}

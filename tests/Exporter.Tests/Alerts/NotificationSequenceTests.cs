@@ -1,0 +1,76 @@
+namespace ClustermgrExporter.Tests.Alerts;
+
+/// <summary>What the person on call gets: one page when an incident starts, another only when it gets worse, and one
+/// "resolved" for each.</summary>
+public sealed class NotificationSequenceTests
+{
+    /// <summary>The number of firing notifications of incidents with two faults.</summary>
+    private static readonly Dictionary<string, int> Pairs = new()
+    {
+        ["a-disk-fails-and-then-the-quorum-is-lost"] = 2,
+        ["a-proxy-dies-and-then-the-quorum-is-lost"] = 2,
+        ["a-proxy-dies-and-then-another-idc"] = 2,
+        ["the-quorum-is-lost-and-then-a-proxy-dies"] = 1,
+        ["an-idc-dies-and-then-a-follower"] = 1,
+        ["the-leader-loses-power-and-a-blobnode-dies"] = 1,
+        ["a-proxy-hangs-soon-after-a-lost-quorum"] = 2,
+    };
+
+    private static readonly string[] SingleFaults =
+    [
+        "a-client-has-no-proxy",
+        "a-proxy-hangs",
+        "a-blobnode-hangs",
+        "both-followers-killed",
+        "a-leader-hangs",
+        "scenario-member-isolated",
+        "the-access-service-is-dead",
+        "an-access-service-is-hung-for-two-minutes",
+        "an-idc-with-the-leading-scheduler-dies-for-three-minutes",
+        "a-disk-is-hung-and-then-marked-broken",
+        "a-disk-returns-io-errors-and-its-repair-takes-long",
+    ];
+
+    public static TheoryData<string> Names =>
+        [
+            .. Incidents
+                .All.Where(incident => incident is { Cause.Length: > 0, Also: null, StepSeconds: <= 15 })
+                .Select(incident => incident.Name)
+                .Union(SingleFaults)
+                .Union(Pairs.Keys),
+        ];
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public void AnIncidentSendsTheRecordedNotifications(string name)
+    {
+        var incident = Incidents.Named(name);
+        var pages = Matrix.Alone(incident).GetSentPages(Matrix.Rules);
+
+        var notifications = AlertmanagerModel.Notify(pages, (int)incident.Length.TotalSeconds + 150).ToList();
+
+        if (SingleFaults.Contains(name) || Pairs.ContainsKey(name))
+        {
+            Assert.Equal(Pairs.GetValueOrDefault(name, 1), notifications.Count(notification => notification.IsFiring));
+            Assert.True(notifications.Count <= 2 * Pairs.GetValueOrDefault(name, 1));
+        }
+        if (pages.Count > 0)
+        {
+            string[] lines =
+            [
+                "# notifications: second, status, title",
+                .. notifications.Select(sent =>
+                    $"{sent.At} | {(sent.IsFiring ? "firing" : "resolved")} | {sent.Title}"
+                ),
+                "# pages: first second, last second, alert, labels, first title, last title",
+                .. pages.Select(page =>
+                    $"{page.From} | {page.To} | {page.Alert} | {page.Labels} | {page.FirstTitle} | {page.LastTitle}"
+                ),
+            ];
+            GoldenFile.AssertMatches(
+                $"tests/Exporter.Tests/Golden/notifications/{name}.txt",
+                string.Join('\n', lines) + "\n"
+            );
+        }
+    }
+}
