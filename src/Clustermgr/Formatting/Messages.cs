@@ -207,7 +207,7 @@ public static class Messages
     // Why clients cannot write
     public static Message NoQuorum => Of($"no leader reaches a quorum");
 
-    public static Message HungMemberBlocks(string members) => Of($"{members} hangs, and blocks heartbeats");
+    public static Message HungMemberBlocks(string members) => Of($"{members} is hung, and blocks heartbeats");
 
     public static Message UnreachableMemberBlocks(string members) =>
         Of($"host {members} is unreachable, and blocks heartbeats");

@@ -247,7 +247,7 @@ internal static class QuorumConditions
         );
         return
         [
-            .. analysis.Members.Where(member => member.IsHung).Select(member => $"{member.Name} hangs."),
+            .. analysis.Members.Where(member => member.IsHung).Select(member => $"{member.Name} is hung."),
             .. down.Where(member => !member.IsHung).Select(member => $"{member.Name} is not responding."),
             // A member that never answered may be any of these peers.
             .. peers
