@@ -60,16 +60,23 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
                 ? $"{First.Host} has an expired heartbeat: start it, or set its disks broken if it is lost for good"
                 : null,
             FindStoppedWrites(),
-            _order.MovesUnits ? FindSwitchOff(task) : null,
             _order.MovesUnits && !AreTargetsDead ? FindBrokenElsewhere() : null,
         ];
+        // A hung disk blocks the creation of volumes until it is marked broken, even if its repair has to wait.
+        var delays = _order.MovesUnits ? FindDelays(task, units).ToList() : [];
+        var mayWait = _order.Change == DiskChange.Broken && AreTargetsDead;
         return new(
             [
                 .. FindWritableToDrop(),
                 .. forcible.OfType<string>().Select(text => new Objection(text, Forcible: true)),
                 .. _order is { MovesUnits: true, IsOfShardnode: not true } ? CheckUnits(units) : [],
+                .. mayWait ? [] : delays,
             ],
-            [.. DescribeUnchangeable().Select(text => $"left out: {text}"), .. DescribeConsequences()]
+            [
+                .. DescribeUnchangeable().Select(text => $"left out: {text}"),
+                .. DescribeConsequences(),
+                .. mayWait ? delays.Select(delay => $"the repair will wait: {delay.Text}") : [],
+            ]
         );
     }
 
@@ -140,7 +147,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
                 { Liveness: Liveness.Down or Liveness.HostDown, ExpiredSince: not null } => null,
                 { Liveness: Liveness.Foreign } =>
                     $"{First.Host} sends heartbeats, and another process answers at its address",
-                { Liveness: Liveness.Hung } => $"{First.Host} hangs: restart it",
+                { Liveness: Liveness.Hung } => $"{First.Host} is hung: restart it",
                 { Liveness: Liveness.Down or Liveness.HostDown or Liveness.NotAccepting or Liveness.Starting } =>
                     $"{First.Host} accepts no connections, but its heartbeat is live: it may be restarting",
                 _ =>
@@ -202,12 +209,6 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
             : null;
     }
 
-    private string? FindSwitchOff(SwitchReading task) =>
-        TaskSwitches.GetState(_order.Task, task) is not SwitchState.Enabled and var state
-            ? $"{_order.Task} is {LabelNames.ToLabel(state)}, so nothing would be moved; find out why, then run "
-                + $"{call($"task enable {_order.Task}")}"
-            : null;
-
     private string? FindBrokenElsewhere() =>
         survey
             .All.Where(one => one.State is DiskState.Broken or DiskState.Repairing && one.Disk.Idc != First.Idc)
@@ -251,8 +252,24 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
                 Forcible: true
             );
         }
-        // Its figures change while clients write.
-        if (units.WithoutTarget.Count > 0 || units.CountUsableChunks(First.Idc) < units.Units + units.Waiting)
+    }
+
+    /// <summary>What would keep the units from being moved.</summary>
+    private IEnumerable<Objection> FindDelays(SwitchReading task, UnitOutlook? units)
+    {
+        if (TaskSwitches.GetState(_order.Task, task) is not SwitchState.Enabled and var state)
+        {
+            yield return new(
+                $"{_order.Task} is {LabelNames.ToLabel(state)}, so nothing would be moved; find out why, then run "
+                    + call($"task enable {_order.Task}"),
+                Forcible: true
+            );
+        }
+        // The objection has a key because its numbers change while clients write.
+        if (
+            units is not null
+            && (units.WithoutTarget.Count > 0 || units.CountUsableChunks(First.Idc) < units.Units + units.Waiting)
+        )
         {
             var why =
                 units.WithoutTarget.Count > 0

@@ -60,6 +60,20 @@ public sealed class DiskHealthVerbTests : IDisposable
     }
 
     [Theory]
+    [InlineData("switch disk_repair false", "disk_repair is disabled")]
+    [InlineData("host 5 off", "z0 has no free chunk")]
+    public void DiskBrokenAcceptsAHungDiskAndWarnsIfItsRepairHasToWait(string obstacle, string warning)
+    {
+        _cli.Break($"{obstacle}; io 5 hung");
+        _cli.Pass(90);
+
+        var (exit, output, error) = _cli.Run("disk broken 5 --yes");
+
+        Assert.True(exit == ExitCodes.Done, output + error);
+        Assert.Contains($"the repair will wait: {warning}", output + error, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("busy", "broken")]
     [InlineData("slow", "broken")]
     [InlineData("hung", "drop")]

@@ -206,7 +206,7 @@ public class DiskWriteTests : IDisposable
 
         _acted.Break("process 2 hung");
         _acted.Pass(90);
-        AssertRefused("disk broken 3 --yes", "http://10.1.0.2:8889 hangs: restart it");
+        AssertRefused("disk broken 3 --yes", "http://10.1.0.2:8889 is hung: restart it");
     }
 
     [Fact]
