@@ -77,6 +77,16 @@ scrape_configs:
   #   static_configs:
   #     - targets: ['10.0.0.1:19998', '10.0.0.2:19998', '10.0.0.3:19998']
 
+  # CubeFS's own metrics, from the processes that the exporter has found. The targets have the labels cluster, role, idc
+  # and rack. A process that is down stays listed. Where CubeFS has a label of the same name, its own becomes exported_NAME.
+  # - job_name: blobstore
+  #   scrape_interval: 1m
+  #   http_sd_configs:
+  #     - url: http://127.0.0.1:19998/sd?role=clustermgr
+  #     - url: http://127.0.0.1:19998/sd?role=blobnode
+  #     - url: http://127.0.0.1:19998/sd?role=proxy
+  #     - url: http://127.0.0.1:19998/sd?role=scheduler
+
   # The metrics of Prometheus and Alertmanager themselves, for diagnosis if a page did not arrive.
   - job_name: prometheus
     static_configs:

@@ -29,7 +29,7 @@ internal sealed class SimulationState
         var refreshRandom = CreateRandom(RefreshStream);
         Raft = new RaftGroup(options.Timings, random, Clock, options.WritesPerSecond);
         Inventory = new DiskInventory(options, CreateRandom(FleetStream), now);
-        Volumes = new VolumeSet(options.Volumes, Inventory, CreateRandom(VolumeStream));
+        Volumes = new VolumeSet(options, Inventory, CreateRandom(VolumeStream));
         Services = [.. options.Services ?? CreateServices()];
         Heartbeats = new Heartbeats(this);
         Switches = (

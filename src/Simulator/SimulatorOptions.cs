@@ -52,6 +52,12 @@ public sealed record SimulatorOptions
 
     public int Volumes { get; init; } = 100;
 
+    /// <summary>Data units of a volume, which has as many parity units: 6 for EC6P6, or 3 for EC3P3.</summary>
+    public int DataUnits { get; init; } = 6;
+
+    /// <summary>CubeFS's number for that code mode.</summary>
+    internal int CodeMode => DataUnits == 3 ? 11 : 2;
+
     /// <summary>Switches that are set at the start; null for every switch of the version set to true.</summary>
     public IReadOnlyDictionary<string, string>? Switches { get; init; }
 

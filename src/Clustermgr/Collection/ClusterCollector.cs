@@ -52,6 +52,10 @@ public sealed class ClusterCollector(
         try
         {
             var answer = WithSteadyTime(await clients[member].GetStatAsync(ct));
+            if (state.Snapshot.Members is [{ Up: false }])
+            {
+                answer = await clients[member].RejectLoadBalancerAsync(answer, ct);
+            }
             state.Apply(before => before.Apply(member, answer));
             // Whether the answer was forwarded follows from what is known of the other members, so the outcome is that
             // after folding.

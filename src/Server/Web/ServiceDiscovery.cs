@@ -13,6 +13,11 @@ internal sealed class ServiceDiscovery(ClusterRegistry registry, ServerOptions o
 {
     public Task ServeAsync(HttpContext context)
     {
+        if (context.Request.Query.TryGetValue("role", out var role))
+        {
+            return ServeRoleAsync(context, $"{role}");
+        }
+
         var host = options.ExternalUrl?.Authority ?? context.Request.Host.Value!;
         var scheme = options.ExternalUrl?.Scheme ?? context.Request.Scheme;
         var asked = context.Request.Query["path"].ToString();
@@ -48,6 +53,52 @@ internal sealed class ServiceDiscovery(ClusterRegistry registry, ServerOptions o
             }),
         ];
         return ApiDocument.WriteAsync(context, targets, ApiJsonContext.Default.SdTargetArray);
+    }
+
+    /// <summary>/sd?role=: one target per CubeFS process of that role. Processes that are down stay listed.</summary>
+    private Task ServeRoleAsync(HttpContext context, string role)
+    {
+        if (role is not ("clustermgr" or ServiceRecord.Blobnode or ServiceRecord.Proxy or ServiceRecord.Scheduler))
+        {
+            return PlainText.WriteAsync(
+                context,
+                StatusCodes.Status400BadRequest,
+                "role is clustermgr, blobnode, proxy or scheduler, as in /sd?role=blobnode\n"
+            );
+        }
+        SdTarget[] targets = [.. registry.Clusters.SelectMany(poller => FindProcesses(poller, role))];
+        return ApiDocument.WriteAsync(context, targets, ApiJsonContext.Default.SdTargetArray);
+    }
+
+    private static IEnumerable<SdTarget> FindProcesses(ClusterPoller poller, string role)
+    {
+        var analysis = poller.Publication.Analysis;
+        if (role == "clustermgr")
+        {
+            return poller
+                .Cluster.Members.Where(member =>
+                    !analysis.Members.Any(known => known.Name == member.Name && known.IsRetired)
+                )
+                .Select(member => CreateTarget(member.Url, "", ""));
+        }
+        return from host in analysis.Hosts.Get(role)
+            where host.Liveness != Liveness.Retired && Uri.IsWellFormedUriString(host.Url, UriKind.Absolute)
+            let rack = host.IsBlobnode ? analysis.Snapshot.HostChunks?.Hosts.GetValueOrDefault(host.Url)?.Rack : null
+            select CreateTarget(new(host.Url), host.Idc, rack ?? "");
+
+        SdTarget CreateTarget(Uri url, string idc, string rack) =>
+            new(
+                [$"{url.Host}:{url.Port}"],
+                new(poller.Cluster.Labels, StringComparer.Ordinal)
+                {
+                    ["__metrics_path__"] = $"{url.AbsolutePath.TrimEnd('/')}/metrics",
+                    ["__scheme__"] = url.Scheme,
+                    ["cluster"] = poller.Cluster.Name,
+                    ["idc"] = idc,
+                    ["rack"] = rack,
+                    ["role"] = role,
+                }
+            );
     }
 }
 

@@ -102,7 +102,7 @@ internal sealed class SimulatedAccess(SimulationState state)
         if (mode == 0)
         {
             var knowsLarge = state.LargeMode != LargeMode.Off && !Traits.HasFlag(AccessTraits.Stale);
-            mode = knowsLarge && size > VolumeSet.MaxSmallBlob ? VolumeSet.LargeCodeMode : VolumeSet.CodeMode;
+            mode = knowsLarge && size > VolumeSet.MaxSmallBlob ? VolumeSet.LargeCodeMode : state.Options.CodeMode;
         }
         var isElsewhere =
             cluster == OtherCluster || (cluster == 0 && Traits.HasFlag(AccessTraits.Shared) && id % 2 == 0);
@@ -130,7 +130,7 @@ internal sealed class SimulatedAccess(SimulationState state)
                 return (null, CreateServerError("this codemode has no avaliable volume"));
             }
         }
-        var volumes = state.Volumes.All.FindAll(volume => volume.CodeMode == VolumeSet.CodeMode);
+        var volumes = state.Volumes.All.FindAll(volume => volume.CodeMode == state.Options.CodeMode);
         var first = id % Math.Max(1, volumes.Count);
         // Proxies soon drop a volume that cannot be written.
         var volume = isElsewhere

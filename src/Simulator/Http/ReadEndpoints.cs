@@ -50,7 +50,8 @@ internal sealed class ReadEndpoints(SimulationState state)
     private string DescribeCodeModes()
     {
         var isAlone = state.LargeMode == LargeMode.Off;
-        return $"[{Describe("EC6P6", 0, isAlone ? MaxBlob : VolumeSet.MaxSmallBlob, true)},"
+        var small = $"EC{state.Options.DataUnits}P{state.Options.DataUnits}";
+        return $"[{Describe(small, 0, isAlone ? MaxBlob : VolumeSet.MaxSmallBlob, true)},"
             + $"{Describe("EC15P12", VolumeSet.MaxSmallBlob + 1, MaxBlob, !isAlone)}]";
 
         static string Describe(string name, int min, int max, bool isEnabled) =>

@@ -12,7 +12,8 @@ internal sealed class DiskInventory
     public DiskInventory(SimulatorOptions options, RandomSource random, DateTimeOffset now)
     {
         _filledAt = now;
-        IsHostAware = options.BlobnodesPerIdc >= VolumeSet.Units / options.Idcs.Count;
+        DataUnits = options.DataUnits;
+        IsHostAware = options.BlobnodesPerIdc >= 2 * DataUnits / options.Idcs.Count;
         foreach (var (i, idc) in options.Idcs.Index())
         {
             for (var h = 0; h < options.BlobnodesPerIdc; h++)
@@ -46,6 +47,8 @@ internal sealed class DiskInventory
     /// <summary>host_aware: every unit of a volume on another host. A cluster with fewer hosts cannot have
     /// it.</summary>
     public bool IsHostAware { get; }
+
+    public int DataUnits { get; }
 
     public List<Blobnode> Blobnodes { get; } = [];
 

@@ -86,10 +86,10 @@ internal static class SpaceStat
     /// <summary>An IDC without any live disk is left out: the space does not fall when one dies.</summary>
     private static long CountWritable(IEnumerable<Disk> live, int idcs, DiskInventory inventory) =>
         live.GroupBy(disk => disk.Host.Idc)
-            .Select(idc => CountStripes(idc, VolumeSet.Units / idcs, inventory.IsHostAware))
+            .Select(idc => CountStripes(idc, 2 * inventory.DataUnits / idcs, inventory.IsHostAware))
             .DefaultIfEmpty(0)
             .Min()
-        * VolumeSet.DataUnits
+        * inventory.DataUnits
         * DiskInventory.ChunkSize;
 
     /// <summary>Stripes for which an IDC has room, each unit on another host. The server counts them in tens, so that

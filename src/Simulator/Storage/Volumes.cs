@@ -25,7 +25,7 @@ internal sealed record Volume(uint Id, VolumeStatus Status, long Used, Disk[] Un
     public const long Size = 16L << 30;
 
     /// <summary>The number of its code mode.</summary>
-    public int CodeMode { get; init; } = VolumeSet.CodeMode;
+    public required int CodeMode { get; init; }
 
     public VolumeStatus Status { get; set; } = Status;
 
@@ -49,8 +49,8 @@ internal sealed record Volume(uint Id, VolumeStatus Status, long Used, Disk[] Un
     public bool CanRead(int size)
     {
         const int MinUnitSize = 2048;
-        var filled = Math.Min(VolumeSet.DataUnits, (size + MinUnitSize - 1) / MinUnitSize);
-        return Units.Where((disk, index) => (index < filled || index >= VolumeSet.DataUnits) && disk.IsLive).Count()
+        var filled = Math.Min(Units.Length / 2, (size + MinUnitSize - 1) / MinUnitSize);
+        return Units.Where((disk, index) => (index < filled || index >= Units.Length / 2) && disk.IsLive).Count()
             >= filled;
     }
 
@@ -59,11 +59,9 @@ internal sealed record Volume(uint Id, VolumeStatus Status, long Used, Disk[] Un
         -Units.Count(disk => disk.Status != SimulatedDiskStatus.Normal || disk.Readonly || expired(disk));
 }
 
-/// <summary>The volumes of a cluster, six data and six parity units each, spread over its IDCs and hosts.</summary>
+/// <summary>The volumes of a cluster, spread over its IDCs and hosts.</summary>
 internal sealed class VolumeSet
 {
-    public const int CodeMode = 2;
-
     /// <summary>EC15P12, for blobs above <see cref="MaxSmallBlob"/>, if it is enabled. Its volumes have as few units as
     /// the others.</summary>
     public const int LargeCodeMode = 1;
@@ -71,11 +69,12 @@ internal sealed class VolumeSet
     private const int LargeVolumes = 5;
 
     public const int MaxSmallBlob = 128 << 10;
-    public const int DataUnits = 6;
-    public const int Units = 12;
 
-    public VolumeSet(int count, DiskInventory inventory, RandomSource random)
+    private readonly SimulatorOptions _options;
+
+    public VolumeSet(SimulatorOptions options, DiskInventory inventory, RandomSource random)
     {
+        _options = options;
         if (inventory.Disks.Count == 0)
         {
             return;
@@ -89,17 +88,24 @@ internal sealed class VolumeSet
             .OrderBy(entry => entry.Place)
             .Select(entry => entry.Disk)
             .ToList();
-        for (uint i = 1; i <= count; i++)
+        for (uint i = 1; i <= options.Volumes; i++)
         {
             var status = random.NextDouble() < 0.3 ? VolumeStatus.Idle : VolumeStatus.Active;
             var first = random.NextInt(order.Count);
             var units = Enumerable.Range(0, Units).Select(u => order[(first + u) % order.Count]);
-            All.Add(new Volume(i, status, (long)(Volume.Size * random.NextDouble() * 0.9), [.. units]));
+            All.Add(
+                new Volume(i, status, (long)(Volume.Size * random.NextDouble() * 0.9), [.. units])
+                {
+                    CodeMode = options.CodeMode,
+                }
+            );
         }
         AllocatableAsKnown = All.Count(volume => volume.IsAllocatable(_ => false));
     }
 
     public List<Volume> All { get; } = [];
+
+    private int Units => 2 * _options.DataUnits;
 
     /// <summary>Whether proxies keep their active volumes: a drop cannot lock those.</summary>
     public bool AreHeld { get; set; }
@@ -136,7 +142,12 @@ internal sealed class VolumeSet
         }
         // Neighbours are in different IDCs, like those of the first volumes.
         var units = Enumerable.Range(0, Units).Select(unit => places[unit % idcs.Count][unit / idcs.Count]);
-        All.Add(new Volume(All.Max(volume => volume.Id) + 1, VolumeStatus.Idle, 0, [.. units]));
+        All.Add(
+            new Volume(All.Max(volume => volume.Id) + 1, VolumeStatus.Idle, 0, [.. units])
+            {
+                CodeMode = _options.CodeMode,
+            }
+        );
         return true;
     }
 

@@ -94,6 +94,17 @@ internal static class IncidentTable
             {
                 Shape = options => shape(options) with { Version = Enum.Parse<ServerVersion>(value) },
             },
+            "cubefs-helm" => incident with
+            {
+                Shape = options =>
+                    shape(options) with
+                    {
+                        Idcs = ["z0"],
+                        DataUnits = 3,
+                        DisksPerBlobnode = 1,
+                        RefreshInterval = TimeSpan.FromSeconds(10),
+                    },
+            },
             "hosts" => Shaped((options, count) => options with { BlobnodesPerIdc = count }),
             "disks" => Shaped((options, count) => options with { DisksPerBlobnode = count }),
             "shardnodes" => Shaped((options, count) => options with { ShardnodesPerIdc = count }),

@@ -30,6 +30,32 @@ public static class StatRequests
                 : Unresponsiveness.Unreachable,
         };
     }
+
+    /// <summary>Turns a successful response into a failure if new connections to the same address reach other
+    /// members. With three members behind a load balancer, eight connections miss that once in 2,000 times.</summary>
+    public static async Task<Answer<StatReading>> RejectLoadBalancerAsync(
+        this ClustermgrClient client,
+        Answer<StatReading> answer,
+        CancellationToken ct
+    )
+    {
+        const string Reason =
+            "this address leads to a different member on each connection, like a load balancer or a Service that is "
+            + "not headless; list each member by its own address";
+        for (var connection = 0; connection < 8 && answer.Value is { } first; connection++)
+        {
+            var next = await client.AskAsync(Stat, client.Get<IStatReads>().GetStatAndDisconnectAsync, ct);
+            if (next.Value is null)
+            {
+                break;
+            }
+            if (next.Value.Raft.NodeId != first.Raft.NodeId)
+            {
+                return answer with { Outcome = Outcome.HttpError, Value = null, Detail = Reason, Reason = Reason };
+            }
+        }
+        return answer;
+    }
 }
 
 public interface IStatReads
@@ -40,4 +66,8 @@ public interface IStatReads
         [Property(ClustermgrTransport.OnConnecting)] Action<bool> onConnecting,
         CancellationToken ct
     );
+
+    [Get("/stat")]
+    [Headers("Connection: close")]
+    Task<HttpResponseMessage> GetStatAndDisconnectAsync(CancellationToken ct);
 }
