@@ -1,22 +1,22 @@
 namespace Clustermgr.Analysis;
 
-/// <summary>The whole analysis of a cluster, and its last stage: the incidents. It is a pure function of the snapshot
-/// and the memory; docs/architecture.md describes the stages.</summary>
+/// <summary>The complete analysis of a cluster, whose last stage finds the incidents. The analysis is a pure function
+/// of the snapshot and the memory; docs/architecture.md describes the stages.</summary>
 public sealed class ClusterAnalysis : ConditionAnalysis
 {
     private ClusterAnalysis? _whole;
 
     public override ClusterAnalysis Whole => _whole ?? this;
 
-    /// <summary>As this round finds them, worst first. The history records these.</summary>
+    /// <summary>The incidents found in this round of polls, worst first, as the history records them.</summary>
     public ImmutableArray<Incident> FoundIncidents => field.IsDefault ? field = IncidentFinder.Find(this) : field;
 
-    /// <summary>As people are shown them: see <see cref="LeadingIncident"/>.</summary>
+    /// <summary>The incidents as displayed, with the first title stabilized by <see cref="LeadingIncident"/>.</summary>
     public ImmutableArray<Incident> Incidents =>
         field.IsDefault ? field = LeadingIncident.AddSecondFault(LeadingIncident.Hold(this, FoundIncidents)) : field;
 
-    /// <summary>What a scrape shows. A sidecar shows only its own member, and the rules combine the sidecars: in a split
-    /// network, each of them takes the members on the other side for dead.</summary>
+    /// <summary>The analysis that /metrics exposes. A sidecar exposes only its own member, and the alerting rules
+    /// combine all sidecars, because in a network partition each sidecar sees the other side as down.</summary>
     public ClusterAnalysis Scraped
     {
         get
@@ -44,22 +44,20 @@ public sealed class ClusterAnalysis : ConditionAnalysis
         }
     }
 
-    /// <summary>Analyzes a snapshot without any memory of earlier ones.</summary>
+    /// <summary>Analyzes a snapshot without any memory of earlier snapshots.</summary>
     public static ClusterAnalysis FromSnapshot(ClusterSnapshot snapshot) => new() { Snapshot = snapshot };
 
-    /// <summary>Whether a condition that would show this cause cannot be decided at the moment.</summary>
+    /// <summary>Whether a condition that would indicate this cause is currently unknown.</summary>
     public bool CannotRuleOut(string cause) =>
         Conditions.Any(condition =>
             condition.State == ConditionState.Unknown
             && Causes.All.Any(row => row.Name == cause && row.Explains.Contains(condition.Kind))
         );
 
-    /// <returns>Null if no incident explains the condition.</returns>
     public Incident? FindIncident(Condition? condition) =>
         condition is null ? null : Incidents.FirstOrDefault(incident => incident.Explains(condition));
 
-    /// <summary>The description of an alert about a condition that holds. It begins with the cause and the
-    /// remediation.</summary>
+    /// <summary>Builds the alert description for an active condition, starting with cause and remediation.</summary>
     public string Describe(Condition condition) =>
         FindIncident(condition) switch
         {

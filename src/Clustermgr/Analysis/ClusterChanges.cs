@@ -1,25 +1,24 @@
 namespace Clustermgr.Analysis;
 
-/// <summary>One thing that happened between two snapshots.</summary>
+/// <summary>An event that happened between two snapshots of a cluster.</summary>
 /// <param name="Kind">leader, member, quorum, disk, switch, clients or finding.</param>
-/// <param name="Subject">The member, disk or switch; "" for the cluster.</param>
-/// <param name="Bad">True for a loss; false for a recovery or a neutral change.</param>
-/// <param name="Text">What happened; for a disk, words that follow its id.</param>
+/// <param name="Subject">The member, disk or switch; empty for the whole cluster.</param>
+/// <param name="Bad">True for a failure; false for a recovery or a neutral change.</param>
+/// <param name="Text">Describes the event. For a disk, the text follows the disk id.</param>
 public sealed record ClusterChange(string Kind, string Subject, bool Bad, Message Text)
 {
     public const string Disk = "disk",
         Clients = "clients",
         Alert = "finding";
 
-    /// <summary>What happened, in words that need no subject.</summary>
+    /// <summary>The text of the event, readable without the subject in front of it.</summary>
     public string Sentence => Kind == Disk ? $"disk {Text}" : $"{Text}";
 
     /// <summary>Which part of the subject changed, when several parts change independently.</summary>
     public string Part { get; init; } = "";
 }
 
-/// <summary>Lists what changed between two judgements of one cluster, one line each, for the log. A failure that
-/// continues is not a change.</summary>
+/// <summary>Lists the changes between two analyses of a cluster. An ongoing failure is not a change.</summary>
 public static class ClusterChanges
 {
     public static IEnumerable<ClusterChange> Between(ClusterAnalysis before, ClusterAnalysis after)
@@ -154,9 +153,9 @@ public static class ClusterChanges
         }
         if (now.Truncated)
         {
-            yield break; // a disk beyond the bound is not gone
+            yield break; // a disk that is missing from a truncated list may still be in its state
         }
-        var read = now.Lists.Keys.ToHashSet(); // nor is one whose list went stale
+        var read = now.Lists.Keys.ToHashSet(); // skip disks whose list is stale: their state is unknown
         foreach (var record in was.Values.Where(record => read.Contains(record.State)))
         {
             yield return new(
@@ -192,7 +191,7 @@ public static class ClusterChanges
 
     private static ClusterChange? SwitchChange(SwitchRecord old, SwitchRecord now)
     {
-        // A switch becomes unknown with the quorum, which has its own log lines.
+        // Switches become unknown when the quorum is lost, and that loss is logged separately.
         if (now.Reading is not { } reading || old.LastKnown == reading)
         {
             return null;

@@ -5,7 +5,7 @@ public sealed record ClusterMemory
 {
     public static readonly ClusterMemory None = new();
 
-    /// <summary>Whether every member had been polled. A fault that is found before may be of any age.</summary>
+    /// <summary>Whether every member had been polled. A fault found before that has an unknown start time.</summary>
     public bool WasPolled { get; init; }
 
     /// <summary>Names of the members that were partitioned from the leader.</summary>
@@ -13,11 +13,10 @@ public sealed record ClusterMemory
 
     public MemberFault? MemberFault { get; init; }
 
-    /// <summary>By node type and IDC, the disks with an expired heartbeat, where failed hosts did not explain all of
-    /// them.</summary>
+    /// <summary>The number of expired disks by node type and IDC, where failed hosts do not explain them all.</summary>
     public ImmutableDictionary<(string Type, string Idc), long> ExpiredDisks { get; init; } = [];
 
-    /// <summary>By id, the disks that were hung lately, or until they were marked broken.</summary>
+    /// <summary>Disks that were hung recently, or were hung until they were marked broken, by disk id.</summary>
     public ImmutableDictionary<ulong, (DateTimeOffset Began, DateTimeOffset LastSeen)> HungDisks { get; init; } = [];
 
     /// <summary>Since when the members' responses show that clients are rejected, or are about to be.</summary>
@@ -25,13 +24,12 @@ public sealed record ClusterMemory
 
     public PastIncident? Leading { get; init; }
 
-    /// <summary>The conditions that held, or that have been unknown since they held.</summary>
+    /// <summary>The conditions that were true in the last round, or have been unknown since they were true.</summary>
     public ImmutableArray<PastCondition> Conditions { get; init; } = [];
 }
 
-/// <summary>Carries <see cref="ClusterMemory"/> from one analysis to the next. The responses of a poll arrive together,
-/// and a whole analysis costs more than everything else that a response causes, so the memory advances once per
-/// round.</summary>
+/// <summary>Carries <see cref="ClusterMemory"/> from one analysis to the next. A full analysis is expensive, and the
+/// responses of a poll arrive together, so the memory is updated once per round, not once per response.</summary>
 internal sealed class ClusterTracker(ClusterMemory memory)
 {
     private static readonly TimeSpan Round = TimeSpan.FromSeconds(1);
@@ -43,7 +41,7 @@ internal sealed class ClusterTracker(ClusterMemory memory)
     {
         if ((next.At - _roundBegan).Duration() >= Round)
         {
-            // Set first, so that a bug that throws for one snapshot does not block all later ones.
+            // Set the time first, so that an exception for one snapshot does not block all later snapshots.
             _roundBegan = next.At;
             _memory = Remember(last);
         }

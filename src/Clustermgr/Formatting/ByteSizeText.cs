@@ -1,6 +1,5 @@
 namespace Clustermgr.Formatting;
 
-/// <summary>Sizes in bytes: 8388608, 8192KiB or 8MiB.</summary>
 public static class ByteSizeText
 {
     public const int MinBytes = 64 << 10;
@@ -10,7 +9,7 @@ public static class ByteSizeText
 
     private static readonly (string Suffix, int Shift)[] Suffixes = [("KiB", 10), ("MiB", 20), ("", 0)];
 
-    /// <summary>Formats a size for people: 95.3 TiB.</summary>
+    /// <summary>Formats a size for display, such as "95.3 TiB".</summary>
     public static string Format(long bytes)
     {
         var size = (double)bytes;
@@ -22,11 +21,11 @@ public static class ByteSizeText
         return string.Create(CultureInfo.InvariantCulture, $"{size:0.#} {Units[unit]}");
     }
 
-    /// <summary>Returns null with an error that continues the name of the setting.</summary>
+    /// <summary>Parses 8388608, 8192KiB or 8MiB. On failure, returns null and an error phrased to follow the name of
+    /// the setting.</summary>
     public static int? Parse(string text, out string error) => Parse(text, MinBytes, MaxBytes, out error);
 
-    /// <param name="min">In whole KiB, like the next.</param>
-    /// <inheritdoc cref="Parse(string, out string)"/>
+    /// <summary>Parses a size between the given limits in bytes, which must be multiples of 1 KiB.</summary>
     public static int? Parse(string text, int min, int max, out string error)
     {
         var (suffix, shift) = Suffixes.First(unit => text.EndsWith(unit.Suffix, StringComparison.Ordinal));

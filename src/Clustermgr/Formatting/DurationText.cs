@@ -1,6 +1,6 @@
 namespace Clustermgr.Formatting;
 
-/// <summary>Durations as Prometheus writes them: whole numbers with units, largest first: 500ms, 5s, 1m30s.</summary>
+/// <summary>Parses and formats durations in Prometheus syntax, such as 500ms, 5s or 1m30s.</summary>
 public static partial class DurationText
 {
     public static readonly TimeSpan Min = TimeSpan.FromMilliseconds(100);
@@ -17,8 +17,7 @@ public static partial class DurationText
 
     private static string OutOfBounds => $" is out of bounds; it must be from {Format(Min)} to {Format(Max)}";
 
-    /// <summary>Returns null with an error that continues the name of the setting: `"5" has no unit; write
-    /// "5s"`.</summary>
+    /// <summary>On failure, returns null and an error phrased to follow the name of the setting.</summary>
     public static TimeSpan? Parse(string text, out string error)
     {
         var milliseconds = Milliseconds(text);
@@ -30,14 +29,13 @@ public static partial class DurationText
         return error.Length > 0 ? null : TimeSpan.FromMilliseconds(milliseconds!.Value);
     }
 
-    /// <summary>Parses a duration of any length, for files whose durations this program does not limit; null when
-    /// invalid.</summary>
+    /// <summary>Parses a duration without checking it against Min and Max; null if the text is invalid.</summary>
     public static TimeSpan? ParseUnbounded(string text) =>
         Milliseconds(text) is { } milliseconds && milliseconds <= TimeSpan.MaxValue.TotalMilliseconds / 2
             ? TimeSpan.FromMilliseconds(milliseconds)
             : null;
 
-    /// <summary>The shortest text that parses to the same duration, to the millisecond.</summary>
+    /// <summary>Formats a duration exactly, to the millisecond, and omits units that are zero.</summary>
     public static string Format(TimeSpan duration)
     {
         var rest = (long)duration.TotalMilliseconds;
@@ -58,7 +56,7 @@ public static partial class DurationText
         return text.ToString();
     }
 
-    /// <summary>The two greatest units of a time that has passed: "1h3m".</summary>
+    /// <summary>Formats an elapsed time with its two largest units, such as "1h3m".</summary>
     public static string FormatRough(TimeSpan time) =>
         time switch
         {
@@ -82,7 +80,7 @@ public static partial class DurationText
                 .Sum(part => long.Parse(part.Second.Value, CultureInfo.InvariantCulture) * part.First.Milliseconds)
             : null;
 
-    /// <summary>The units in their order, with at most nine digits each, so that the sum cannot overflow.</summary>
+    /// <summary>Matches the units in descending order. Nine digits at most keep the sum from overflowing.</summary>
     [GeneratedRegex(@"^(?:([0-9]{1,9})d)?(?:([0-9]{1,9})h)?(?:([0-9]{1,9})m)?(?:([0-9]{1,9})s)?(?:([0-9]{1,9})ms)?\z")]
     private static partial Regex Pattern();
 }

@@ -2,8 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace Clustermgr.Formatting;
 
-/// <summary>The English table of all text that is translated. A member's name is the key in the tables of other
-/// languages.</summary>
+/// <summary>The English text of all translatable messages. Each C# member name is the translation key.</summary>
 public static class Messages
 {
     private static Message Of(FormattableString english, [CallerMemberName] string key = "") =>
@@ -50,7 +49,7 @@ public static class Messages
     public static Message Page => Of($"page");
     public static Message Ticket => Of($"ticket");
 
-    // Key figures
+    // Summary statistics of a cluster
     public static Message Cluster => Of($"Cluster");
     public static Message WhatIsWrong => Of($"What is wrong");
     public static Message ClientsCanWrite => Of($"Client writes");
@@ -181,7 +180,7 @@ public static class Messages
     public static Message VolumesLocked => Of($"Volumes locked");
     public static Message VolumesUnlocking => Of($"Volumes unlocking");
 
-    // Impact
+    // The impact of an incident
     public static Message Headline(Message impact, Message cause) => Of($"{impact}: {cause}");
 
     public static Message DataAtRisk => Of($"Data at risk");
@@ -233,7 +232,7 @@ public static class Messages
     public static Message ProxiesHaveNoVolume => Of($"the proxies have no volume to write to");
     public static Message AllProxiesOffline => Of($"an IDC has no working proxy");
 
-    // Causes
+    // The causes of incidents
     public static Message QuorumLostOne(int all) => Of($"quorum lost, 1 of {all} members is down");
 
     public static Message QuorumLost(int down, int all) => Of($"quorum lost, {down} of {all} members are down");
@@ -487,7 +486,7 @@ public static class Messages
     public static Message WaitForClients => Of($"the cause is gone, and clients recover within a minute");
     public static Message WaitForRepair => Of($"the scheduler repairs one disk at a time");
 
-    // What makes an incident worse, after the words "do not"
+    // Actions that make an incident worse, phrased to follow "Do not"
     public static Message NeverRestartServices =>
         Of($"restart a blobnode, proxy, scheduler or access service: they need the quorum to start");
     public static Message NeverRestartMember => Of($"restart a member meanwhile");
@@ -505,7 +504,7 @@ public static class Messages
     public static Message NeverPullBeforeEmpty => Of($"pull a disk before it is empty");
     public static Message NeverPullBeforeRepaired => Of($"pull a disk before its repair has ended");
 
-    // When an incident is over
+    // How to verify that an incident is over, phrased to follow "Fixed when"
     public static Message FixedClustersAnswer => Of($"the clusters answer");
     public static Message FixedMembersAnswer => Of($"members answer, and follow one leader");
     public static Message FixedLeaderElected => Of($"a leader is elected");
@@ -604,7 +603,7 @@ public static class Messages
 
     public static Message DiskId(string disk) => Of($"disk {disk}");
 
-    // Verdicts and notices
+    // Cluster health summaries and notices
     public static Message CannotTell(Message reason) => Of($"cannot tell, {reason}");
 
     public static Message NothingWrongNow(Message pending) => Of($"nothing wrong now, {pending}");

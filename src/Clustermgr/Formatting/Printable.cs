@@ -1,19 +1,16 @@
 namespace Clustermgr.Formatting;
 
-/// <summary>Makes foreign text safe for a terminal.</summary>
 public static class Printable
 {
-    /// <summary>Escapes characters that do not print: they would move the cursor, reverse the line or hide in
-    /// it.</summary>
+    /// <summary>Makes untrusted text safe for a terminal by escaping non-printable characters.</summary>
     public static string From(string text) => string.Concat(text.EnumerateRunes().Select(Quoted.Escape));
 }
 
-/// <summary>Quotes a foreign value for a message: on one line, and of limited length.</summary>
+/// <summary>Quotes an untrusted value for an error message: on one line, and with a limited length.</summary>
 public static class Quoted
 {
     private const int MaxCharacters = 80;
 
-    /// <param name="maxCharacters">Maximum number of characters.</param>
     public static string From(string value, int maxCharacters = MaxCharacters)
     {
         var text = new StringBuilder("\"");
@@ -36,7 +33,7 @@ public static class Quoted
         return text.Append('"').ToString();
     }
 
-    /// <summary>The character itself, or \u001b if it does not print.</summary>
+    /// <summary>Returns a printable character unchanged, and any other as an escape such as \u001b.</summary>
     public static string Escape(Rune rune) =>
         IsPrintable(rune) ? rune.ToString() : string.Create(CultureInfo.InvariantCulture, $"\\u{rune.Value:x4}");
 

@@ -4,7 +4,7 @@ public static class TextSanitizer
 {
     public const int MaxChars = 200;
 
-    /// <summary>On one line, without control or format characters, at most <paramref name="max"/> characters.</summary>
+    /// <summary>Collapses whitespace and non-printable characters into single spaces, and truncates the text.</summary>
     public static string Clean(string text, int max = MaxChars)
     {
         var clean = new StringBuilder(Math.Min(text.Length, max + 1));
@@ -30,7 +30,7 @@ public static class TextSanitizer
         return clean.ToString();
     }
 
-    /// <summary>Redacts each of <paramref name="hidden"/>: a server may echo what it was sent.</summary>
+    /// <summary>Removes secrets from a response text, since a server may echo the request.</summary>
     public static string Redact(string text, params ReadOnlySpan<string?> hidden)
     {
         foreach (var secret in hidden)
@@ -46,7 +46,7 @@ public static class TextSanitizer
 
 public static class Pluralizer
 {
-    /// <summary>"1 disk is", "3 disks are".</summary>
+    /// <summary>Formats a count with its noun and verb, such as "1 disk is" or "3 disks are".</summary>
     public static string Count(double count, string thing, string? verb = null)
     {
         var plural = verb switch

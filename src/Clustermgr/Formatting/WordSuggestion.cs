@@ -2,8 +2,9 @@ namespace Clustermgr.Formatting;
 
 public static class WordSuggestion
 {
-    /// <summary>The known word within two edits of <paramref name="word"/> (three from eight letters on), or the only
-    /// one that begins with it; else null. An exchange of neighbours is one edit; case does not count.</summary>
+    /// <summary>Suggests the only known word with this prefix, or else the nearest within two edits (three for words of
+    /// eight letters or more); null if there is none. Ignores case; swapping two neighbors counts as one
+    /// edit.</summary>
     public static string? Find(string word, IEnumerable<string> known)
     {
         if (
@@ -18,7 +19,7 @@ public static class WordSuggestion
         var least = word.Length < 8 ? 3 : 4;
         foreach (var candidate in known)
         {
-            // A short word is within two edits of nearly anything: at least half of it has to be right.
+            // A short word is within two edits of almost anything, so at least half of it must match.
             var distance = Distance(word.ToLowerInvariant(), candidate.ToLowerInvariant());
             if (distance < least && distance * 2 <= candidate.Length)
             {
@@ -29,12 +30,11 @@ public static class WordSuggestion
         return nearest;
     }
 
-    /// <summary>"; did you mean …?" or the list of what is known.</summary>
+    /// <summary>Returns an error suffix: "; did you mean …?", or else the list of known words.</summary>
     public static string Hint(string word, IReadOnlyList<string> known) =>
         Hint(word, known, $"known: {string.Join(", ", known)}");
 
-    /// <summary>"; did you mean …?" or "; " and another hint, such as where all are listed. Returns "" if that is
-    /// empty.</summary>
+    /// <summary>Returns an error suffix: "; did you mean …?", or else the fallback hint, which may be empty.</summary>
     public static string Hint(string word, IEnumerable<string> known, string otherwise) =>
         Find(word, known) is { } nearest ? $"; did you mean {Quoted.From(nearest)}?"
         : otherwise.Length > 0 ? $"; {otherwise}"
@@ -42,7 +42,7 @@ public static class WordSuggestion
 
     private static int Distance(string a, string b)
     {
-        // A very long key is not a misspelling, and its table would be huge.
+        // Words of very different length are no match; skip them to avoid allocating a huge table.
         if (Math.Abs(a.Length - b.Length) > 3)
         {
             return int.MaxValue / 2;

@@ -2,15 +2,15 @@ using System.Text.Unicode;
 
 namespace Clustermgr.Parsing;
 
-/// <summary>Thrown by a parser for an invalid body; never leaves the parsers.</summary>
+/// <summary>Thrown by a parser for an invalid response body, and caught in <see cref="JsonBody"/>.</summary>
 internal sealed class InvalidBodyException(string reason) : Exception(reason);
 
 internal static class JsonBody
 {
-    /// <summary>The deepest known object is at level 4; a deeper nest is not an answer of clustermgr.</summary>
+    /// <summary>clustermgr's responses nest only four levels deep, so much deeper JSON is rejected.</summary>
     public static readonly JsonDocumentOptions Options = new() { MaxDepth = 16 };
 
-    /// <returns>Null, with a reason, when the body is not what <paramref name="read"/> expects.</returns>
+    /// <summary>Parses a response body. Returns null and sets the reason if the body is invalid.</summary>
     public static T? Parse<T>(ReadOnlyMemory<byte> utf8, Func<JsonElement, T> read, out string reason)
         where T : class
     {
@@ -37,13 +37,12 @@ internal static class JsonBody
         }
         catch (InvalidOperationException)
         {
-            reason = "a string holds half of a surrogate pair"; // nothing else is thrown for values of the right type
+            reason = "a string holds half of a surrogate pair"; // the only cause once value types are checked
         }
         return null;
     }
 
-    /// <summary>Reads JSON that has one known shape.</summary>
-    /// <returns>Null when it has another.</returns>
+    /// <summary>Reads JSON with a fixed structure. Returns null if the JSON is invalid or does not match.</summary>
     public static T? Read<T>(ReadOnlyMemory<byte> utf8, Func<JsonElement, T> read)
         where T : class
     {
@@ -65,8 +64,7 @@ internal static class JsonBody
         }
     }
 
-    /// <summary>Parses an object.</summary>
-    /// <param name="log">Records what is missing, or refuses it.</param>
+    /// <summary>Parses a JSON object, and records its missing and unknown fields in the log.</summary>
     public static T? Parse<T>(ReadOnlyMemory<byte> utf8, SchemaLog log, Func<JsonFields, T?> read, out string reason)
         where T : class =>
         Parse(

@@ -1,52 +1,48 @@
 namespace Clustermgr.Parsing;
 
-/// <summary>Where a field may be absent. Anywhere else its absence is a finding.</summary>
+/// <summary>When a JSON field may be absent. Any other absence is recorded in the <see cref="SchemaLog"/>.</summary>
 [Flags]
 internal enum Absent
 {
     Never = 0,
 
-    /// <summary>Released versions differ: the value is unknown there.</summary>
+    /// <summary>Some CubeFS releases lack the field; its value is then unknown.</summary>
     InReleases = 1,
 
-    /// <summary>Master leaves the field out when it is 0.</summary>
+    /// <summary>The CubeFS master branch omits the field when its value is 0.</summary>
     WhenZero = 2,
 
     Anywhere = 4,
 }
 
-/// <summary>
-/// One object of an answer, whose fields are read by name. A value of another type counts as missing; a duplicate field
-/// makes the answer invalid, since it is unknown which of the two is right.
-/// </summary>
-/// <param name="path">Path prefix of the fields: "" or "raft_status.peers[].".</param>
+/// <summary>Reads the fields of one JSON object by name. A value of the wrong type counts as missing. A duplicate field
+/// makes the response invalid, since either value could be the right one.</summary>
+/// <param name="path">The prefix for field paths in errors, such as "raft_status.peers[]."; empty at the root.</param>
 internal sealed class JsonFields(JsonElement json, string path, SchemaLog log)
 {
     private const int MaxPlaces = 64;
 
-    /// <summary>The fields that were read, by their places in the object.</summary>
+    /// <summary>A bit mask of the fields that have been read, by their position in the object.</summary>
     private ulong _read;
 
     public SchemaLog Log => log;
 
     public bool Has(ReadOnlySpan<byte> name) => json.TryGetProperty(name, out _);
 
-    /// <param name="camel">The name in releases, if it differs.</param>
+    /// <param name="camel">The camel-case name that CubeFS releases use, if it differs from the name on master.</param>
     public ulong? Unsigned(ReadOnlySpan<byte> name, ReadOnlySpan<byte> camel = default, Absent absent = Absent.Never) =>
         Find(name, camel, absent) is not { } value ? (IsZero(absent) ? 0 : null)
         : value.ValueKind == JsonValueKind.Number && value.TryGetUInt64(out var number) ? number
         : Mistyped<ulong>(name, camel);
 
-    /// <summary>A number that is never negative; a negative one makes the answer invalid.</summary>
-    /// <inheritdoc cref="Unsigned"/>
+    /// <summary>Reads a non-negative integer. A negative value makes the whole response invalid.</summary>
     public long? Count(ReadOnlySpan<byte> name, ReadOnlySpan<byte> camel = default, Absent absent = Absent.Never) =>
         Signed(name, camel, absent) is not < 0 and var count
             ? count
             : throw new InvalidBodyException($"{GetPath(name, camel)} is negative");
 
-    /// <summary>A number of things, or their size. One that cannot be right is unknown, and the rest of the answer
-    /// counts.</summary>
-    /// <inheritdoc cref="Unsigned"/>
+    /// <summary>Reads a count or size. An invalid value yields null, and the rest of the response stays
+    /// valid.</summary>
     public long? Figure(ReadOnlySpan<byte> name, Absent absent = Absent.Never)
     {
         if (Find(name, default, absent) is not { } value)
@@ -61,20 +57,17 @@ internal sealed class JsonFields(JsonElement json, string path, SchemaLog log)
         return null;
     }
 
-    /// <inheritdoc cref="Unsigned"/>
     public long? Signed(ReadOnlySpan<byte> name, ReadOnlySpan<byte> camel = default, Absent absent = Absent.Never) =>
         Find(name, camel, absent) is not { } value ? (IsZero(absent) ? 0 : null)
         : value.ValueKind == JsonValueKind.Number && value.TryGetInt64(out var number) ? number
         : Mistyped<long>(name, camel);
 
-    /// <inheritdoc cref="Unsigned"/>
     public bool? Flag(ReadOnlySpan<byte> name, ReadOnlySpan<byte> camel = default, Absent absent = Absent.Never) =>
         Find(name, camel, absent) is not { } value ? null
         : value.ValueKind is JsonValueKind.True or JsonValueKind.False ? value.GetBoolean()
         : Mistyped<bool>(name, camel);
 
-    /// <summary>A text for labels, logs and pages.</summary>
-    /// <inheritdoc cref="Unsigned"/>
+    /// <summary>Reads a string, sanitized and truncated for use in labels, logs and pages.</summary>
     public string? Text(ReadOnlySpan<byte> name, ReadOnlySpan<byte> camel = default, Absent absent = Absent.Never)
     {
         if (Find(name, camel, absent, JsonValueKind.String) is not { } value)
@@ -86,7 +79,7 @@ internal sealed class JsonFields(JsonElement json, string path, SchemaLog log)
         return text;
     }
 
-    /// <summary>The texts in a list; anything else counts as an empty list.</summary>
+    /// <summary>Reads the strings of an array. A missing field or another type yields an empty list.</summary>
     public IEnumerable<string> Texts(ReadOnlySpan<byte> name) =>
         Find(name, default, Absent.Anywhere) is { ValueKind: JsonValueKind.Array } list
             ? list.EnumerateArray()
@@ -100,10 +93,9 @@ internal sealed class JsonFields(JsonElement json, string path, SchemaLog log)
             ? Read(value, $"{GetPath(name, default)}.", read)
             : null;
 
-    /// <summary>A list of objects; null stands for an empty one. If a row is not an object, or lacks its key, the list
-    /// is empty, since the other rows would count too few.</summary>
-    /// <param name="maxRows">A longer list makes the answer invalid.</param>
-    /// <param name="cut">Leave out and count the rows after the maximum instead.</param>
+    /// <summary>Reads an array of objects; JSON null counts as empty. If any row is not an object or lacks its key, the
+    /// result is empty, because a partial list would give wrong counts.</summary>
+    /// <param name="cut">Whether to drop rows beyond maxRows, instead of rejecting the response.</param>
     public ImmutableArray<T> Rows<T>(
         ReadOnlySpan<byte> name,
         int maxRows,
@@ -149,7 +141,7 @@ internal sealed class JsonFields(JsonElement json, string path, SchemaLog log)
         return isComplete ? rows.DrainToImmutable() : [];
     }
 
-    /// <summary>Records the fields that were not read.</summary>
+    /// <summary>Records every field that the parser has not read as unknown.</summary>
     public void RecordUnknown()
     {
         if (log.IsStrict)
@@ -175,7 +167,7 @@ internal sealed class JsonFields(JsonElement json, string path, SchemaLog log)
         return result;
     }
 
-    /// <param name="kind">The type that the value must have; null for any.</param>
+    /// <summary>Finds a field, and logs it as missing if it is required or is not of the given kind.</summary>
     private JsonElement? Find(
         ReadOnlySpan<byte> name,
         ReadOnlySpan<byte> camel,

@@ -1,17 +1,14 @@
 namespace Clustermgr.Parsing;
 
-/// <summary>
-/// Sanitizes text of a member for labels, logs and pages: limits its length, and escapes control and format characters.
-/// Line feeds and tabs stay; the writers escape them.
-/// </summary>
+/// <summary>Sanitizes text from a member's response for use in labels, logs and pages.</summary>
 internal static class MemberText
 {
     public const int MaxBytes = Thresholds.MaxTextBytes;
 
     private const string Cut = "…";
 
-    /// <summary>Escapes characters that do not print as \u001b, and cuts a text that is too long at a character; it
-    /// then ends in ….</summary>
+    /// <summary>Escapes non-printable characters as \u001b, and truncates long text with an ellipsis. Line feeds and
+    /// tabs are kept, because each output format escapes them itself.</summary>
     public static string Truncate(string text, out bool cut)
     {
         cut = false;
@@ -21,7 +18,7 @@ internal static class MemberText
         }
         var bounded = new StringBuilder();
         var bytes = 0;
-        var last = 0; // end of the text if the mark is added
+        var last = 0; // the longest prefix that leaves room for the ellipsis
         foreach (var rune in text.EnumerateRunes())
         {
             var spelt = rune.Value is '\n' or '\t' ? rune.ToString() : Quoted.Escape(rune);

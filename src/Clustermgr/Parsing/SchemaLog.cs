@@ -1,8 +1,8 @@
 namespace Clustermgr.Parsing;
 
-/// <summary>Records the missing and the unknown fields of an answer, each path once.</summary>
-/// <param name="strict">For lists: a missing field makes the answer invalid, since half a list of disks would count too
-/// few, and unknown fields are ignored.</param>
+/// <summary>Records the missing and unknown fields of a response, each path once.</summary>
+/// <param name="strict">Rejects a response with a missing field, and ignores unknown fields. Used for lists, where
+/// partial data would give wrong counts.</param>
 internal sealed class SchemaLog(bool strict)
 {
     private const int MaxUnknown = 32;
@@ -28,7 +28,7 @@ internal sealed class SchemaLog(bool strict)
         }
     }
 
-    /// <summary>For a value that is there, and cannot be right.</summary>
+    /// <summary>Records a field that is present but has an impossible value. Never throws, even if strict.</summary>
     public void AddOdd(string path) => Add(new SchemaFinding(SchemaFindingKind.MissingField, path));
 
     public void AddUnknown(string parent, string name)
@@ -40,12 +40,13 @@ internal sealed class SchemaLog(bool strict)
         }
     }
 
-    /// <summary>For the absence of the field that was read last, without which the answer is useless.</summary>
+    /// <summary>Creates the error for a required field, which must be the one most recently logged as
+    /// missing.</summary>
     public InvalidBodyException CreateException() => new($"{_findings[^1].Path} is missing or of another type");
 
     private void Add(SchemaFinding finding)
     {
-        // Rows repeat what the first one lacks.
+        // All rows of an array usually lack the same field, so record each finding once.
         if (!_findings.Contains(finding))
         {
             _findings.Add(finding);

@@ -1,14 +1,12 @@
 namespace Clustermgr.Timing;
 
-/// <summary>
-/// The clock by which ages are judged: it starts with the wall clock's time and advances with the monotonic clock, so
-/// that setting the wall clock makes nothing older or younger. Times shown to people and to Prometheus are its instants
-/// plus <see cref="WallClockOffset"/>.
-/// </summary>
+/// <summary>The clock for measuring ages. It starts at the wall-clock time and advances monotonically, so adjusting the
+/// system clock does not change any age. Add <see cref="WallClockOffset"/> before displaying or exporting a
+/// time.</summary>
 public sealed class SteadyClock(TimeProvider time)
 {
-    /// <summary>A smaller difference is not an adjusted clock, but the time between reading the two clocks; following
-    /// it would make every rendered time jitter.</summary>
+    /// <summary>Smaller changes of the offset are ignored: they come from reading two clocks one after the other, and
+    /// would make every displayed time jitter.</summary>
     private static readonly TimeSpan MinAdjustment = TimeSpan.FromSeconds(1);
 
     private readonly DateTimeOffset _origin = time.GetUtcNow();
@@ -17,10 +15,9 @@ public sealed class SteadyClock(TimeProvider time)
 
     public DateTimeOffset Now => _origin + time.GetElapsedTime(_began);
 
-    /// <exception cref="OperationCanceledException"><paramref name="ct"/> was cancelled.</exception>
     public Task DelayAsync(TimeSpan delay, CancellationToken ct) => Task.Delay(delay, time, ct);
 
-    /// <summary>How far the wall clock was adjusted, or advanced while the machine slept, since the start.</summary>
+    /// <summary>How far the wall clock has drifted from this clock, through adjustments or system sleep.</summary>
     public TimeSpan WallClockOffset
     {
         get

@@ -1,7 +1,7 @@
 namespace Clustermgr.Timing;
 
-/// <summary>A clock that notices when its own timers run late, as they do in a process that is starved of CPU. Timeouts
-/// and latencies of such a period say nothing about the servers.</summary>
+/// <summary>A clock that detects when its timers run late, as in a CPU-starved process. Timeouts and latencies measured
+/// during such a period must not be blamed on the servers.</summary>
 public sealed class WatchedTime : TimeProvider, IDisposable
 {
     private static readonly TimeSpan Period = TimeSpan.FromMilliseconds(250);
@@ -26,8 +26,7 @@ public sealed class WatchedTime : TimeProvider, IDisposable
 
     public override long TimestampFrequency => _inner.TimestampFrequency;
 
-    /// <summary>False for any other clock.</summary>
-    /// <param name="span">How far to look back from now.</param>
+    /// <summary>Whether timers ran late within the last <paramref name="span"/>. False for other clock types.</summary>
     public static bool WasLate(TimeProvider time, TimeSpan span) =>
         time is WatchedTime watched
         && (

@@ -3,17 +3,17 @@ namespace Clustermgr.Analysis.Clients;
 /// <summary>The fifth stage of the analysis: whether clients can write and read.</summary>
 public class ClientAnalysis : VolumeAnalysis
 {
-    /// <summary>What a client would do that queries a member, in configured order.</summary>
+    /// <summary>For each member, in configured order: whether a client that queries it would write.</summary>
     public ImmutableArray<ClientWrites?> WritesByMember
     {
         get => field.IsDefault ? field = [.. Members.Select(member => ClientWrites.FromMember(this, member))] : field;
         init;
     }
 
-    /// <summary>Whether clients can write, by the members' responses alone.</summary>
+    /// <summary>Whether clients can write, based only on the members' responses, without canary results.</summary>
     public ClientAnswer? ConcludedWrites => field ??= Explain(ClientAnswers.FromMembers(this));
 
-    /// <summary>Whether clients can write, by the members' responses and the canaries.</summary>
+    /// <summary>Whether clients can write, based on the members' responses and the canary results.</summary>
     public ClientAnswer? Writes
     {
         get => field ??= Explain(ClientAnswers.Write(this));
@@ -30,7 +30,7 @@ public class ClientAnalysis : VolumeAnalysis
     internal DateTimeOffset? RejectingSince =>
         ConcludedWrites?.Obstacle is null ? null : Memory.RejectingSince ?? Snapshot.At;
 
-    /// <summary>Whether all blobnodes work, and members still count some of their disks as expired.</summary>
+    /// <summary>Whether all blobnodes are up again while members still count some disks as expired.</summary>
     private bool AreHostsBack =>
         !Hosts.GetOut(ServiceRecord.Blobnode).Any()
         && (
@@ -40,7 +40,8 @@ public class ClientAnalysis : VolumeAnalysis
                 .Any(idc => idc.Expired > CountSilent(ServiceRecord.Blobnode, idc))
         );
 
-    /// <summary>Names the real obstacle where hosts or volumes only seem to be missing.</summary>
+    /// <summary>Replaces the obstacle with its root cause, if a faulty member or outdated disk statistics only make
+    /// hosts or volumes appear to be missing.</summary>
     private ClientAnswer? Explain(ClientAnswer? answer)
     {
         if (
@@ -51,7 +52,7 @@ public class ClientAnalysis : VolumeAnalysis
             return answer;
         }
 
-        // If running hosts expire, a member that does not respond is at fault even if it takes part in raft.
+        // If heartbeats of running hosts expire, blame a hung member even if it still takes part in raft.
         var areHostsBack = AreHostsBack;
         return Blame(WriteObstacle.Hangs, member => member.IsHung || (areHostsBack && member.Http == HttpState.Hung))
             ?? Blame(WriteObstacle.Vanished, member => member.BlocksHeartbeats)

@@ -4,33 +4,30 @@ public enum ClientCan
 {
     Yes,
 
-    /// <summary>It depends on the member that a client asks, on the client's IDC, or on the size of what it
-    /// writes.</summary>
+    /// <summary>Success depends on the member that a client queries, its IDC, or the blob size.</summary>
     Sometimes,
 
     No,
 }
 
-/// <summary>Whether clients can write to a cluster, or read from it: the one answer that page, API, commands,
-/// conditions and metrics show.</summary>
-/// <param name="Obstacle">The one to mend first; null if clients can, and will.</param>
-/// <param name="Where">Members, IDCs or code modes; empty if it is all of them.</param>
+/// <summary>Whether clients can write to a cluster, or read from it. All views and metrics show this result.</summary>
+/// <param name="Obstacle">The most urgent obstacle; null if requests succeed and are not at risk.</param>
+/// <param name="Where">The affected members, IDCs or code modes; empty if all are affected.</param>
 public sealed record ClientAnswer(ClientCan Answer, WriteObstacle? Obstacle, ImmutableArray<string> Where)
 {
-    /// <summary>The last try of a canary, which proves it; null if it follows from figures.</summary>
+    /// <summary>The latest canary attempt; null if the result is inferred from statistics alone.</summary>
     public CanaryAttempt? Tried { get; init; }
 
-    /// <summary>When a canary last could; null without one, and if it never could.</summary>
+    /// <summary>When a canary request last succeeded; null if none has, or no canary is configured.</summary>
     public DateTimeOffset? LastWorkedAt { get; init; }
 
-    /// <summary>What a canary cannot use, with the error.</summary>
+    /// <summary>The failing canaries, with their errors.</summary>
     public ImmutableArray<(string Name, string Error)> Failing { get; init; } = [];
 
-    /// <summary>Whether it lasts, by the members' answers: a member that was hung for a moment turns clients away until
-    /// it has read the disks again. Null if that is not known yet.</summary>
+    /// <summary>Whether the failure is persistent rather than transient; null if not known yet. For example, a member
+    /// that was briefly hung rejects clients only until it has refreshed its disk statistics.</summary>
     public bool? IsLasting { get; init; } = false;
 
-    /// <summary>yes, soon not, on and off, not in an IDC, not with a code mode, or no.</summary>
     public Message Word =>
         Answer switch
         {
@@ -46,14 +43,12 @@ public sealed record ClientAnswer(ClientCan Answer, WriteObstacle? Obstacle, Imm
             _ => throw new ArgumentOutOfRangeException(nameof(Answer), Answer, null),
         };
 
-    /// <summary>What a canary was answered; empty while it can write.</summary>
     private string Errors => string.Join("; ", Failing.Select(canary => $"{canary.Name} answers: {canary.Error}"));
 
-    /// <summary>In words: the obstacle, or what a canary was answered if none is known. Empty while clients can write,
-    /// and will.</summary>
+    /// <summary>The obstacle as text, or the canary errors if no cause is known. Empty without an obstacle.</summary>
     public Message Reason => Conclusion ?? Message.Verbatim(Errors);
 
-    /// <summary>What follows from the members' answers.</summary>
+    /// <summary>The obstacle as text; null if there is no obstacle, or only a canary reports a failure.</summary>
     internal Message? Conclusion =>
         Obstacle switch
         {
@@ -79,7 +74,7 @@ public sealed record ClientAnswer(ClientCan Answer, WriteObstacle? Obstacle, Imm
 
     private string JoinedWhere => string.Join(", ", Where);
 
-    /// <summary>All of it: "no: too few live hosts in z1; access:9500 answers: HTTP 500: Unexpected Error".</summary>
+    /// <summary>Example: "no: too few live hosts in z1; access:9500 answers: HTTP 500: Unexpected Error".</summary>
     public string Describe() =>
         this switch
         {

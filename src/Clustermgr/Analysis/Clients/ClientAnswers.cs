@@ -1,14 +1,12 @@
 namespace Clustermgr.Analysis.Clients;
 
-/// <summary>Decides whether clients can write, and read.</summary>
 internal static class ClientAnswers
 {
-    /// <summary>How many writes must work in a row before they are better evidence than a member that turns clients
-    /// away: a client rarely meets it.</summary>
+    /// <summary>Consecutive successful canary writes that outweigh one member that rejects clients. Many are needed
+    /// because a client rarely picks that member.</summary>
     private const int WritesToDisproveMember = 12;
 
-    /// <summary>Whether clients can write: what canaries show, beside what follows from the members' answers. Null
-    /// while neither is known.</summary>
+    /// <summary>Combines canary results with the members' responses. Null if neither gives a result yet.</summary>
     public static ClientAnswer? Write(ClientAnalysis analysis)
     {
         var (snapshot, concluded) = (analysis.Snapshot, analysis.ConcludedWrites);
@@ -17,7 +15,7 @@ internal static class ClientAnswers
         {
             return concluded;
         }
-        // As somebody wanted, or a new cluster: no write can work.
+        // No write can succeed in a cluster without volumes (a new one) or in a read-only cluster.
         var volumes = snapshot.Members.Where(member => member.Up).Select(member => member.Reading?.Volumes?.Total);
         if (volumes.OfType<long>().DefaultIfEmpty(1).Max() == 0)
         {
@@ -42,8 +40,8 @@ internal static class ClientAnswers
             };
     }
 
-    /// <summary>Whether clients can read: they need a proxy, and a canary shows the rest. Null while neither is
-    /// known.</summary>
+    /// <summary>Reads fail in an IDC without a working proxy; other read failures show only in canary results. Null if
+    /// no failure is known and no canary confirms that reads work.</summary>
     public static ClientAnswer? Read(ClientAnalysis analysis)
     {
         var concluded = FromProxies(analysis);
@@ -68,7 +66,7 @@ internal static class ClientAnswers
     private static CanaryAttempt? FindLast(List<CanaryTries> canaries, Func<CanaryTries, CanaryHistory> get) =>
         canaries.Select(canary => get(canary).Last).OfType<CanaryAttempt>().MaxBy(attempt => attempt.At);
 
-    /// <summary>What canaries cannot do; null if none fails.</summary>
+    /// <summary>Summarizes the canaries whose writes (or reads) fail; null if none fails.</summary>
     private static ClientAnswer? FindFailing(
         List<CanaryTries> canaries,
         Func<CanaryTries, CanaryHistory> get,
@@ -95,7 +93,7 @@ internal static class ClientAnswers
         };
     }
 
-    /// <summary>The address alone where every code mode fails.</summary>
+    /// <summary>Names the failing canaries. An access service is named once if all its code modes fail.</summary>
     private static IEnumerable<string> NameAll(IEnumerable<CanaryTries> failing, List<CanaryTries> all) =>
         failing
             .GroupBy(canary => canary.Access)
@@ -105,8 +103,8 @@ internal static class ClientAnswers
                     : access.Select(canary => canary.Name)
             );
 
-    /// <summary>Whether writes that worked later are better evidence. They say nothing of another IDC or code
-    /// mode.</summary>
+    /// <summary>Whether later successful canary writes refute the failure that the members' responses suggest. A
+    /// success proves nothing about another IDC or code mode.</summary>
     private static bool IsDisproved(ClientAnswer concluded, List<CanaryTries> canaries, DateTimeOffset since) =>
         concluded.Obstacle switch
         {
@@ -118,7 +116,7 @@ internal static class ClientAnswers
                 >= (concluded.Answer == ClientCan.No ? 1 : WritesToDisproveMember),
         };
 
-    /// <summary>Returns null while no member's answer is known, or the search for a volume goes on.</summary>
+    /// <summary>Null until a member's response is known, and while the scan for a usable volume is running.</summary>
     public static ClientAnswer? FromMembers(ClientAnalysis analysis)
     {
         var snapshot = analysis.Snapshot;
@@ -129,7 +127,7 @@ internal static class ClientAnswers
             return null;
         }
         var isQuorumLost =
-            snapshot is { LinearizableReadUp: false, Settings.Sidecar: false } // a leader may go on answering
+            snapshot is { LinearizableReadUp: false, Settings.Sidecar: false } // a leader may outlive its quorum
             || known.Exists(member => member.Second!.IsPending);
         if (refused.Count == 0)
         {
@@ -141,8 +139,8 @@ internal static class ClientAnswers
                 ?? FromVolumeStock(snapshot)
                 ?? (isSearching ? null : new(ClientCan.Yes, isQuorumLost ? WriteObstacle.NoQuorum : null, []));
         }
-        // Hosts expire on the others too while a member is cut off, and come back: blobnodes send it heartbeats that
-        // are lost.
+        // A partitioned member loses the heartbeats that blobnodes send to it, so hosts intermittently expire on the
+        // other members too. Such an obstacle therefore counts as "sometimes".
         var first = isQuorumLost ? WriteObstacle.NoQuorum : refused.Min(member => member.Second!.Obstacle)!.Value;
         var affected = refused.Where(member => member.Second!.Obstacle == first).ToList();
         return new(
@@ -170,7 +168,7 @@ internal static class ClientAnswers
 
     private static bool? IsLasting(ClusterSnapshot snapshot, List<ClientWrites> refused)
     {
-        // If no member lets clients in, it does not matter why one of them does not.
+        // If every responding member rejects clients, any fault counts as persistent.
         var isNone = refused.Count == snapshot.Members.Count(member => member.Up);
         return refused.Aggregate(
             (bool?)false,

@@ -1,82 +1,78 @@
 namespace Clustermgr.Analysis.Clients;
 
-/// <summary>Why a client that asks a member does not write, the most urgent first.</summary>
+/// <summary>The reason why a client cannot write, most urgent first.</summary>
 public enum WriteObstacle
 {
-    /// <summary>No member leads.</summary>
     NoQuorum,
 
-    /// <summary>A member hangs, and live hosts, whose heartbeats it keeps, are taken for dead.</summary>
+    /// <summary>A hung member blocks heartbeats, so clustermgr considers running hosts dead.</summary>
     Hangs,
 
-    /// <summary>The machine of a member has vanished, and live hosts whose heartbeats wait for it are taken for dead.
-    /// </summary>
+    /// <summary>A member's host is unreachable. Heartbeats block on it, so running hosts are considered dead.</summary>
     Vanished,
 
-    /// <summary>The member is cut off from the others, and expects no disk to be live.</summary>
+    /// <summary>A member is partitioned from the other members, and considers all disks expired.</summary>
     CutOff,
 
-    /// <summary>The member was removed from the cluster, and its process goes on. It hears no heartbeats, and expects
-    /// no disk to be live.</summary>
+    /// <summary>A removed member is still running. It receives no heartbeats, and considers all disks
+    /// expired.</summary>
     Removed,
 
-    /// <summary>An IDC has fewer live hosts than a stripe has units there.</summary>
+    /// <summary>An IDC has fewer live hosts than an erasure-coded stripe needs there.</summary>
     Hosts,
 
-    /// <summary>All hosts are live again, and members compute their space every five minutes.</summary>
+    /// <summary>All hosts are live again, but members refresh their space statistics only every five minutes.</summary>
     Returning,
 
-    /// <summary>The disks are full.</summary>
     Space,
 
     ReadOnlyDisks,
 
-    /// <summary>No volume can be allocated, and those that the proxies hold have expired disks.</summary>
+    /// <summary>No volume can be allocated, and the volumes that the proxies hold have expired disks.</summary>
     Volumes,
 
-    /// <summary>There is none, or all are locked.</summary>
+    /// <summary>The cluster has no volumes, or all of them are locked.</summary>
     NoVolume,
 
-    /// <summary>The proxies hold no volume of a code mode that they held some of, and get none.</summary>
+    /// <summary>The proxies have run out of volumes of a code mode, and cannot allocate more.</summary>
     CodeModes,
 
-    /// <summary>A canary cannot write, and nothing else is known to be wrong.</summary>
+    /// <summary>Canary writes fail, and no cause is known.</summary>
     Canary,
 
-    /// <summary>All proxies of an IDC are offline: its clients can neither write nor read, whichever member they ask.
-    /// </summary>
+    /// <summary>All proxies of an IDC are offline, so clients in that IDC can neither write nor read.</summary>
     Proxies,
 
-    /// <summary>read_only is true, as somebody wanted.</summary>
+    /// <summary>An operator has set a member to read_only.</summary>
     ReadOnly,
 }
 
-/// <summary>What a client would do that asks one member. The access service asks a random member every three seconds,
-/// and writes to the cluster only if that answer has read_only false and writable_space above 0.</summary>
-/// <param name="Obstacle">Null if it would write.</param>
-/// <param name="Idcs">Where the hosts are missing; empty for other obstacles.</param>
+/// <summary>Whether a client that queries a given member would write. The access service queries a random member every
+/// three seconds, and writes only if the response has read_only false and writable_space above 0.</summary>
+/// <param name="Obstacle">Null if the client would write.</param>
+/// <param name="Idcs">The IDCs that lack hosts; empty for other obstacles.</param>
 public sealed record ClientWrites(WriteObstacle? Obstacle, ImmutableArray<string> Idcs)
 {
-    /// <summary>With a larger share of free chunks in each IDC, it is hosts that are missing, not space.</summary>
+    /// <summary>An IDC counts as full if its share of free chunks is below this value.</summary>
     private const double FullBelow = 0.01;
 
-    /// <summary>From this share of silent disks, hardly any volume has only live ones.</summary>
+    /// <summary>Once this share of an IDC's disks has expired, almost every volume has an expired disk.</summary>
     private const double ManySilent = 0.1;
 
-    /// <summary>Whether clients go on for now.</summary>
+    /// <summary>Whether clients can still write for now, despite the obstacle.</summary>
     public bool IsPending { get; private init; }
 
     public bool CanWrite => Obstacle is null || IsPending;
 
-    /// <summary>Whether the member turns clients away for long. One that was hung, or fed by a snapshot, does so until
-    /// it has read the disks again. Null if that is not known yet.</summary>
+    /// <summary>Whether the member rejects clients persistently; null if not known yet. After a hang or a raft
+    /// snapshot, a member rejects them only until it has refreshed its disk statistics.</summary>
     public bool? IsLasting { get; private init; }
 
-    /// <summary>Whether nobody wanted it, and no other condition tells it.</summary>
+    /// <summary>Whether there is an obstacle that is unintended, and that no other condition reports.</summary>
     public bool IsFault =>
         Obstacle is not (null or WriteObstacle.ReadOnly or WriteObstacle.NoQuorum or WriteObstacle.NoVolume);
 
-    /// <summary>Returns null where it is unknown: the member does not answer, or has no figures of disks.</summary>
+    /// <summary>Returns null if the member does not respond, or has no disk statistics.</summary>
     internal static ClientWrites? FromMember(DiskAnalysis analysis, MemberHealth member)
     {
         if (
@@ -107,11 +103,12 @@ public sealed record ClientWrites(WriteObstacle? Obstacle, ImmutableArray<string
         var allowed = reading.ReadOnly is true ? Cannot(WriteObstacle.ReadOnly) : new(null, []);
         return space switch
         {
-            // Clients keep querying a removed member: their list of members is static.
+            // Clients keep querying a removed member, because their list of members is static.
             _ when member.Raft == RaftStanding.Removed => hasDisks && space is { Writable: <= 0 }
                 ? Cannot(WriteObstacle.Removed)
                 : null,
-            // Proxies keep their volumes until the member reports no space. A sidecar's peers may well have a leader.
+            // Proxies keep their volumes until the member reports no space. A sidecar skips this case, because the
+            // other members may have a leader.
             _ when member.Raft == RaftStanding.Leaderless && !analysis.Snapshot.Settings.Sidecar => Cannot(
                 WriteObstacle.NoQuorum
             ) with
@@ -121,7 +118,7 @@ public sealed record ClientWrites(WriteObstacle? Obstacle, ImmutableArray<string
             { Writable: 0 } when !hasDisks && space.Idcs.Any(idc => idc.Readonly > 0) => Cannot(
                 WriteObstacle.ReadOnlyDisks
             ),
-            // A member without disks was just installed, or just restored from a snapshot.
+            // A member that reports no disks was just installed, or just restored from a snapshot.
             _ when !hasDisks || space?.Writable is null => allowed.CanWrite ? null : allowed,
             { Writable: > 0 } => FindVolumeShortage(analysis, reading) ?? allowed,
             _ when reading.Raft.Leader == 0 => Cannot(WriteObstacle.CutOff),
@@ -132,7 +129,7 @@ public sealed record ClientWrites(WriteObstacle? Obstacle, ImmutableArray<string
 
     private static ClientWrites? FindVolumeShortage(DiskAnalysis analysis, StatReading own)
     {
-        // Followers keep reporting volumes that the leader can no longer allocate.
+        // Use the leader's response: followers keep reporting volumes that the leader can no longer allocate.
         var reading = analysis.Leader is { Up: true } leader ? leader.Reading : own;
         if (
             reading
@@ -151,7 +148,7 @@ public sealed record ClientWrites(WriteObstacle? Obstacle, ImmutableArray<string
             return new(WriteObstacle.Volumes, [.. silent.Select(idc => idc.Idc)]);
         }
 
-        // The proxies keep writing to the active volumes.
+        // Even if no volume can be allocated, the proxies keep writing to the volumes that are already active.
         return volumes.Active == 0 ? Cannot(WriteObstacle.NoVolume) : null;
     }
 
@@ -160,7 +157,7 @@ public sealed record ClientWrites(WriteObstacle? Obstacle, ImmutableArray<string
     private static bool IsFull(IdcReading idc) =>
         idc is { Available: > 0, ChunksFree: { } free, Chunks: { } chunks } && free < chunks * FullBelow;
 
-    /// <summary>Those with silent disks, else those with disks that are out of use for another reason.</summary>
+    /// <summary>The IDCs with expired disks; if there are none, those with read-only or failed disks.</summary>
     private static ImmutableArray<string> FindIdcsWithoutHosts(DiskAnalysis analysis, SpaceReading space)
     {
         var silent = space.Idcs.Where(idc => analysis.CountUnheard(idc) > 0).ToList();

@@ -1,9 +1,9 @@
 namespace Clustermgr.Analysis.Conditions;
 
-/// <summary>Whether clients can write and read, and whether the canaries that show it work.</summary>
 internal static class ClientConditions
 {
-    /// <summary>For the cluster. A sidecar reports only its own member, and the rules combine the sidecars.</summary>
+    /// <summary>Decides whether writes are rejected: for the cluster, or in a sidecar only for its own
+    /// member.</summary>
     public static IEnumerable<Condition> FindRejections(ClientAnalysis analysis) =>
         analysis.Snapshot.Settings.Sidecar
             ? analysis
@@ -21,7 +21,7 @@ internal static class ClientConditions
         [
             FindFailing(ConditionKind.CanaryCannotWrite, tries => tries.Put, analysis.Writes, "Writes"),
             FindFailing(ConditionKind.ClientsCannotRead, tries => tries.Get, analysis.Reads, "Reads"),
-            // If no member answers, the exporter's own network may be down.
+            // If no member responds either, the exporter's own network may be down.
             ConditionKind.AccessUnresponsive.Decide(
                 !snapshot.IsBlind && snapshot.Canaries.Any(canary => canary.IsUnresponsive),
                 () => ["An access service is not responding."]
@@ -89,7 +89,7 @@ internal static class ClientConditions
         {
             Subject = new(Member: member.Name),
         };
-        // If all members reject clients, it does not matter for how long each of them would.
+        // The rules use this condition to detect that several members reject clients, however briefly.
         if (writes is { CanWrite: false, IsFault: true })
         {
             yield return ConditionKind.ClientRefused.Yes() with
@@ -101,7 +101,7 @@ internal static class ClientConditions
 
     private static Condition FindCannotWrite(ClientAnalysis analysis)
     {
-        // Without a leader it is unknown whether volumes are left.
+        // Without a leader, it is unknown whether any volumes can still be allocated.
         var writes = analysis.Writes;
         if (analysis.Leader is not { Up: true } && writes is not { Failing.IsEmpty: false })
         {
@@ -120,8 +120,8 @@ internal static class ClientConditions
         );
     }
 
-    /// <summary>Whether clients may be able to write only by chance: a canary has not tried often enough, or seldom meets
-    /// the member that rejects clients, or a partitioned member accepts them between two refreshes.</summary>
+    /// <summary>Whether writes may be succeeding only by chance: a canary has too few attempts, or rarely picks the
+    /// member that rejects clients, or a partitioned member accepts clients between two refreshes.</summary>
     private static bool MayFailAgain(ClientAnalysis analysis) =>
         analysis.Snapshot.CanaryTries.Any(canary => canary.Put.IsFailing is null)
         || (analysis.Writes?.Tried is not null && analysis.WritesByMember.Any(writes => writes is { CanWrite: false }))

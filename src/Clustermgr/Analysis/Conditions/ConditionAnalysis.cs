@@ -1,13 +1,12 @@
 namespace Clustermgr.Analysis.Conditions;
 
-/// <summary>The sixth stage of the analysis: each condition, decided once for alerts, pages, API and command
-/// line.</summary>
+/// <summary>The sixth stage of the analysis: evaluates each condition once for alerts, pages, API and CLI.</summary>
 public class ConditionAnalysis : ClientAnalysis
 {
-    /// <summary>Empty until <see cref="CanDecide"/>: the rules keep the last values for a minute.</summary>
+    /// <summary>Empty until <see cref="CanDecide"/> is true; the rules keep the last values for a minute.</summary>
     public ImmutableArray<Condition> Conditions => field.IsDefault ? field = CanDecide ? Decide() : [] : field;
 
-    /// <summary>False until every member was polled and it is known which peers are active: partial data looks like a
+    /// <summary>False until all members were polled and peer activity is known: partial data looks like a
     /// fault.</summary>
     public bool CanDecide => Snapshot.PolledOnce && !Peers.Any(peer => peer is { Active: null, Row.Active: false });
 
@@ -15,32 +14,34 @@ public class ConditionAnalysis : ClientAnalysis
 
     public bool IsLeaderless => Holds(ConditionKind.QuorumLost) || Holds(ConditionKind.NoLeader);
 
-    /// <summary>The conditions that held, and are unknown now.</summary>
+    /// <summary>The conditions that were true earlier and are unknown now.</summary>
     public IEnumerable<PastCondition> NoLongerKnown =>
         Memory.Conditions.Where(past => GetState(past.Condition) == ConditionState.Unknown);
 
-    /// <summary>The analysis of all members, of which this one may show only a sidecar's own.</summary>
+    /// <summary>The analysis of all members. Differs from this instance only in a sidecar's one-member view.</summary>
     public virtual ConditionAnalysis Whole => this;
 
-    /// <returns>Null if only a rule decides the condition.</returns>
+    /// <summary>The current state of a condition; null if only an alerting rule evaluates it.</summary>
     public ConditionState? GetState(Condition condition) =>
         (
             Conditions.FirstOrDefault(condition.IsSameAs)
             ?? Conditions.FirstOrDefault(other => other.Kind == condition.Kind && other.Subject == Subject.Cluster)
         )?.State;
 
-    /// <summary>Since when a condition has held, as far as this program has seen.</summary>
+    /// <summary>When this exporter first saw the condition become true; the current time for a new condition.</summary>
     public DateTimeOffset GetBegin(Condition condition) =>
         Memory.Conditions.FirstOrDefault(past => past.Condition.IsSameAs(condition))?.Began ?? Snapshot.At;
 
-    /// <param name="subject">Null for any.</param>
+    /// <summary>Whether a condition of this kind is true for the subject, or for any subject if none is
+    /// given.</summary>
     public bool Holds(ConditionKind kind, Subject? subject = null) =>
         FindHolding(kind).Any(condition => subject is null || condition.Subject == subject);
 
     internal IEnumerable<Condition> FindHolding(ConditionKind kind) =>
         Holding.Where(condition => condition.Kind == kind);
 
-    /// <summary>Disks, hosts and tasks look the same from every side of a split network.</summary>
+    /// <summary>Disk, host and task conditions use all members' data: a network partition does not change
+    /// them.</summary>
     private ImmutableArray<Condition> Decide() =>
         [
             .. QuorumConditions.Find(this),

@@ -4,7 +4,7 @@ using Scope = Clustermgr.Analysis.Conditions.ConditionScope;
 
 namespace Clustermgr.Analysis.Conditions;
 
-/// <summary>Which part of a <see cref="Subject"/> a condition fills.</summary>
+/// <summary>Selects the fields of <see cref="Subject"/> that a condition sets.</summary>
 public enum ConditionScope
 {
     Cluster,
@@ -21,19 +21,19 @@ public enum ConditionScope
     Service,
 }
 
-/// <summary>What a condition becomes when no cause explains it.</summary>
+/// <summary>How a condition is reported when no root cause explains it.</summary>
 public enum ConditionRole
 {
-    /// <summary>An incident of its own.</summary>
+    /// <summary>The condition becomes a separate incident.</summary>
     Symptom,
 
-    /// <summary>Part of the incident about clients.</summary>
+    /// <summary>The condition becomes part of the incident about failing clients.</summary>
     ClientImpact,
 
-    /// <summary>Only an alert: it has no impact.</summary>
+    /// <summary>The condition has no impact: it raises an alert, but opens no incident.</summary>
     Informational,
 
-    /// <summary>Nothing: it is an input of rules.</summary>
+    /// <summary>The condition is not reported; it is only an input of alerting rules.</summary>
     Auxiliary,
 }
 
@@ -119,7 +119,7 @@ public sealed class ConditionKind
     public static readonly ConditionKind DiskCorrupt = new(Scope.Disk);
     public static readonly ConditionKind DiskSlow = new(Scope.Disk);
 
-    /// <summary>Keeps the incident of a failed disk open until its repair is over.</summary>
+    /// <summary>Keeps the incident of a failed disk open until the repair has finished.</summary>
     public static readonly ConditionKind DiskRepairing = new(Scope.Cluster) { HasAlert = false };
     public static readonly ConditionKind DisksSilent = new(Scope.Service);
     public static readonly ConditionKind DiskNotReplaced = new(Scope.Disk, Role.Informational);
@@ -152,34 +152,34 @@ public sealed class ConditionKind
 
     public static IEnumerable<ConditionKind> All => ByName.Values;
 
-    /// <summary>As in series and the API: quorum_lost.</summary>
+    /// <summary>The name used in metrics and the API, such as quorum_lost.</summary>
     public string Name { get; }
 
     public Scope Scope { get; }
 
     public Role Role { get; }
 
-    /// <summary>Whether it is exported while it does not hold, so that an exporter with the better view overrules the
-    /// others. All other kinds are absent then.</summary>
+    /// <summary>Whether the series is also exported while the condition is false, so that an exporter with a better
+    /// view can override the others. Other kinds have no series then.</summary>
     public bool IsAlwaysExported { get; private init; }
 
-    /// <summary>Whether only an alerting rule decides it. Causes explain such alerts too.</summary>
+    /// <summary>Whether an alerting rule evaluates the condition instead of this analysis.</summary>
     public bool IsDecidedByRule { get; private init; }
 
-    /// <summary>False for a condition that only opens an incident.</summary>
+    /// <summary>False for a condition that opens an incident but has no alerting rule.</summary>
     public bool HasAlert { get; private init; } = true;
 
     public Condition No { get; }
 
     internal Condition Unknown { get; }
 
-    /// <returns>Null for a name that is not in the catalog, such as that of a site's own alert.</returns>
+    /// <summary>Returns null for a name that is not in the catalog, such as that of a custom alert.</summary>
     public static ConditionKind? Find(string name) => ByName.GetValueOrDefault(name);
 
     internal Condition Yes(params IEnumerable<string> sentences) =>
         new(this, Subject.Cluster, ConditionState.Yes) { Sentences = [.. sentences.Select(Message.Verbatim)] };
 
-    /// <param name="holds">Null if this exporter cannot tell.</param>
+    /// <summary>Creates the condition with the state Yes, No or (for null) Unknown.</summary>
     internal Condition Decide(bool? holds, Func<IEnumerable<string>>? describe = null) =>
         holds switch
         {
@@ -188,8 +188,8 @@ public sealed class ConditionKind
             null => Unknown,
         };
 
-    /// <summary>Returns one condition for each finding; without any, a single condition about the cluster.</summary>
-    /// <param name="isKnown">False if there may be more findings.</param>
+    /// <summary>Returns one true condition per finding. Without findings, returns a single cluster-wide condition that
+    /// is false, or unknown if <paramref name="isKnown"/> is false.</summary>
     internal IEnumerable<Condition> DecideEach(bool isKnown, IEnumerable<Finding> findings) =>
         findings
             .Select(finding => Yes(finding.Sentences) with { Subject = finding.Subject })
@@ -198,9 +198,9 @@ public sealed class ConditionKind
     public override string ToString() => Name;
 }
 
-/// <summary>A subject for which a condition holds.</summary>
+/// <summary>A subject for which a condition is true, with a description of the problem.</summary>
 internal sealed record Finding(Subject Subject, params IEnumerable<string> Sentences)
 {
-    /// <summary>How many hosts, disks or volumes a text names.</summary>
+    /// <summary>The maximum number of hosts, disks or volumes that a description lists.</summary>
     public const int MaxNames = 5;
 }

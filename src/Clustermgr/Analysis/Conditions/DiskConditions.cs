@@ -1,6 +1,6 @@
 namespace Clustermgr.Analysis.Conditions;
 
-/// <summary>Disks that are expired or not replaced, and whether the data of failed disks has a place to go.</summary>
+/// <summary>Conditions for expired or unreplaced disks, and for IDCs that lack the capacity for a repair.</summary>
 internal static class DiskConditions
 {
     public static IEnumerable<Condition> Find(DiskAnalysis analysis) =>
@@ -13,9 +13,9 @@ internal static class DiskConditions
             .. FindIdcsWithoutSpareDisk(analysis),
         ];
 
-    /// <summary>A unit can move only to a normal, writable disk of a live host in the same IDC that its volume does not
-    /// use. The rule of RepairLacksHost also checks whether units move: then there is a host, whatever the numbers
-    /// say.</summary>
+    /// <summary>A repair can move a volume unit only to a writable disk on a live host in the same IDC, and the volume
+    /// must not use that host yet. The RepairLacksHost alert also checks for progress, which proves that a host
+    /// exists.</summary>
     private static IEnumerable<Condition> FindRepairsWithoutTarget(DiskAnalysis analysis)
     {
         var disks = analysis.Snapshot.Disks;
@@ -62,7 +62,7 @@ internal static class DiskConditions
         ];
     }
 
-    /// <summary>The rule counts the disks; the text names their hosts, and the disks that are not loaded.</summary>
+    /// <summary>Finds disks that send no heartbeat, and names their failed hosts and any unloaded disks.</summary>
     private static IEnumerable<Condition> FindExpiredDisks(DiskAnalysis analysis)
     {
         return ConditionKind.DisksSilent.DecideEach(
@@ -128,7 +128,8 @@ internal static class DiskConditions
             )
         );
 
-    /// <summary>Without host_aware a stripe needs as many disks as it has units. With it, NoSpareHost applies.</summary>
+    /// <summary>Without host_aware, a stripe needs one disk per unit. With host_aware, see NoSpareHost
+    /// instead.</summary>
     private static IEnumerable<Condition> FindIdcsWithoutSpareDisk(DiskAnalysis analysis)
     {
         if (analysis is not { Figures: { } figures, Snapshot: { WidestCodeMode: { } mode, HostChunks: not null } })
@@ -150,7 +151,7 @@ internal static class DiskConditions
         );
     }
 
-    /// <summary>The early warning for RepairHasNoTarget, which pages once a disk is broken.</summary>
+    /// <summary>An early warning for RepairHasNoTarget, which pages only after a disk has broken.</summary>
     private static IEnumerable<Condition> FindReservesLow(DiskAnalysis analysis) =>
         ConditionKind.RepairReserveLow.DecideEach(
             isKnown: analysis.Snapshot.HostChunks is not null,

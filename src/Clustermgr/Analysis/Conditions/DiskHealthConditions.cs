@@ -1,16 +1,16 @@
 namespace Clustermgr.Analysis.Conditions;
 
-/// <summary>Disks that have failed, or are hung, corrupt or slow.</summary>
 internal static class DiskHealthConditions
 {
-    /// <summary>The repair of a nearly empty disk ends within seconds, and a hung disk may fail at once. Their
-    /// conditions hold for this long, so that they are scraped and page.</summary>
+    /// <summary>Keeps a disk condition true long enough to be scraped and to page. The repair of a nearly empty disk
+    /// takes only seconds, and a hung disk may fail immediately.</summary>
     private static readonly TimeSpan MinDuration = TimeSpan.FromMinutes(1.5);
 
-    /// <summary>DiskBroken ends once a repair has been progressing for this long.</summary>
+    /// <summary>DiskBroken resolves once a repair has made progress for this long.</summary>
     private static readonly TimeSpan RepairProvenAfter = TimeSpan.FromMinutes(15);
 
-    /// <summary>After a start of the exporter, a firing DiskHung continues until the disks have been measured.</summary>
+    /// <summary>DiskHung is unknown for this long after startup, so a firing alert does not resolve too
+    /// early.</summary>
     private static readonly TimeSpan MeasuredWithin = TimeSpan.FromMinutes(4);
 
     public static IEnumerable<Condition> Find(DiskAnalysis analysis)
@@ -57,7 +57,7 @@ internal static class DiskHealthConditions
         ];
     }
 
-    /// <summary>The disks that are broken or in repair, and those that failed and were repaired a moment ago.</summary>
+    /// <summary>The disks that are broken or in repair, plus those that failed within the last 90 seconds.</summary>
     public static IEnumerable<DiskRecord> FindRecentFailures(ClusterSnapshot snapshot) =>
         snapshot.Disks.Disks.Where(disk =>
             disk.State is DiskState.Broken or DiskState.Repairing
@@ -74,8 +74,9 @@ internal static class DiskHealthConditions
         analysis.Memory.HungDisks.TryGetValue(disk.Disk.Id, out var hang)
         && analysis.Snapshot.At - hang.Began < MinDuration / 3;
 
-    /// <summary>A disk that paged as hung does not page again. A repair that began before this exporter started may
-    /// have paged long ago, so it leaves the condition unknown: a firing alert continues, and none begins.</summary>
+    /// <summary>A disk that has already paged as hung does not page again as broken. A repair that began before this
+    /// exporter started may have paged long ago, so the condition is unknown: a firing alert stays, but no new alert
+    /// fires.</summary>
     private static Condition FindBroken(DiskAnalysis analysis)
     {
         var (snapshot, disks) = (analysis.Snapshot, analysis.Snapshot.Disks);

@@ -1,6 +1,6 @@
 namespace Clustermgr.Analysis.Conditions;
 
-/// <summary>What follows from the <see cref="Liveness"/> of blobnodes, proxies and schedulers.</summary>
+/// <summary>Conditions derived from the <see cref="Liveness"/> of blobnodes, proxies and schedulers.</summary>
 internal static class HostConditions
 {
     public static IEnumerable<Condition> Find(HostAnalysis analysis) =>
@@ -12,7 +12,6 @@ internal static class HostConditions
             FindBlocked(analysis),
         ];
 
-    /// <summary>A sentence for each of the first hosts.</summary>
     public static IEnumerable<string> Describe(IEnumerable<HostState> hosts) =>
         hosts.Take(Finding.MaxNames).Select(host => $"{host.Url} {DescribeState(host.Liveness)}.");
 
@@ -31,7 +30,7 @@ internal static class HostConditions
 
     private static IEnumerable<Condition> FindProxiesDown(HostAnalysis analysis)
     {
-        // If no member answers, the exporter's own network may be down.
+        // If no member responds, the exporter's own network may be down.
         if (analysis.Snapshot.IsBlind)
         {
             return [ConditionKind.ProxiesDown.Unknown];
@@ -54,7 +53,8 @@ internal static class HostConditions
                     ]
                 )
             ),
-            // Overrules an exporter that cannot reach these proxies. Any known value ends the rules' hold of an alert.
+            // Report an explicit No to override other exporters that cannot reach these proxies. Do so only if the
+            // state is known, because any known value releases an alert that the rules are holding.
             .. proxies
                 .Where(proxy => isKnown && proxy.Probes.Verdict == ProbeOutcome.Answers)
                 .DistinctBy(proxy => proxy.Idc)
@@ -69,7 +69,7 @@ internal static class HostConditions
             ByServiceAndIdc(analysis.Hosts.Unhealthy.Where(host => !host.IsBlobnode && host.Liveness.IsOut))
         );
 
-    /// <summary>One condition for each host, so that a silence can match it. A dead IDC pages instead.</summary>
+    /// <summary>One condition per host, so that a silence can match it. Hosts of a dead IDC are left out.</summary>
     private static IEnumerable<Condition> FindBlobnodesDown(HostAnalysis analysis) =>
         ConditionKind.BlobnodeDown.DecideEach(
             isKnown: !analysis.Snapshot.Services.Services.IsEmpty
@@ -90,7 +90,7 @@ internal static class HostConditions
             ]
         );
 
-    /// <summary>A firewall may keep only this exporter out, so it counts only if clients fail or are slow.</summary>
+    /// <summary>A firewall may block only the exporter, so this counts only if canaries fail or are slow too.</summary>
     private static Condition FindBlocked(HostAnalysis analysis)
     {
         var blocked = analysis.Hosts.Get(Liveness.NotAccepting).Where(host => host.Service != ServiceRecord.Scheduler);

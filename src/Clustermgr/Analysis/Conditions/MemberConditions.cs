@@ -1,6 +1,6 @@
 namespace Clustermgr.Analysis.Conditions;
 
-/// <summary>What is wrong with one member, or with a peer as the leader reports it.</summary>
+/// <summary>Conditions for single members, and for raft peers as the leader reports them.</summary>
 internal static class MemberConditions
 {
     public static IEnumerable<Condition> Find(ConditionAnalysis analysis)
@@ -10,7 +10,7 @@ internal static class MemberConditions
         [
             .. analysis.Members.Select(FindDown),
             .. FindHung(analysis.Whole),
-            // Overrules a sidecar that was partitioned from this member while it was hung.
+            // An explicit No overrides another sidecar that saw this member hung and can no longer reach it.
             .. snapshot
                 .Members.Where(member => snapshot.Settings.Sidecar && member.Up)
                 .Select(member => ConditionKind.MemberHangs.No with { Subject = new(Member: member.Name) }),
@@ -32,7 +32,7 @@ internal static class MemberConditions
             ),
             .. FindMembers(
                 ConditionKind.MemberIsolated,
-                // A sidecar does not know whether the other members have a leader: the rule checks that.
+                // A sidecar does not know whether the other members have a leader: the alerting rule checks that.
                 member =>
                     member is { Up: true, Reading.Raft.Leader: 0 }
                     && (snapshot.Settings.Sidecar || leader is { Up: true }),
@@ -107,7 +107,8 @@ internal static class MemberConditions
                     DescribeWrongId(analysis, peer)
                     ?? ["this learner does not catch up.", "Its process may never have been started."]
             ),
-            // The leader's report on these peers only repeats what their own sidecar shows.
+            // Marks peers that are down or partitioned, so that the rules do not also alert on the leader's view of
+            // them.
             .. analysis
                 .Peers.Select(peer => peer.Row.Id)
                 .Union(snapshot.Members.Select(member => member.NodeId).OfType<ulong>())
@@ -148,8 +149,8 @@ internal static class MemberConditions
             || (snapshot.Settings.Sidecar && Leadership.FindMember(snapshot, peer)?.Reading?.Raft.Leader == 0);
     }
 
-    /// <summary>A member that forwards requests, or rejects the secret, is running. A retired member is meant to be
-    /// down.</summary>
+    /// <summary>A member that forwards requests or rejects the secret is not down. A retired member is
+    /// ignored.</summary>
     private static Condition FindDown(MemberHealth member) =>
         ConditionKind.MemberDown.Decide(
             member.Record.Outcome is Outcome.Forwarded or Outcome.Auth ? null : !member.Record.Up && !member.IsRetired,
@@ -164,7 +165,7 @@ internal static class MemberConditions
         {
             Outcome.OtherCluster => "its URL belongs to another cluster",
             Outcome.Invalid when member.Detail == ErrorResponse.DescribeMarkupPage(200) => member.Detail,
-            // The details of these failures have a number that changes at each poll.
+            // Omit the details of these failures: they contain a number that changes with every poll.
             Outcome.Timeout or Outcome.Invalid or Outcome.ReadIndex => LabelNames.ToLabel(member.Outcome.Value),
             _ when member.Reason.Length > 0 => member.Reason,
             _ when member.Detail.Contains("reset", StringComparison.Ordinal) =>
@@ -172,7 +173,8 @@ internal static class MemberConditions
             _ => member.Detail,
         };
 
-    /// <returns>Null unless a member on the peer's machine answers with a node id that does not belong there.</returns>
+    /// <summary>Describes a member that responds on the peer's host with the wrong node id; null if none
+    /// does.</summary>
     private static string[]? DescribeWrongId(MemberAnalysis analysis, PeerView peer)
     {
         var members = analysis.Snapshot.Members;
@@ -192,7 +194,7 @@ internal static class MemberConditions
                 other.Row.Id == id && MemberIdentity.IsSameHost(other.Row.Host, member.Address)
             ) || (member.Up && members.Count(other => other.Up && GetId(other) == id) > 1);
 
-        // A member that installs a snapshot answers with the leader's id.
+        // Ignore the leader's id in a forwarded response: members forward while they install a snapshot.
         static ulong? GetId(MemberRecord member) =>
             (member.Up ? member.Reading : member.Forwarded)?.Raft is { } raft
             && (member.Up || raft.State != RaftState.Leader)
@@ -212,7 +214,7 @@ internal static class MemberConditions
                     "Blobnode heartbeats block on it, so running hosts expire one after the other."
                 )
             )
-            // Never exported as 0: the rules of older releases check only whether the series exists.
+            // HeartbeatsWait is never exported as 0: rules of older releases check only that the series exists.
             .Concat(
                 analysis.Members.Any(member => member.BlocksHeartbeats) ? [ConditionKind.HeartbeatsWait.Yes()] : []
             );

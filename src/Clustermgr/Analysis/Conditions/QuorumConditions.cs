@@ -1,10 +1,10 @@
 namespace Clustermgr.Analysis.Conditions;
 
-/// <summary>Which member leads, and whether a majority works together. A sidecar knows little of this; the rules combine
-/// what all sidecars report.</summary>
+/// <summary>Conditions for leadership and quorum. A single sidecar cannot decide most of them, so the alerting rules
+/// combine the reports of all sidecars.</summary>
 internal static class QuorumConditions
 {
-    /// <summary>A new leader may not respond for 10 s.</summary>
+    /// <summary>A newly elected leader may not respond for 10 s.</summary>
     private static readonly TimeSpan NewLeaderRespondsWithin = TimeSpan.FromSeconds(12);
 
     public static IEnumerable<Condition> Find(ClientAnalysis analysis)
@@ -59,7 +59,7 @@ internal static class QuorumConditions
             ]);
         }
 
-        // Reads fail during an election, and the last one may predate the leader.
+        // Ignore a failed read until 10 s after the election: reads always fail while there is no leader.
         if (
             analysis is { Snapshot.LinearizableReadUp: false, Leader: { Up: true } leader }
             && !(snapshot.LinearizableReadAt - (leader.TermSince ?? leader.Since) < TimeSpan.FromSeconds(10))
@@ -71,7 +71,7 @@ internal static class QuorumConditions
             ]);
         }
 
-        // After a restart without a leader it is unknown which members vote.
+        // If the exporter started while there was no leader, the list of voters is unknown.
         return snapshot.Settings.Sidecar || following is null || snapshot.LastVoters is null
             ? ConditionKind.QuorumLost.Unknown
             : ConditionKind.QuorumLost.No;
@@ -83,10 +83,10 @@ internal static class QuorumConditions
             { Snapshot.IsBlind: true } => null,
             _ when analysis.Leader is { Up: true } || isQuorumLost => false,
             { NamedLeader: null or 0 } => true,
-            // The leader that a sidecar's member reports may be dead.
+            // The leader that the sidecar's member reports may be dead; only a quorum read proves otherwise.
             { Snapshot: { Settings.Sidecar: true, LinearizableReadUp: var isUp } } => isUp is true ? false : null,
             _ when Leadership.FindMember(analysis.Snapshot, analysis.NamedLeader.Value) is not null => true,
-            // A leader that is reported and not polled may be healthy.
+            // The members report a leader that this exporter does not poll, and that may be healthy.
             _ => CountVoters(analysis).Following is not null
                 && (analysis.Snapshot.LinearizableReadUp is not true || analysis.FindUnlistedLeader() is null),
         };
@@ -117,7 +117,7 @@ internal static class QuorumConditions
         ];
     }
 
-    /// <summary>Two voters have no fault tolerance either. If no more members are configured, that is
+    /// <summary>Two voters have no fault tolerance. If only two members are configured, that counts as
     /// intended.</summary>
     private static IEnumerable<Condition> FindNoQuorumMargin(MemberAnalysis analysis)
     {
@@ -226,8 +226,8 @@ internal static class QuorumConditions
         );
     }
 
-    /// <summary>How many voters answer and are not partitioned, of how many. Until a leader has listed the voters, the
-    /// configured members stand for them.</summary>
+    /// <summary>Counts the voters that respond and are not partitioned, and all voters. Until a leader has listed the
+    /// voters, all configured members count as voters.</summary>
     private static (int? Following, int Voters) CountVoters(MemberAnalysis analysis, TimeSpan grace = default) =>
         analysis.Snapshot.LastVoters is { } list
             ? (QuorumRules.CountAnswering(analysis, list, grace), list.Voters.Length)
@@ -238,7 +238,8 @@ internal static class QuorumConditions
             ? []
             : ["Reads work while the blobnodes keep running; writes stop within six minutes of the loss."];
 
-    /// <param name="peers">The leader's list, to name the voters that are not polled here too.</param>
+    /// <summary>Describes the members that are missing from the quorum.</summary>
+    /// <param name="peers">The leader's peer list, used to name voters that this exporter does not poll.</param>
     private static IEnumerable<string> DescribeMissing(MemberAnalysis analysis, ImmutableArray<PeerView> peers)
     {
         var down = analysis.Members.RemoveAll(member =>
@@ -249,7 +250,7 @@ internal static class QuorumConditions
         [
             .. analysis.Members.Where(member => member.IsHung).Select(member => $"{member.Name} hangs."),
             .. down.Where(member => !member.IsHung).Select(member => $"{member.Name} is not responding."),
-            // A member that never answered may be any of these peers.
+            // Name unpolled peers only if all down members have a known id: otherwise they may be the same nodes.
             .. peers
                 .Where(peer =>
                     peer is { IsVoter: true, IsHeard: false, Member: null }

@@ -1,12 +1,12 @@
 namespace Clustermgr.Analysis.Conditions;
 
-/// <summary>Whether the background tasks run that should.</summary>
+/// <summary>Conditions for the scheduler, its background tasks and their switches.</summary>
 internal static class TaskConditions
 {
-    /// <summary>clustermgr may call a dead scheduler live for so long.</summary>
+    /// <summary>clustermgr may list a dead scheduler as live for this long.</summary>
     private static readonly TimeSpan ListedAsLiveFor = TimeSpan.FromMinutes(4);
 
-    /// <summary>Without these, nobody notices for long that something is missing.</summary>
+    /// <summary>Tasks that can be disabled for a long time without any visible symptom.</summary>
     private static readonly ImmutableArray<string> Silent = ["volume_inspect", "blob_delete", "shard_repair"];
 
     public static IEnumerable<Condition> Find(DiskAnalysis analysis)
@@ -82,8 +82,8 @@ internal static class TaskConditions
             _ => $"The value of {key} is stored, but only the exact value true enables it: the task is off.",
         };
 
-    /// <summary>When the others die too, none says that the leader is gone, and clustermgr may take minutes to call
-    /// them offline: the last answer counts so long.</summary>
+    /// <summary>The other schedulers report whether their leader responds. If they die too, clustermgr may take minutes
+    /// to list them as offline, and the condition is unknown during that time.</summary>
     private static Condition FindSchedulerDown(HostAnalysis analysis)
     {
         var (snapshot, failed) = (analysis.Snapshot, analysis.Hosts.GetOut(ServiceRecord.Scheduler).ToList());
@@ -107,7 +107,7 @@ internal static class TaskConditions
         );
     }
 
-    /// <summary>The rule asks how long it has lasted; this says which disks and jobs it is about.</summary>
+    /// <summary>Names the stalled disks and jobs. The alerting rule checks how long the stall has lasted.</summary>
     private static Condition FindStalled(DiskAnalysis analysis, ConditionKind kind, string task)
     {
         var progress = analysis.Snapshot.Disks.Progress;
@@ -137,7 +137,6 @@ internal static class TaskConditions
             ];
     }
 
-    /// <param name="text">With the state in words.</param>
     private static IEnumerable<Condition> FindSwitches(
         ClusterSnapshot snapshot,
         ConditionKind kind,
@@ -157,7 +156,7 @@ internal static class TaskConditions
     private static bool IsUnreadByScheduler(ClusterSnapshot snapshot, SwitchRecord entry, SwitchState state) =>
         state == SwitchState.Enabled && snapshot.Scheduler.Reading?.Task(entry.Key) is { Enabled: false };
 
-    /// <summary>Disks that the task repairs: "1 broken in z0".</summary>
+    /// <summary>Describes the disks that wait for this repair task, such as "1 broken in z0".</summary>
     private static IEnumerable<string> GetUnrepaired(DiskAnalysis analysis, string task)
     {
         var type = task switch

@@ -1,6 +1,6 @@
 namespace Clustermgr.Analysis.Conditions;
 
-/// <summary>Whether volumes are left for clients, and how close they are to data loss.</summary>
+/// <summary>Conditions for the supply of writable volumes, and for volumes that are close to data loss.</summary>
 internal static class VolumeConditions
 {
     public static IEnumerable<Condition> Find(ClientAnalysis analysis) =>
@@ -15,8 +15,8 @@ internal static class VolumeConditions
             FindHighRisk(analysis),
         ];
 
-    /// <summary>Whether unavailable disks are worth a page. An unknown risk is, unless a member's fault hides
-    /// it.</summary>
+    /// <summary>Whether the unavailable disks justify a page. An unknown risk does too, unless a faulty member is the
+    /// reason why it is unknown.</summary>
     private static Condition FindHighRisk(ClientAnalysis analysis)
     {
         var (snapshot, risk) = (analysis.Snapshot, analysis.Risk);
@@ -32,7 +32,8 @@ internal static class VolumeConditions
         );
     }
 
-    /// <summary>A worst case alone leaves the condition unknown: it must not page as a fact.</summary>
+    /// <summary>If only the worst-case estimate is near data loss, the condition is unknown and does not
+    /// page.</summary>
     /// <param name="isNear">Selects volumes by the number of units that they can still lose.</param>
     private static Condition FindVolumesNearLoss(VolumeAnalysis analysis, ConditionKind kind, Func<int, bool> isNear)
     {
@@ -41,7 +42,7 @@ internal static class VolumeConditions
             .Losses.Where(loss => isNear(loss.Left) && isNear(loss.BestLeft))
             .Select(loss => (loss.Mode.Name, Left: loss.BestLeft))
             .ToList();
-        // The health scores of a scan also count disks that cannot be identified.
+        // Fall back to the volume scan: its health scores include disks that the exporter cannot identify.
         if (near.Count == 0 && risk.Doubt is not null && analysis.Snapshot.VolumeScan is { } scan)
         {
             near =
@@ -73,7 +74,7 @@ internal static class VolumeConditions
             };
     }
 
-    /// <summary>Only a leader that answers counts: the last response of a lost one describes a cluster that was going
+    /// <summary>Uses only a responding leader: the last statistics of a lost leader show a cluster going
     /// down.</summary>
     private static Condition FindNoAllocatableVolumes(MemberAnalysis analysis)
     {
@@ -87,7 +88,7 @@ internal static class VolumeConditions
         var volumes = analysis.Leader is { Up: true, Reading: { } leader } ? leader.Volumes : null;
         return volumes switch
         {
-            // clustermgr counts the volumes of disabled code modes too, and notices only at an allocation.
+            // clustermgr's count of allocatable volumes includes disabled code modes, which cannot be allocated.
             { Allocatable: > 0 }
                 when modes.HasDisabled
                     && stock is { IsWhole: true, WasNoneLeft: false }
@@ -133,8 +134,8 @@ internal static class VolumeConditions
                 ]
         );
 
-    /// <summary>Lists that are missing although reads reach a quorum. The counters of an endpoint do not show this while
-    /// its other requests succeed.</summary>
+    /// <summary>Finds disk or service lists that could not be read although the quorum works. The request counters of
+    /// an endpoint do not reveal this while its other requests succeed.</summary>
     private static IEnumerable<Condition> FindStaleData(MemberAnalysis analysis)
     {
         var snapshot = analysis.Snapshot;

@@ -9,34 +9,35 @@ public class DiskAnalysis : HostAnalysis
 
     public DiskHealths Health => field ??= new(Snapshot);
 
-    /// <summary>The leader's /stat; null without a leader.</summary>
+    /// <summary>The leader's /stat response; null without a leader.</summary>
     public StatReading? LeaderStat => field ??= AddOmittedDisks(Leader?.Reading);
 
-    /// <summary>The same, or during an election that of the last leader.</summary>
+    /// <summary>The leader's /stat response, or that of the previous leader during an election.</summary>
     public StatReading? Figures => field ??= AddOmittedDisks(Snapshot.RecentFigures);
 
-    /// <summary>By IDC, the chunks that a repair can use; empty until the disks were listed.</summary>
+    /// <summary>The chunks that a repair can use in each IDC; empty until the disk list has been read.</summary>
     public ImmutableArray<IdcReserve> Reserves =>
         field.IsDefault ? field = Snapshot.HostChunks?.GetReserves(Hosts.UnusableBlobnodes) ?? [] : field;
 
-    /// <summary>URLs of the blobnodes that work again, and that the members may still count as expired.</summary>
+    /// <summary>URLs of the blobnodes that have recovered, but that members may still count as expired.</summary>
     private HashSet<string> ReturnedBlobnodes =>
         field ??= [
             .. Snapshot.Services.GetReturnedBlobnodes(Snapshot.At).Except(Hosts.UnusableBlobnodes),
             .. AreHeartbeatsDistorted(Snapshot.At) ? [] : Hosts.Get(Liveness.Running).Select(host => host.Url),
         ];
 
-    /// <returns>Null while the disks of the IDC were not listed.</returns>
+    /// <summary>The repair capacity of an IDC; null until its disks have been listed.</summary>
     public IdcReserve? FindReserve(string idc) =>
         Snapshot.HostChunks?.Knows(idc) is true
             ? Reserves.FirstOrDefault(reserve => reserve.Idc == idc) ?? new(idc, 0, 0, null)
             : null;
 
-    /// <summary>Available disks that are lost, or whose blobnode is out of service.</summary>
+    /// <summary>Counts disks that clustermgr lists as available, but that are missing or on a failed
+    /// blobnode.</summary>
     public long CountOffline(IdcReading idc) =>
         CountAvailable(idc, Hosts.UnusableBlobnodes, Hosts.LostDisks.Count(lost => lost.Host.Idc == idc.Idc));
 
-    /// <summary>Disks that clustermgr cannot use, even if only because their heartbeats do not arrive.</summary>
+    /// <summary>Counts disks that clustermgr cannot use, including healthy disks whose heartbeats are lost.</summary>
     public long? CountUnheard(IdcReading idc)
     {
         var unlisted =
@@ -50,8 +51,8 @@ public class DiskAnalysis : HostAnalysis
             : null;
     }
 
-    /// <summary>Disks that send no heartbeat. A member that just started takes every disk for live, and a running one
-    /// refreshes its statistics every five minutes; the state of the hosts is right at once.</summary>
+    /// <summary>Counts the disks that send no heartbeat. Host states correct clustermgr's count, which is refreshed
+    /// only every five minutes, and is 0 right after a member starts.</summary>
     public long? CountSilent(string type, IdcReading idc)
     {
         if (idc.Expired is not { } expired)
@@ -64,7 +65,7 @@ public class DiskAnalysis : HostAnalysis
             return Math.Min(expired, GetExpiredLimit(type, idc));
         }
 
-        // Without the list of disks, only clustermgr can count those of a host that is down.
+        // Until the disk list is read, only clustermgr's count covers the disks of a host that is down.
         var isUncounted = Snapshot.HostChunks is null && Hosts.GetOut(type).Any(host => host.Idc == idc.Idc);
         expired = Math.Min(
             expired - CountAvailable(idc, ReturnedBlobnodes),
@@ -99,8 +100,8 @@ public class DiskAnalysis : HostAnalysis
             );
     }
 
-    /// <summary>After the fault of a member, and until the members have refreshed their statistics, only the disks count
-    /// that had expired before the fault.</summary>
+    /// <summary>Caps the count of expired disks at its value from before a member fault, until the members have
+    /// refreshed their statistics. Such a fault makes healthy disks expire.</summary>
     private long GetExpiredLimit(string type, IdcReading idc) =>
         MemberFault switch
         {
@@ -123,8 +124,8 @@ public class DiskAnalysis : HostAnalysis
         return Math.Min(idc.Available ?? 0, lost + disks);
     }
 
-    /// <summary>CubeFS v3.5.1 to v3.5.3 leave dropping, repaired and dropped disks out of /stat until the member
-    /// restarts. They are the only releases with both this spelling and readonly_space.</summary>
+    /// <summary>CubeFS v3.5.1 to v3.5.3 omit dropping, repaired and dropped disks from /stat until the member restarts.
+    /// Only these releases have both camel-case field names and readonly_space.</summary>
     private StatReading? AddOmittedDisks(StatReading? stat) =>
         stat is { Dialect: Dialect.CamelCase, Blobnodes: { Readonly: not null } blobnodes }
         && !Snapshot.Disks.All.IsEmpty

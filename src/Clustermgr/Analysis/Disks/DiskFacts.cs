@@ -19,13 +19,13 @@ public static class DiskFacts
     public static IEnumerable<(string Type, IdcReading Idc)> Idcs(StatReading? leader) =>
         NodeTypes(leader).SelectMany(node => node.Space.Idcs, (node, idc) => (node.Type, idc));
 
-    /// <summary>Disks that accept writes. clustermgr counts expired disks as available.</summary>
+    /// <summary>Counts the disks that accept writes. clustermgr's available count includes expired disks.</summary>
     public static long? Usable(IdcReading idc) => idc.Available - idc.Expired;
 
-    /// <summary>Sums a count of disks over all IDCs and both node types; null if any count is unknown.</summary>
+    /// <summary>Sums a disk count over all IDCs and both node types; null if any count is unknown.</summary>
     public static long? Sum(DiskAnalysis analysis, Func<string, IdcReading, long?> count)
     {
-        // Absurd values must not overflow.
+        // Sum in 128 bits, so that absurd values from a server cannot overflow.
         var sum = Idcs(analysis.LeaderStat).Aggregate((Int128?)0, (all, row) => all + count(row.Type, row.Idc));
         return NodeTypes(analysis.LeaderStat).Any() && sum >= long.MinValue && sum <= long.MaxValue ? (long?)sum : null;
     }
@@ -38,13 +38,12 @@ public static class DiskFacts
     public static long? CountBroken(DiskAnalysis analysis) =>
         Sum(analysis, (type, idc) => CountBroken(analysis.Snapshot, type, idc));
 
-    /// <summary>User data that the blobnodes' disks can hold; null without a leader or the code modes.</summary>
+    /// <summary>Bytes of user data that the blobnodes can hold; null if the leader or code modes are unknown.</summary>
     public static long? GetCapacity(DiskAnalysis analysis) =>
         (long?)(analysis.LeaderStat?.Blobnodes?.Total * analysis.Snapshot.WidestCodeMode?.DataShare);
 
-    /// <summary>By IDC, how many hosts may fail before all writes stop; negative once they have. Empty if that is
-    /// unknown, and without host_aware: clients then write although there are fewer hosts than a stripe has
-    /// units.</summary>
+    /// <summary>How many hosts may fail in each IDC before all writes stop; negative if writes have stopped. Empty if
+    /// unknown, or if host_aware is off, because writes then do not need one host per unit.</summary>
     public static IEnumerable<(string Idc, int Hosts)> GetSpareHosts(DiskAnalysis analysis)
     {
         if (analysis.Snapshot.WidestCodeMode is not { } mode)
@@ -57,8 +56,8 @@ public static class DiskFacts
         return spare.Count == mode.Azs && isHostAware ? spare : [];
     }
 
-    /// <summary>For each disk whose units must move, the hosts that can take any of its units: live, in its IDC, with a
-    /// free chunk, and beyond those that its volumes use already. Empty if that is unknown.</summary>
+    /// <summary>For each disk in repair or drop, counts the hosts that can take any of its units: live hosts in its IDC
+    /// with a free chunk, minus the hosts that each volume already uses. Empty if unknown.</summary>
     public static IEnumerable<(DiskReading Disk, int Hosts)> GetRepairTargets(
         DiskAnalysis analysis,
         string task = TaskReading.DiskRepair
@@ -82,8 +81,7 @@ public static class DiskFacts
             select (record.Disk, Math.Max(0, others - (mode.HostsPerIdc - 1)));
     }
 
-    /// <summary>The list of disks shows at once that a disk broke, or that its repair began. The leader's statistics
-    /// follow within five minutes.</summary>
+    /// <summary>Prefers the disk list, which is current; the leader's statistics lag by up to five minutes.</summary>
     private static long? CountBroken(ClusterSnapshot snapshot, string type, IdcReading idc)
     {
         var listed = snapshot.Disks.All.Where(disk => disk.Disk.Idc == idc.Idc).ToList();

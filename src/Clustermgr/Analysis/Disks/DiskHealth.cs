@@ -1,6 +1,6 @@
 namespace Clustermgr.Analysis.Disks;
 
-/// <summary>What a disk does, the worst state first. docs/alerting.md gives the reasons for the thresholds.</summary>
+/// <summary>The measured health of a disk, worst first. docs/alerting.md explains the thresholds.</summary>
 public enum DiskHealth
 {
     /// <summary>The blobnode or clustermgr reports the disk as broken, in repair or repaired.</summary>
@@ -14,8 +14,8 @@ public enum DiskHealth
     Unmeasured,
 }
 
-/// <summary>The health of a disk, with the figures behind it. Latencies are null while the disk is idle.</summary>
-/// <param name="PeerLatencySeconds">The median of the disks of a similar size; null if there are too few.</param>
+/// <summary>The health of a disk, with its measurements. Latencies are null while the disk is idle.</summary>
+/// <param name="PeerLatencySeconds">The median of disks of a similar size; null if there are too few.</param>
 public sealed record DiskMeasurement(
     DiskHealth Health,
     double? LatencySeconds = null,
@@ -23,7 +23,7 @@ public sealed record DiskMeasurement(
     long? BadShards = null
 )
 {
-    /// <summary>"300 ms (8 ms)"; null while the disk is idle.</summary>
+    /// <summary>Formats the disk's latency and its peers' median as "300 ms (8 ms)"; null for an idle disk.</summary>
     public string? FormatLatencies() =>
         LatencySeconds is null ? null : $"{Format(LatencySeconds)} ({Format(PeerLatencySeconds)})";
 
@@ -35,7 +35,8 @@ public static class DiskHealthRules
 {
     public static readonly TimeSpan HungAfter = TimeSpan.FromSeconds(30);
 
-    /// <summary>Two windows, with the first sample and a margin.</summary>
+    /// <summary>The time needed to detect a slow disk: two measurement windows, the first sample and a
+    /// margin.</summary>
     public static readonly TimeSpan SlowAfter = TimeSpan.FromMinutes(2);
 
     private const int HungSamples = 3;
@@ -45,11 +46,11 @@ public static class DiskHealthRules
     public static bool IsHung(DiskIo io) =>
         io.Stalls.Any(stall => stall.Samples >= HungSamples && io.ReadAt - stall.Since >= HungAfter);
 
-    /// <summary>Whether a disk is worth comparing with its peers.</summary>
+    /// <summary>Whether the disk may be unhealthy, and so needs a full evaluation.</summary>
     internal static bool IsSuspect(DiskIo io) => IsHung(io) || io.BadShards > 0 || IsAboveFloor(io);
 
-    /// <summary>The first row that matches decides.</summary>
-    /// <param name="peers">The medians of similar disks; null if no disk is to be called slow.</param>
+    /// <summary>Classifies a disk by its I/O counters.</summary>
+    /// <param name="peers">The medians of similar disks; null skips the check for a slow disk.</param>
     internal static DiskHealth Decide(DiskIo? io, IoWindow? peers) =>
         io switch
         {
@@ -66,7 +67,7 @@ public static class DiskHealthRules
     private static bool IsAboveFloor(DiskIo io) =>
         io is { Last.Milliseconds: > SlowFloorMilliseconds, Previous.Milliseconds: > SlowFloorMilliseconds };
 
-    /// <summary>A disk with twice the operations of its peers may take twice as long.</summary>
+    /// <summary>The latency limit scales with load: a disk with twice its peers' IOPS may take twice as long.</summary>
     private static bool Exceeds(IoWindow own, IoWindow peers) =>
         own.Milliseconds > SlowFactor * peers.Milliseconds * Math.Max(1, own.PerSecond / peers.PerSecond);
 }

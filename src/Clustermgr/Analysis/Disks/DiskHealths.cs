@@ -7,8 +7,8 @@ public sealed class DiskHealths
 {
     private const int MinPeers = 4;
 
-    /// <summary>If more than this share of the disks is slow, on more than two hosts, the cause is load or another
-    /// kind of device.</summary>
+    /// <summary>If more than this share of all disks is slow, on more than two hosts, no disk is reported as slow: the
+    /// cause is then high load or a different device type.</summary>
     private const double MaxSlowShare = 0.2;
 
     private readonly ClusterSnapshot _snapshot;
@@ -39,10 +39,10 @@ public sealed class DiskHealths
         ];
     }
 
-    /// <summary>The disks that are not well although clustermgr still lists them as normal, the worst first.</summary>
+    /// <summary>The unhealthy disks that clustermgr still lists as normal, worst first.</summary>
     public ImmutableArray<UnhealthyDisk> Unhealthy { get; }
 
-    /// <summary>By size class, the median latency and the median rate of the active disks.</summary>
+    /// <summary>The median latency and IOPS of the active disks in each size class.</summary>
     private Dictionary<int, IoWindow> Medians =>
         field ??= FindMeasured(io => io.Last is not null)
             .GroupBy(entry => GetSizeClass(entry.Disk), entry => entry.Io.Last!.Value)
@@ -72,7 +72,7 @@ public sealed class DiskHealths
         return new(health, io?.Last?.Milliseconds / 1000, peers?.Milliseconds / 1000, io?.BadShards);
     }
 
-    /// <summary>The number of disks in service in each state. Null until the disks were listed.</summary>
+    /// <summary>Counts the disks in service that have this health. Null until the disk list has been read.</summary>
     public long? Count(DiskHealth health)
     {
         if (_snapshot.HostChunks is not { } chunks)
@@ -90,13 +90,14 @@ public sealed class DiskHealths
         };
     }
 
-    /// <summary>Whether these are all disks of their host, and several: then the host is at fault.</summary>
+    /// <summary>Whether these are all active disks of one host, and more than one. If so, the host is at
+    /// fault.</summary>
     public bool AreWholeHost(IGrouping<string, DiskReading> disks) =>
         disks.Count() > 1
         && !FindMeasured(io => io.Last is not null || DiskHealthRules.IsHung(io))
             .Any(entry => entry.Host.Host == disks.Key && !disks.Any(disk => disk.Id == entry.Disk.Id));
 
-    /// <summary>Disks of one class differ in size by less than half: SSDs are rarely as large as hard disks.</summary>
+    /// <summary>Groups disks by size in steps of 1.5x, which usually separates SSDs from hard disks.</summary>
     private static int GetSizeClass(DiskChunks disk) => (int)Math.Round(Math.Log(1.0 + disk.Size, 1.5));
 
     private static double GetMedian(IEnumerable<double> values) => values.Order().ElementAt((values.Count() - 1) / 2);
@@ -111,8 +112,8 @@ public sealed class DiskHealths
     private int CountInService(string host) =>
         _snapshot.HostChunks!.GetDisks(host).Count(disk => !_snapshot.Disks.HasLeftService(host, disk.Id));
 
-    /// <summary>A blobnode keeps the series of a repaired disk, with its hung operation: only disks in service
-    /// count.</summary>
+    /// <summary>Skips disks that have left service: a blobnode keeps exporting the metrics of a repaired disk,
+    /// including its hung operation.</summary>
     private IEnumerable<(HostSpace Host, DiskChunks Disk, DiskIo Io)> FindMeasured(Func<DiskIo, bool> isWanted)
     {
         foreach (var (url, disks) in _snapshot.DiskIo.ByHost)

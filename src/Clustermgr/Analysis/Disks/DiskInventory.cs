@@ -1,8 +1,7 @@
 namespace Clustermgr.Analysis.Disks;
 
-/// <summary>One registered disk of a blobnode.</summary>
-/// <param name="State">normal, readonly, or that of <see cref="DiskRecord"/>.</param>
-/// <param name="IsExpired">It is lost, or its blobnode is out of service.</param>
+/// <summary>A registered disk of a blobnode.</summary>
+/// <param name="IsExpired">Whether the blobnode has not loaded the disk, or is out of service.</param>
 public sealed record ListedDisk(DiskReading Disk, DiskState State, bool IsExpired)
 {
     public DiskMeasurement Measured { get; init; } =
@@ -12,25 +11,24 @@ public sealed record ListedDisk(DiskReading Disk, DiskState State, bool IsExpire
                 : DiskHealth.Unmeasured
         );
 
-    /// <summary>The state in one word. A bad health takes the place of "normal" and "readonly".</summary>
+    /// <summary>The state to display. For a disk in use, a bad health replaces "normal" or "readonly".</summary>
     public string Condition =>
         Measured.Health < DiskHealth.Ok && IsInUse ? LabelNames.ToLabel(Measured.Health) : State.Name;
 
-    /// <summary>Whether it holds units that nobody moves.</summary>
     public bool IsInUse => State is DiskState.Normal or DiskState.Readonly;
 
-    /// <summary>Free chunks that a repair can use; null if it does not tell.</summary>
+    /// <summary>Free chunks that a repair can use; null if clustermgr does not report them.</summary>
     public long? UsableChunks => State == DiskState.Normal && !IsExpired ? Disk.UsableChunks : 0;
 }
 
 /// <summary>All disks of a cluster.</summary>
-/// <param name="Hosts">Of the normal disks.</param>
+/// <param name="Hosts">The chunk counts of the normal disks, by host.</param>
 public sealed record DiskInventory(ImmutableArray<ListedDisk> Disks, HostChunks Hosts)
 {
-    /// <summary>False if there may be more disks that are broken, repaired or dropped.</summary>
+    /// <summary>False if the lists of broken, repaired or dropped disks may be incomplete.</summary>
     public bool IsComplete { get; init; } = true;
 
-    /// <param name="measure">Returns the health of a disk that is in service.</param>
+    /// <summary>Adds health measurements to the disks that are in use or being dropped.</summary>
     public DiskInventory WithHealth(Func<DiskReading, DiskMeasurement?> measure) =>
         this with
         {
@@ -47,7 +45,7 @@ public sealed record DiskInventory(ImmutableArray<ListedDisk> Disks, HostChunks 
             ],
         };
 
-    /// <param name="normal">Disks that are in no list of the snapshot, except for those that are being dropped.</param>
+    /// <summary>Merges the normal disks with the failed and dropped disks that the snapshot lists.</summary>
     public static DiskInventory Create(DiskAnalysis analysis, IEnumerable<DiskReading> normal, HostChunks hosts)
     {
         var others = analysis.Snapshot.Disks.All.ToDictionary(record => record.Disk.Id);
@@ -69,18 +67,18 @@ public sealed record DiskInventory(ImmutableArray<ListedDisk> Disks, HostChunks 
     }
 }
 
-/// <summary>What some disks hold together; null where one of them does not tell. Of those that are neither normal nor
-/// read-only nobody knows: they count as disks alone.</summary>
+/// <summary>The total usage of a set of disks. A total is null if a disk in use does not report its value; values
+/// missing from failed or dropped disks count as 0.</summary>
 public readonly record struct DiskUse(int Disks, double? Size, double? Used, double? UsedChunks, double? FreeChunks)
 {
     /// <inheritdoc cref="ListedDisk.UsableChunks"/>
     public double? UsableChunks { get; init; } = 0;
 
-    /// <summary>From 0 to 1; null where no size is known.</summary>
+    /// <summary>The used share of the bytes, from 0 to 1; null if the size is unknown.</summary>
     public double? Share => Size > 0 ? Used / Size : null;
 
-    /// <inheritdoc cref="Share"/>
-    /// <summary>What counts where a unit is to be placed.</summary>
+    /// <summary>The used share of the chunks, from 0 to 1. Chunks, not bytes, limit where a unit can be
+    /// placed.</summary>
     public double? ChunkShare => UsedChunks + FreeChunks is > 0 and var all ? UsedChunks / all : null;
 
     public static DiskUse Of(IEnumerable<ListedDisk> disks) =>

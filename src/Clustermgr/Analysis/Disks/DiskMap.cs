@@ -1,6 +1,6 @@
 namespace Clustermgr.Analysis.Disks;
 
-/// <summary>What clients can do with the units on a disk, the best state first.</summary>
+/// <summary>The availability of the volume units on a disk, best state first.</summary>
 public enum UnitState
 {
     Writable,
@@ -8,14 +8,13 @@ public enum UnitState
     /// <summary>The disk is read-only or being dropped.</summary>
     ReadOnly,
 
-    /// <summary>The blobnode may still serve reads. Such a unit raises no alert about data, and no removal may rely on
-    /// it.</summary>
+    /// <summary>The blobnode may still serve reads. Data-loss alerts count the unit as present, but simulated removals
+    /// count it as lost.</summary>
     Doubtful,
     Lost,
 }
 
-/// <summary>The state of every disk. The risk, the volume scan, simulated removals and the guards of commands all read
-/// this map.</summary>
+/// <summary>The state of every disk, shared by the risk analysis, volume scan and command safety checks.</summary>
 public sealed class DiskMap
 {
     private readonly Dictionary<string, UnitState> _hosts = [];
@@ -54,7 +53,7 @@ public sealed class DiskMap
             }
             else if (health == DiskHealth.Corrupt)
             {
-                // Clients still use the disk, but any shard on it may be the one that a repair needs.
+                // Clients still use a corrupt disk, but a repair cannot rely on any of its shards.
                 _unavailable[disk.Id] = disk.Idc;
             }
         }
@@ -77,11 +76,11 @@ public sealed class DiskMap
         void AddLost(ulong disk, string idc) => (_disks[disk], _unavailable[disk]) = (UnitState.Lost, idc);
     }
 
-    /// <summary>The IDC of each disk whose units are lost or corrupt, by id. Repaired and dropped disks are empty, and are left
-    /// out.</summary>
+    /// <summary>Maps the id of each lost or corrupt disk to its IDC. Omits repaired and dropped (empty)
+    /// disks.</summary>
     public IReadOnlyDictionary<ulong, string> Unavailable => _unavailable;
 
-    /// <summary>Why more disks may be unavailable; null if these are all.</summary>
+    /// <summary>The reason why the set of unavailable disks may be incomplete; null if it is complete.</summary>
     public Message? Doubt { get; }
 
     public bool AreAllWritable => _hosts.Count + _disks.Count + _readOnly.Count == 0;
@@ -92,7 +91,7 @@ public sealed class DiskMap
         return _hosts.TryGetValue(host, out var shared) && shared > own ? shared : own;
     }
 
-    /// <summary>Whether the blobnode has not loaded the disk, or is or may be out of service.</summary>
+    /// <summary>Whether the disk is missing from its blobnode, or the blobnode may be out of service.</summary>
     public bool IsOffline(DiskReading disk) => _hosts.ContainsKey(disk.Host) || _unloaded.Contains(disk.Id);
 
     private static UnitState GetState(HostState host) =>
@@ -100,7 +99,7 @@ public sealed class DiskMap
         {
             // Clients still read from a blobnode whose heartbeats do not arrive.
             { Liveness: Liveness.Disconnected or Liveness.Unknown } => UnitState.Doubtful,
-            // While the heartbeat is live, it may be only the exporter that cannot connect.
+            // While the heartbeat is live, the host may be unreachable only for the exporter.
             { Liveness: Liveness.HostDown or Liveness.Starting, ExpiredSince: null } => UnitState.Doubtful,
             { Liveness.IsOut: true } or { Liveness: Liveness.Retired } => UnitState.Lost,
             _ => UnitState.Writable,

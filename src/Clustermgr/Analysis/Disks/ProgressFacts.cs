@@ -6,16 +6,16 @@ namespace Clustermgr.Analysis.Disks;
 /// left.</summary>
 public static class ProgressFacts
 {
-    /// <summary>Disks that wait for their repair or drop, or are in it, by id, as far as their units were
-    /// read.</summary>
+    /// <summary>The progress of each pending or running repair or drop whose units have been read, by disk
+    /// id.</summary>
     public static IEnumerable<DiskProgress> GetDisksInProgress(DiskAnalysis analysis) =>
         analysis
             .Snapshot.Disks.Disks.Where(disk => disk.IsUnderWay)
             .Select(disk => analysis.Snapshot.Disks.Progress.GetValueOrDefault(disk.Disk.Id))
             .OfType<DiskProgress>();
 
-    /// <summary>Jobs of a task over all disks, and how many are done; null where they are not known. Of repairs and
-    /// drops of blobnodes' disks a job is a unit.</summary>
+    /// <summary>The total and finished jobs of a task; null if unknown. In a repair or drop of a blobnode disk, each
+    /// volume unit is one job.</summary>
     public static (long? Total, long? Done) GetJobs(DiskAnalysis analysis, string task)
     {
         if (task is not (TaskReading.DiskRepair or TaskReading.DiskDrop))
@@ -31,18 +31,18 @@ public static class ProgressFacts
         return (disks.Sum(disk => disk.Total), disks.Sum(disk => disk.Done));
     }
 
-    /// <summary>Units a minute; null while it is too early to tell.</summary>
+    /// <summary>Volume units moved per minute; null until there is enough data.</summary>
     public static double? GetJobsPerMinute(DiskAnalysis analysis, DiskProgress disk) =>
         disk.Rate(analysis.Snapshot.At) * 60;
 
-    /// <summary>Time until the disk is empty; null when unknown and while the task is switched off.</summary>
+    /// <summary>The time until the disk is empty; null if unknown, stalled, or if the task is disabled.</summary>
     public static TimeSpan? EstimateRemaining(DiskAnalysis analysis, DiskProgress disk) =>
         IsStalled(analysis, disk) || DescribeSwitch(analysis, disk) is not null
             ? null
             : disk.EstimateRemaining(analysis.Snapshot.At);
 
-    /// <summary>True when units are left and none has moved for <see cref="Thresholds.StalledAfter"/>, of this disk nor
-    /// of one that it waits for.</summary>
+    /// <summary>Whether units remain, and the task has made no progress on any disk for
+    /// <see cref="Thresholds.StalledAfter"/>.</summary>
     public static bool IsStalled(DiskAnalysis analysis, DiskProgress disk) =>
         !disk.IsDone
         && GetDisksInProgress(analysis)
@@ -71,20 +71,20 @@ public static class ProgressFacts
         };
     }
 
-    /// <summary>The disk that advances while this one has not yet begun; null for none.</summary>
+    /// <summary>If this disk's migration has not begun, returns the disk that it waits for; otherwise null.</summary>
     private static DiskProgress? FindDiskBefore(DiskAnalysis analysis, DiskProgress disk) =>
         disk.Done > 0
             ? null
             : GetDisksInProgress(analysis).FirstOrDefault(other => other.Task == disk.Task && other.Done > 0);
 
-    /// <summary>The state of the task's switch when it is known and not enabled; else null.</summary>
+    /// <summary>The state of the task's switch, such as "disabled"; null if the switch is enabled or unread.</summary>
     private static string? DescribeSwitch(DiskAnalysis analysis, DiskProgress disk) =>
         analysis.Snapshot.Switches.FirstOrDefault(entry => entry.Key == disk.Task) is { Reading: not null } entry
         && TaskSwitches.GetState(entry.Key, entry.Reading) is not SwitchState.Enabled and var state
             ? LabelNames.ToLabel(state)
             : null;
 
-    /// <summary>"about 1h20m".</summary>
+    /// <summary>Formats a remaining time, such as "about 1h20m".</summary>
     public static Message FormatApproximate(TimeSpan time) =>
         time switch
         {

@@ -9,8 +9,8 @@ public class HostAnalysis : MemberAnalysis
         init;
     }
 
-    /// <summary>The IDCs whose blobnodes are all out, in order. An IDC of one blobnode is a host that is down, and so
-    /// is a cluster of which no IDC works.</summary>
+    /// <summary>The IDCs whose blobnodes are all out of service, sorted by name. An IDC with a single blobnode does not
+    /// count, and no IDC counts if all are down: those cases are reported as failed hosts.</summary>
     public ImmutableArray<string> FindDeadIdcs()
     {
         if (!Hosts.GetOut(ServiceRecord.Blobnode).Any())
@@ -29,7 +29,7 @@ public class HostAnalysis : MemberAnalysis
             : [.. dead.Where(idc => idc.Count() > 1).Select(idc => idc.Key).Order(StringComparer.Ordinal)];
     }
 
-    /// <summary>The blobnodes that are out or do not start, apart from those of a dead IDC.</summary>
+    /// <summary>The blobnodes that are out of service or stuck in startup, except those of a dead IDC.</summary>
     public IEnumerable<HostState> FindFailedBlobnodes()
     {
         var dead = FindDeadIdcs();
@@ -39,7 +39,7 @@ public class HostAnalysis : MemberAnalysis
             .Concat(Hosts.Get(Liveness.Starting));
     }
 
-    /// <summary>The IDCs that have clients or disks in use and no working proxy, in order.</summary>
+    /// <summary>The IDCs that have clients or disks in use but no working proxy, sorted by name.</summary>
     /// <param name="orUnknown">Whether a proxy in an unknown state counts as failed.</param>
     public IEnumerable<string> FindIdcsWithoutProxy(bool orUnknown = false)
     {
@@ -71,15 +71,15 @@ public class HostAnalysis : MemberAnalysis
             };
     }
 
-    /// <summary>The leading scheduler is known once it has answered; until then it may be any that is out.</summary>
+    /// <summary>The leading scheduler if it is known; otherwise all failed schedulers, since any may be it.</summary>
     public IEnumerable<HostState> FindLeadingSchedulers() =>
         Snapshot.Scheduler is { Host: not "", IsForwarded: false } known
             ? Hosts.Get(ServiceRecord.Scheduler).Where(host => host.Url == known.Host)
             : Hosts.GetOut(ServiceRecord.Scheduler);
 
-    /// <summary>Whether probes are known to get through. A firewall may reject as well as drop, so a failed probe is
-    /// evidence only where probes have worked: for this service in this IDC. An IDC often has one proxy or scheduler;
-    /// for these it is enough that the port is open elsewhere, and that the IDC is reached.</summary>
+    /// <summary>Whether a failed probe of this host can be trusted. A firewall may reject or drop probes, so a probe
+    /// must have reached this service in this IDC before. An IDC often has only one proxy or scheduler; for those, it
+    /// is enough that probes have reached the service somewhere, and any host in the IDC.</summary>
     public bool IsVerified(HostRecord host)
     {
         var reached = Snapshot.Hosts.Reached;
@@ -104,7 +104,8 @@ public class HostAnalysis : MemberAnalysis
             .Where(disk => !disk.IsDropping)
             .Select(disk => disk.Disk.Id)
             .ToList();
-        // clustermgr must agree that a disk sends no heartbeat. It does not count read-only disks as expired.
+        // A missing disk counts as lost only if clustermgr also reports expired disks in the IDC. Read-only disks are
+        // exempt, because clustermgr never counts them as expired.
         var isAnyExpired =
             Snapshot.RecentFigures?.Blobnodes?.Idcs.Any(idc => idc.Idc == host.Idc && idc.Expired > 0) is true;
         var lost = host.Probes.MissingDisks.RemoveAll(disk =>

@@ -1,7 +1,7 @@
 namespace Clustermgr.Analysis.Hosts;
 
-/// <summary>A blobnode, proxy or scheduler with its state. Conditions, causes and guards read the state, and neither
-/// heartbeats nor probes.</summary>
+/// <summary>A blobnode, proxy or scheduler with its liveness. Conditions, causes and safety checks use this state
+/// instead of raw heartbeats and probes.</summary>
 public sealed record HostState : HostRecord
 {
     public HostState(HostRecord host, Liveness liveness)
@@ -13,15 +13,16 @@ public sealed record HostState : HostRecord
     public ImmutableArray<DiskChunks> LostDisks { get; init; } = [];
 }
 
-/// <param name="decided">The hosts that may not be healthy; all others are.</param>
+/// <summary>The liveness of all blobnodes, proxies and schedulers.</summary>
+/// <param name="decided">The hosts that may be unhealthy; all other hosts are healthy.</param>
 public sealed class HostStates(HostRecords records, ImmutableArray<HostState> decided)
 {
     public ImmutableArray<HostState> Unhealthy { get; } = decided.RemoveAll(host => host.Liveness == Liveness.Healthy);
 
-    /// <summary>By service, live hosts first.</summary>
+    /// <summary>All hosts, grouped by service, with live hosts first.</summary>
     public IEnumerable<HostState> All => records.All.Select(GetState);
 
-    /// <summary>URLs of the blobnodes that can take no data, retired ones included.</summary>
+    /// <summary>URLs of the blobnodes that cannot store data, including retired blobnodes.</summary>
     public ImmutableHashSet<string> UnusableBlobnodes =>
         field ??= [
             .. Unhealthy
@@ -39,7 +40,7 @@ public sealed class HostStates(HostRecords records, ImmutableArray<HostState> de
 
     public IEnumerable<HostState> Get(Liveness liveness) => Unhealthy.Where(host => host.Liveness == liveness);
 
-    /// <summary>The instances of a service that are out of service, by IDC and URL.</summary>
+    /// <summary>The instances of a service that are out of service, sorted by IDC and URL.</summary>
     public IEnumerable<HostState> GetOut(string service) =>
         Unhealthy
             .Where(host => host.Service == service && host.Liveness.IsOut)

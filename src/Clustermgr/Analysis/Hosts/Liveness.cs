@@ -3,68 +3,68 @@ namespace Clustermgr.Analysis.Hosts;
 /// <summary>The state of a blobnode, proxy or scheduler, from its heartbeat and its probes.</summary>
 public enum Liveness
 {
-    /// <summary>Its heartbeat is live, and no probe contradicts that.</summary>
+    /// <summary>The heartbeat is live, and no probe contradicts it.</summary>
     Healthy,
 
-    /// <summary>It answers; its heartbeat has expired because of a member, or was read before it returned.</summary>
+    /// <summary>The process responds. Its heartbeat is expired due to a faulty member or an outdated listing.</summary>
     Running,
 
-    /// <summary>It answers, its heartbeat stays expired, and no member can be at fault.</summary>
+    /// <summary>The process responds, but its heartbeat stays expired although no member is faulty.</summary>
     Disconnected,
 
-    /// <summary>It refuses connections.</summary>
+    /// <summary>The process refuses connections.</summary>
     Down,
 
-    /// <summary>It accepts connections and answers none.</summary>
+    /// <summary>The process accepts connections but does not respond.</summary>
     Hung,
 
-    /// <summary>Its host is unreachable, and its heartbeat has expired or is about to.</summary>
+    /// <summary>The host is unreachable, and its heartbeat has expired or is about to expire.</summary>
     HostDown,
 
-    /// <summary>Its heartbeat is live, and it accepts no connections.</summary>
+    /// <summary>The heartbeat is live, but the process accepts no connections.</summary>
     NotAccepting,
 
-    /// <summary>It answers, and has not loaded a disk that is normal.</summary>
+    /// <summary>The blobnode responds, but has not loaded a disk that clustermgr lists as normal.</summary>
     DiskLost,
 
-    /// <summary>It repeatedly takes over a second to answer.</summary>
+    /// <summary>The process repeatedly takes over a second to respond.</summary>
     Slow,
 
-    /// <summary>Its heartbeat has expired, and probes do not get through: it counts as down.</summary>
+    /// <summary>The heartbeat has expired, and probes cannot confirm the failure. The process counts as down.</summary>
     Unverified,
 
-    /// <summary>Neither its heartbeat nor a probe can be trusted at the moment.</summary>
+    /// <summary>Neither the heartbeat nor the probes can be trusted at the moment.</summary>
     Unknown,
 
     /// <summary>A blobnode that stays registered although all its disks are broken, repaired or dropped.</summary>
     Retired,
 
-    /// <summary>A blobnode whose heartbeat stays live while it refuses connections. It registers before it listens, so
-    /// this is a slow start or a crash loop.</summary>
+    /// <summary>The blobnode's heartbeat stays live, but it refuses connections. A blobnode registers before it
+    /// listens, so this is a slow start or a crash loop.</summary>
     Starting,
 
-    /// <summary>The heartbeat is live, and another process answers at the address.</summary>
+    /// <summary>The heartbeat is live, but a different program responds at the address.</summary>
     Foreign,
 }
 
-/// <summary>What is known of one process: the inputs of <see cref="LivenessRules.Decide"/>.</summary>
-/// <param name="Probe">The verdict of the probes; null without one.</param>
-/// <param name="IsExpired">Whether clustermgr lists its heartbeat as expired.</param>
+/// <summary>The inputs of <see cref="LivenessRules.Decide"/> for one blobnode, proxy or scheduler.</summary>
+/// <param name="Probe">The result of the probes; null if there is none yet.</param>
+/// <param name="IsExpired">Whether clustermgr lists the heartbeat as expired.</param>
 internal readonly record struct HostEvidence(string Service, ProbeOutcome? Probe, bool IsExpired)
 {
-    /// <summary>Whether probes are known to get through to hosts like this one.</summary>
+    /// <summary>Whether probes are known to reach this service in this IDC, so a failure can be trusted.</summary>
     public bool IsVerified { get; init; }
 
-    /// <summary>For how long the probes have answered, or have failed.</summary>
+    /// <summary>How long the probes have been succeeding, or failing, without interruption.</summary>
     public TimeSpan ProbeAge { get; init; }
 
-    /// <summary>The same, at the time when the heartbeat was read.</summary>
+    /// <summary>The value of <see cref="ProbeAge"/> at the time when the heartbeat state was read.</summary>
     public TimeSpan ProbeAgeAtListing { get; init; }
 
-    /// <summary>Whether a member may have lost or blocked heartbeats when this one was read.</summary>
+    /// <summary>Whether a member may have been losing or blocking heartbeats when their state was read.</summary>
     public bool IsMemberFaulty { get; init; }
 
-    /// <summary>Whether the heartbeat had expired before that fault.</summary>
+    /// <summary>Whether the heartbeat had already expired before a member became faulty.</summary>
     public bool PredatesMemberFault { get; init; }
 
     /// <inheritdoc cref="ClusterSnapshot.MayBePartitioned"/>
@@ -80,18 +80,18 @@ internal readonly record struct HostEvidence(string Service, ProbeOutcome? Probe
 
 public static class LivenessRules
 {
-    /// <summary>For how long clustermgr may list a dead blobnode as live, with a poll to spare.</summary>
+    /// <summary>How long clustermgr may list a dead blobnode as live, plus one poll interval.</summary>
     private static readonly TimeSpan BlobnodeExpiresWithin = TimeSpan.FromMinutes(2);
 
-    /// <summary>The same for a proxy or scheduler.</summary>
+    /// <summary>How long clustermgr may list a dead proxy or scheduler as live, plus one poll interval.</summary>
     private static readonly TimeSpan ServiceExpiresWithin = TimeSpan.FromMinutes(4);
 
-    /// <summary>Probes of a slow process time out now and then, but not for this long.</summary>
+    /// <summary>A slow process whose probes keep timing out for this long counts as hung.</summary>
     private static readonly TimeSpan SlowAnswersWithin = TimeSpan.FromSeconds(20);
 
     extension(Liveness liveness)
     {
-        /// <summary>Whether the process is out of service, for clustermgr too or soon.</summary>
+        /// <summary>Whether the process is out of service, so that its heartbeat has expired or soon will.</summary>
         public bool IsOut =>
             liveness
                 is Liveness.Down
@@ -101,7 +101,6 @@ public static class LivenessRules
                     or Liveness.Unverified;
     }
 
-    /// <summary>The first row that matches decides.</summary>
     internal static Liveness Decide(HostEvidence host)
     {
         var isBlobnode = host.Service == ServiceRecord.Blobnode;

@@ -1,19 +1,18 @@
 namespace Clustermgr.Analysis.Incidents;
 
-/// <summary>A row of <see cref="Causes"/>: what can be broken, and which conditions follow from it.</summary>
-/// <param name="Name">As in the series and the API.</param>
-/// <param name="Find">What is broken in this way.</param>
-/// <param name="Explains">The conditions that can follow from it.</param>
+/// <summary>A possible root cause, listed in <see cref="Causes"/>.</summary>
+/// <param name="Name">The name used in metrics and the API.</param>
+/// <param name="Find">Finds the current faults of this kind.</param>
+/// <param name="Explains">The conditions that such a fault can cause.</param>
 internal sealed record Cause(
     string Name,
     Func<ConditionAnalysis, IEnumerable<Fault>> Find,
     ImmutableArray<ConditionKind> Explains
 )
 {
-    /// <summary>While clients feel nothing of it.</summary>
+    /// <summary>The impact to report as long as no client requests fail.</summary>
     public required Impact Impact { get; init; }
 
-    /// <summary>The same in words.</summary>
     public Message ImpactText
     {
         get =>
@@ -28,21 +27,21 @@ internal sealed record Cause(
         init;
     }
 
-    /// <summary>Why writes fail because of it.</summary>
+    /// <summary>The write obstacles that this cause can produce.</summary>
     public ImmutableArray<WriteObstacle> Obstacles { get; init; } = [];
 
-    /// <summary>What would make it worse, after the words "do not"; null for nothing.</summary>
+    /// <summary>An action that would make the incident worse, phrased to follow "Do not"; null if none.</summary>
     public Message? Never { get; init; }
 
     public required Message FixedWhen { get; init; }
 
-    /// <summary>Whether it is the aftermath of an earlier incident.</summary>
+    /// <summary>Whether this cause describes the recovery from an earlier incident.</summary>
     public bool IsRecovery { get; init; }
 
-    /// <summary>Whether a probe shows it, whatever the members do.</summary>
+    /// <summary>Whether direct probes detect this cause, independently of the clustermgr members.</summary>
     public bool IsProbed { get; init; }
 
-    /// <summary>Whether it is about hosts or disks.</summary>
+    /// <summary>Whether incidents of this cause report the risk of data loss, as host and disk failures do.</summary>
     public bool StatesRisk =>
         Explains.Contains(ConditionKind.VolumeOneLossLeft) && !Explains.Contains(ConditionKind.ClusterBlind);
 
@@ -57,17 +56,17 @@ internal sealed record Cause(
         && fault.CanCause(condition);
 }
 
-/// <summary>Something that is broken.</summary>
-/// <param name="What">A clause that follows a colon: "cm-1 hangs".</param>
-/// <param name="Remediation">What to do, one after the other.</param>
+/// <summary>A concrete occurrence of a <see cref="Cause"/>.</summary>
+/// <param name="What">A clause for the incident title, such as "cm-1 is hung".</param>
+/// <param name="Remediation">The steps that fix the fault, in order.</param>
 internal sealed record Fault(Message What, params ImmutableArray<RemediationStep> Remediation)
 {
-    /// <summary>The members that it is about: conditions of others do not follow from it. Empty for all.</summary>
+    /// <summary>The affected members. The fault explains no conditions of other members. Empty means all.</summary>
     public ImmutableArray<string> Members { get; init; } = [];
 
-    /// <summary>Likewise.</summary>
+    /// <summary>The affected IDCs. The fault explains no conditions of other IDCs. Empty means all.</summary>
     public ImmutableArray<string> Idcs { get; init; } = [];
 
-    /// <summary>False for a condition about another peer, task or service.</summary>
+    /// <summary>A further filter that excludes conditions of unrelated peers, tasks or services.</summary>
     public Func<Condition, bool> CanCause { get; init; } = _ => true;
 }

@@ -2,8 +2,7 @@ using static Clustermgr.Analysis.Conditions.ConditionKind;
 
 namespace Clustermgr.Analysis.Incidents;
 
-/// <summary>What can be broken, in the order in which it is looked for: the first cause that explains a condition takes
-/// it.</summary>
+/// <summary>All root causes, by priority: each condition is attributed to the first cause that explains it.</summary>
 internal static class Causes
 {
     private static readonly ImmutableArray<ConditionKind> OfClients =
@@ -44,7 +43,7 @@ internal static class Causes
             VolumeAtRisk,
             VolumeOneLossLeft,
         ],
-        // What clustermgr reports while it does not hear hosts that are running.
+        // Conditions that clustermgr's statistics wrongly show while heartbeats of running hosts are lost.
         OfFigures = [NoAllocatableVolumes, NoVolumes, WritableSpaceCritical],
         OfRepair = [DiskBroken, DiskRepairing, AnotherDiskBroken, BrokenInTwoIdcs, VolumeAtRisk, VolumeOneLossLeft];
 

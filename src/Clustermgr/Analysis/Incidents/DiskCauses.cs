@@ -1,6 +1,6 @@
 namespace Clustermgr.Analysis.Incidents;
 
-/// <summary>Faults of single disks, by their <see cref="DiskHealth"/>.</summary>
+/// <summary>Finds faults of single disks, based on their <see cref="DiskHealth"/>.</summary>
 internal static class DiskCauses
 {
     public static IEnumerable<Fault> FindHung(ConditionAnalysis analysis) =>
@@ -16,7 +16,7 @@ internal static class DiskCauses
 
     public static IEnumerable<Fault> FindFailed(ConditionAnalysis analysis)
     {
-        // A disk that only its blobnode reports is about to be marked broken, unless it is being dropped.
+        // A disk that so far only its blobnode reports as failed will be marked broken, unless it is being dropped.
         var records = analysis.Snapshot.Disks.Disks;
         var failed = analysis
             .Health.Get(DiskHealth.Failed)
@@ -48,7 +48,7 @@ internal static class DiskCauses
         ];
     }
 
-    /// <summary>One fault for all disks in a state, and one for each host whose disks are all in that state.</summary>
+    /// <summary>Returns up to two faults: for hosts whose disks all have this health, and for single disks.</summary>
     private static IEnumerable<Fault> Find(
         ConditionAnalysis analysis,
         DiskHealth health,
@@ -89,7 +89,7 @@ internal static class DiskCauses
             analysis.Snapshot.Disks.ByHost[disk.Host].Any(record => record.Disk.Id == disk.Id);
     }
 
-    /// <summary>clustermgr drops only a read-only disk.</summary>
+    /// <summary>clustermgr drops a disk only if it is read-only, so a writable disk needs two steps.</summary>
     private static RemediationStep[] Retire(DiskReading disk) =>
         disk.Readonly
             ? [Step(RemediationAction.DropDisk, disk)]

@@ -1,9 +1,8 @@
 namespace Clustermgr.Analysis.Incidents;
 
-/// <summary>What is broken about blobnodes, proxies and schedulers, by their <see cref="Liveness"/>.</summary>
+/// <summary>Finds faults of blobnodes, proxies and schedulers, based on their <see cref="Liveness"/>.</summary>
 internal static class HostCauses
 {
-    /// <summary>Where one of several blobnodes works, or there is one alone, it is hosts that are down.</summary>
     public static IEnumerable<Fault> FindDeadIdcs(ConditionAnalysis analysis)
     {
         if (analysis.FindDeadIdcs() is not { IsEmpty: false } dead)
@@ -11,7 +10,7 @@ internal static class HostCauses
             return [];
         }
         var hosts = analysis.Hosts.Unhealthy.Where(host => dead.Contains(host.Idc) && host.Liveness.IsOut).ToList();
-        // Hosts that refuse connections have power and network.
+        // Suspect power or network only if hosts are unreachable: a host that refuses connections has both.
         var isDark = hosts.Exists(host =>
             host is { IsBlobnode: true, Liveness: Liveness.HostDown or Liveness.Unverified }
         );
@@ -100,7 +99,7 @@ internal static class HostCauses
             ? Of(analysis, [.. analysis.Hosts.Get(Liveness.NotAccepting)])
             : [];
 
-    /// <param name="serveClients">False for schedulers, which are never in a client's path.</param>
+    /// <param name="serveClients">True selects blobnodes and proxies; false selects schedulers.</param>
     public static IEnumerable<Fault> FindSlowHosts(ConditionAnalysis analysis, bool serveClients) =>
         Of(
                 analysis,
@@ -139,18 +138,18 @@ internal static class HostCauses
                 };
             });
 
-    /// <summary>Members compute their space every five minutes. Until then they turn clients away.</summary>
+    /// <summary>After hosts recover, members reject clients until their next five-minute statistics refresh.</summary>
     public static IEnumerable<Fault> FindReturningHosts(ConditionAnalysis analysis) =>
         analysis.Writes?.Obstacle == WriteObstacle.Returning
             ? [new(Messages.HostsRecovering, RemediationStep.Wait(Messages.WaitForRefresh))]
             : [];
 
-    /// <summary>What brings each of them back, by its state.</summary>
+    /// <summary>The remediation steps that bring these hosts back, depending on the state of each.</summary>
     public static ImmutableArray<RemediationStep> Revive(ConditionAnalysis analysis, IEnumerable<HostState> hosts)
     {
         var all = hosts.ToList();
         var steps = GetSteps(all).ToList();
-        // Without a probe, a hung process looks like a dead one.
+        // Without a working probe, a hung process looks like a dead one, so add a restart as a fallback.
         var restarts = GetSteps(
                 all.Where(host => host.Liveness == Liveness.Unverified)
                     .Select(host => host with { Liveness = Liveness.Hung })
@@ -167,7 +166,7 @@ internal static class HostCauses
         {
             (false, _) => [.. steps, .. restarts],
             (true, true) => [new(RemediationAction.StartKafka), .. steps, .. restarts],
-            // Without a proxy, nothing shows whether Kafka runs.
+            // Kafka may be down without the exporter knowing: only a running proxy reveals its state.
             _ => [.. steps, new(RemediationAction.StartKafka) { IsFallback = true }, .. restarts],
         };
     }

@@ -1,34 +1,32 @@
 namespace Clustermgr.Analysis.Incidents;
 
-/// <summary>Worst first. The names are those of the label harm.</summary>
+/// <summary>The impact of an incident, worst first. The names are the values of the "harm" label.</summary>
 public enum Impact
 {
-    /// <summary>The next unit that is lost takes data with it.</summary>
+    /// <summary>Losing one more volume unit would lose data.</summary>
     DataAtRisk,
 
-    /// <summary>No client can write, or none can read.</summary>
+    /// <summary>No client can write, or no client can read.</summary>
     AllClients,
 
     SomeClients,
 
-    /// <summary>Clients feel it within minutes.</summary>
+    /// <summary>Client requests will start to fail within minutes.</summary>
     ClientsSoon,
 
-    /// <summary>No client impact until the next failure.</summary>
+    /// <summary>The cluster is degraded: there is no client impact until the next failure.</summary>
     LessRedundancy,
 
     None,
 }
 
-/// <summary>One thing that is broken, with all that follows from it: what pages, commands and alerts say.</summary>
-/// <param name="Cause">As in the series and the API: member_hangs.</param>
-/// <param name="Subjects">What is broken: members, IDCs, disks; empty for the whole cluster.</param>
-/// <param name="Headline">Impact and cause, in at most <see cref="MaxTitle"/> characters: "No client can write: cm-1
-/// hangs".</param>
-/// <param name="Remediation">What to do, one after the other.</param>
-/// <param name="Never">What would make it worse, after the words "do not"; null for nothing.</param>
-/// <param name="FixedWhen">How to see that it is over.</param>
-/// <param name="Since">When clients first felt it, or else when it was first seen.</param>
+/// <summary>A root cause with its impact and remediation, as shown in pages, commands and alerts.</summary>
+/// <param name="Cause">The name used in metrics and the API, such as member_hangs.</param>
+/// <param name="Subjects">The affected members, IDCs or disks; empty for the whole cluster.</param>
+/// <param name="Headline">Impact and cause, such as "No client can write: cm-1 is hung".</param>
+/// <param name="Never">An action to avoid, phrased to follow "Do not"; null if none.</param>
+/// <param name="FixedWhen">How an operator can verify that the incident is over.</param>
+/// <param name="Since">When clients were first affected, or else when the incident was first seen.</param>
 public sealed record Incident(
     string Cause,
     ImmutableArray<string> Subjects,
@@ -42,16 +40,17 @@ public sealed record Incident(
 {
     public const int MaxTitle = 80;
 
-    /// <summary>In bytes: what a phone shows, and below any usual label_value_length_limit.</summary>
+    /// <summary>The limit in bytes. It fits a phone screen, and any usual Prometheus
+    /// label_value_length_limit.</summary>
     public const int MaxDescription = 400;
 
     /// <summary>The headline in English.</summary>
     public string Title { get; } = $"{Headline}";
 
-    /// <summary>The cause alone: "cm-1 hangs"; null if the title is a condition's own text.</summary>
+    /// <summary>The cause without the impact, such as "cm-1 is hung"; null if no root cause was found.</summary>
     public Message? Fault { get; init; }
 
-    /// <summary>The same in English; "" for none.</summary>
+    /// <summary><see cref="Fault"/> in English; empty if no root cause was found.</summary>
     public string What => $"{Fault}";
 
     /// <inheritdoc cref="Incidents.Cause.IsRecovery"/>
@@ -60,25 +59,25 @@ public sealed record Incident(
     /// <inheritdoc cref="Incidents.Cause.IsProbed"/>
     internal bool IsProbed { get; init; }
 
-    /// <summary>Whether title and impact are those of an earlier round.</summary>
+    /// <summary>Whether the title and impact were carried over from an earlier round of polls.</summary>
     internal bool IsHeld { get; init; }
 
-    /// <summary>A second fault, whose remediation is included; null for none.</summary>
+    /// <summary>A second, simultaneous fault, whose steps are included in the remediation; null if none.</summary>
     internal Message? Also { get; init; }
 
-    /// <summary>How close volumes are to data loss, as a sentence; null unless it is about hosts or disks.</summary>
+    /// <summary>A sentence on how close volumes are to data loss; null unless hosts or disks have failed.</summary>
     public Message? Risk { get; init; }
 
-    /// <summary>Whether a condition follows from it.</summary>
+    /// <summary>Tests whether a condition is a symptom of this incident.</summary>
     public Func<Condition, bool> Explains { get; init; } = _ => false;
 
-    /// <summary>Whether clients feel it, or data may be lost.</summary>
+    /// <summary>Whether clients are affected now or soon, or data is at risk.</summary>
     public bool IsUrgent => Impact <= Impact.ClientsSoon;
 
-    /// <summary>The title after a colon: a word begins in lower case, and EC6P6 stays.</summary>
+    /// <summary>The title with a lowercase first letter, unless it starts with an acronym such as EC6P6.</summary>
     public string InSentence => char.IsUpper(Title[1]) ? Title : char.ToLowerInvariant(Title[0]) + Title[1..];
 
-    /// <summary>The remediation for people, who read "stop it, start it" as a restart.</summary>
+    /// <summary>The remediation for display: stopping and then starting a member is merged into one restart.</summary>
     public IEnumerable<RemediationStep> Instructions =>
         Remediation
             is [
@@ -101,8 +100,8 @@ public sealed record Incident(
             ]
             : Remediation;
 
-    /// <summary>The description of an alert about it: title, risk, what to do and what not, then the details that fit
-    /// and are new.</summary>
+    /// <summary>Builds an alert description: title, risk, remediation and actions to avoid, followed by as many details
+    /// as fit. Details that repeat the title are left out.</summary>
     public string Describe(IEnumerable<Message> details, Message? first = null)
     {
         Message[] never = Never is null ? [] : [Message.Verbatim($"Do not {Never}.")];
@@ -122,7 +121,7 @@ public sealed record Incident(
             && !What.Contains(text.Replace("http://", "", StringComparison.Ordinal), StringComparison.Ordinal);
     }
 
-    /// <summary>Joins as many of the first sentences as fit.</summary>
+    /// <summary>Joins the sentences in order, as many as fit into the byte limit.</summary>
     public static string Join(IEnumerable<Message> sentences, int maxBytes = MaxDescription)
     {
         var texts = sentences.Select(sentence => $"{sentence}").ToList();

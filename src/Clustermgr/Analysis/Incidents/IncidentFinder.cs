@@ -1,9 +1,10 @@
 namespace Clustermgr.Analysis.Incidents;
 
-/// <summary>Finds what is broken, and what follows from it.</summary>
+/// <summary>Groups the active conditions into incidents by their root cause.</summary>
 internal static partial class IncidentFinder
 {
-    /// <summary>What no cause explains may pass by itself.</summary>
+    /// <summary>A condition without a known cause may be transient, so it opens an incident only after this
+    /// time.</summary>
     private static readonly TimeSpan PassesWithin = TimeSpan.FromSeconds(30);
 
     private static readonly ConditionKind[] OfDisks =
@@ -13,7 +14,7 @@ internal static partial class IncidentFinder
         ConditionKind.VolumeOneLossLeft,
     ];
 
-    /// <summary>Worst first. A condition that no cause explains is an incident of its own, if it hurts.</summary>
+    /// <summary>Returns the incidents, worst first. A symptom that no cause explains is a separate incident.</summary>
     public static ImmutableArray<Incident> Find(ConditionAnalysis analysis)
     {
         var left = analysis.Holding.ToList();
@@ -75,7 +76,7 @@ internal static partial class IncidentFinder
         }
         if (impact >= Impact.ClientsSoon)
         {
-            // An earlier cause may have been blamed for all clients. Those without a proxy are hurt by this one too.
+            // Missing proxies always affect clients, even if an earlier cause was already blamed for their failures.
             (impact, impactText) = explained.Exists(one => one.Kind == ConditionKind.ProxiesDown)
                 ? DescribeImpact(analysis.Reads, analysis.Reads)
                 : (cause.Impact, cause.ImpactText);
@@ -99,7 +100,7 @@ internal static partial class IncidentFinder
         };
     }
 
-    /// <summary>Its title is the first sentence.</summary>
+    /// <summary>Creates an incident for unexplained conditions of one kind, titled with their first sentence.</summary>
     private static Incident CreateOwn(ConditionAnalysis analysis, List<Condition> same)
     {
         var kind = same[0].Kind;
@@ -128,7 +129,7 @@ internal static partial class IncidentFinder
         };
     }
 
-    /// <summary>Clients are hurt, and no cause is found.</summary>
+    /// <summary>Creates the incident for failing client requests that no cause explains.</summary>
     private static Incident CreateOfClients(ConditionAnalysis analysis, ClientAnswer? writes, ClientAnswer? reads)
     {
         var (impact, impactText) = DescribeImpact(writes, reads);
@@ -167,7 +168,7 @@ internal static partial class IncidentFinder
             _ => (Impact.None, Messages.NoImpactYet),
         };
 
-    /// <summary>When clients first felt it, or else when the first of it was seen.</summary>
+    /// <summary>When clients were first affected, or else when the earliest of the conditions began.</summary>
     private static DateTimeOffset GetBegin(ConditionAnalysis analysis, List<Condition> explained)
     {
         var felt = explained.FindAll(one => one.Kind.Role == ConditionRole.ClientImpact);
@@ -177,10 +178,11 @@ internal static partial class IncidentFinder
     private static Message CreateHeadline(Message impact, Message cause) =>
         Messages.Headline(impact, cause).WithEnglish(Cut($"{cause}", $"{impact}: "));
 
-    /// <summary>Shortens a title by clauses, and keeps what stands before and after them.</summary>
+    /// <summary>Shortens the clauses, at a clause boundary if possible, so that start + clauses + end fits a
+    /// title.</summary>
     private static string Cut(string clauses, string start = "", string end = "")
     {
-        // A site may have long names.
+        // Reserve a minimum length for the clauses, even if start and end contain long host or IDC names.
         var most = Math.Max(Incident.MaxTitle - start.Length - end.Length, Incident.MaxTitle / 4);
         if (clauses.Length > most)
         {
@@ -191,11 +193,11 @@ internal static partial class IncidentFinder
         return title.Length <= Incident.MaxTitle ? title : CutAtWord(title, Incident.MaxTitle);
     }
 
-    /// <summary>Inside a word only if the first one is too long.</summary>
+    /// <summary>Truncates at a word boundary, or inside the first word if that word is too long.</summary>
     private static string CutAtWord(string text, int most) =>
         $"{text[..(text.LastIndexOf(' ', most - 1) is > 0 and var end ? end : most - 1)]}…";
 
-    /// <summary>The colon of a URL is none.</summary>
+    /// <summary>Requires a space after the punctuation, so that the colon in a URL does not match.</summary>
     [GeneratedRegex("[,:;] ")]
     private static partial Regex ClauseEnd();
 }

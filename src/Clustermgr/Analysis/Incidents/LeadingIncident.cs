@@ -1,18 +1,17 @@
 namespace Clustermgr.Analysis.Incidents;
 
-/// <summary>The worst incident of an earlier round of polls.</summary>
-/// <param name="ConfirmedAt">When the analysis last found it.</param>
+/// <summary>The worst incident of an earlier round of polls, and when the analysis last found it.</summary>
 public sealed record PastIncident(Incident Incident, DateTimeOffset ConfirmedAt);
 
-/// <summary>The first incident is the title of the status page and of a notification. It holds still, and it names a
-/// second fault that a probe has confirmed.</summary>
+/// <summary>Adjusts the first incident, which is the title of the status page and of notifications: keeps the title
+/// from flapping, and adds a second fault that a probe has confirmed.</summary>
 internal static class LeadingIncident
 {
-    /// <summary>A milder reading of the same trouble replaces the title after this time.</summary>
+    /// <summary>How long the previous title is kept before a less severe diagnosis replaces it.</summary>
     private static readonly TimeSpan FallsAfter = TimeSpan.FromSeconds(30);
 
-    /// <summary>Keeps the previous title while its trouble lasts in a milder form. The remediation is always the
-    /// current one.</summary>
+    /// <summary>Keeps the previous title while the problem continues in a milder form. The remediation is always up to
+    /// date.</summary>
     public static ImmutableArray<Incident> Hold(ConditionAnalysis analysis, ImmutableArray<Incident> found)
     {
         if (
@@ -33,7 +32,7 @@ internal static class LeadingIncident
                 : found;
         }
 
-        // The cause is gone, and clients still fail.
+        // The cause is gone, but client requests still fail.
         var waiting = past with
         {
             Remediation = [RemediationStep.Wait(Messages.WaitForClients)],
@@ -45,7 +44,7 @@ internal static class LeadingIncident
             : found;
     }
 
-    /// <summary>Adds to an urgent incident the first other fault that a probe has confirmed: clients may keep failing
+    /// <summary>Adds the first other probe-confirmed fault to an urgent incident, because clients may keep failing
     /// until both are fixed.</summary>
     public static ImmutableArray<Incident> AddSecondFault(ImmutableArray<Incident> found)
     {
@@ -76,8 +75,8 @@ internal static class LeadingIncident
         );
     }
 
-    /// <summary>What the next round needs: an incident that is urgent or about a member. An incident refers to its
-    /// analysis, so the copy keeps only the kinds of the conditions that its cause explains.</summary>
+    /// <summary>Saves the first incident for the next round, if it is urgent or concerns a member. The copy matches
+    /// conditions by kind only, so that it does not keep the old analysis in memory.</summary>
     public static PastIncident? Remember(ClusterAnalysis analysis)
     {
         if (analysis.Incidents is not [var first, ..] || !(first.IsUrgent || IsAboutMembers(first)))
@@ -102,7 +101,8 @@ internal static class LeadingIncident
     private static bool IsAboutMembers(Incident incident) =>
         Causes.All.Any(cause => cause.Name == incident.Cause && cause.Explains.Contains(ConditionKind.MemberDown));
 
-    /// <summary>At the same impact, a cause that comes earlier in the table is the deeper one.</summary>
+    /// <summary>If the impact is equal, the cause that is listed first in <see cref="Causes"/> counts as
+    /// worse.</summary>
     private static bool IsWorse(Incident past, Incident current) =>
         past.Impact < current.Impact || (past.Impact == current.Impact && GetRank(past) < GetRank(current));
 

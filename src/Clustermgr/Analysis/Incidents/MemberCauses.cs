@@ -1,9 +1,9 @@
 namespace Clustermgr.Analysis.Incidents;
 
-/// <summary>Faults of members, by their <see cref="MemberHealth"/>, and of the exporter's view of them.</summary>
+/// <summary>Finds faults of clustermgr members, and of the exporter's connection to them.</summary>
 internal static class MemberCauses
 {
-    /// <summary>A normal election, with the time that its leader needs to respond.</summary>
+    /// <summary>The duration of a normal election, including the time until the new leader responds.</summary>
     private static readonly TimeSpan ElectionLasts = TimeSpan.FromSeconds(40);
 
     public static IEnumerable<Fault> FindPartitionedExporter(ConditionAnalysis analysis) =>
@@ -11,7 +11,7 @@ internal static class MemberCauses
             ? [new(Messages.MostClustersUnreachable, new RemediationStep(RemediationAction.ConnectExporter))]
             : [];
 
-    /// <summary>Members that answer 403 are running.</summary>
+    /// <summary>If most members respond with 403, the cluster is running and the exporter's secret is wrong.</summary>
     public static IEnumerable<Fault> FindRejectedSecret(ConditionAnalysis analysis)
     {
         var rejecting = Names(analysis.Members.Where(member => member.Record.Outcome == Outcome.Auth));
@@ -26,7 +26,7 @@ internal static class MemberCauses
             [
                 new(Messages.NoMemberAnswers, Revive(analysis.Members))
                 {
-                    // A blobnode that refuses connections, or is hung, is a fault of its own.
+                    // A blobnode that refuses connections or is hung is a separate fault.
                     CanCause = condition =>
                         analysis.Hosts.Find(condition.Subject.Host)?.Liveness is not (Liveness.Down or Liveness.Hung),
                 },
@@ -71,7 +71,7 @@ internal static class MemberCauses
             ]
             : [];
 
-    /// <summary>While one of its polls times out, a slow member looks down, and a slow leader looks lost.</summary>
+    /// <summary>When a poll times out, a slow member appears down, and a slow leader appears lost.</summary>
     public static IEnumerable<Fault> FindSlow(ConditionAnalysis analysis) =>
         from member in analysis.Members
         where member.IsSlow
@@ -83,7 +83,7 @@ internal static class MemberCauses
                 || (condition.Kind == ConditionKind.NoLeader && Leads(analysis, member)),
         };
 
-    /// <summary>The remediation restarts a stuck member only if the others are a majority.</summary>
+    /// <summary>The remediation restarts a stuck member only if the other members form a majority.</summary>
     public static IEnumerable<Fault> FindStuck(ConditionAnalysis analysis) =>
         from member in analysis.Members
         where IsStuck(analysis, member)
@@ -117,7 +117,7 @@ internal static class MemberCauses
             member.IsHostDown && member.BlocksHeartbeats == blocksHeartbeats && (blocksHeartbeats || !member.IsRetired)
         select Of(analysis, member, Messages.MemberHostUnreachable(member.Name), Revive([member]));
 
-    /// <summary>The member is stopped only if the others keep the quorum without it.</summary>
+    /// <summary>The remediation stops a partitioned member only if the others keep the quorum without it.</summary>
     public static IEnumerable<Fault> FindPartitioned(ConditionAnalysis analysis) =>
         from pair in analysis.Members.Zip(analysis.WritesByMember)
         where pair.First.Raft == RaftStanding.Partitioned || pair.Second?.Obstacle == WriteObstacle.CutOff
@@ -176,7 +176,7 @@ internal static class MemberCauses
         where analysis.Holds(ConditionKind.MemberDown, new(Member: member.Name)) && !IsStuck(analysis, member)
         select Of(analysis, member, Messages.IsDown(member.Name), Revive([member]));
 
-    /// <summary>Whether a sidecar's only known member has no leader: the others may be down, or partitioned.</summary>
+    /// <summary>Whether this is a sidecar that sees only its own member, and that member has no leader.</summary>
     private static bool IsAlone(ConditionAnalysis analysis) =>
         analysis.Snapshot.Settings.Sidecar && analysis.Holds(ConditionKind.NoLeader);
 
@@ -188,11 +188,11 @@ internal static class MemberCauses
     private static bool IsElecting(ConditionAnalysis analysis) =>
         CanElect(analysis)
         && analysis.Snapshot.At - analysis.GetBegin(ConditionKind.NoLeader.No) < ElectionLasts
-        // A member that takes all disks for expired has been without a leader for minutes.
+        // If the member considers all disks expired, it has had no leader for minutes: too long for an election.
         && !(IsAlone(analysis) && analysis.WritesByMember[0]?.Obstacle == WriteObstacle.CutOff);
 
-    /// <summary>A stuck member matters if it leads, completes the quorum, or blocks heartbeats. Otherwise it counts as
-    /// down.</summary>
+    /// <summary>A member that times out but still votes is reported as stuck only if it leads, is needed for the
+    /// quorum, or blocks heartbeats. Otherwise it is reported as down.</summary>
     private static bool IsStuck(ConditionAnalysis analysis, MemberHealth member) =>
         member.Raft == RaftStanding.Stuck
         && (
@@ -218,7 +218,7 @@ internal static class MemberCauses
         new(what, remediation)
         {
             Members = [member.Name],
-            // A member that never answered may be any peer that no other member is.
+            // If the member's node id is unknown, it may be any peer whose id no other member has.
             CanCause = condition =>
                 condition.Subject.Peer.Length == 0
                 || (
@@ -237,7 +237,7 @@ internal static class MemberCauses
     private static ImmutableArray<RemediationStep> Rejoin(MemberAnalysis analysis) =>
         [new(RemediationAction.StartMember), new(RemediationAction.ConnectMember, Names(analysis.Members))];
 
-    /// <summary>The steps that bring back members that do not answer. A retired member is only stopped.</summary>
+    /// <summary>The steps that bring back unresponsive members. A retired member is never started again.</summary>
     private static ImmutableArray<RemediationStep> Revive(IEnumerable<MemberHealth> members)
     {
         var needed = members

@@ -1,29 +1,29 @@
 namespace Clustermgr.Analysis.Incidents;
 
-/// <summary>What an operator can do. The names are those of the field deed in the API.</summary>
+/// <summary>An action that an operator can take. The names are the values of the API field "deed".</summary>
 public enum RemediationAction
 {
     StopMember,
     StartMember,
 
-    /// <summary>Its machine has vanished.</summary>
+    /// <summary>Check power and network of a member's unreachable host.</summary>
     PowerMember,
 
-    /// <summary>The others do not hear it.</summary>
+    /// <summary>Restore connectivity between a member and the other members.</summary>
     ConnectMember,
 
-    /// <summary>The exporter does not reach it, for a reason that it tells.</summary>
+    /// <summary>Restore connectivity from the exporter to a member.</summary>
     ReachMember,
 
-    /// <summary>readonly is true in its file.</summary>
+    /// <summary>Set readonly to false in a member's configuration file, and restart the member.</summary>
     OpenMember,
 
     ConnectExporter,
 
-    /// <summary>The exporter lacks the secret of the members.</summary>
+    /// <summary>Configure the exporter with the secret that the members expect.</summary>
     GiveSecret,
 
-    /// <summary>All its machines are silent.</summary>
+    /// <summary>Check power and network of an IDC whose hosts are all unreachable.</summary>
     RestoreIdc,
     StartBlobnodes,
     StartProxy,
@@ -37,42 +37,42 @@ public enum RemediationAction
     FreeSpace,
     RestartAccess,
 
-    /// <summary>It mends itself.</summary>
+    /// <summary>Do nothing: the cluster recovers by itself.</summary>
     Wait,
 
-    /// <summary>Read-only disks could take units.</summary>
+    /// <summary>Make read-only disks writable, so that a repair can move units to them.</summary>
     OpenDisks,
     FollowRepair,
 
-    /// <summary>Set the disks of a host broken.</summary>
+    /// <summary>Mark all disks of a permanently lost host as broken.</summary>
     GiveUpHost,
     RestartBlobnode,
     RestartProxy,
 
-    /// <summary>The host of a blobnode, proxy or scheduler is unreachable.</summary>
+    /// <summary>Check power and network of the unreachable host of a blobnode, proxy or scheduler.</summary>
     PowerHost,
 
-    /// <summary>It sends heartbeats, and accepts no connections.</summary>
+    /// <summary>Check the firewall of a host that sends heartbeats but accepts no connections.</summary>
     ConnectHost,
 
-    /// <summary>It runs, and its heartbeats do not arrive.</summary>
+    /// <summary>Check the connection to clustermgr from a running host whose heartbeats do not arrive.</summary>
     ConnectClustermgr,
     CheckLoad,
     MountDisks,
 
-    /// <summary>Mark a lost or hung disk broken.</summary>
+    /// <summary>Mark a lost or hung disk as broken.</summary>
     GiveUpDisk,
 
     /// <summary>No cause is known: follow the runbook.</summary>
     FindCause,
 
-    /// <summary>The blobnode registers, and does not listen.</summary>
+    /// <summary>Check the log of a blobnode that registers but does not listen.</summary>
     CheckLog,
 
-    /// <summary>The targets are host:port:path.</summary>
+    /// <summary>Check the kernel log and SMART data of disks, which are given as host:port:path.</summary>
     CheckDevice,
 
-    /// <summary>All disks of a host have the same fault.</summary>
+    /// <summary>Check the disk controller of a host whose disks all have the same fault.</summary>
     CheckController,
 
     /// <summary>Make a disk read-only.</summary>
@@ -80,14 +80,14 @@ public enum RemediationAction
     DropDisk,
 }
 
-/// <summary>One step, as a value: a machine can follow it.</summary>
-/// <param name="Targets">Names; of <see cref="RemediationAction.Wait"/>, what to wait for. Empty if the names are not
-/// known.</param>
+/// <summary>One remediation step, in a machine-readable form.</summary>
+/// <param name="Targets">The members, hosts, disks or IDCs to act on; empty if unknown. For
+/// <see cref="RemediationAction.Wait"/>, the reason for waiting.</param>
 public sealed record RemediationStep(RemediationAction Action, params ImmutableArray<string> Targets)
 {
     private const int MaxNames = 5;
 
-    /// <summary>Whether a person has to go to the machines, or to somebody who can.</summary>
+    /// <summary>Whether the step needs access to hardware, network or secrets, not just a command.</summary>
     public bool NeedsOnSiteWork =>
         Action
             is RemediationAction.PowerMember
@@ -105,19 +105,19 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
                 or RemediationAction.ConnectClustermgr
                 or RemediationAction.MountDisks;
 
-    /// <summary>Whether it is needed only if the step before it fails.</summary>
+    /// <summary>Whether this step is needed only if the previous step fails.</summary>
     public bool IsFallback { get; init; }
 
-    /// <inheritdoc cref="Incident.Instructions"/>
+    /// <summary>Whether this StartMember step is displayed as a restart, because it absorbed a StopMember
+    /// step.</summary>
     internal bool IsRestart { get; init; }
 
-    /// <summary>Whether it is for later, or only if the steps before it fail: the first words of an alert leave it
-    /// out.</summary>
+    /// <summary>Whether this is a fallback or follow-up step, which alert descriptions leave out.</summary>
     public bool CanWait =>
         IsFallback
         || Action is RemediationAction.FollowRepair or RemediationAction.GiveUpHost or RemediationAction.GiveUpDisk;
 
-    /// <summary>What <see cref="RemediationAction.Wait"/> waits for.</summary>
+    /// <summary>The translatable reason of a <see cref="RemediationAction.Wait"/> step.</summary>
     private Message? Reason { get; init; }
 
     private Message Names =>
@@ -131,7 +131,7 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
 
     // Without a default arm, an action that has no sentence fails the build.
 #pragma warning disable CS8524
-    /// <summary>"Stop clustermgr on cm-1."</summary>
+    /// <summary>The step as an instruction, such as "Stop clustermgr on cm-1."</summary>
     public Message Sentence =>
         Action switch
         {

@@ -1,6 +1,6 @@
 namespace Clustermgr.Analysis.Incidents;
 
-/// <summary>What is broken about disks and their repair.</summary>
+/// <summary>Finds the reasons why disk repairs and drops cannot make progress.</summary>
 internal static class RepairCauses
 {
     public static IEnumerable<Fault> FindSwitchedOff(ConditionAnalysis analysis) =>
@@ -40,7 +40,7 @@ internal static class RepairCauses
             )
             .DistinctBy(fault => fault.Idcs[0]);
 
-    /// <summary>The disks that are missing are named, if they are known.</summary>
+    /// <summary>Finds IDCs with fewer disks than the widest code mode needs, and names a lost disk if known.</summary>
     public static IEnumerable<Fault> FindTooFewDisks(ConditionAnalysis analysis)
     {
         var snapshot = analysis.Snapshot;
@@ -66,7 +66,7 @@ internal static class RepairCauses
             );
     }
 
-    /// <summary>Up to v3.5.0 such a drop locks one volume after the other.</summary>
+    /// <summary>Up to CubeFS v3.5.0, a drop without a target disk locks one volume after another.</summary>
     public static IEnumerable<Fault> FindDropsWithoutTarget(ConditionAnalysis analysis)
     {
         var snapshot = analysis.Snapshot;
@@ -131,7 +131,8 @@ internal static class RepairCauses
                 RemediationStep.Wait(Messages.WaitForVolumeRelease)
             ));
 
-    /// <summary>No scheduler starts without a quorum.</summary>
+    /// <summary>Suggests a scheduler restart only while the quorum works: a scheduler cannot start without
+    /// it.</summary>
     public static IEnumerable<Fault> FindStalled(ConditionAnalysis analysis) =>
         (analysis.Holds(ConditionKind.RepairStalled) || analysis.Holds(ConditionKind.DropStalled))
         && analysis.Snapshot.LinearizableReadUp is true
@@ -149,12 +150,13 @@ internal static class RepairCauses
             ]
             : [];
 
-    /// <summary>A blobnode that only has to be started comes before new hardware.</summary>
+    /// <summary>Creates the fault for an IDC without repair capacity. The remediation adds hardware only if there is no
+    /// failed blobnode to bring back.</summary>
     private static Fault Of(ConditionAnalysis analysis, string idc, Message what, RemediationAction action)
     {
         var snapshot = analysis.Snapshot;
         var revive = HostCauses.Revive(analysis, analysis.FindFailedBlobnodes().Where(host => host.Idc == idc));
-        // Disks that are being dropped count as read-only too.
+        // Read-only disks with free chunks, except those being dropped, which clustermgr also lists as read-only.
         ImmutableArray<string> closed =
         [
             .. (snapshot.HostChunks?.Hosts.Values ?? [])

@@ -1,9 +1,9 @@
 namespace Clustermgr.Analysis.Incidents;
 
-/// <summary>What else is broken between clients and disks: the access service, Kafka, space.</summary>
+/// <summary>Finds faults of the access service and Kafka, full disks, and unexplained client failures.</summary>
 internal static class StorageCauses
 {
-    /// <summary>Clients take up to this long to use a process again that has returned.</summary>
+    /// <summary>Clients take up to this long to resume using a process that has recovered.</summary>
     public static readonly TimeSpan ClientsRecoverWithin = TimeSpan.FromMinutes(1);
 
     public static IEnumerable<Fault> FindKafkaAway(ConditionAnalysis analysis) =>
@@ -16,7 +16,7 @@ internal static class StorageCauses
             ? [new(analysis.Writes.Reason, new RemediationStep(RemediationAction.FreeSpace))]
             : [];
 
-    /// <summary>The access service itself refuses connections, or hangs.</summary>
+    /// <summary>Finds access services that refuse connections or are hung.</summary>
     public static IEnumerable<Fault> FindUnresponsiveAccess(ConditionAnalysis analysis) =>
         analysis
             .Snapshot.Canaries.Where(canary => canary.IsUnresponsive)
@@ -26,8 +26,8 @@ internal static class StorageCauses
             ? [new(Messages.AccessNotResponding(first), new RemediationStep(RemediationAction.RestartAccess, dead))]
             : [];
 
-    /// <summary>Nothing that is known explains why writes or reads through it fail. Not right after a process has
-    /// returned: clients take a while to use it again.</summary>
+    /// <summary>Reports canary failures that have no known cause. Suppressed right after a process has recovered,
+    /// because clients take a while to use it again.</summary>
     public static IEnumerable<Fault> FindUnexplained(ConditionAnalysis analysis)
     {
         var snapshot = analysis.Snapshot;
@@ -42,7 +42,8 @@ internal static class StorageCauses
             : [];
     }
 
-    /// <summary>Not those that work again, and count as failing until they have worked several times.</summary>
+    /// <summary>The access services whose canaries fail. Omits canaries whose last attempt succeeded, although they
+    /// still count as failing until they have succeeded several times.</summary>
     private static ImmutableArray<string> GetFailing(ConditionAnalysis analysis)
     {
         var isUnexplained = analysis.Writes?.Obstacle == WriteObstacle.Canary;

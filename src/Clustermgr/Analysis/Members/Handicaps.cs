@@ -1,10 +1,9 @@
 namespace Clustermgr.Analysis.Members;
 
-/// <summary>Members that replicate the log, and still must not lead.</summary>
+/// <summary>Detects members that replicate the raft log but must not become leader.</summary>
 public static class Handicaps
 {
-    /// <summary>Why a voter must not lead although it replicates, as a sentence that follows its name; null if nothing
-    /// is known against it.</summary>
+    /// <summary>The reason why a member must not become leader, phrased to follow its name; null if none.</summary>
     public static string? FindHandicap(ClusterSnapshot snapshot, MemberRecord? leader, MemberRecord member) =>
         member switch
         {
@@ -13,7 +12,8 @@ public static class Handicaps
             _ => null,
         };
 
-    /// <summary>Null while one answer is all that shows it: a busy member is often an entry behind.</summary>
+    /// <summary>Whether the member has stopped applying committed entries. Null if it has been observed too briefly: a
+    /// busy member is often one entry behind.</summary>
     public static bool? IsApplyStalled(MemberRecord member) =>
         (member.Up ? member.RequestedAt - member.NotAppliedSince : null) switch
         {
@@ -22,8 +22,8 @@ public static class Handicaps
             var wait => wait >= Thresholds.FirstAppliesWithin ? true : null,
         };
 
-    /// <summary>Whether a member is in a state that healthy ones pass through, so that one answer proves
-    /// nothing.</summary>
+    /// <summary>Whether any member is in a state that may be transient, so that a single poll is
+    /// inconclusive.</summary>
     public static bool IsAnyInTransition(MemberAnalysis analysis) =>
         analysis.Snapshot.Members.Any(member =>
             IsApplyStalled(member) is null
@@ -31,7 +31,8 @@ public static class Handicaps
             || CountsOtherVolumes(analysis.Snapshot, analysis.Leader, member)
         );
 
-    /// <summary>The volumes that can be allocated may differ: only the leader counts them anew.</summary>
+    /// <summary>Whether a caught-up member reports a different volume total than the leader. Allocatable volumes are
+    /// not compared, because only the leader recounts them.</summary>
     public static bool CountsOtherVolumes(ClusterSnapshot snapshot, MemberRecord? leader, MemberRecord member) =>
         leader is { Up: true, Reading: { Volumes.Total: { } known, Raft.Applied: { } applied } }
         && member is { Up: true, Reading: { Volumes.Total: { } own, Raft.Applied: { } reached } }

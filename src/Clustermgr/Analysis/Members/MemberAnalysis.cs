@@ -1,18 +1,19 @@
 namespace Clustermgr.Analysis.Members;
 
 /// <summary>A period in which members may have lost or blocked heartbeats.</summary>
-/// <param name="Began">The least value if the fault was there when polling began.</param>
+/// <param name="Began">DateTimeOffset.MinValue if the fault already existed at the first poll.</param>
 public sealed record MemberFault(DateTimeOffset Began, DateTimeOffset LastSeen);
 
-/// <param name="Member">The member label, else the host that a follower reports; null if neither is known.</param>
-/// <param name="Answers">Whether the leader itself answers; null if it is not polled.</param>
+/// <summary>The leader as the members report it.</summary>
+/// <param name="Member">The member label, or else the host that a follower reports; null if unknown.</param>
+/// <param name="Answers">Whether the leader itself responds; null if the exporter does not poll it.</param>
 public sealed record LeaderFacts(string? Member, ulong NodeId, ulong Term, bool? Answers);
 
 /// <summary>The first stage of the analysis: members, leader and quorum. Each later stage derives from the one before,
 /// and computes its values when they are first read. Unknown values are null.</summary>
 public class MemberAnalysis
 {
-    /// <summary>A running process sends a heartbeat within this time.</summary>
+    /// <summary>A running blobnode, proxy or scheduler sends a heartbeat within this time.</summary>
     internal static readonly TimeSpan HeartbeatsWithin = TimeSpan.FromSeconds(70);
 
     public required ClusterSnapshot Snapshot { get; init; }
@@ -29,26 +30,25 @@ public class MemberAnalysis
         init;
     }
 
-    /// <summary>Node id of the leader that answering members report in the highest term: 0 for none, null if no member
-    /// answers. Followers report a dead leader for 10 to 20 s.</summary>
+    /// <summary>The leader's node id as the responding members report it in the highest term: 0 for no leader, null if
+    /// no member responds. Followers keep reporting a dead leader for 10 to 20 s.</summary>
     public ulong? NamedLeader => field ??= Leadership.FindNamedLeaders(Snapshot)?.FirstOrDefault();
 
-    /// <summary>The number of distinct leaders that they report; 2 or more is a broken raft. Null in sidecar
-    /// mode.</summary>
+    /// <summary>The number of distinct leaders that members report; over 1 is a raft fault. Null in a
+    /// sidecar.</summary>
     public int? Leaders => Snapshot.Settings.Sidecar ? null : Leadership.FindNamedLeaders(Snapshot)?.Count;
 
-    /// <summary>In configured order.</summary>
+    /// <summary>The health of each member, in configured order.</summary>
     public ImmutableArray<MemberHealth> Members =>
         field.IsDefault ? field = [.. Snapshot.Members.Select(member => MemberHealth.Decide(this, member))] : field;
 
-    /// <summary>The leader's list, by ascending id; empty without a leader.</summary>
+    /// <summary>The leader's peer list, sorted by node id; empty without a leader.</summary>
     public ImmutableArray<PeerView> Peers
     {
         get => field.IsDefault ? field = PeerView.FromLeader(this) : field;
         init;
     }
 
-    /// <summary>Voters and learners.</summary>
     public int? MemberCount => VoterList?.Voters.Length + VoterList?.Learners.Length;
 
     public int? Voters => VoterList?.Voters.Length;
@@ -62,7 +62,7 @@ public class MemberAnalysis
         init;
     }
 
-    /// <summary>By member, in configured order.</summary>
+    /// <summary>Whether each member is safe to restart, in configured order; null if unknown.</summary>
     public ImmutableArray<bool?> SafeToRestart
     {
         get =>
@@ -75,7 +75,7 @@ public class MemberAnalysis
     public ImmutableArray<string> Partitioned =>
         [.. Members.Where(member => member.Raft == RaftStanding.Partitioned).Select(member => member.Name)];
 
-    /// <summary>The current or the latest fault; null before the first.</summary>
+    /// <summary>The current or latest period in which members disrupted heartbeats; null if there was none.</summary>
     public MemberFault? MemberFault
     {
         get => field ??= FindFault();
@@ -84,29 +84,30 @@ public class MemberAnalysis
 
     public int MembersUp => Snapshot.Members.Count(member => member.Up);
 
-    /// <summary>A sidecar does not use a remembered list: a leader that is not polled here may have changed it.</summary>
+    /// <summary>A sidecar ignores a remembered voter list: a leader that it does not poll may have changed
+    /// it.</summary>
     private VoterList? VoterList => Snapshot.Settings.Sidecar && Peers.IsEmpty ? null : Snapshot.LastVoters;
 
     public MemberHealth GetHealth(MemberRecord member) => Members.First(health => health.Name == member.Name);
 
-    /// <summary>Whether heartbeats that were read at that time may have expired because of a member.</summary>
+    /// <summary>Whether heartbeats read at the given time may have expired because of a faulty member.</summary>
     public bool AreHeartbeatsDistorted(DateTimeOffset readAt) => readAt - MemberFault?.LastSeen < HeartbeatsWithin;
 
-    /// <summary>Whether the member with this node id is down or partitioned. A member that never answered may have any
-    /// id that no other member has.</summary>
+    /// <summary>Whether the member with this node id is down or partitioned. An unmatched id counts as down if a
+    /// configured member has never responded, since it may be that member's id.</summary>
     public bool IsAway(ulong id) =>
         Leadership.FindMember(Snapshot, id) is { } polled
             ? !GetHealth(polled).IsPresent
             : Snapshot.Members.Any(member => member is { Up: false, Outcome: not null, NodeId: null });
 
-    /// <summary>How many members answer, of how many. A removed member that still runs counts for neither.</summary>
+    /// <summary>Counts the responding members and all members, excluding removed members that still run.</summary>
     public (int Up, int All) CountMembers()
     {
         var removed = Members.Count(member => member.Raft == RaftStanding.Removed);
         return (MembersUp - removed, Members.Length - removed);
     }
 
-    /// <summary>How far a member's log is behind the leader's commit, as the leader reports it.</summary>
+    /// <summary>The number of entries by which a member trails the leader's commit index, per the leader.</summary>
     public ulong? GetLag(MemberRecord member) => Peers.FirstOrDefault(peer => peer.Row.Id == member.NodeId)?.LagEntries;
 
     public LeaderFacts? DescribeLeader()
@@ -133,8 +134,8 @@ public class MemberAnalysis
         );
     }
 
-    /// <summary>The leader's address, if every configured member is known to be another node. Null for a sidecar, whose
-    /// peers are unlisted by design.</summary>
+    /// <summary>The leader's address, if the leader is certainly not among the configured members; otherwise null.
+    /// Always null in a sidecar, which is configured with only one member.</summary>
     public string? FindUnlistedLeader() =>
         this is { Leader: null, NamedLeader: { } named and not 0, Snapshot.Settings.Sidecar: false }
         && Snapshot.Members.All(member =>

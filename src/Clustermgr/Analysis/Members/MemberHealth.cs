@@ -8,17 +8,17 @@ public enum HttpState
 
     Refused,
 
-    /// <summary>The process accepts connections, and does not respond.</summary>
+    /// <summary>The process accepts connections but does not respond.</summary>
     Hung,
 
     /// <summary>No packet comes back from the host.</summary>
     Unreachable,
 
-    /// <summary>Any other failure; <see cref="MemberRecord.Outcome"/> says which.</summary>
+    /// <summary>Any other failure; <see cref="MemberRecord.Outcome"/> has the details.</summary>
     Failing,
 }
 
-/// <summary>A member's part in the raft group.</summary>
+/// <summary>The state of a member within the raft group.</summary>
 public enum RaftStanding
 {
     Unknown,
@@ -26,26 +26,27 @@ public enum RaftStanding
     /// <summary>The member leads, or reports a leader.</summary>
     Working,
 
-    /// <summary>The member reports no leader, and no leader answers here either: an election, or no quorum.</summary>
+    /// <summary>The member reports no leader, and no leader responds: an election, or a lost quorum.</summary>
     Leaderless,
 
-    /// <summary>The member runs apart from a leader that answers.</summary>
+    /// <summary>The member is running, but is partitioned from a leader that responds.</summary>
     Partitioned,
 
-    /// <summary>The member runs, and the leader no longer lists it.</summary>
+    /// <summary>The member is running, but the leader no longer lists it as a peer.</summary>
     Removed,
 
     /// <summary>The member is hung or unreachable, and the other members get no response from it either.</summary>
     Unheard,
 
-    /// <summary>Every poll of the member times out, yet it takes part in a quorum that works.</summary>
+    /// <summary>Every poll of the member times out, yet it takes part in a working quorum.</summary>
     Stuck,
 }
 
-/// <summary>The state of one member. Conditions, causes and guards read this, and not the member's responses.</summary>
+/// <summary>The state of one member. Conditions, causes and safety checks use it instead of raw responses.</summary>
 public sealed record MemberHealth(MemberRecord Record, HttpState Http, RaftStanding Raft)
 {
-    /// <summary>A leader calls healthy peers inactive too, for about a second.</summary>
+    /// <summary>Polls needed to trust "inactive": a leader also reports healthy peers as inactive for about 1
+    /// s.</summary>
     private const int InactiveReadings = 2;
 
     public string Name => Record.Name;
@@ -53,27 +54,26 @@ public sealed record MemberHealth(MemberRecord Record, HttpState Http, RaftStand
     /// <summary>Whether responses repeatedly take over a second, so that a poll times out now and then.</summary>
     public bool IsSlow => Record.Latency.IsSlow && Record.ConsecutiveFailures < Thresholds.ReportAfterPolls;
 
-    /// <summary>Whether the process has stopped, and the leader's last list has no place for it.</summary>
+    /// <summary>Whether the member has stopped, and is missing from the leader's last peer list.</summary>
     public bool IsRetired { get; private init; }
 
-    /// <summary>Whether a heartbeat that is sent to this member may wait, so that running hosts expire.</summary>
+    /// <summary>Whether heartbeats sent to this member may block, which makes running hosts expire.</summary>
     public bool MayBlockHeartbeats { get; private init; }
 
-    /// <summary>The same, confirmed by the other members.</summary>
+    /// <summary>Whether this member may block heartbeats, and the other members cannot reach it either.</summary>
     public bool BlocksHeartbeats => MayBlockHeartbeats && Raft == RaftStanding.Unheard;
 
-    /// <summary>Whether an expired heartbeat may be this member's fault: it blocks heartbeats, or accepts and loses
-    /// them.</summary>
+    /// <summary>Whether this member may make heartbeats expire, by blocking them or by losing them.</summary>
     public bool MayDistortHeartbeats =>
         MayBlockHeartbeats || Raft is RaftStanding.Leaderless or RaftStanding.Partitioned or RaftStanding.Removed;
 
-    /// <summary>Whether the member is hung for the other members too.</summary>
+    /// <summary>Whether the member is hung, as seen by both the exporter and the other members.</summary>
     public bool IsHung => this is { Http: HttpState.Hung, Raft: RaftStanding.Unheard };
 
-    /// <summary>Whether the member's host is unreachable for the other members too.</summary>
+    /// <summary>Whether the member's host is unreachable for both the exporter and the other members.</summary>
     public bool IsHostDown => this is { Http: HttpState.Unreachable, Raft: RaftStanding.Unheard };
 
-    /// <summary>Whether the member answers, and is not partitioned from the leader.</summary>
+    /// <summary>Whether the member responds, and is not partitioned from the leader.</summary>
     public bool IsPresent => Record.Up && Raft != RaftStanding.Partitioned;
 
     internal static MemberHealth Decide(MemberAnalysis analysis, MemberRecord member)
@@ -108,7 +108,7 @@ public sealed record MemberHealth(MemberRecord Record, HttpState Http, RaftStand
         {
             { Up: true } when !peers.IsEmpty && !peers.Any(peer => peer.Id == member.NodeId) => RaftStanding.Removed,
             { Unresponsiveness: not null } when IsUnheard(analysis, member) => RaftStanding.Unheard,
-            // These responses show that the process runs, and nothing of raft: the leader reports that.
+            // These errors show that the process runs but contain no raft state, so use the leader's peer list.
             { Outcome: Outcome.NoLeader or Outcome.Auth or Outcome.Invalid } => FindRows(snapshot, peers, member)
                 is [_, ..] rows
             && rows.TrueForAll(IsInactive)
@@ -125,8 +125,8 @@ public sealed record MemberHealth(MemberRecord Record, HttpState Http, RaftStand
             peer.Active is false && snapshot.Inactive.GetValueOrDefault(peer.Id).IsActive is not true;
     }
 
-    /// <summary>The member's row in the leader's list. A member that never answered may be any row that no other member
-    /// is.</summary>
+    /// <summary>Finds the member in the leader's peer list. If its node id is unknown, returns all peers that match no
+    /// other member.</summary>
     private static List<PeerReading> FindRows(
         ClusterSnapshot snapshot,
         ImmutableArray<PeerReading> peers,
@@ -143,14 +143,15 @@ public sealed record MemberHealth(MemberRecord Record, HttpState Http, RaftStand
         var snapshot = analysis.Snapshot;
         if (analysis.Leader is not { Up: true, Reading.Raft.Peers: var peers })
         {
-            // Followers report a new leader before it answers polls, and a dead one for 20 s.
+            // An unresponsive member that followers report as leader may be healthy: a new leader is slow to respond to
+            // polls. Followers stop reporting a dead leader within 20 s.
             var mayLead =
                 analysis.NamedLeader is { } named and not 0
                 && (member.NodeId is { } id ? id == named : Leadership.FindMember(snapshot, named) is null);
             return !mayLead && snapshot.Members.Any(other => other.Up);
         }
 
-        // A removed member is not listed, and may be hung all the same.
+        // A removed member is missing from the peer list, but can still be hung and block heartbeats.
         var rows = FindRows(snapshot, peers, member);
         return (rows.Count == 0 && member.NodeId is not null)
             || rows.Exists(peer =>
@@ -161,21 +162,22 @@ public sealed record MemberHealth(MemberRecord Record, HttpState Http, RaftStand
 
     private static bool HasLostLeader(MemberAnalysis analysis, MemberRecord member)
     {
-        // Members that wait for an election are not partitioned: some may still report the leader that is gone.
+        // Without a responding leader, no member counts as partitioned: an election may be under way.
         if (member.Reading?.Raft is not { } raft || analysis.Leader is not { Up: true, Reading.Raft.Term: var term })
         {
             return false;
         }
 
-        // An old term counts only in a response that was requested after the new term was first seen.
+        // A different term indicates a partition only if the member was polled after the newest term was first seen.
         return raft.Term == term
             ? raft.Leader == 0
             : !(member.RequestedAt <= analysis.Snapshot.HighestTermSeen?.Since)
                 || analysis.Memory.Partitioned.Contains(member.Name);
     }
 
-    /// <summary>A member may be a peer that never answered here: one on the same host, or any peer if neither its id
-    /// nor its host identifies it.</summary>
+    /// <summary>Whether the member is down and cannot be any peer in the leader's last list. It could be an
+    /// unidentified peer on the same host, or any unidentified peer if neither its id nor its host identifies
+    /// it.</summary>
     private static bool IsUnlistedAndStopped(ClusterSnapshot snapshot, MemberRecord member)
     {
         return member.Outcome is Outcome.Refused or Outcome.Timeout or Outcome.Dns

@@ -1,36 +1,34 @@
 namespace Clustermgr.Analysis.Members;
 
-/// <summary>What is known of one voter or learner: by the leader's list, and by its own answers here. Whoever judges
-/// members reads and counts these rows.</summary>
-/// <param name="Row">The leader's row as it is; only id and role while no leader answers.</param>
-/// <param name="IsLeader">The leader's own row, which says nothing about health.</param>
-/// <param name="Member">The member as it is polled here; null if it is not, or never answered.</param>
+/// <summary>A voter or learner, combining the leader's peer list with the member's own responses.</summary>
+/// <param name="Row">The entry in the leader's list; only id and role are set while no leader responds.</param>
+/// <param name="IsLeader">Whether this is the leader's own entry, which has no health information.</param>
+/// <param name="Member">The polled member; null if the peer is not polled, or has never responded.</param>
 public sealed record PeerView(PeerReading Row, bool IsLeader, MemberRecord? Member)
 {
-    /// <summary>The leader's commit − the peer's match, at least 0; null where either is missing, and until a new
-    /// leader has heard how far the peer is: its match is 0 till then.</summary>
+    /// <summary>The leader's commit index minus the peer's match index, at least 0. Null if either is missing, or while
+    /// a new leader still probes the peer and reports a match index of 0.</summary>
     public ulong? LagEntries { get; init; }
 
-    /// <summary>Smoothed: false only after <see cref="Thresholds.InactiveAfter"/> and
-    /// <see cref="Thresholds.InactiveReadings"/> without a break, null if it is not known what it was before; the
-    /// leader itself is active by definition.</summary>
+    /// <summary>The leader's active flag, debounced: false only after <see cref="Thresholds.InactiveAfter"/> and
+    /// <see cref="Thresholds.InactiveReadings"/> consecutive polls. Until then the earlier value, or null if
+    /// unknown.</summary>
     public bool? Active { get; init; }
 
-    /// <summary>Whether it answers here, and neither names another leader nor none.</summary>
+    /// <summary>Whether the peer responds to polls and follows this leader, or has not seen its term yet.</summary>
     public bool Follows { get; init; }
 
-    /// <summary>Why it must not lead although it replicates, as a sentence that follows its name; null if nothing is
-    /// known against it.</summary>
+    /// <summary>The reason why the peer must not become leader, phrased to follow its name; null if none.</summary>
     public string? Handicap { get; init; }
 
     public bool IsVoter => Row.Learner is not true;
 
-    /// <summary>Whether the leader hears it now, caught up or not. It counts a peer that just died as active for some
-    /// seconds. One that was never started is called active too, but has replicated nothing.</summary>
+    /// <summary>Whether the leader currently receives responses from the peer. A dead peer stays active for some
+    /// seconds. A peer that never started is also reported as active, so it must have replicated something.</summary>
     public bool IsHeard => IsLeader || Row is { Active: true } and not { State: PeerState.Probe, Match: null or 0 };
 
-    /// <summary>Whether the leader sees it active, replicating and caught up, and it follows, if it is polled here.
-    /// Null if only the leader could tell, and it cannot yet.</summary>
+    /// <summary>Whether the peer is active, replicating and caught up, and (if polled) follows the leader. Null if the
+    /// peer is not polled and its activity is not known yet.</summary>
     public bool? IsHealthy
     {
         get
@@ -52,7 +50,7 @@ public sealed record PeerView(PeerReading Row, bool IsLeader, MemberRecord? Memb
         }
     }
 
-    /// <summary>leader, learner or voter; null when the leader does not say which of its peers are learners.</summary>
+    /// <summary>leader, learner or voter; null if the leader does not report which peers are learners.</summary>
     public string? Role =>
         IsLeader
             ? "leader"

@@ -1,14 +1,13 @@
 namespace Clustermgr.Analysis.Members;
 
-/// <summary>How many voters answer, and which members are safe to restart.</summary>
 public static class QuorumRules
 {
-    /// <summary>A leader calls a dead peer active for up to 20 s, and may answer reads for as long.</summary>
+    /// <summary>With a margin: a leader reports a dead peer as active, and may serve reads, for up to 20 s.</summary>
     private static readonly TimeSpan HeardFor = TimeSpan.FromSeconds(30);
 
-    /// <summary>Voters that answer /stat themselves and are not cut off from the leader; null when some voters may not
-    /// be polled here, or when none answers.</summary>
-    /// <param name="grace">For how long a member that stopped answering still counts.</param>
+    /// <summary>Counts the voters that respond to /stat themselves and are not partitioned. Null if some voters may not
+    /// be polled, or if no member responds.</summary>
+    /// <param name="grace">How long a member still counts after it stops responding.</param>
     public static int? CountAnswering(MemberAnalysis analysis, VoterList list, TimeSpan grace = default)
     {
         var snapshot = analysis.Snapshot;
@@ -17,8 +16,8 @@ public static class QuorumRules
             return null;
         }
         var voters = list.Voters.Select(voter => Leadership.FindMember(snapshot, voter)).ToList();
-        // A voter whose id is unknown here may be a configured member that was never up. If there are more such voters
-        // than such members, some voters are not polled here and the number is unknown.
+        // An unmatched voter may be a configured member that has never responded. If there are more such voters than
+        // such members, some voters are not polled, and the count is unknown.
         return voters.Count(voter => voter is null) > FindUnidentified(snapshot).Count()
             ? null
             : voters.Count(voter =>
@@ -28,19 +27,19 @@ public static class QuorumRules
             );
     }
 
-    /// <summary>Configured members whose node id is unknown: each may be any voter that no other member is.</summary>
+    /// <summary>The configured members whose node id is unknown; each may be any unmatched voter.</summary>
     public static IEnumerable<MemberRecord> FindUnidentified(ClusterSnapshot snapshot) =>
         snapshot.Members.Where(member =>
             member is { NodeId: null, Outcome: not Outcome.OtherCluster }
             && MemberIdentity.FindSameMember(snapshot, member, member.Forwarded) is null
         );
 
-    /// <summary>Voters that the leader hears, itself included.</summary>
+    /// <summary>Counts the voters that the leader reports as active, including the leader.</summary>
     public static int CountHeard(ImmutableArray<PeerView> peers) =>
         peers.Count(peer => peer is { Active: true, IsVoter: true });
 
-    /// <summary>How many more voters may fail; negative when no quorum is visible. If reads reach one long after the
-    /// others stopped answering here, the leader knows who they are.</summary>
+    /// <summary>How many more voters may fail; negative if no quorum is visible. If quorum reads still succeed long
+    /// after members stopped responding to the exporter, the leader's count of active voters is used.</summary>
     public static int? GetMargin(MemberAnalysis analysis, VoterList list)
     {
         var (snapshot, peers) = (analysis.Snapshot, analysis.Peers);
@@ -53,8 +52,8 @@ public static class QuorumRules
         return (isQuorumProven ? Math.Max(answering!.Value, CountHeard(peers)) : answering) - quorum;
     }
 
-    /// <summary>Whether no peer of a sidecar answers it, and yet a read through its own member has reached a quorum
-    /// since: a firewall is in the way, and the cluster works.</summary>
+    /// <summary>Whether a sidecar reaches none of the other members although quorum reads through its own member still
+    /// succeed. The cluster is then healthy, and a firewall blocks the sidecar.</summary>
     public static bool IsOnlyViewImpaired(MemberAnalysis analysis)
     {
         var snapshot = analysis.Snapshot;
@@ -66,7 +65,7 @@ public static class QuorumRules
         {
             return false;
         }
-        // Only a leader answers reads for a while without a majority.
+        // A leader keeps serving reads for a while after it loses the majority; a follower does not.
         var proof = raft.State == RaftState.Leader ? HeardFor : TimeSpan.FromSeconds(1);
         return snapshot.Members.All(member =>
                 member.Name == own
@@ -77,9 +76,8 @@ public static class QuorumRules
             ) && snapshot.LastVoters is not { Voters.Length: 1 };
     }
 
-    /// <summary>Healthy voters: those that surely are, and with them those that may be. A member that never answered
-    /// and may be dead may be any voter that is not polled here: a leader calls a dead one active for up to 20
-    /// s.</summary>
+    /// <summary>Returns a lower and an upper bound for the number of healthy voters. A leader reports a dead peer as
+    /// active for up to 20 s, so each unidentified member that is down reduces the lower bound.</summary>
     public static (int Sure, int Possible) CountHealthy(ClusterSnapshot snapshot, IReadOnlyCollection<PeerView> voters)
     {
         var healthy = voters.Count(voter => voter.IsHealthy is true);
@@ -89,11 +87,9 @@ public static class QuorumRules
         return (healthy - Math.Min(dead, unseen), healthy + voters.Count(voter => voter.IsHealthy is null));
     }
 
-    /// <summary>
-    /// Whether a majority of healthy voters remains without this member, and whichever of them is elected may lead.
-    /// False while no leader answers, since the health of the others is unknown then. Null when only a leader that is
-    /// not polled here would know, and while a voter that never answered here is needed.
-    /// </summary>
+    /// <summary>Whether a majority of healthy voters remains without this member, and each is fit to become leader.
+    /// False while no leader responds. Null if the result depends on a leader that is not polled, or on a voter that
+    /// has never responded to the exporter.</summary>
     public static bool? IsSafeToRestart(MemberAnalysis analysis, MemberRecord member)
     {
         var (snapshot, leader, peers) = (analysis.Snapshot, analysis.Leader, analysis.Peers);
@@ -109,7 +105,7 @@ public static class QuorumRules
         {
             return false;
         }
-        // Two members may answer with one id, and either may be the real one.
+        // The result is unknown if two members report the same node id: either may be the real voter.
         if (
             peers.IsEmpty
             || member.NodeId is not { } away
@@ -133,7 +129,7 @@ public static class QuorumRules
         var (sure, possible) = CountHealthy(snapshot, rest);
         if (!snapshot.Settings.Sidecar)
         {
-            // The leader calls a voter active for 25 s after a crash: only its own answer proves that it runs.
+            // The leader reports a crashed voter as active for 25 s, so count only voters that respond themselves.
             var answering = rest.Count(peer => peer is { IsHealthy: true, Member: not null });
             sure = Math.Min(sure, answering + FindUnidentified(snapshot).Count(other => other.Outcome == Outcome.Auth));
         }

@@ -6,7 +6,7 @@ public sealed record Removal(ImmutableArray<string> Hosts, ImmutableArray<ulong>
 {
     public static readonly Removal Nothing = new([], [], []);
 
-    /// <summary>RACK or IDC/RACK.</summary>
+    /// <summary>Rack names, each written as RACK or IDC/RACK.</summary>
     public ImmutableArray<string> Racks { get; init; } = [];
 
     public bool HasHosts => !(Hosts.IsEmpty && Idcs.IsEmpty && Racks.IsEmpty);
@@ -35,8 +35,7 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
 
     private long _halfLost;
 
-    /// <summary>The effects by code mode. An unknown code mode is named by its number, and only its affected volumes
-    /// are counted.</summary>
+    /// <summary>The effects by code mode. For an unknown code mode, only the affected volumes are counted.</summary>
     public IEnumerable<CodeModeImpact> Modes => _modes.OrderBy(mode => mode.Key).Select(mode => mode.Value);
 
     /// <summary>The worst of the volumes that would be lost or have no parity left.</summary>
@@ -52,7 +51,7 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
             .. _disks.Except(_seenDisks).Select(disk => $"disk {disk}"),
         ];
 
-    /// <summary>Affected volumes of a code mode that is unknown here.</summary>
+    /// <summary>The number of affected volumes whose code mode this exporter does not know.</summary>
     public long UnknownCodeMode =>
         _modes
             .Where(mode => mode.Key != CodeMode.Unread && CodeMode.Find(mode.Key) is null)
@@ -61,7 +60,7 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
     /// <summary>True when data would be lost, writes would stop, or an alert would page.</summary>
     public bool IsHarmful => FindHarm().Any();
 
-    /// <summary>"3 volumes would lose data and 5 volumes would accept no writes".</summary>
+    /// <summary>Example: "3 volumes would lose data and 5 volumes would accept no writes".</summary>
     public string Describe() =>
         _modes.Values.Sum(mode => mode.Affected) switch
         {
@@ -79,8 +78,8 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
         }
     }
 
-    /// <summary>The IDCs that would keep fewer live hosts than a stripe needs, with these hosts: with host_aware, all
-    /// writes stop then.</summary>
+    /// <summary>The IDCs that would keep fewer live hosts than a stripe needs, with their remaining host count. With
+    /// host_aware, any such IDC stops all writes.</summary>
     public IReadOnlyList<(string Idc, int Hosts)> FindShortIdcs()
     {
         var snapshot = analysis.Snapshot;
@@ -97,7 +96,7 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
             .ToList();
     }
 
-    /// <summary>Counts all volumes as not writable.</summary>
+    /// <summary>Records that the removal would stop writes to every volume that is writable now.</summary>
     public void StopWrites(VolumeScan scan)
     {
         foreach (var volumes in scan.Counts.GroupBy(count => count.Key.CodeMode))
@@ -151,7 +150,7 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
     private bool IsRemoved(VolumeUnit unit) =>
         _disks.Contains(unit.DiskId) || _hosts.Contains(NormalizeHost(unit.Host));
 
-    /// <param name="asked">A URL, host:port or the host alone.</param>
+    /// <summary>Whether the URL matches a host that the user gave as a URL, host:port or bare host name.</summary>
     public static bool IsHost(string url, string asked)
     {
         var (address, name) = (NormalizeHost(url), NormalizeHost(asked));

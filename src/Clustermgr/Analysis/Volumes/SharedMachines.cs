@@ -1,12 +1,13 @@
 namespace Clustermgr.Analysis.Volumes;
 
-/// <summary>A member, proxy or scheduler that runs on a removed machine.</summary>
-/// <param name="Cost">What the cluster would lose with it, as a clause; null if other processes take over.</param>
+/// <summary>A member, proxy or scheduler that runs on a machine whose removal is simulated.</summary>
+/// <param name="Cost">The impact of losing the process; null if other processes take over.</param>
 public sealed record CoLocated(string Description, string? Cost);
 
 internal static class SharedMachines
 {
-    /// <summary>A machine counts as removed if all its blobnodes are.</summary>
+    /// <summary>Finds the processes on removed machines. A machine counts as removed if all its blobnodes
+    /// are.</summary>
     /// <param name="removed">Removed blobnodes as host:port, and names of machines.</param>
     public static IEnumerable<CoLocated> Find(HostAnalysis analysis, IReadOnlySet<string> removed)
     {

@@ -8,11 +8,10 @@ public class VolumeAnalysis : DiskAnalysis
     /// <inheritdoc cref="VolumeRisk.Describe"/>
     public Message? RiskText => Risk.Describe(Snapshot.Disks.Disks.Any(disk => disk.State == DiskState.Repairing));
 
-    /// <summary>Counts the units that a volume lacks. The health score alone is not enough: it counts read-only disks,
-    /// takes every disk for live after clustermgr has started, and stays as it is when more than 2,000 disks expire at
-    /// once. It adds the units whose disks cannot be identified.</summary>
+    /// <summary>Counts the units that a volume lacks, from the disk states. clustermgr's health score only adds units
+    /// on unidentified disks, because it is unreliable: it counts read-only disks, assumes that all disks are live
+    /// after a restart, and is not updated when more than 2,000 disks expire at once.</summary>
     /// <param name="isRemoved">Selects the units of a simulated removal; null for the present state.</param>
-    /// <param name="trustsScore">False to ignore the health score.</param>
     public VolumeDamage Evaluate(VolumeRow volume, Func<VolumeUnit, bool>? isRemoved = null, bool trustsScore = true)
     {
         var lostFrom = isRemoved is null ? UnitState.Lost : UnitState.Doubtful;

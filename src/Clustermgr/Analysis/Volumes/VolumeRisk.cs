@@ -1,20 +1,21 @@
 namespace Clustermgr.Analysis.Volumes;
 
-/// <summary>Volumes that have lost equally many units, in the worst case that fits what was read.</summary>
-/// <param name="BestLeft">The units that they can still lose in the best case.</param>
+/// <summary>A group of volumes that have lost the same number of units, assuming the worst case.</summary>
+/// <param name="BestLeft">The number of units that the volumes can still lose in the best case.</param>
 public sealed record VolumeLoss(CodeMode Mode, int Lost, long Volumes, int BestLeft)
 {
     /// <inheritdoc cref="CodeMode.DataLeft"/>
     public int Left => Mode.DataLeft(Lost);
 
-    /// <summary>Whether the truth may be better: a code mode, or the units in some IDC, were not read.</summary>
+    /// <summary>Whether the loss is only a worst-case bound, because a code mode or an IDC's units are
+    /// unread.</summary>
     public bool IsBound => BestLeft > Left;
 }
 
 /// <summary>How close the unavailable disks have brought volumes to data loss.</summary>
-/// <param name="Disks">The IDC of each unavailable disk, by id.</param>
-/// <param name="Losses">The worst first.</param>
-/// <param name="Doubt">Why it may be worse; null if it is known.</param>
+/// <param name="Disks">The IDC of each unavailable disk, by disk id.</param>
+/// <param name="Losses">The groups of damaged volumes, worst first.</param>
+/// <param name="Doubt">The reason why the real risk may be higher; null if the risk is known.</param>
 public sealed record VolumeRisk(
     IReadOnlyDictionary<ulong, string> Disks,
     ImmutableArray<VolumeLoss> Losses,
@@ -24,7 +25,7 @@ public sealed record VolumeRisk(
     /// <summary>Whether some volume has used up half of its parity.</summary>
     public bool IsHigh => Losses.Any(loss => loss.Mode.IsHalfLost(loss.Lost));
 
-    /// <summary>Those that can lose the fewest further units; null if no volume has lost one.</summary>
+    /// <summary>The volumes that are closest to data loss; null if no volume has lost a unit.</summary>
     public VolumeLoss? Worst =>
         Losses is [var first, ..] && Losses.RemoveAll(loss => loss.Left > first.Left) is var worst
             ? first with
@@ -50,7 +51,7 @@ public sealed record VolumeRisk(
                 : counted.Counts.Add(new(CodeMode.Unread, 0, 0, 0), others);
         var deadIdcs = analysis.FindDeadIdcs().Count(counted.UnlistedIdcs.Contains);
         var losses = counts.Select(count => FindLoss(snapshot, count.Key, count.Value, deadIdcs)).ToList();
-        // Data is not called lost while clustermgr still receives heartbeats from a host that probes show to be out.
+        // Do not report data loss while a host that fails probes still has a live heartbeat in clustermgr.
         if (
             analysis
                 .Hosts.GetOut(ServiceRecord.Blobnode)
@@ -83,9 +84,9 @@ public sealed record VolumeRisk(
         );
     }
 
-    /// <summary>A sentence; null while all disks are available.</summary>
-    /// <param name="isRepairing">Whether the count changes all the time: it is rounded up then, since texts are labels
-    /// of series.</param>
+    /// <summary>Describes the risk in one sentence; null while all disks are available.</summary>
+    /// <param name="isRepairing">Rounds the volume count up, because it changes constantly during a repair, and the
+    /// sentence becomes a label value.</param>
     public Message? Describe(bool isRepairing)
     {
         if (Doubt is not null)
@@ -113,8 +114,8 @@ public sealed record VolumeRisk(
         };
     }
 
-    /// <summary>In a dead IDC a volume has lost all its units; in another unlisted IDC, any number of them.</summary>
-    /// <returns>Null for a code mode that is unknown here.</returns>
+    /// <summary>Estimates the loss, including IDCs whose units were not listed: in a dead IDC all units are lost, in
+    /// any other unlisted IDC possibly all. Null for an unknown code mode.</summary>
     private static VolumeLoss? FindLoss(ClusterSnapshot snapshot, VolumeDamage damage, long volumes, int deadIdcs)
     {
         var isUnread = damage.CodeMode == CodeMode.Unread;
