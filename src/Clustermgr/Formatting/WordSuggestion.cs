@@ -9,7 +9,7 @@ public static class WordSuggestion
     {
         if (
             word.Length > 3
-            && known.Where(one => one.StartsWith(word, StringComparison.OrdinalIgnoreCase)).Take(2).ToList()
+            && known.Where(candidate => candidate.StartsWith(word, StringComparison.OrdinalIgnoreCase)).Take(2).ToList()
                 is [var only]
         )
         {

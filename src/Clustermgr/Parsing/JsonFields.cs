@@ -20,7 +20,7 @@ internal enum Absent
 /// <param name="path">The prefix for field paths in errors, such as "raft_status.peers[]."; empty at the root.</param>
 internal sealed class JsonFields(JsonElement json, string path, SchemaLog log)
 {
-    private const int MaxPlaces = 64;
+    private const int MaxTrackedFields = 64;
 
     /// <summary>A bit mask of the fields that have been read, by their position in the object.</summary>
     private ulong _read;
@@ -148,14 +148,14 @@ internal sealed class JsonFields(JsonElement json, string path, SchemaLog log)
         {
             return;
         }
-        var place = 0;
+        var position = 0;
         foreach (var field in json.EnumerateObject())
         {
-            if (place < MaxPlaces && (_read >> place & 1) == 0)
+            if (position < MaxTrackedFields && (_read >> position & 1) == 0)
             {
                 log.AddUnknown(path, field.Name);
             }
-            place++;
+            position++;
         }
     }
 
@@ -176,7 +176,7 @@ internal sealed class JsonFields(JsonElement json, string path, SchemaLog log)
     )
     {
         JsonElement? found = null;
-        var place = 0;
+        var position = 0;
         foreach (var field in json.EnumerateObject())
         {
             if (field.NameEquals(name) || (!camel.IsEmpty && field.NameEquals(camel)))
@@ -186,9 +186,9 @@ internal sealed class JsonFields(JsonElement json, string path, SchemaLog log)
                     throw new InvalidBodyException($"{GetPath(name, camel)} comes twice");
                 }
                 found = field.Value;
-                _read |= place < MaxPlaces ? 1UL << place : 0;
+                _read |= position < MaxTrackedFields ? 1UL << position : 0;
             }
-            place++;
+            position++;
         }
         var allowed = Absent.Anywhere | (log.Dialect == Dialect.SnakeCase ? Absent.WhenZero : Absent.InReleases);
         if (found is null ? (absent & allowed) == 0 : kind is not null && kind != found.Value.ValueKind)

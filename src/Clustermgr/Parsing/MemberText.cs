@@ -5,7 +5,7 @@ internal static class MemberText
 {
     public const int MaxBytes = Thresholds.MaxTextBytes;
 
-    private const string Cut = "…";
+    private const string Ellipsis = "…";
 
     /// <summary>Escapes non-printable characters as \u001b, and truncates long text with an ellipsis. Line feeds and
     /// tabs are kept, because each output format escapes them itself.</summary>
@@ -21,15 +21,15 @@ internal static class MemberText
         var last = 0; // the longest prefix that leaves room for the ellipsis
         foreach (var rune in text.EnumerateRunes())
         {
-            var spelt = rune.Value is '\n' or '\t' ? rune.ToString() : Quoted.Escape(rune);
-            bytes += Encoding.UTF8.GetByteCount(spelt);
+            var escaped = rune.Value is '\n' or '\t' ? rune.ToString() : Quoted.Escape(rune);
+            bytes += Encoding.UTF8.GetByteCount(escaped);
             if (bytes > MaxBytes)
             {
                 cut = true;
-                return bounded.ToString(0, last) + Cut;
+                return bounded.ToString(0, last) + Ellipsis;
             }
-            bounded.Append(spelt);
-            if (bytes <= MaxBytes - Encoding.UTF8.GetByteCount(Cut))
+            bounded.Append(escaped);
+            if (bytes <= MaxBytes - Encoding.UTF8.GetByteCount(Ellipsis))
             {
                 last = bounded.Length;
             }

@@ -22,14 +22,14 @@ public sealed class SteadyClock(TimeProvider time)
     {
         get
         {
-            var adrift = Volatile.Read(ref _wallClockOffset);
-            var now = (time.GetUtcNow() - Now).Ticks;
-            if (Math.Abs(now - adrift) < MinAdjustment.Ticks)
+            var previous = Volatile.Read(ref _wallClockOffset);
+            var current = (time.GetUtcNow() - Now).Ticks;
+            if (Math.Abs(current - previous) < MinAdjustment.Ticks)
             {
-                return TimeSpan.FromTicks(adrift);
+                return TimeSpan.FromTicks(previous);
             }
-            Volatile.Write(ref _wallClockOffset, now);
-            return TimeSpan.FromTicks(now);
+            Volatile.Write(ref _wallClockOffset, current);
+            return TimeSpan.FromTicks(current);
         }
     }
 }

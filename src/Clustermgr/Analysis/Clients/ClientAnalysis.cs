@@ -31,7 +31,7 @@ public class ClientAnalysis : VolumeAnalysis
         ConcludedWrites?.Obstacle is null ? null : Memory.RejectingSince ?? Snapshot.At;
 
     /// <summary>Whether all blobnodes are up again while members still count some disks as expired.</summary>
-    private bool AreHostsBack =>
+    private bool AreHostsRecovering =>
         !Hosts.GetOut(ServiceRecord.Blobnode).Any()
         && (
             Snapshot.Services.GetReturnedBlobnodes(Snapshot.At).Count > 0
@@ -53,12 +53,12 @@ public class ClientAnalysis : VolumeAnalysis
         }
 
         // If heartbeats of running hosts expire, blame a hung member even if it still takes part in raft.
-        var areHostsBack = AreHostsBack;
-        return Blame(WriteObstacle.Hangs, member => member.IsHung || (areHostsBack && member.Http == HttpState.Hung))
+        var areHostsRecovering = AreHostsRecovering;
+        return Blame(WriteObstacle.Hangs, member => member.IsHung || (areHostsRecovering && member.Http == HttpState.Hung))
             ?? Blame(WriteObstacle.Vanished, member => member.BlocksHeartbeats)
             ?? Blame(WriteObstacle.CutOff, member => member.Raft == RaftStanding.Partitioned)
             ?? (
-                areHostsBack && answer.Obstacle != WriteObstacle.Canary
+                areHostsRecovering && answer.Obstacle != WriteObstacle.Canary
                     ? answer with
                     {
                         Obstacle = WriteObstacle.Returning,

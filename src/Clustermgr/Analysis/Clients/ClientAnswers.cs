@@ -169,10 +169,10 @@ internal static class ClientAnswers
     private static bool? IsLasting(ClusterSnapshot snapshot, List<ClientWrites> refused)
     {
         // If every responding member rejects clients, any fault counts as persistent.
-        var isNone = refused.Count == snapshot.Members.Count(member => member.Up);
+        var areAllRejecting = refused.Count == snapshot.Members.Count(member => member.Up);
         return refused.Aggregate(
             (bool?)false,
-            (isLasting, writes) => isLasting | writes.IsLasting | (isNone && writes.IsFault)
+            (isLasting, writes) => isLasting | writes.IsLasting | (areAllRejecting && writes.IsFault)
         );
     }
 

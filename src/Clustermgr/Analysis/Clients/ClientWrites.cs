@@ -57,7 +57,7 @@ public sealed record ClientWrites(WriteObstacle? Obstacle, ImmutableArray<string
     private const double FullBelow = 0.01;
 
     /// <summary>Once this share of an IDC's disks has expired, almost every volume has an expired disk.</summary>
-    private const double ManySilent = 0.1;
+    private const double ManyExpiredShare = 0.1;
 
     /// <summary>Whether clients can still write for now, despite the obstacle.</summary>
     public bool IsPending { get; private init; }
@@ -139,13 +139,13 @@ public sealed record ClientWrites(WriteObstacle? Obstacle, ImmutableArray<string
             return null;
         }
 
-        var silent = idcs.Where(idc =>
-                analysis.CountUnheard(idc) is > 0 and var disks && disks >= idc.Available * ManySilent
+        var expired = idcs.Where(idc =>
+                analysis.CountUnheard(idc) is > 0 and var disks && disks >= idc.Available * ManyExpiredShare
             )
             .ToList();
-        if (volumes.Total > 0 && silent.Count > 0)
+        if (volumes.Total > 0 && expired.Count > 0)
         {
-            return new(WriteObstacle.Volumes, [.. silent.Select(idc => idc.Idc)]);
+            return new(WriteObstacle.Volumes, [.. expired.Select(idc => idc.Idc)]);
         }
 
         // Even if no volume can be allocated, the proxies keep writing to the volumes that are already active.
@@ -160,10 +160,10 @@ public sealed record ClientWrites(WriteObstacle? Obstacle, ImmutableArray<string
     /// <summary>The IDCs with expired disks; if there are none, those with read-only or failed disks.</summary>
     private static ImmutableArray<string> FindIdcsWithoutHosts(DiskAnalysis analysis, SpaceReading space)
     {
-        var silent = space.Idcs.Where(idc => analysis.CountUnheard(idc) > 0).ToList();
+        var expired = space.Idcs.Where(idc => analysis.CountUnheard(idc) > 0).ToList();
         var idcs =
-            silent.Count > 0
-                ? silent
+            expired.Count > 0
+                ? expired
                 : [.. space.Idcs.Where(idc => idc.Readonly > 0 || idc.Broken > 0 || idc.Repairing > 0)];
         return [.. idcs.Select(idc => idc.Idc)];
     }

@@ -7,7 +7,7 @@ internal static class TaskConditions
     private static readonly TimeSpan ListedAsLiveFor = TimeSpan.FromMinutes(4);
 
     /// <summary>Tasks that can be disabled for a long time without any visible symptom.</summary>
-    private static readonly ImmutableArray<string> Silent = ["volume_inspect", "blob_delete", "shard_repair"];
+    private static readonly ImmutableArray<string> TasksWithoutSymptoms = ["volume_inspect", "blob_delete", "shard_repair"];
 
     public static IEnumerable<Condition> Find(DiskAnalysis analysis)
     {
@@ -55,7 +55,7 @@ internal static class TaskConditions
                 snapshot,
                 ConditionKind.TaskSwitchOff,
                 (entry, state) =>
-                    Silent.Contains(entry.Key)
+                    TasksWithoutSymptoms.Contains(entry.Key)
                     && entry.Expected is null
                     && state is SwitchState.Disabled or SwitchState.Unset,
                 (entry, state) =>
@@ -148,8 +148,8 @@ internal static class TaskConditions
         return kind.DecideEach(
             isKnown: read.Count > 0,
             read.Select(entry => (Entry: entry, State: TaskSwitches.GetState(entry.Key, entry.Reading)))
-                .Where(one => holds(one.Entry, one.State))
-                .Select(one => new Finding(new(Task: one.Entry.Key), text(one.Entry, LabelNames.ToLabel(one.State))))
+                .Where(task => holds(task.Entry, task.State))
+                .Select(task => new Finding(new(Task: task.Entry.Key), text(task.Entry, LabelNames.ToLabel(task.State))))
         );
     }
 

@@ -3,7 +3,7 @@ namespace Clustermgr.Analysis.Disks;
 /// <summary>The third stage of the analysis: the state of each disk, and the leader's disk statistics.</summary>
 public class DiskAnalysis : HostAnalysis
 {
-    private static readonly TimeSpan HangRemembered = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan HangRetention = TimeSpan.FromMinutes(2);
 
     public DiskMap DiskMap => field ??= new(this);
 
@@ -89,7 +89,7 @@ public class DiskAnalysis : HostAnalysis
     {
         var known = Memory.HungDisks;
         var recovered = known.Where(hang =>
-            Snapshot.At - hang.Value.LastSeen > HangRemembered && !Snapshot.Disks.FailedAt.ContainsKey(hang.Key)
+            Snapshot.At - hang.Value.LastSeen > HangRetention && !Snapshot.Disks.FailedAt.ContainsKey(hang.Key)
         );
         return known
             .RemoveRange(recovered.Select(hang => hang.Key))

@@ -84,16 +84,16 @@ public readonly record struct DiskUse(int Disks, double? Size, double? Used, dou
     public static DiskUse Of(IEnumerable<ListedDisk> disks) =>
         disks.Aggregate(
             new DiskUse(0, 0, 0, 0, 0),
-            (sum, one) =>
+            (sum, listed) =>
                 new(
                     sum.Disks + 1,
-                    sum.Size + Get(one, one.Disk.Size),
-                    sum.Used + Get(one, one.Disk.Used),
-                    sum.UsedChunks + Get(one, one.Disk.UsedChunks),
-                    sum.FreeChunks + Get(one, one.Disk.FreeChunks)
+                    sum.Size + Get(listed, listed.Disk.Size),
+                    sum.Used + Get(listed, listed.Disk.Used),
+                    sum.UsedChunks + Get(listed, listed.Disk.UsedChunks),
+                    sum.FreeChunks + Get(listed, listed.Disk.FreeChunks)
                 )
                 {
-                    UsableChunks = sum.UsableChunks + one.UsableChunks,
+                    UsableChunks = sum.UsableChunks + listed.UsableChunks,
                 }
         );
 

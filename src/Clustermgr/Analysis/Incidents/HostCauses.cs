@@ -41,7 +41,7 @@ internal static class HostCauses
                 Idcs = dead,
                 CanCause = condition =>
                     condition.Kind != ConditionKind.SchedulerLeaderDown
-                    || analysis.FindLeadingSchedulers().All(one => dead.Contains(one.Idc)),
+                    || analysis.FindLeadingSchedulers().All(scheduler => dead.Contains(scheduler.Idc)),
             },
         ];
     }

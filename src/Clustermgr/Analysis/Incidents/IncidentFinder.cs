@@ -28,9 +28,9 @@ internal static partial class IncidentFinder
         {
             foreach (var fault in cause.Find(analysis))
             {
-                var explained = left.FindAll(one => cause.IsExplained(fault, one));
+                var explained = left.FindAll(condition => cause.IsExplained(fault, condition));
                 var isFelt = IsFelt(writes, cause) || IsFelt(reads, cause);
-                if (explained.TrueForAll(one => one.Kind.Role == ConditionRole.Auxiliary) && !isFelt)
+                if (explained.TrueForAll(condition => condition.Kind.Role == ConditionRole.Auxiliary) && !isFelt)
                 {
                     continue;
                 }
@@ -43,12 +43,12 @@ internal static partial class IncidentFinder
             }
         }
         found.AddRange(
-            left.Where(one =>
-                    !one.Sentences.IsEmpty
-                    && one.Kind.Role == ConditionRole.Symptom
-                    && analysis.Snapshot.At - analysis.GetBegin(one) >= PassesWithin
+            left.Where(condition =>
+                    !condition.Sentences.IsEmpty
+                    && condition.Kind.Role == ConditionRole.Symptom
+                    && analysis.Snapshot.At - analysis.GetBegin(condition) >= PassesWithin
                 )
-                .GroupBy(one => one.Kind)
+                .GroupBy(condition => condition.Kind)
                 .Select(same => CreateOwn(analysis, [.. same]))
         );
         if ((writes?.Obstacle ?? reads?.Obstacle) is not (null or WriteObstacle.Canary))
@@ -70,14 +70,14 @@ internal static partial class IncidentFinder
     )
     {
         var (impact, impactText) = DescribeImpact(clients.Writes, clients.Reads);
-        if (explained.Exists(one => one.Kind == ConditionKind.VolumeAtRisk))
+        if (explained.Exists(condition => condition.Kind == ConditionKind.VolumeAtRisk))
         {
             (impact, impactText) = (Impact.DataAtRisk, Messages.DataAtRisk);
         }
         if (impact >= Impact.ClientsSoon)
         {
             // Missing proxies always affect clients, even if an earlier cause was already blamed for their failures.
-            (impact, impactText) = explained.Exists(one => one.Kind == ConditionKind.ProxiesDown)
+            (impact, impactText) = explained.Exists(condition => condition.Kind == ConditionKind.ProxiesDown)
                 ? DescribeImpact(analysis.Reads, analysis.Reads)
                 : (cause.Impact, cause.ImpactText);
         }
@@ -96,7 +96,7 @@ internal static partial class IncidentFinder
             IsRecovery = cause.IsRecovery,
             IsProbed = cause.IsProbed,
             Risk = cause.StatesRisk ? analysis.RiskText : null,
-            Explains = one => cause.IsExplained(fault, one),
+            Explains = condition => cause.IsExplained(fault, condition),
         };
     }
 
@@ -107,7 +107,7 @@ internal static partial class IncidentFinder
         var others = same.Count == 1 ? "" : $", and {same.Count - 1} more";
         ImmutableArray<string> subjects =
         [
-            .. same.Select(one => one.Subject.Member + one.Subject.Idc).Where(subject => subject.Length > 0),
+            .. same.Select(condition => condition.Subject.Member + condition.Subject.Idc).Where(subject => subject.Length > 0),
         ];
         return new(
             kind.Name,
@@ -124,7 +124,7 @@ internal static partial class IncidentFinder
             GetBegin(analysis, same)
         )
         {
-            Explains = one => same.Exists(one.IsSameAs),
+            Explains = condition => same.Exists(condition.IsSameAs),
             Risk = OfDisks.Contains(kind) ? analysis.RiskText : null,
         };
     }
@@ -146,7 +146,7 @@ internal static partial class IncidentFinder
         )
         {
             Fault = why,
-            Explains = one => one.Kind.Role == ConditionRole.ClientImpact,
+            Explains = condition => condition.Kind.Role == ConditionRole.ClientImpact,
         };
     }
 
@@ -171,7 +171,7 @@ internal static partial class IncidentFinder
     /// <summary>When clients were first affected, or else when the earliest of the conditions began.</summary>
     private static DateTimeOffset GetBegin(ConditionAnalysis analysis, List<Condition> explained)
     {
-        var felt = explained.FindAll(one => one.Kind.Role == ConditionRole.ClientImpact);
+        var felt = explained.FindAll(condition => condition.Kind.Role == ConditionRole.ClientImpact);
         return (felt.Count > 0 ? felt : explained).Select(analysis.GetBegin).DefaultIfEmpty(analysis.Snapshot.At).Min();
     }
 

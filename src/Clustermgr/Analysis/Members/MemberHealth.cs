@@ -107,7 +107,7 @@ public sealed record MemberHealth(MemberRecord Record, HttpState Http, RaftStand
         return member switch
         {
             { Up: true } when !peers.IsEmpty && !peers.Any(peer => peer.Id == member.NodeId) => RaftStanding.Removed,
-            { Unresponsiveness: not null } when IsUnheard(analysis, member) => RaftStanding.Unheard,
+            { Unresponsiveness: not null } when IsUnreachableForPeers(analysis, member) => RaftStanding.Unheard,
             // These errors show that the process runs but contain no raft state, so use the leader's peer list.
             { Outcome: Outcome.NoLeader or Outcome.Auth or Outcome.Invalid } => FindRows(snapshot, peers, member)
                 is [_, ..] rows
@@ -138,7 +138,7 @@ public sealed record MemberHealth(MemberRecord Record, HttpState Http, RaftStand
             ),
         ];
 
-    private static bool IsUnheard(MemberAnalysis analysis, MemberRecord member)
+    private static bool IsUnreachableForPeers(MemberAnalysis analysis, MemberRecord member)
     {
         var snapshot = analysis.Snapshot;
         if (analysis.Leader is not { Up: true, Reading.Raft.Peers: var peers })

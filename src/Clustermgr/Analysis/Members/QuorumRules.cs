@@ -3,7 +3,7 @@ namespace Clustermgr.Analysis.Members;
 public static class QuorumRules
 {
     /// <summary>With a margin: a leader reports a dead peer as active, and may serve reads, for up to 20 s.</summary>
-    private static readonly TimeSpan HeardFor = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan StaysActiveFor = TimeSpan.FromSeconds(30);
 
     /// <summary>Counts the voters that respond to /stat themselves and are not partitioned. Null if some voters may not
     /// be polled, or if no member responds.</summary>
@@ -48,7 +48,7 @@ public static class QuorumRules
         var isQuorumProven =
             answering < quorum
             && snapshot.LinearizableReadUp is true
-            && snapshot.Members.All(member => member.Up || member.Since + HeardFor < snapshot.LinearizableReadAt);
+            && snapshot.Members.All(member => member.Up || member.Since + StaysActiveFor < snapshot.LinearizableReadAt);
         return (isQuorumProven ? Math.Max(answering!.Value, CountHeard(peers)) : answering) - quorum;
     }
 
@@ -66,7 +66,7 @@ public static class QuorumRules
             return false;
         }
         // A leader keeps serving reads for a while after it loses the majority; a follower does not.
-        var proof = raft.State == RaftState.Leader ? HeardFor : TimeSpan.FromSeconds(1);
+        var proof = raft.State == RaftState.Leader ? StaysActiveFor : TimeSpan.FromSeconds(1);
         return snapshot.Members.All(member =>
                 member.Name == own
                 || (
@@ -108,8 +108,8 @@ public static class QuorumRules
         // The result is unknown if two members report the same node id: either may be the real voter.
         if (
             peers.IsEmpty
-            || member.NodeId is not { } away
-            || snapshot.Members.Count(other => other.Reading is not null && other.NodeId == away) > 1
+            || member.NodeId is not { } nodeId
+            || snapshot.Members.Count(other => other.Reading is not null && other.NodeId == nodeId) > 1
         )
         {
             return null;
@@ -124,7 +124,7 @@ public static class QuorumRules
         {
             return false;
         }
-        var rest = peers.Where(peer => peer.IsVoter && peer.Row.Id != away).ToList();
+        var rest = peers.Where(peer => peer.IsVoter && peer.Row.Id != nodeId).ToList();
         var majority = Leadership.MajorityOf(peers.Count(peer => peer.IsVoter));
         var (sure, possible) = CountHealthy(snapshot, rest);
         if (!snapshot.Settings.Sidecar)

@@ -58,13 +58,13 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
             .Sum(mode => mode.Value.Affected);
 
     /// <summary>True when data would be lost, writes would stop, or an alert would page.</summary>
-    public bool IsHarmful => FindHarm().Any();
+    public bool IsHarmful => DescribeImpacts().Any();
 
     /// <summary>Example: "3 volumes would lose data and 5 volumes would accept no writes".</summary>
     public string Describe() =>
         _modes.Values.Sum(mode => mode.Affected) switch
         {
-            _ when IsHarmful => string.Join(" and ", FindHarm()),
+            _ when IsHarmful => string.Join(" and ", DescribeImpacts()),
             0 => "no volume would lack anything",
             var affected =>
                 $"{Pluralizer.Count(affected, "volume")} would lack a unit, and none would lose data or writes",
@@ -87,10 +87,10 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
         {
             return [];
         }
-        var gone = snapshot.HostChunks!.Hosts.Keys.Where(host => _hosts.Contains(NormalizeHost(host)));
+        var removed = snapshot.HostChunks!.Hosts.Keys.Where(host => _hosts.Contains(NormalizeHost(host)));
         var needed = snapshot.WidestCodeMode!.HostsPerIdc;
         return snapshot
-            .HostChunks.GetReserves(analysis.Hosts.UnusableBlobnodes.Union(gone))
+            .HostChunks.GetReserves(analysis.Hosts.UnusableBlobnodes.Union(removed))
             .Where(idc => idc.Hosts < needed)
             .Select(idc => (idc.Idc, idc.Hosts))
             .ToList();
@@ -132,18 +132,18 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
         }
     }
 
-    private IEnumerable<string> FindHarm()
+    private IEnumerable<string> DescribeImpacts()
     {
         var (lost, stopped) = (_modes.Values.Sum(mode => mode.DataLost), _modes.Values.Sum(mode => mode.WritesStop));
-        (long Volumes, string Harm)[] harms =
+        (long Volumes, string Text)[] impacts =
         [
             (lost, "would lose data"),
             (stopped, "would accept no writes"),
             (lost + stopped == 0 ? _halfLost : 0, "would lack half of their parity"),
         ];
-        return harms
-            .Where(harm => harm.Volumes > 0)
-            .Select(harm => $"{Pluralizer.Count(harm.Volumes, "volume")} {harm.Harm}")
+        return impacts
+            .Where(impact => impact.Volumes > 0)
+            .Select(impact => $"{Pluralizer.Count(impact.Volumes, "volume")} {impact.Text}")
             .Union(CoLocated.Select(process => process.Cost).OfType<string>());
     }
 
@@ -151,9 +151,9 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
         _disks.Contains(unit.DiskId) || _hosts.Contains(NormalizeHost(unit.Host));
 
     /// <summary>Whether the URL matches a host that the user gave as a URL, host:port or bare host name.</summary>
-    public static bool IsHost(string url, string asked)
+    public static bool IsHost(string url, string host)
     {
-        var (address, name) = (NormalizeHost(url), NormalizeHost(asked));
+        var (address, name) = (NormalizeHost(url), NormalizeHost(host));
         return address == name || address[..Math.Max(0, address.LastIndexOf(':'))] == name;
     }
 
