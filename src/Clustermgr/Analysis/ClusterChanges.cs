@@ -28,14 +28,11 @@ public static class ClusterChanges
         ClusterChange?[] changes =
         [
             .. old
-                .Members.Zip(now.Members)
-                .SelectMany(member =>
-                    new[]
-                    {
-                        MemberChange(member.First, member.Second, now.At),
-                        SchemaChange(member.First, member.Second),
-                    }
-                ),
+                .Members.Zip(
+                    now.Members,
+                    (was, member) => new[] { MemberChange(was, member, now.At), SchemaChange(was, member) }
+                )
+                .SelectMany(pair => pair),
             LeaderChange(old, now),
             QuorumChange(old.LinearizableReadUp, now.LinearizableReadUp),
             .. old.Disks.Disks == now.Disks.Disks ? [] : DiskChanges(old.Disks, now.Disks),
@@ -52,44 +49,31 @@ public static class ClusterChanges
             return null;
         }
         var lasted = old.Since is { } since ? DurationText.FormatRough(at - since) : null;
-        if (now.Up)
-        {
-            return new(
-                "member",
-                now.Name,
-                false,
-                lasted is null
-                    ? Messages.MemberUp(now.NodeId)
-                    : Messages.MemberUpAgain(now.NodeId, lasted, LabelNames.ToLabel(old.Outcome!.Value))
-            );
-        }
         var why = $"{LabelNames.ToLabel(now.Outcome.Value)}: {now.Detail}";
-        if (old.ReportedOutcome is not null and not Outcome.Ok)
+        var text = (now.Up, lasted) switch
         {
-            return new("member", now.Name, true, Messages.MemberStillDown(lasted, why));
-        }
-        return new(
-            "member",
-            now.Name,
-            true,
-            lasted is null ? Messages.MemberNeverUp(why) : Messages.MemberWentDown(lasted, why)
-        );
+            (true, null) => Messages.MemberUp(now.NodeId),
+            (true, _) => Messages.MemberUpAgain(now.NodeId, lasted, LabelNames.ToLabel(old.Outcome!.Value)),
+            _ when old.ReportedOutcome is not (null or Outcome.Ok) => Messages.MemberStillDown(lasted, why),
+            (_, null) => Messages.MemberNeverUp(why),
+            _ => Messages.MemberWentDown(lasted, why),
+        };
+        return new("member", now.Name, !now.Up, text);
     }
 
-    private static ClusterChange? SchemaChange(MemberRecord old, MemberRecord now) =>
-        now.Reading is not { SchemaFindings: [var first, ..] } || old.Reading?.SchemaFindings.FirstOrDefault() == first
-            ? null
-            : new(
-                "member",
-                now.Name,
-                true,
-                first.Kind == SchemaFindingKind.UnknownField
-                    ? Messages.UnknownField(first.Path)
-                    : Messages.MissingField(first.Path)
-            )
-            {
-                Part = "schema",
-            };
+    private static ClusterChange? SchemaChange(MemberRecord old, MemberRecord now)
+    {
+        if (
+            now.Reading is not { SchemaFindings: [var first, ..] }
+            || old.Reading?.SchemaFindings.FirstOrDefault() == first
+        )
+        {
+            return null;
+        }
+        var isUnknown = first.Kind == SchemaFindingKind.UnknownField;
+        var text = isUnknown ? Messages.UnknownField(first.Path) : Messages.MissingField(first.Path);
+        return new("member", now.Name, true, text) { Part = "schema" };
+    }
 
     private static ClusterChange? LeaderChange(ClusterSnapshot old, ClusterSnapshot now)
     {
@@ -102,15 +86,9 @@ public static class ClusterChanges
         {
             return new("leader", "", true, was is null ? Messages.NoLeader : Messages.LeaderLost(was));
         }
-        var term = Leadership.HighestTerm(now);
-        return new(
-            "leader",
-            "",
-            false,
-            was is null
-                ? Messages.LeaderIs(FormatName(now, leader), term)
-                : Messages.LeaderChanged(was, FormatName(now, leader), term)
-        );
+        var (name, term) = (FormatName(now, leader), Leadership.HighestTerm(now));
+        var text = was is null ? Messages.LeaderIs(name, term) : Messages.LeaderChanged(was, name, term);
+        return new("leader", "", false, text);
     }
 
     private static ClusterChange? QuorumChange(bool? wasUp, bool? isUp) =>
@@ -133,37 +111,22 @@ public static class ClusterChanges
             var state = Message.ForState(record.State.Name);
             if (other is not null)
             {
-                state = Messages.StateWas(
-                    state,
-                    record.State is DiskState.Repaired or DiskState.Dropped
-                        ? Messages.ForAtLeast(
-                            Message.ForState(other.State.Name),
-                            DurationText.FormatRough(record.Since - other.Since)
-                        )
-                        : Message.ForState(other.State.Name)
-                );
+                var previous = Message.ForState(other.State.Name);
+                var lasted = DurationText.FormatRough(record.Since - other.Since);
+                var isFinished = record.State is DiskState.Repaired or DiskState.Dropped;
+                state = Messages.StateWas(state, isFinished ? Messages.ForAtLeast(previous, lasted) : previous);
             }
 
-            yield return new(
-                ClusterChange.Disk,
-                $"{record.Disk.Id}",
-                record.State is DiskState.Broken or DiskState.Repairing,
-                Messages.DiskIs(state, record.Disk.Host, record.Disk.Path, record.Disk.Idc)
-            );
+            yield return DiskEnters(record.Disk, state, record.State is DiskState.Broken or DiskState.Repairing);
         }
         if (now.Truncated)
         {
             yield break; // a disk that is missing from a truncated list may still be in its state
         }
-        var read = now.Lists.Keys.ToHashSet(); // skip disks whose list is stale: their state is unknown
-        foreach (var record in was.Values.Where(record => read.Contains(record.State)))
+        // Skip disks whose list is stale: their state is unknown.
+        foreach (var record in was.Values.Where(record => now.Has(record.State)))
         {
-            yield return new(
-                ClusterChange.Disk,
-                $"{record.Disk.Id}",
-                false,
-                Messages.DiskIsNoLonger(Message.ForState(record.State.Name), record.Disk.Host, record.Disk.Path)
-            );
+            yield return DiskLeaves(record.Disk, Message.ForState(record.State.Name));
         }
     }
 
@@ -173,21 +136,20 @@ public static class ClusterChanges
         var ended = old
             .Unhealthy.ExceptBy(now.Unhealthy.Select(GetKey), GetKey)
             .Where(disk => !snapshot.Disks.HasLeftService(disk.Disk.Host, disk.Disk.Id));
-        return
-        [
-            .. ended.Select(disk =>
-                Create(disk, false, Messages.DiskIsNoLonger(GetState(disk), disk.Disk.Host, disk.Disk.Path))
-            ),
-            .. began.Select(disk =>
-                Create(disk, true, Messages.DiskIs(GetState(disk), disk.Disk.Host, disk.Disk.Path, disk.Disk.Idc))
-            ),
-        ];
+        return ended
+            .Select(disk => DiskLeaves(disk.Disk, GetState(disk)))
+            .Concat(began.Select(disk => DiskEnters(disk.Disk, GetState(disk), isBad: true)))
+            .Select(change => change with { Part = "health" });
 
         static (ulong, DiskHealth) GetKey(UnhealthyDisk disk) => (disk.Disk.Id, disk.Health);
         static Message GetState(UnhealthyDisk disk) => Message.ForState(LabelNames.ToLabel(disk.Health));
-        static ClusterChange Create(UnhealthyDisk disk, bool isBad, Message text) =>
-            new(ClusterChange.Disk, $"{disk.Disk.Id}", isBad, text) { Part = "health" };
     }
+
+    private static ClusterChange DiskEnters(DiskReading disk, Message state, bool isBad) =>
+        new(ClusterChange.Disk, $"{disk.Id}", isBad, Messages.DiskIs(state, disk.Host, disk.Path, disk.Idc));
+
+    private static ClusterChange DiskLeaves(DiskReading disk, Message state) =>
+        new(ClusterChange.Disk, $"{disk.Id}", false, Messages.DiskIsNoLonger(state, disk.Host, disk.Path));
 
     private static ClusterChange? SwitchChange(SwitchRecord old, SwitchRecord now)
     {
@@ -204,17 +166,8 @@ public static class ClusterChanges
             return null; // the initial state is not a change
         }
         var text = Messages.SwitchIs(Message.ForState(LabelNames.ToLabel(state)), raw);
-        return new(
-            "switch",
-            now.Key,
-            state == SwitchState.Ineffective,
-            first
-                ? text
-                : Messages.StateWas(
-                    text,
-                    Message.ForState(LabelNames.ToLabel(TaskSwitches.GetState(now.Key, old.LastKnown)))
-                )
-        );
+        var was = Message.ForState(LabelNames.ToLabel(TaskSwitches.GetState(now.Key, old.LastKnown)));
+        return new("switch", now.Key, state == SwitchState.Ineffective, first ? text : Messages.StateWas(text, was));
     }
 
     private static Message FormatName(ClusterSnapshot snapshot, ulong node)

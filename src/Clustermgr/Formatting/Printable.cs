@@ -9,9 +9,7 @@ public static class Printable
 /// <summary>Quotes an untrusted value for an error message: on one line, and with a limited length.</summary>
 public static class Quoted
 {
-    private const int MaxCharacters = 80;
-
-    public static string From(string value, int maxCharacters = MaxCharacters)
+    public static string From(string value, int maxCharacters = 80)
     {
         var text = new StringBuilder("\"");
         foreach (var rune in value.EnumerateRunes())
@@ -20,14 +18,7 @@ public static class Quoted
             {
                 return text.Append("…\"").ToString();
             }
-            if (rune.Value is '"' or '\\')
-            {
-                text.Append('\\').Append((char)rune.Value);
-            }
-            else
-            {
-                text.Append(Escape(rune));
-            }
+            text.Append(rune.Value is '"' or '\\' ? $"\\{rune}" : Escape(rune));
         }
 
         return text.Append('"').ToString();

@@ -7,11 +7,8 @@ public static class WordSuggestion
     /// edit.</summary>
     public static string? Find(string word, IEnumerable<string> known)
     {
-        if (
-            word.Length > 3
-            && known.Where(candidate => candidate.StartsWith(word, StringComparison.OrdinalIgnoreCase)).Take(2).ToList()
-                is [var only]
-        )
+        var completions = known.Where(candidate => candidate.StartsWith(word, StringComparison.OrdinalIgnoreCase));
+        if (word.Length > 3 && completions.ToList() is [var only])
         {
             return only;
         }
@@ -48,16 +45,13 @@ public static class WordSuggestion
             return int.MaxValue / 2;
         }
         var table = new int[a.Length + 1, b.Length + 1];
-        for (var i = 0; i <= a.Length; i++)
-        {
-            table[i, 0] = i;
-        }
         for (var j = 0; j <= b.Length; j++)
         {
             table[0, j] = j;
         }
         for (var i = 1; i <= a.Length; i++)
         {
+            table[i, 0] = i;
             for (var j = 1; j <= b.Length; j++)
             {
                 var substitute = table[i - 1, j - 1] + (a[i - 1] == b[j - 1] ? 0 : 1);

@@ -70,16 +70,9 @@ internal static class JsonBody
         Parse(
             utf8,
             json =>
-            {
-                if (json.ValueKind != JsonValueKind.Object)
-                {
-                    throw new InvalidBodyException("the body is not an object");
-                }
-                var fields = new JsonFields(json, "", log);
-                var value = read(fields)!;
-                fields.RecordUnknown();
-                return value;
-            },
+                json.ValueKind == JsonValueKind.Object
+                    ? new JsonFields(json, "", log).ReadWith(read)!
+                    : throw new InvalidBodyException("the body is not an object"),
             out reason
         );
 }

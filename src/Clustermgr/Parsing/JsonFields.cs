@@ -90,7 +90,7 @@ internal sealed class JsonFields(JsonElement json, string path, SchemaLog log)
     public T? Object<T>(ReadOnlySpan<byte> name, Func<JsonFields, T?> read, Absent absent = Absent.Never)
         where T : class =>
         Find(name, default, absent, JsonValueKind.Object) is { } value
-            ? Read(value, $"{GetPath(name, default)}.", read)
+            ? new JsonFields(value, $"{GetPath(name, default)}.", log).ReadWith(read)
             : null;
 
     /// <summary>Reads an array of objects; JSON null counts as empty. If any row is not an object or lacks its key, the
@@ -121,7 +121,6 @@ internal sealed class JsonFields(JsonElement json, string path, SchemaLog log)
         }
         log.Cuts += surplus;
         var rows = ImmutableArray.CreateBuilder<T>(list.GetArrayLength() - surplus);
-        var isComplete = true;
         foreach (var row in list.EnumerateArray().Take(maxRows))
         {
             if (row.ValueKind != JsonValueKind.Object)
@@ -129,24 +128,21 @@ internal sealed class JsonFields(JsonElement json, string path, SchemaLog log)
                 log.AddMissing(rowPath);
                 return [];
             }
-            if (Read(row, $"{rowPath}.", read) is { } value)
+            if (new JsonFields(row, $"{rowPath}.", log).ReadWith(read) is { } value)
             {
                 rows.Add(value);
             }
-            else
-            {
-                isComplete = false;
-            }
         }
-        return isComplete ? rows.DrainToImmutable() : [];
+        return rows.Count == list.GetArrayLength() - surplus ? rows.DrainToImmutable() : [];
     }
 
-    /// <summary>Records every field that the parser has not read as unknown.</summary>
-    public void RecordUnknown()
+    /// <summary>Runs a parser on this object, then records every field that it did not read as unknown.</summary>
+    public T? ReadWith<T>(Func<JsonFields, T?> read)
     {
+        var result = read(this);
         if (log.IsStrict)
         {
-            return;
+            return result;
         }
         var position = 0;
         foreach (var field in json.EnumerateObject())
@@ -157,13 +153,6 @@ internal sealed class JsonFields(JsonElement json, string path, SchemaLog log)
             }
             position++;
         }
-    }
-
-    private T? Read<T>(JsonElement value, string prefix, Func<JsonFields, T?> read)
-    {
-        var fields = new JsonFields(value, prefix, log);
-        var result = read(fields);
-        fields.RecordUnknown();
         return result;
     }
 

@@ -53,12 +53,12 @@ public class ClientAnalysis : VolumeAnalysis
         }
 
         // If heartbeats of running hosts expire, blame a hung member even if it still takes part in raft.
-        var areHostsRecovering = AreHostsRecovering;
-        return Blame(WriteObstacle.Hangs, member => member.IsHung || (areHostsRecovering && member.Http == HttpState.Hung))
+        var isRecovering = AreHostsRecovering;
+        return Blame(WriteObstacle.Hangs, member => member.IsHung || (isRecovering && member.Http == HttpState.Hung))
             ?? Blame(WriteObstacle.Vanished, member => member.BlocksHeartbeats)
             ?? Blame(WriteObstacle.CutOff, member => member.Raft == RaftStanding.Partitioned)
             ?? (
-                areHostsRecovering && answer.Obstacle != WriteObstacle.Canary
+                isRecovering && answer.Obstacle != WriteObstacle.Canary
                     ? answer with
                     {
                         Obstacle = WriteObstacle.Returning,

@@ -6,6 +6,8 @@ internal static class ClientAnswers
     /// because a client rarely picks that member.</summary>
     private const int WritesToDisproveMember = 12;
 
+    private static readonly ClientAnswer Works = new(ClientCan.Yes, null, []);
+
     /// <summary>Combines canary results with the members' responses. Null if neither gives a result yet.</summary>
     public static ClientAnswer? Write(ClientAnalysis analysis)
     {
@@ -28,16 +30,8 @@ internal static class ClientAnswers
         var works = concluded is null
             ? canaries.TrueForAll(canary => canary.Put.IsFailing is false)
             : IsDisproved(concluded, canaries, analysis.RejectingSince ?? DateTimeOffset.MinValue);
-        var answer =
-            FindFailing(canaries, canary => canary.Put, concluded)
-            ?? (works ? new(ClientCan.Yes, null, []) : concluded);
-        return answer is null
-            ? null
-            : answer with
-            {
-                Tried = tried,
-                LastWorkedAt = canaries.Max(canary => canary.Put.LastSuccess),
-            };
+        var answer = FindFailing(canaries, canary => canary.Put, concluded) ?? (works ? Works : concluded);
+        return AddAttempts(answer, canaries, canary => canary.Put);
     }
 
     /// <summary>Reads fail in an IDC without a working proxy; other read failures show only in canary results. Null if
@@ -46,22 +40,23 @@ internal static class ClientAnswers
     {
         var concluded = FromProxies(analysis);
         var canaries = analysis.Snapshot.CanaryTries.ToList();
-        var answer =
-            FindFailing(canaries, canary => canary.Get, concluded)
-            ?? concluded
-            ?? (
-                canaries.Count > 0 && canaries.TrueForAll(canary => canary.Get.IsFailing is false)
-                    ? new(ClientCan.Yes, null, [])
-                    : null
-            );
-        return answer is null
+        var works = canaries.Count > 0 && canaries.TrueForAll(canary => canary.Get.IsFailing is false);
+        var answer = FindFailing(canaries, canary => canary.Get, concluded) ?? concluded ?? (works ? Works : null);
+        return AddAttempts(answer, canaries, canary => canary.Get);
+    }
+
+    private static ClientAnswer? AddAttempts(
+        ClientAnswer? answer,
+        List<CanaryTries> all,
+        Func<CanaryTries, CanaryHistory> get
+    ) =>
+        answer is null
             ? null
             : answer with
             {
-                Tried = FindLast(canaries, canary => canary.Get),
-                LastWorkedAt = canaries.Max(canary => canary.Get.LastSuccess),
+                Tried = FindLast(all, get),
+                LastWorkedAt = all.Max(canary => get(canary).LastSuccess),
             };
-    }
 
     private static CanaryAttempt? FindLast(List<CanaryTries> canaries, Func<CanaryTries, CanaryHistory> get) =>
         canaries.Select(canary => get(canary).Last).OfType<CanaryAttempt>().MaxBy(attempt => attempt.At);
@@ -142,25 +137,12 @@ internal static class ClientAnswers
         // A partitioned member loses the heartbeats that blobnodes send to it, so hosts intermittently expire on the
         // other members too. Such an obstacle therefore counts as "sometimes".
         var first = isQuorumLost ? WriteObstacle.NoQuorum : refused.Min(member => member.Second!.Obstacle)!.Value;
-        var affected = refused.Where(member => member.Second!.Obstacle == first).ToList();
-        return new(
-            refused.Count == known.Count && first is not (WriteObstacle.CutOff or WriteObstacle.Removed)
-                ? ClientCan.No
-                : ClientCan.Sometimes,
-            first,
-            first switch
-            {
-                WriteObstacle.Hosts or WriteObstacle.Volumes =>
-                [
-                    .. affected.SelectMany(member => member.Second!.Idcs).Distinct().Order(StringComparer.Ordinal),
-                ],
-                WriteObstacle.CutOff or WriteObstacle.Removed or WriteObstacle.ReadOnly =>
-                [
-                    .. affected.Select(member => member.First.Name),
-                ],
-                _ => [],
-            }
-        )
+        var affected = refused.Where(member => member.Second!.Obstacle == first);
+        var isIntermittent = refused.Count < known.Count || first is WriteObstacle.CutOff or WriteObstacle.Removed;
+        var where = first is WriteObstacle.CutOff or WriteObstacle.Removed or WriteObstacle.ReadOnly
+            ? affected.Select(member => member.First.Name)
+            : affected.SelectMany(member => member.Second!.Idcs).Distinct().Order(StringComparer.Ordinal);
+        return new(isIntermittent ? ClientCan.Sometimes : ClientCan.No, first, [.. where])
         {
             IsLasting = IsLasting(snapshot, [.. refused.Select(member => member.Second!)]),
         };

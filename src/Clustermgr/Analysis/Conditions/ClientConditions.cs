@@ -85,17 +85,11 @@ internal static class ClientConditions
             not null => writes.IsLasting,
             null => member.Up && analysis.Leader is { Up: true } ? false : null,
         };
-        yield return ConditionKind.ClientTurnedAway.Decide(isLasting) with
-        {
-            Subject = new(Member: member.Name),
-        };
+        yield return ConditionKind.ClientTurnedAway.Decide(isLasting).ForMember(member.Name);
         // The rules use this condition to detect that several members reject clients, however briefly.
         if (writes is { CanWrite: false, IsFault: true })
         {
-            yield return ConditionKind.ClientRefused.Yes() with
-            {
-                Subject = new(Member: member.Name),
-            };
+            yield return ConditionKind.ClientRefused.Yes().ForMember(member.Name);
         }
     }
 

@@ -37,6 +37,8 @@ public sealed record Condition(ConditionKind Kind, Subject Subject, ConditionSta
     public bool Holds => State == ConditionState.Yes;
 
     public bool IsSameAs(Condition other) => Kind == other.Kind && Subject == other.Subject;
+
+    internal Condition ForMember(string name) => this with { Subject = new(Member: name) };
 }
 
 /// <summary>A condition that was true in an earlier round of polls.</summary>

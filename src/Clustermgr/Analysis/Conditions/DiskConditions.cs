@@ -26,11 +26,7 @@ internal static class DiskConditions
             .Disks.Where(disk =>
                 disk.State is DiskState.Broken or DiskState.Repairing && analysis.FindReserve(disk.Disk.Idc) is not null
             )
-            .GroupBy(
-                disk => disk.Disk.Idc,
-                disk => disks.Progress.GetValueOrDefault(disk.Disk.Id)?.Left,
-                StringComparer.Ordinal
-            )
+            .GroupBy(disk => disk.Disk.Idc, disk => disks.Progress.GetValueOrDefault(disk.Disk.Id)?.Left)
             .ToList();
         return
         [

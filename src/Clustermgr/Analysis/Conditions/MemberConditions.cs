@@ -13,7 +13,7 @@ internal static class MemberConditions
             // An explicit No overrides another sidecar that saw this member hung and can no longer reach it.
             .. snapshot
                 .Members.Where(member => snapshot.Settings.Sidecar && member.Up)
-                .Select(member => ConditionKind.MemberHangs.No with { Subject = new(Member: member.Name) }),
+                .Select(member => ConditionKind.MemberHangs.No.ForMember(member.Name)),
             .. FindMembers(
                 ConditionKind.MemberForwarding,
                 member =>
@@ -151,14 +151,14 @@ internal static class MemberConditions
 
     /// <summary>A member that forwards requests or rejects the secret is not down. A retired member is
     /// ignored.</summary>
-    private static Condition FindDown(MemberHealth member) =>
-        ConditionKind.MemberDown.Decide(
-            member.Record.Outcome is Outcome.Forwarded or Outcome.Auth ? null : !member.Record.Up && !member.IsRetired,
-            () => [$"{member.Name} does not answer: {DescribeFailure(member.Record)}."]
-        ) with
-        {
-            Subject = new(Member: member.Name),
-        };
+    private static Condition FindDown(MemberHealth health)
+    {
+        var member = health.Record;
+        bool? isDown = member.Outcome is Outcome.Forwarded or Outcome.Auth ? null : !member.Up && !health.IsRetired;
+        return ConditionKind
+            .MemberDown.Decide(isDown, () => [$"{member.Name} does not answer: {DescribeFailure(member)}."])
+            .ForMember(member.Name);
+    }
 
     private static string DescribeFailure(MemberRecord member) =>
         member.Outcome switch

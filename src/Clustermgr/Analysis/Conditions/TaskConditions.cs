@@ -7,7 +7,12 @@ internal static class TaskConditions
     private static readonly TimeSpan ListedAsLiveFor = TimeSpan.FromMinutes(4);
 
     /// <summary>Tasks that can be disabled for a long time without any visible symptom.</summary>
-    private static readonly ImmutableArray<string> TasksWithoutSymptoms = ["volume_inspect", "blob_delete", "shard_repair"];
+    private static readonly ImmutableArray<string> TasksWithoutSymptoms =
+    [
+        "volume_inspect",
+        "blob_delete",
+        "shard_repair",
+    ];
 
     public static IEnumerable<Condition> Find(DiskAnalysis analysis)
     {
@@ -147,9 +152,10 @@ internal static class TaskConditions
         var read = TaskSwitches.GetPresent(snapshot).Where(entry => entry.Reading is not null).ToList();
         return kind.DecideEach(
             isKnown: read.Count > 0,
-            read.Select(entry => (Entry: entry, State: TaskSwitches.GetState(entry.Key, entry.Reading)))
-                .Where(task => holds(task.Entry, task.State))
-                .Select(task => new Finding(new(Task: task.Entry.Key), text(task.Entry, LabelNames.ToLabel(task.State))))
+            from entry in read
+            let state = TaskSwitches.GetState(entry.Key, entry.Reading)
+            where holds(entry, state)
+            select new Finding(new(Task: entry.Key), text(entry, LabelNames.ToLabel(state)))
         );
     }
 

@@ -80,11 +80,8 @@ internal static class VolumeConditions
     {
         const string Consequence =
             "Writes fail with error 917 once the volumes that the proxies hold are full or have expired disks.";
-        var (kind, modes, stock) = (
-            ConditionKind.NoAllocatableVolumes,
-            analysis.Snapshot.CodeModes,
-            analysis.Snapshot.VolumeStock
-        );
+        var kind = ConditionKind.NoAllocatableVolumes;
+        var (modes, stock) = (analysis.Snapshot.CodeModes, analysis.Snapshot.VolumeStock);
         var volumes = analysis.Leader is { Up: true, Reading: { } leader } ? leader.Volumes : null;
         return volumes switch
         {

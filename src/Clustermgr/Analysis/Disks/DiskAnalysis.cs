@@ -103,14 +103,9 @@ public class DiskAnalysis : HostAnalysis
     /// <summary>Caps the count of expired disks at its value from before a member fault, until the members have
     /// refreshed their statistics. Such a fault makes healthy disks expire.</summary>
     private long GetExpiredLimit(string type, IdcReading idc) =>
-        MemberFault switch
-        {
-            { } fault when Snapshot.At - fault.LastSeen < Thresholds.RefreshesWithin => fault.Began
-            > DateTimeOffset.MinValue
-                ? Memory.ExpiredDisks.GetValueOrDefault((type, idc.Idc))
-                : 0,
-            _ => long.MaxValue,
-        };
+        MemberFault is not { } fault || Snapshot.At - fault.LastSeen >= Thresholds.RefreshesWithin ? long.MaxValue
+        : fault.Began > DateTimeOffset.MinValue ? Memory.ExpiredDisks.GetValueOrDefault((type, idc.Idc))
+        : 0;
 
     private long CountAvailable(IdcReading idc, IEnumerable<string> hosts, int lost = 0)
     {

@@ -50,20 +50,12 @@ public sealed record DiskInventory(ImmutableArray<ListedDisk> Disks, HostChunks 
     {
         var others = analysis.Snapshot.Disks.All.ToDictionary(record => record.Disk.Id);
 
-        return new(
-            [
-                .. normal
-                    .Concat(others.Values.Select(record => record.Disk))
-                    .DistinctBy(disk => disk.Id)
-                    .Select(disk => new ListedDisk(
-                        disk,
-                        others.GetValueOrDefault(disk.Id)?.State
-                            ?? (disk.Readonly ? DiskState.Readonly : DiskState.Normal),
-                        analysis.DiskMap.IsOffline(disk)
-                    )),
-            ],
-            hosts
-        );
+        var disks =
+            from disk in normal.Concat(others.Values.Select(record => record.Disk)).DistinctBy(disk => disk.Id)
+            let state = others.GetValueOrDefault(disk.Id)?.State
+                ?? (disk.Readonly ? DiskState.Readonly : DiskState.Normal)
+            select new ListedDisk(disk, state, analysis.DiskMap.IsOffline(disk));
+        return new([.. disks], hosts);
     }
 }
 

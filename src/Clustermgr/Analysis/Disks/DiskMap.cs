@@ -30,16 +30,14 @@ public sealed class DiskMap
         _unloaded = [.. analysis.Hosts.LostDisks.Select(lost => lost.Disk.Id)];
         foreach (var host in analysis.Hosts.Unhealthy.Where(host => host.IsBlobnode))
         {
-            if (GetState(host) is not UnitState.Writable and var state)
+            var state = GetState(host);
+            if (state != UnitState.Writable)
             {
                 _hosts[host.Url] = state;
             }
 
-            foreach (
-                var disk in GetState(host) == UnitState.Lost
-                    ? snapshot.HostChunks?.GetDisks(host.Url) ?? []
-                    : host.LostDisks
-            )
+            var lost = state == UnitState.Lost ? snapshot.HostChunks?.GetDisks(host.Url) ?? [] : host.LostDisks;
+            foreach (var disk in lost)
             {
                 AddLost(disk.Id, host.Idc);
             }

@@ -107,7 +107,8 @@ internal static partial class IncidentFinder
         var others = same.Count == 1 ? "" : $", and {same.Count - 1} more";
         ImmutableArray<string> subjects =
         [
-            .. same.Select(condition => condition.Subject.Member + condition.Subject.Idc).Where(subject => subject.Length > 0),
+            .. same.Select(condition => condition.Subject.Member + condition.Subject.Idc)
+                .Where(subject => subject.Length > 0),
         ];
         return new(
             kind.Name,

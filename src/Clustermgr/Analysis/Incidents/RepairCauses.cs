@@ -163,7 +163,8 @@ internal static class RepairCauses
                 .Where(host => host.Idc == idc && !analysis.Hosts.UnusableBlobnodes.Contains(host.Host))
                 .SelectMany(host => host.Listed)
                 .Where(disk =>
-                    disk is { IsReadonly: true, Free: > 0 } && !snapshot.Disks.Disks.Any(record => record.Disk.Id == disk.Id)
+                    disk is { IsReadonly: true, Free: > 0 }
+                    && !snapshot.Disks.Disks.Any(record => record.Disk.Id == disk.Id)
                 )
                 .OrderBy(disk => disk.Id)
                 .Select(disk => $"{disk.Id}"),

@@ -155,11 +155,10 @@ public class MemberAnalysis
             return Memory.MemberFault;
         }
 
-        return Memory.MemberFault is { } last && Snapshot.At - last.LastSeen < HeartbeatsWithin
-            ? last with
-            {
-                LastSeen = Snapshot.At,
-            }
-            : new(Memory.WasPolled ? Snapshot.At : DateTimeOffset.MinValue, Snapshot.At);
+        var began =
+            Memory.MemberFault is { } last && Snapshot.At - last.LastSeen < HeartbeatsWithin ? last.Began
+            : Memory.WasPolled ? Snapshot.At
+            : DateTimeOffset.MinValue;
+        return new(began, Snapshot.At);
     }
 }

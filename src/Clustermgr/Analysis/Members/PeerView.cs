@@ -29,37 +29,21 @@ public sealed record PeerView(PeerReading Row, bool IsLeader, MemberRecord? Memb
 
     /// <summary>Whether the peer is active, replicating and caught up, and (if polled) follows the leader. Null if the
     /// peer is not polled and its activity is not known yet.</summary>
-    public bool? IsHealthy
-    {
-        get
+    public bool? IsHealthy =>
+        this switch
         {
-            if (IsLeader)
-            {
-                return true;
-            }
-
-            if (
-                Active is false
-                || Row is { State: not PeerState.Replicate } or { Match: 0 }
-                || !(LagEntries <= Thresholds.CaughtUpLagEntries)
-            )
-            {
-                return false;
-            }
-            return Member is null ? Active : Follows;
-        }
-    }
+            { IsLeader: true } => true,
+            { Active: false } or { Row.State: not PeerState.Replicate } or { Row.Match: 0 } => false,
+            { LagEntries: null or > Thresholds.CaughtUpLagEntries } => false,
+            _ => Member is null ? Active : Follows,
+        };
 
     /// <summary>leader, learner or voter; null if the leader does not report which peers are learners.</summary>
     public string? Role =>
-        IsLeader
-            ? "leader"
-            : Row.Learner switch
-            {
-                true => "learner",
-                false => "voter",
-                null => null,
-            };
+        IsLeader ? "leader"
+        : Row.Learner is not { } isLearner ? null
+        : isLearner ? "learner"
+        : "voter";
 
     internal static ImmutableArray<PeerView> FromLeader(MemberAnalysis analysis)
     {

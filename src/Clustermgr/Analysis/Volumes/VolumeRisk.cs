@@ -71,17 +71,8 @@ public sealed record VolumeRisk(
 
         doubt ??= counted.Covers(disks) ? null : Messages.UnitsNotCounted;
         doubt ??= losses.Contains(null) ? Messages.CodeModeUnknown : null;
-        return new(
-            disks,
-            [
-                .. losses
-                    .OfType<VolumeLoss>()
-                    .Where(loss => loss.Lost > 0)
-                    .OrderBy(loss => loss.Left)
-                    .ThenBy(loss => loss.Mode.Number),
-            ],
-            doubt
-        );
+        var damaged = losses.OfType<VolumeLoss>().Where(loss => loss.Lost > 0);
+        return new(disks, [.. damaged.OrderBy(loss => (loss.Left, loss.Mode.Number))], doubt);
     }
 
     /// <summary>Describes the risk in one sentence; null while all disks are available.</summary>
