@@ -44,7 +44,6 @@ public sealed class ClusterAnalysis : ConditionAnalysis
         }
     }
 
-    /// <summary>Analyzes a snapshot without any memory of earlier snapshots.</summary>
     public static ClusterAnalysis FromSnapshot(ClusterSnapshot snapshot) => new() { Snapshot = snapshot };
 
     /// <summary>Whether a condition that would indicate this cause is currently unknown.</summary>

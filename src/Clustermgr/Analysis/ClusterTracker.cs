@@ -8,7 +8,6 @@ public sealed record ClusterMemory
     /// <summary>Whether every member had been polled. A fault found before that has an unknown start time.</summary>
     public bool WasPolled { get; init; }
 
-    /// <summary>Names of the members that were partitioned from the leader.</summary>
     public ImmutableArray<string> Partitioned { get; init; } = [];
 
     public MemberFault? MemberFault { get; init; }

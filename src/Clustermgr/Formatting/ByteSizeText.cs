@@ -9,7 +9,6 @@ public static class ByteSizeText
 
     private static readonly (string Suffix, int Shift)[] Suffixes = [("KiB", 10), ("MiB", 20), ("", 0)];
 
-    /// <summary>Formats a size for display, such as "95.3 TiB".</summary>
     public static string Format(long bytes)
     {
         var size = (double)bytes;

@@ -29,7 +29,6 @@ public static partial class DurationText
         return error.Length > 0 ? null : TimeSpan.FromMilliseconds(milliseconds!.Value);
     }
 
-    /// <summary>Parses a duration without checking it against Min and Max; null if the text is invalid.</summary>
     public static TimeSpan? ParseUnbounded(string text) =>
         Milliseconds(text) is { } milliseconds && milliseconds <= TimeSpan.MaxValue.TotalMilliseconds / 2
             ? TimeSpan.FromMilliseconds(milliseconds)

@@ -20,7 +20,6 @@ public sealed record Message(string Key, string English, object?[] Arguments)
     public static Message ForAlert(string name, string english, string subject) =>
         new($"alert.{name.Replace("_", "", StringComparison.Ordinal).ToLowerInvariant()}", "{0}", [english, subject]);
 
-    /// <summary>Replaces the English text, and keeps the translations.</summary>
     public Message WithEnglish(string text) =>
         this with
         {

@@ -24,7 +24,6 @@ public static class Quoted
         return text.Append('"').ToString();
     }
 
-    /// <summary>Returns a printable character unchanged, and any other as an escape such as \u001b.</summary>
     public static string Escape(Rune rune) =>
         IsPrintable(rune) ? rune.ToString() : string.Create(CultureInfo.InvariantCulture, $"\\u{rune.Value:x4}");
 

@@ -10,7 +10,6 @@ internal static class JsonBody
     /// <summary>clustermgr's responses nest only four levels deep, so much deeper JSON is rejected.</summary>
     public static readonly JsonDocumentOptions Options = new() { MaxDepth = 16 };
 
-    /// <summary>Parses a response body. Returns null and sets the reason if the body is invalid.</summary>
     public static T? Parse<T>(ReadOnlyMemory<byte> utf8, Func<JsonElement, T> read, out string reason)
         where T : class
     {

@@ -21,7 +21,6 @@ public sealed record ClientAnswer(ClientCan Answer, WriteObstacle? Obstacle, Imm
     /// <summary>When a canary request last succeeded; null if none has, or no canary is configured.</summary>
     public DateTimeOffset? LastWorkedAt { get; init; }
 
-    /// <summary>The failing canaries, with their errors.</summary>
     public ImmutableArray<(string Name, string Error)> Failing { get; init; } = [];
 
     /// <summary>Whether the failure is persistent rather than transient; null if not known yet. For example, a member

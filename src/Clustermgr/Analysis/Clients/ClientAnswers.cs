@@ -61,7 +61,6 @@ internal static class ClientAnswers
     private static CanaryAttempt? FindLast(List<CanaryTries> canaries, Func<CanaryTries, CanaryHistory> get) =>
         canaries.Select(canary => get(canary).Last).OfType<CanaryAttempt>().MaxBy(attempt => attempt.At);
 
-    /// <summary>Summarizes the canaries whose writes (or reads) fail; null if none fails.</summary>
     private static ClientAnswer? FindFailing(
         List<CanaryTries> canaries,
         Func<CanaryTries, CanaryHistory> get,

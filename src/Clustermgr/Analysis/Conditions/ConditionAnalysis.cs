@@ -14,7 +14,6 @@ public class ConditionAnalysis : ClientAnalysis
 
     public bool IsLeaderless => Holds(ConditionKind.QuorumLost) || Holds(ConditionKind.NoLeader);
 
-    /// <summary>The conditions that were true earlier and are unknown now.</summary>
     public IEnumerable<PastCondition> NoLongerKnown =>
         Memory.Conditions.Where(past => GetState(past.Condition) == ConditionState.Unknown);
 
@@ -32,8 +31,6 @@ public class ConditionAnalysis : ClientAnalysis
     public DateTimeOffset GetBegin(Condition condition) =>
         Memory.Conditions.FirstOrDefault(past => past.Condition.IsSameAs(condition))?.Began ?? Snapshot.At;
 
-    /// <summary>Whether a condition of this kind is true for the subject, or for any subject if none is
-    /// given.</summary>
     public bool Holds(ConditionKind kind, Subject? subject = null) =>
         FindHolding(kind).Any(condition => subject is null || condition.Subject == subject);
 

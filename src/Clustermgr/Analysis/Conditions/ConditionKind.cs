@@ -179,7 +179,6 @@ public sealed class ConditionKind
     internal Condition Yes(params IEnumerable<string> sentences) =>
         new(this, Subject.Cluster, ConditionState.Yes) { Sentences = [.. sentences.Select(Message.Verbatim)] };
 
-    /// <summary>Creates the condition with the state Yes, No or (for null) Unknown.</summary>
     internal Condition Decide(bool? holds, Func<IEnumerable<string>>? describe = null) =>
         holds switch
         {
@@ -198,7 +197,6 @@ public sealed class ConditionKind
     public override string ToString() => Name;
 }
 
-/// <summary>A subject for which a condition is true, with a description of the problem.</summary>
 internal sealed record Finding(Subject Subject, params IEnumerable<string> Sentences)
 {
     /// <summary>The maximum number of hosts, disks or volumes that a description lists.</summary>

@@ -1,6 +1,5 @@
 namespace Clustermgr.Analysis.Conditions;
 
-/// <summary>Conditions for expired or unreplaced disks, and for IDCs that lack the capacity for a repair.</summary>
 internal static class DiskConditions
 {
     public static IEnumerable<Condition> Find(DiskAnalysis analysis) =>

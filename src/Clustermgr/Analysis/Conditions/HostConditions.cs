@@ -1,6 +1,5 @@
 namespace Clustermgr.Analysis.Conditions;
 
-/// <summary>Conditions derived from the <see cref="Liveness"/> of blobnodes, proxies and schedulers.</summary>
 internal static class HostConditions
 {
     public static IEnumerable<Condition> Find(HostAnalysis analysis) =>

@@ -1,6 +1,5 @@
 namespace Clustermgr.Analysis.Conditions;
 
-/// <summary>Conditions for single members, and for raft peers as the leader reports them.</summary>
 internal static class MemberConditions
 {
     public static IEnumerable<Condition> Find(ConditionAnalysis analysis)

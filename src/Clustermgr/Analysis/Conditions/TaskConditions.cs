@@ -1,6 +1,5 @@
 namespace Clustermgr.Analysis.Conditions;
 
-/// <summary>Conditions for the scheduler, its background tasks and their switches.</summary>
 internal static class TaskConditions
 {
     /// <summary>clustermgr may list a dead scheduler as live for this long.</summary>

@@ -1,6 +1,5 @@
 namespace Clustermgr.Analysis.Conditions;
 
-/// <summary>Conditions for the supply of writable volumes, and for volumes that are close to data loss.</summary>
 internal static class VolumeConditions
 {
     public static IEnumerable<Condition> Find(ClientAnalysis analysis) =>

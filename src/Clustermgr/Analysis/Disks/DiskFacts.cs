@@ -1,6 +1,5 @@
 namespace Clustermgr.Analysis.Disks;
 
-/// <summary>Counts and capacities of disks, shared by conditions, pages, API and command line.</summary>
 public static class DiskFacts
 {
     public static IEnumerable<(string Type, SpaceReading Space)> NodeTypes(StatReading? leader)

@@ -46,7 +46,6 @@ public static class DiskHealthRules
     public static bool IsHung(DiskIo io) =>
         io.Stalls.Any(stall => stall.Samples >= HungSamples && io.ReadAt - stall.Since >= HungAfter);
 
-    /// <summary>Whether the disk may be unhealthy, and so needs a full evaluation.</summary>
     internal static bool IsSuspect(DiskIo io) => IsHung(io) || io.BadShards > 0 || IsAboveFloor(io);
 
     /// <summary>Classifies a disk by its I/O counters.</summary>

@@ -2,7 +2,6 @@ namespace Clustermgr.Analysis.Disks;
 
 public sealed record UnhealthyDisk(DiskReading Disk, DiskHealth Health);
 
-/// <summary>The <see cref="DiskHealth"/> of every disk of a cluster.</summary>
 public sealed class DiskHealths
 {
     private const int MinPeers = 4;
@@ -42,7 +41,6 @@ public sealed class DiskHealths
     /// <summary>The unhealthy disks that clustermgr still lists as normal, worst first.</summary>
     public ImmutableArray<UnhealthyDisk> Unhealthy { get; }
 
-    /// <summary>The median latency and IOPS of the active disks in each size class.</summary>
     private Dictionary<int, IoWindow> Medians =>
         field ??= FindMeasured(io => io.Last is not null)
             .GroupBy(entry => GetSizeClass(entry.Disk), entry => entry.Io.Last!.Value)

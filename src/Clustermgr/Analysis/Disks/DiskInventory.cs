@@ -28,7 +28,6 @@ public sealed record DiskInventory(ImmutableArray<ListedDisk> Disks, HostChunks 
     /// <summary>False if the lists of broken, repaired or dropped disks may be incomplete.</summary>
     public bool IsComplete { get; init; } = true;
 
-    /// <summary>Adds health measurements to the disks that are in use or being dropped.</summary>
     public DiskInventory WithHealth(Func<DiskReading, DiskMeasurement?> measure) =>
         this with
         {

@@ -2,8 +2,6 @@ using Clustermgr.Formatting;
 
 namespace Clustermgr.Analysis.Disks;
 
-/// <summary>Progress of disk repairs and drops for pages, API and command line: units left, rate and time
-/// left.</summary>
 public static class ProgressFacts
 {
     /// <summary>The progress of each pending or running repair or drop whose units have been read, by disk
@@ -84,7 +82,6 @@ public static class ProgressFacts
             ? LabelNames.ToLabel(state)
             : null;
 
-    /// <summary>Formats a remaining time, such as "about 1h20m".</summary>
     public static Message FormatApproximate(TimeSpan time) =>
         time switch
         {

@@ -29,7 +29,6 @@ public class HostAnalysis : MemberAnalysis
             : [.. dead.Where(idc => idc.Count() > 1).Select(idc => idc.Key).Order(StringComparer.Ordinal)];
     }
 
-    /// <summary>The blobnodes that are out of service or stuck in startup, except those of a dead IDC.</summary>
     public IEnumerable<HostState> FindFailedBlobnodes()
     {
         var dead = FindDeadIdcs();

@@ -40,7 +40,6 @@ public sealed class HostStates(HostRecords records, ImmutableArray<HostState> de
 
     public IEnumerable<HostState> Get(Liveness liveness) => Unhealthy.Where(host => host.Liveness == liveness);
 
-    /// <summary>The instances of a service that are out of service, sorted by IDC and URL.</summary>
     public IEnumerable<HostState> GetOut(string service) =>
         Unhealthy
             .Where(host => host.Service == service && host.Liveness.IsOut)

@@ -27,7 +27,6 @@ internal sealed record Cause(
         init;
     }
 
-    /// <summary>The write obstacles that this cause can produce.</summary>
     public ImmutableArray<WriteObstacle> Obstacles { get; init; } = [];
 
     /// <summary>An action that would make the incident worse, phrased to follow "Do not"; null if none.</summary>
@@ -35,7 +34,6 @@ internal sealed record Cause(
 
     public required Message FixedWhen { get; init; }
 
-    /// <summary>Whether this cause describes the recovery from an earlier incident.</summary>
     public bool IsRecovery { get; init; }
 
     /// <summary>Whether direct probes detect this cause, independently of the clustermgr members.</summary>

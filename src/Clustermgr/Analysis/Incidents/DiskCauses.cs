@@ -1,6 +1,5 @@
 namespace Clustermgr.Analysis.Incidents;
 
-/// <summary>Finds faults of single disks, based on their <see cref="DiskHealth"/>.</summary>
 internal static class DiskCauses
 {
     public static IEnumerable<Fault> FindHung(ConditionAnalysis analysis) =>

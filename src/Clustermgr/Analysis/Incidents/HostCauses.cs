@@ -1,6 +1,5 @@
 namespace Clustermgr.Analysis.Incidents;
 
-/// <summary>Finds faults of blobnodes, proxies and schedulers, based on their <see cref="Liveness"/>.</summary>
 internal static class HostCauses
 {
     public static IEnumerable<Fault> FindDeadIdcs(ConditionAnalysis analysis)
@@ -144,7 +143,6 @@ internal static class HostCauses
             ? [new(Messages.HostsRecovering, RemediationStep.Wait(Messages.WaitForRefresh))]
             : [];
 
-    /// <summary>The remediation steps that bring these hosts back, depending on the state of each.</summary>
     public static ImmutableArray<RemediationStep> Revive(ConditionAnalysis analysis, IEnumerable<HostState> hosts)
     {
         var all = hosts.ToList();

@@ -44,7 +44,6 @@ public sealed record Incident(
     /// label_value_length_limit.</summary>
     public const int MaxDescription = 400;
 
-    /// <summary>The headline in English.</summary>
     public string Title { get; } = $"{Headline}";
 
     /// <summary>The cause without the impact, such as "cm-1 is hung"; null if no root cause was found.</summary>
@@ -68,7 +67,6 @@ public sealed record Incident(
     /// <summary>A sentence on how close volumes are to data loss; null unless hosts or disks have failed.</summary>
     public Message? Risk { get; init; }
 
-    /// <summary>Tests whether a condition is a symptom of this incident.</summary>
     public Func<Condition, bool> Explains { get; init; } = _ => false;
 
     /// <summary>Whether clients are affected now or soon, or data is at risk.</summary>
@@ -121,7 +119,6 @@ public sealed record Incident(
             && !What.Contains(text.Replace("http://", "", StringComparison.Ordinal), StringComparison.Ordinal);
     }
 
-    /// <summary>Joins the sentences in order, as many as fit into the byte limit.</summary>
     public static string Join(IEnumerable<Message> sentences, int maxBytes = MaxDescription)
     {
         var texts = sentences.Select(sentence => $"{sentence}").ToList();
@@ -137,7 +134,6 @@ public sealed record Incident(
         );
     }
 
-    /// <summary>Drops the last words of a text that is too long.</summary>
     public static string Shorten(string text, int maxBytes = MaxDescription)
     {
         while (Encoding.UTF8.GetByteCount(text) > maxBytes)

@@ -130,7 +130,6 @@ internal static partial class IncidentFinder
         };
     }
 
-    /// <summary>Creates the incident for failing client requests that no cause explains.</summary>
     private static Incident CreateOfClients(ConditionAnalysis analysis, ClientAnswer? writes, ClientAnswer? reads)
     {
         var (impact, impactText) = DescribeImpact(writes, reads);

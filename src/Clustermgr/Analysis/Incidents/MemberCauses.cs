@@ -1,6 +1,5 @@
 namespace Clustermgr.Analysis.Incidents;
 
-/// <summary>Finds faults of clustermgr members, and of the exporter's connection to them.</summary>
 internal static class MemberCauses
 {
     /// <summary>The duration of a normal election, including the time until the new leader responds.</summary>

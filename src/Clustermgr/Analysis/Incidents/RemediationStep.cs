@@ -20,7 +20,6 @@ public enum RemediationAction
 
     ConnectExporter,
 
-    /// <summary>Configure the exporter with the secret that the members expect.</summary>
     GiveSecret,
 
     /// <summary>Check power and network of an IDC whose hosts are all unreachable.</summary>
@@ -37,7 +36,6 @@ public enum RemediationAction
     FreeSpace,
     RestartAccess,
 
-    /// <summary>Do nothing: the cluster recovers by itself.</summary>
     Wait,
 
     /// <summary>Make read-only disks writable, so that a repair can move units to them.</summary>
@@ -105,7 +103,6 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
                 or RemediationAction.ConnectClustermgr
                 or RemediationAction.MountDisks;
 
-    /// <summary>Whether this step is needed only if the previous step fails.</summary>
     public bool IsFallback { get; init; }
 
     /// <summary>Whether this StartMember step is displayed as a restart, because it absorbed a StopMember
@@ -131,7 +128,6 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
 
     // Without a default arm, an action that has no sentence fails the build.
 #pragma warning disable CS8524
-    /// <summary>The step as an instruction, such as "Stop clustermgr on cm-1."</summary>
     public Message Sentence =>
         Action switch
         {

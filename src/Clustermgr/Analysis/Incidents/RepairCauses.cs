@@ -1,6 +1,5 @@
 namespace Clustermgr.Analysis.Incidents;
 
-/// <summary>Finds the reasons why disk repairs and drops cannot make progress.</summary>
 internal static class RepairCauses
 {
     public static IEnumerable<Fault> FindSwitchedOff(ConditionAnalysis analysis) =>

@@ -1,6 +1,5 @@
 namespace Clustermgr.Analysis.Incidents;
 
-/// <summary>Finds faults of the access service and Kafka, full disks, and unexplained client failures.</summary>
 internal static class StorageCauses
 {
     /// <summary>Clients take up to this long to resume using a process that has recovered.</summary>
@@ -16,7 +15,6 @@ internal static class StorageCauses
             ? [new(analysis.Writes.Reason, new RemediationStep(RemediationAction.FreeSpace))]
             : [];
 
-    /// <summary>Finds access services that refuse connections or are hung.</summary>
     public static IEnumerable<Fault> FindUnresponsiveAccess(ConditionAnalysis analysis) =>
         analysis
             .Snapshot.Canaries.Where(canary => canary.IsUnresponsive)

@@ -100,7 +100,6 @@ public class MemberAnalysis
             ? !GetHealth(polled).IsPresent
             : Snapshot.Members.Any(member => member is { Up: false, Outcome: not null, NodeId: null });
 
-    /// <summary>Counts the responding members and all members, excluding removed members that still run.</summary>
     public (int Up, int All) CountMembers()
     {
         var removed = Members.Count(member => member.Raft == RaftStanding.Removed);

@@ -1,6 +1,5 @@
 namespace Clustermgr.Analysis.Members;
 
-/// <summary>How a member responds to the exporter's polls.</summary>
 public enum HttpState
 {
     NotPolled,
@@ -18,7 +17,6 @@ public enum HttpState
     Failing,
 }
 
-/// <summary>The state of a member within the raft group.</summary>
 public enum RaftStanding
 {
     Unknown,
@@ -73,7 +71,6 @@ public sealed record MemberHealth(MemberRecord Record, HttpState Http, RaftStand
     /// <summary>Whether the member's host is unreachable for both the exporter and the other members.</summary>
     public bool IsHostDown => this is { Http: HttpState.Unreachable, Raft: RaftStanding.Unheard };
 
-    /// <summary>Whether the member responds, and is not partitioned from the leader.</summary>
     public bool IsPresent => Record.Up && Raft != RaftStanding.Partitioned;
 
     internal static MemberHealth Decide(MemberAnalysis analysis, MemberRecord member)

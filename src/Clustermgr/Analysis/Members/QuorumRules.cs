@@ -34,7 +34,6 @@ public static class QuorumRules
             && MemberIdentity.FindSameMember(snapshot, member, member.Forwarded) is null
         );
 
-    /// <summary>Counts the voters that the leader reports as active, including the leader.</summary>
     public static int CountHeard(ImmutableArray<PeerView> peers) =>
         peers.Count(peer => peer is { Active: true, IsVoter: true });
 

@@ -51,7 +51,6 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
             .. _disks.Except(_seenDisks).Select(disk => $"disk {disk}"),
         ];
 
-    /// <summary>The number of affected volumes whose code mode this exporter does not know.</summary>
     public long UnknownCodeMode =>
         _modes
             .Where(mode => mode.Key != CodeMode.Unread && CodeMode.Find(mode.Key) is null)
@@ -157,7 +156,6 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
         return address == name || address[..Math.Max(0, address.LastIndexOf(':'))] == name;
     }
 
-    /// <summary>Removes the scheme and a trailing slash.</summary>
     public static string NormalizeHost(string host)
     {
         var at = host.IndexOf("://", StringComparison.Ordinal);
