@@ -1,13 +1,17 @@
 namespace Clustermgr.Analysis.Conditions;
 
-/// <summary>Whether the background tasks run that should.</summary>
 internal static class TaskConditions
 {
-    /// <summary>clustermgr may call a dead scheduler live for so long.</summary>
+    /// <summary>clustermgr may list a dead scheduler as live for this long.</summary>
     private static readonly TimeSpan ListedAsLiveFor = TimeSpan.FromMinutes(4);
 
-    /// <summary>Without these, nobody notices for long that something is missing.</summary>
-    private static readonly ImmutableArray<string> Silent = ["volume_inspect", "blob_delete", "shard_repair"];
+    /// <summary>Tasks that can be disabled for a long time without any visible symptom.</summary>
+    private static readonly ImmutableArray<string> TasksWithoutSymptoms =
+    [
+        "volume_inspect",
+        "blob_delete",
+        "shard_repair",
+    ];
 
     public static IEnumerable<Condition> Find(DiskAnalysis analysis)
     {
@@ -55,7 +59,7 @@ internal static class TaskConditions
                 snapshot,
                 ConditionKind.TaskSwitchOff,
                 (entry, state) =>
-                    Silent.Contains(entry.Key)
+                    TasksWithoutSymptoms.Contains(entry.Key)
                     && entry.Expected is null
                     && state is SwitchState.Disabled or SwitchState.Unset,
                 (entry, state) =>
@@ -82,8 +86,8 @@ internal static class TaskConditions
             _ => $"The value of {key} is stored, but only the exact value true enables it: the task is off.",
         };
 
-    /// <summary>When the others die too, none says that the leader is gone, and clustermgr may take minutes to call
-    /// them offline: the last answer counts so long.</summary>
+    /// <summary>The other schedulers report whether their leader responds. If they die too, clustermgr may take minutes
+    /// to list them as offline, and the condition is unknown during that time.</summary>
     private static Condition FindSchedulerDown(HostAnalysis analysis)
     {
         var (snapshot, failed) = (analysis.Snapshot, analysis.Hosts.GetOut(ServiceRecord.Scheduler).ToList());
@@ -107,7 +111,7 @@ internal static class TaskConditions
         );
     }
 
-    /// <summary>The rule asks how long it has lasted; this says which disks and jobs it is about.</summary>
+    /// <summary>Names the stalled disks and jobs. The alerting rule checks how long the stall has lasted.</summary>
     private static Condition FindStalled(DiskAnalysis analysis, ConditionKind kind, string task)
     {
         var progress = analysis.Snapshot.Disks.Progress;
@@ -137,7 +141,6 @@ internal static class TaskConditions
             ];
     }
 
-    /// <param name="text">With the state in words.</param>
     private static IEnumerable<Condition> FindSwitches(
         ClusterSnapshot snapshot,
         ConditionKind kind,
@@ -148,16 +151,17 @@ internal static class TaskConditions
         var read = TaskSwitches.GetPresent(snapshot).Where(entry => entry.Reading is not null).ToList();
         return kind.DecideEach(
             isKnown: read.Count > 0,
-            read.Select(entry => (Entry: entry, State: TaskSwitches.GetState(entry.Key, entry.Reading)))
-                .Where(one => holds(one.Entry, one.State))
-                .Select(one => new Finding(new(Task: one.Entry.Key), text(one.Entry, LabelNames.ToLabel(one.State))))
+            from entry in read
+            let state = TaskSwitches.GetState(entry.Key, entry.Reading)
+            where holds(entry, state)
+            select new Finding(new(Task: entry.Key), text(entry, LabelNames.ToLabel(state)))
         );
     }
 
     private static bool IsUnreadByScheduler(ClusterSnapshot snapshot, SwitchRecord entry, SwitchState state) =>
         state == SwitchState.Enabled && snapshot.Scheduler.Reading?.Task(entry.Key) is { Enabled: false };
 
-    /// <summary>Disks that the task repairs: "1 broken in z0".</summary>
+    /// <summary>Describes the disks that wait for this repair task, such as "1 broken in z0".</summary>
     private static IEnumerable<string> GetUnrepaired(DiskAnalysis analysis, string task)
     {
         var type = task switch

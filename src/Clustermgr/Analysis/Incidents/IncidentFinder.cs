@@ -1,9 +1,10 @@
 namespace Clustermgr.Analysis.Incidents;
 
-/// <summary>Finds what is broken, and what follows from it.</summary>
+/// <summary>Groups the active conditions into incidents by their root cause.</summary>
 internal static partial class IncidentFinder
 {
-    /// <summary>What no cause explains may pass by itself.</summary>
+    /// <summary>A condition without a known cause may be transient, so it opens an incident only after this
+    /// time.</summary>
     private static readonly TimeSpan PassesWithin = TimeSpan.FromSeconds(30);
 
     private static readonly ConditionKind[] OfDisks =
@@ -13,7 +14,7 @@ internal static partial class IncidentFinder
         ConditionKind.VolumeOneLossLeft,
     ];
 
-    /// <summary>Worst first. A condition that no cause explains is an incident of its own, if it hurts.</summary>
+    /// <summary>Returns the incidents, worst first. A symptom that no cause explains is a separate incident.</summary>
     public static ImmutableArray<Incident> Find(ConditionAnalysis analysis)
     {
         var left = analysis.Holding.ToList();
@@ -27,9 +28,9 @@ internal static partial class IncidentFinder
         {
             foreach (var fault in cause.Find(analysis))
             {
-                var explained = left.FindAll(one => cause.IsExplained(fault, one));
+                var explained = left.FindAll(condition => cause.IsExplained(fault, condition));
                 var isFelt = IsFelt(writes, cause) || IsFelt(reads, cause);
-                if (explained.TrueForAll(one => one.Kind.Role == ConditionRole.Auxiliary) && !isFelt)
+                if (explained.TrueForAll(condition => condition.Kind.Role == ConditionRole.Auxiliary) && !isFelt)
                 {
                     continue;
                 }
@@ -42,12 +43,12 @@ internal static partial class IncidentFinder
             }
         }
         found.AddRange(
-            left.Where(one =>
-                    !one.Sentences.IsEmpty
-                    && one.Kind.Role == ConditionRole.Symptom
-                    && analysis.Snapshot.At - analysis.GetBegin(one) >= PassesWithin
+            left.Where(condition =>
+                    !condition.Sentences.IsEmpty
+                    && condition.Kind.Role == ConditionRole.Symptom
+                    && analysis.Snapshot.At - analysis.GetBegin(condition) >= PassesWithin
                 )
-                .GroupBy(one => one.Kind)
+                .GroupBy(condition => condition.Kind)
                 .Select(same => CreateOwn(analysis, [.. same]))
         );
         if ((writes?.Obstacle ?? reads?.Obstacle) is not (null or WriteObstacle.Canary))
@@ -69,14 +70,14 @@ internal static partial class IncidentFinder
     )
     {
         var (impact, impactText) = DescribeImpact(clients.Writes, clients.Reads);
-        if (explained.Exists(one => one.Kind == ConditionKind.VolumeAtRisk))
+        if (explained.Exists(condition => condition.Kind == ConditionKind.VolumeAtRisk))
         {
             (impact, impactText) = (Impact.DataAtRisk, Messages.DataAtRisk);
         }
         if (impact >= Impact.ClientsSoon)
         {
-            // An earlier cause may have been blamed for all clients. Those without a proxy are hurt by this one too.
-            (impact, impactText) = explained.Exists(one => one.Kind == ConditionKind.ProxiesDown)
+            // Missing proxies always affect clients, even if an earlier cause was already blamed for their failures.
+            (impact, impactText) = explained.Exists(condition => condition.Kind == ConditionKind.ProxiesDown)
                 ? DescribeImpact(analysis.Reads, analysis.Reads)
                 : (cause.Impact, cause.ImpactText);
         }
@@ -95,18 +96,19 @@ internal static partial class IncidentFinder
             IsRecovery = cause.IsRecovery,
             IsProbed = cause.IsProbed,
             Risk = cause.StatesRisk ? analysis.RiskText : null,
-            Explains = one => cause.IsExplained(fault, one),
+            Explains = condition => cause.IsExplained(fault, condition),
         };
     }
 
-    /// <summary>Its title is the first sentence.</summary>
+    /// <summary>Creates an incident for unexplained conditions of one kind, titled with their first sentence.</summary>
     private static Incident CreateOwn(ConditionAnalysis analysis, List<Condition> same)
     {
         var kind = same[0].Kind;
         var others = same.Count == 1 ? "" : $", and {same.Count - 1} more";
         ImmutableArray<string> subjects =
         [
-            .. same.Select(one => one.Subject.Member + one.Subject.Idc).Where(subject => subject.Length > 0),
+            .. same.Select(condition => condition.Subject.Member + condition.Subject.Idc)
+                .Where(subject => subject.Length > 0),
         ];
         return new(
             kind.Name,
@@ -123,12 +125,11 @@ internal static partial class IncidentFinder
             GetBegin(analysis, same)
         )
         {
-            Explains = one => same.Exists(one.IsSameAs),
+            Explains = condition => same.Exists(condition.IsSameAs),
             Risk = OfDisks.Contains(kind) ? analysis.RiskText : null,
         };
     }
 
-    /// <summary>Clients are hurt, and no cause is found.</summary>
     private static Incident CreateOfClients(ConditionAnalysis analysis, ClientAnswer? writes, ClientAnswer? reads)
     {
         var (impact, impactText) = DescribeImpact(writes, reads);
@@ -145,7 +146,7 @@ internal static partial class IncidentFinder
         )
         {
             Fault = why,
-            Explains = one => one.Kind.Role == ConditionRole.ClientImpact,
+            Explains = condition => condition.Kind.Role == ConditionRole.ClientImpact,
         };
     }
 
@@ -167,20 +168,21 @@ internal static partial class IncidentFinder
             _ => (Impact.None, Messages.NoImpactYet),
         };
 
-    /// <summary>When clients first felt it, or else when the first of it was seen.</summary>
+    /// <summary>When clients were first affected, or else when the earliest of the conditions began.</summary>
     private static DateTimeOffset GetBegin(ConditionAnalysis analysis, List<Condition> explained)
     {
-        var felt = explained.FindAll(one => one.Kind.Role == ConditionRole.ClientImpact);
+        var felt = explained.FindAll(condition => condition.Kind.Role == ConditionRole.ClientImpact);
         return (felt.Count > 0 ? felt : explained).Select(analysis.GetBegin).DefaultIfEmpty(analysis.Snapshot.At).Min();
     }
 
     private static Message CreateHeadline(Message impact, Message cause) =>
         Messages.Headline(impact, cause).WithEnglish(Cut($"{cause}", $"{impact}: "));
 
-    /// <summary>Shortens a title by clauses, and keeps what stands before and after them.</summary>
+    /// <summary>Shortens the clauses, at a clause boundary if possible, so that start + clauses + end fits a
+    /// title.</summary>
     private static string Cut(string clauses, string start = "", string end = "")
     {
-        // A site may have long names.
+        // Reserve a minimum length for the clauses, even if start and end contain long host or IDC names.
         var most = Math.Max(Incident.MaxTitle - start.Length - end.Length, Incident.MaxTitle / 4);
         if (clauses.Length > most)
         {
@@ -191,11 +193,11 @@ internal static partial class IncidentFinder
         return title.Length <= Incident.MaxTitle ? title : CutAtWord(title, Incident.MaxTitle);
     }
 
-    /// <summary>Inside a word only if the first one is too long.</summary>
+    /// <summary>Truncates at a word boundary, or inside the first word if that word is too long.</summary>
     private static string CutAtWord(string text, int most) =>
         $"{text[..(text.LastIndexOf(' ', most - 1) is > 0 and var end ? end : most - 1)]}…";
 
-    /// <summary>The colon of a URL is none.</summary>
+    /// <summary>Requires a space after the punctuation, so that the colon in a URL does not match.</summary>
     [GeneratedRegex("[,:;] ")]
     private static partial Regex ClauseEnd();
 }

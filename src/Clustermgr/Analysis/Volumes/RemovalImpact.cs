@@ -6,7 +6,7 @@ public sealed record Removal(ImmutableArray<string> Hosts, ImmutableArray<ulong>
 {
     public static readonly Removal Nothing = new([], [], []);
 
-    /// <summary>RACK or IDC/RACK.</summary>
+    /// <summary>Rack names, each written as RACK or IDC/RACK.</summary>
     public ImmutableArray<string> Racks { get; init; } = [];
 
     public bool HasHosts => !(Hosts.IsEmpty && Idcs.IsEmpty && Racks.IsEmpty);
@@ -35,8 +35,7 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
 
     private long _halfLost;
 
-    /// <summary>The effects by code mode. An unknown code mode is named by its number, and only its affected volumes
-    /// are counted.</summary>
+    /// <summary>The effects by code mode. For an unknown code mode, only the affected volumes are counted.</summary>
     public IEnumerable<CodeModeImpact> Modes => _modes.OrderBy(mode => mode.Key).Select(mode => mode.Value);
 
     /// <summary>The worst of the volumes that would be lost or have no parity left.</summary>
@@ -52,20 +51,19 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
             .. _disks.Except(_seenDisks).Select(disk => $"disk {disk}"),
         ];
 
-    /// <summary>Affected volumes of a code mode that is unknown here.</summary>
     public long UnknownCodeMode =>
         _modes
             .Where(mode => mode.Key != CodeMode.Unread && CodeMode.Find(mode.Key) is null)
             .Sum(mode => mode.Value.Affected);
 
     /// <summary>True when data would be lost, writes would stop, or an alert would page.</summary>
-    public bool IsHarmful => FindHarm().Any();
+    public bool IsHarmful => DescribeImpacts().Any();
 
-    /// <summary>"3 volumes would lose data and 5 volumes would accept no writes".</summary>
+    /// <summary>Example: "3 volumes would lose data and 5 volumes would accept no writes".</summary>
     public string Describe() =>
         _modes.Values.Sum(mode => mode.Affected) switch
         {
-            _ when IsHarmful => string.Join(" and ", FindHarm()),
+            _ when IsHarmful => string.Join(" and ", DescribeImpacts()),
             0 => "no volume would lack anything",
             var affected =>
                 $"{Pluralizer.Count(affected, "volume")} would lack a unit, and none would lose data or writes",
@@ -79,8 +77,8 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
         }
     }
 
-    /// <summary>The IDCs that would keep fewer live hosts than a stripe needs, with these hosts: with host_aware, all
-    /// writes stop then.</summary>
+    /// <summary>The IDCs that would keep fewer live hosts than a stripe needs, with their remaining host count. With
+    /// host_aware, any such IDC stops all writes.</summary>
     public IReadOnlyList<(string Idc, int Hosts)> FindShortIdcs()
     {
         var snapshot = analysis.Snapshot;
@@ -88,16 +86,16 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
         {
             return [];
         }
-        var gone = snapshot.HostChunks!.Hosts.Keys.Where(host => _hosts.Contains(NormalizeHost(host)));
+        var removed = snapshot.HostChunks!.Hosts.Keys.Where(host => _hosts.Contains(NormalizeHost(host)));
         var needed = snapshot.WidestCodeMode!.HostsPerIdc;
         return snapshot
-            .HostChunks.GetReserves(analysis.Hosts.UnusableBlobnodes.Union(gone))
+            .HostChunks.GetReserves(analysis.Hosts.UnusableBlobnodes.Union(removed))
             .Where(idc => idc.Hosts < needed)
             .Select(idc => (idc.Idc, idc.Hosts))
             .ToList();
     }
 
-    /// <summary>Counts all volumes as not writable.</summary>
+    /// <summary>Records that the removal would stop writes to every volume that is writable now.</summary>
     public void StopWrites(VolumeScan scan)
     {
         foreach (var volumes in scan.Counts.GroupBy(count => count.Key.CodeMode))
@@ -133,32 +131,31 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
         }
     }
 
-    private IEnumerable<string> FindHarm()
+    private IEnumerable<string> DescribeImpacts()
     {
         var (lost, stopped) = (_modes.Values.Sum(mode => mode.DataLost), _modes.Values.Sum(mode => mode.WritesStop));
-        (long Volumes, string Harm)[] harms =
+        (long Volumes, string Text)[] impacts =
         [
             (lost, "would lose data"),
             (stopped, "would accept no writes"),
             (lost + stopped == 0 ? _halfLost : 0, "would lack half of their parity"),
         ];
-        return harms
-            .Where(harm => harm.Volumes > 0)
-            .Select(harm => $"{Pluralizer.Count(harm.Volumes, "volume")} {harm.Harm}")
+        return impacts
+            .Where(impact => impact.Volumes > 0)
+            .Select(impact => $"{Pluralizer.Count(impact.Volumes, "volume")} {impact.Text}")
             .Union(CoLocated.Select(process => process.Cost).OfType<string>());
     }
 
     private bool IsRemoved(VolumeUnit unit) =>
         _disks.Contains(unit.DiskId) || _hosts.Contains(NormalizeHost(unit.Host));
 
-    /// <param name="asked">A URL, host:port or the host alone.</param>
-    public static bool IsHost(string url, string asked)
+    /// <summary>Whether the URL matches a host that the user gave as a URL, host:port or bare host name.</summary>
+    public static bool IsHost(string url, string host)
     {
-        var (address, name) = (NormalizeHost(url), NormalizeHost(asked));
+        var (address, name) = (NormalizeHost(url), NormalizeHost(host));
         return address == name || address[..Math.Max(0, address.LastIndexOf(':'))] == name;
     }
 
-    /// <summary>Removes the scheme and a trailing slash.</summary>
     public static string NormalizeHost(string host)
     {
         var at = host.IndexOf("://", StringComparison.Ordinal);
