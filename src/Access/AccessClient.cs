@@ -1,8 +1,8 @@
 namespace ClustermgrExporter.Access;
 
-/// <summary>The client of one access service. A failure is a value.</summary>
-/// <param name="transport">The caller disposes it.</param>
-/// <param name="maxSize">Length of the largest blob, in bytes.</param>
+/// <summary>The HTTP client for one access service. Failures are returned, not thrown. The caller disposes the
+/// transport.</summary>
+/// <param name="maxSize">The size of the largest blob, in bytes.</param>
 internal sealed class AccessClient(
     HttpMessageHandler transport,
     Uri url,
@@ -13,10 +13,11 @@ internal sealed class AccessClient(
 {
     private const int MaxAnswerBytes = 1 << 20;
 
-    /// <summary>What a client's request may take.</summary>
+    /// <summary>A slower request counts as failed, as it would for a real client.</summary>
     public static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(10);
 
-    /// <summary>An access service tries a silent blobnode three times, 5 s each: then it tells what is wrong.</summary>
+    /// <summary>Long enough to receive the real error: the access service tries an unresponsive blobnode three times,
+    /// for 5 s each.</summary>
     private static readonly TimeSpan WriteTimeout = TimeSpan.FromSeconds(18);
 
     private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(4);
@@ -32,17 +33,17 @@ internal sealed class AccessClient(
     private readonly ApiCaller _prober = new(CreateOptions(url, secret, maxSize, ProbeTimeout), time);
     private readonly ApiCaller _writer = new(CreateOptions(url, secret, maxSize, WriteTimeout), time);
 
-    /// <summary>When the certificate expires of the last answer; null without TLS.</summary>
+    /// <summary>When the TLS certificate of the last response expires; null without TLS.</summary>
     public DateTimeOffset? CertificateExpiresAt { get; private set; }
 
-    /// <param name="cluster">0 for one that the access service chooses, as for a client.</param>
-    /// <param name="mode">0 for the one that the size leads to.</param>
-    /// <returns>The place for a blob; <see cref="StoredBlob.None"/> if the access service cannot allocate, and
-    /// <see cref="StoredBlob.Refused"/> if that is not allowed.</returns>
+    /// <param name="cluster">0 to let the access service choose the cluster, as clients do.</param>
+    /// <param name="mode">0 to let the access service choose the code mode by size.</param>
+    /// <returns>The blob's location; <see cref="StoredBlob.None"/> if the service has no /alloc endpoint;
+    /// <see cref="StoredBlob.Refused"/> if the endpoint is forbidden.</returns>
     public Task<Answer<StoredBlob>> AllocateAsync(byte[] data, ulong cluster, int mode, CancellationToken ct) =>
         AllocateAsync(data, data.Length, cluster, mode, ct);
 
-    /// <summary>The code mode that a client gets for a size; null if it gets none. Nothing is written.</summary>
+    /// <summary>Returns the code mode that clients get for a size, or null on failure. No data is written.</summary>
     public async Task<CodeMode?> AskCodeModeAsync(long size, CancellationToken ct) =>
         (await AllocateAsync([], size, 0, 0, ct)).Value is { } place ? CodeMode.Find(place.CodeMode) : null;
 
@@ -71,7 +72,8 @@ internal sealed class AccessClient(
             ct
         );
 
-    /// <returns><see cref="StoredBlob.Refused"/> if that is not allowed.</returns>
+    /// <summary>Writes a blob to its allocated location. Returns <see cref="StoredBlob.Refused"/> if /putat is
+    /// forbidden.</summary>
     public Task<Answer<StoredBlob>> PutAtAsync(StoredBlob place, CancellationToken ct) =>
         _writer.AskAsync<StoredBlob>(
             new(
@@ -108,8 +110,8 @@ internal sealed class AccessClient(
             ct
         );
 
-    /// <summary>Reads a blob and compares all its bytes: a read that fails may be a 200 whose body ends
-    /// early.</summary>
+    /// <summary>Reads a blob and compares all its bytes, because a failed read can be a 200 with a truncated
+    /// body.</summary>
     public Task<Answer<StoredBlob>> GetAsync(StoredBlob blob, CancellationToken ct) =>
         _caller.AskAsync<StoredBlob>(
             new(
@@ -126,7 +128,7 @@ internal sealed class AccessClient(
             ct
         );
 
-    /// <returns>Those that could not be deleted.</returns>
+    /// <summary>Deletes blobs, and returns the blobs that could not be deleted.</summary>
     public Task<Answer<List<StoredBlob>>> DeleteAsync(IReadOnlyCollection<StoredBlob> blobs, CancellationToken ct) =>
         _caller.AskAsync<List<StoredBlob>>(
             new((ReadOnlyMemory<byte> body, out string reason) => StoredBlob.FindFailed(body, blobs, out reason))
@@ -140,7 +142,7 @@ internal sealed class AccessClient(
             ct
         );
 
-    /// <summary>Whether the process responds at all. Its status needs no other service.</summary>
+    /// <summary>Checks that the access service responds. Its status endpoint depends on no other service.</summary>
     public Task<Answer<AccessStatus>> ProbeAsync(CancellationToken ct) =>
         _prober.AskAsync(Status, _api.GetStatusAsync, ct);
 

@@ -1,17 +1,17 @@
 namespace ClustermgrExporter.Access;
 
-/// <summary>Which clusters an access service knows, and whether it offers them to clients.</summary>
+/// <summary>The clusters that an access service knows, from /access/status.</summary>
 internal sealed record AccessStatus(ImmutableArray<AccessStatus.Cluster> Clusters)
 {
-    /// <param name="Available">Bytes that can be written, as a random member says.</param>
-    /// <param name="Proxies">Null if that is not known.</param>
+    /// <param name="Available">Writable bytes, as reported to the access service by a random member.</param>
+    /// <param name="Proxies">The number of proxies; null if the status does not list them.</param>
     internal sealed record Cluster(ulong Id, long Available, bool IsReadOnly, int? Proxies);
 
-    /// <param name="cluster">0 while it is not known.</param>
+    /// <summary>Finds a cluster by ID. An unknown ID (0) matches if the service has only one cluster.</summary>
     public Cluster? Find(ulong cluster) =>
         cluster == 0 && Clusters.Length == 1 ? Clusters[0] : Clusters.FirstOrDefault(one => one.Id == cluster);
 
-    /// <summary>Why clients cannot write to a cluster; "" if the access service offers it.</summary>
+    /// <summary>Explains why clients cannot write to a cluster; returns "" if the status shows no obstacle.</summary>
     public string Explain(ulong cluster) =>
         Find(cluster) switch
         {
@@ -23,7 +23,8 @@ internal sealed record AccessStatus(ImmutableArray<AccessStatus.Cluster> Cluster
             _ => "",
         };
 
-    /// <summary>Its part "config" may hold secrets: it is not read, and no error quotes the body.</summary>
+    /// <summary>The response's "config" section may contain secrets, so it is skipped and errors never quote the
+    /// body.</summary>
     /// <param name="utf8">{"clusters":[{"cluster_id":1,"readonly":false}],"services":{"1":{"PROXY":["…"]}}}</param>
     public static AccessStatus? Parse(ReadOnlyMemory<byte> utf8, out string reason)
     {

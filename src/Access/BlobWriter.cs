@@ -2,39 +2,40 @@ using System.Security.Cryptography;
 
 namespace ClustermgrExporter.Access;
 
-/// <summary>What came of one write.</summary>
-/// <param name="Answer">After ten seconds at most.</param>
-/// <param name="Reason">The error, if more of it is learned later; "" for nothing.</param>
-/// <param name="Flaw">Why it proves nothing of the cluster; "" if it does.</param>
+/// <summary>The result of one canary write.</summary>
+/// <param name="Answer">The result as of the ten-second request timeout.</param>
+/// <param name="Reason">A more specific error that may arrive later; empty if there is none.</param>
+/// <param name="Flaw">Why the write is inconclusive for this cluster; empty if it is valid.</param>
 internal sealed record BlobWrite(Answer<StoredBlob> Answer, Task<string> Reason, string Flaw = "")
 {
-    /// <summary>The path that was refused, and that a client does not need; "" for none.</summary>
+    /// <summary>The rejected path (/alloc or /putat, which ordinary clients do not need); empty if there is
+    /// none.</summary>
     public string RefusedPath { get; init; } = "";
 }
 
 /// <summary>Writes blobs to one cluster through one access service, as clients do.</summary>
-/// <param name="size">As configured, in bytes.</param>
-/// <param name="left">Receives each blob before it is written: whatever happens, it can be deleted.</param>
+/// <param name="size">The configured blob size, in bytes.</param>
+/// <param name="left">Records each blob before it is written, so that it is deleted even after a failure.</param>
 internal sealed class BlobWriter(AccessClient client, int size, LeftBlobs left, TimeProvider time)
 {
-    /// <summary>Each unit of a blob takes as much at least. Smaller blobs leave data units empty, and those count as
-    /// read.</summary>
+    /// <summary>The minimum size of a unit. A smaller blob leaves some data units empty, and reads would not test
+    /// those.</summary>
     private const int MinUnitSize = 2 << 10;
 
     private static readonly Task<string> Nothing = Task.FromResult("");
 
-    /// <summary>Whether it ever wrote to the cluster.</summary>
+    /// <summary>Whether any write to the cluster has succeeded.</summary>
     private bool _hasWritten;
 
-    /// <summary>That of the last write that worked: a failure does not tell where the blob would have gone.</summary>
+    /// <summary>Why the last successful write was inconclusive. Reused for failed writes, which do not show the target
+    /// cluster.</summary>
     private string _flaw = "";
 
-    /// <summary>Whether a blob gets the code mode that it is written with; false where the access service chooses one
-    /// by its size.</summary>
+    /// <summary>False if the access service allows only /put, which picks the code mode by blob size.</summary>
     public bool CanChooseMode { get; private set; } = true;
 
-    /// <param name="cluster">0 while it is not known.</param>
-    /// <param name="mode">Null for the one that the access service chooses.</param>
+    /// <param name="cluster">The cluster ID; 0 if it is not known yet.</param>
+    /// <param name="mode">Null to let the access service choose the code mode.</param>
     public async Task<BlobWrite> WriteAsync(ulong cluster, CodeMode? mode, CancellationToken ct)
     {
         var write = await TryAsync(cluster, mode, ct);
@@ -53,7 +54,7 @@ internal sealed class BlobWriter(AccessClient client, int size, LeftBlobs left, 
         }
         if (place.Value is { } found && cluster != 0 && found.ClusterId != cluster)
         {
-            // Who names a cluster is not told whether clients may write there: that is in the status.
+            // Allocating in an explicit cluster skips the check that clients may write there, so check the status.
             var status = (await client.GetStatusAsync(ct)).Value;
             if (!_hasWritten && status?.Find(cluster) is null && status is not null)
             {
@@ -94,8 +95,8 @@ internal sealed class BlobWriter(AccessClient client, int size, LeftBlobs left, 
         return new(answer with { Took = spent + answer.Took }, Nothing);
     }
 
-    /// <summary>An older access service tells only afterwards where the blob is.</summary>
-    /// <param name="refusedPath">Why it is done in this way; "" for an older access service.</param>
+    /// <summary>Writes with /put, the fallback that reveals the blob's location only after the write.</summary>
+    /// <param name="refusedPath">The rejected path that forced the fallback; empty if the service is too old.</param>
     private async Task<BlobWrite> WriteAtOnceAsync(ulong cluster, string refusedPath, CancellationToken ct)
     {
         var answer = await client.PutAsync(RandomNumberGenerator.GetBytes(size), ct);
@@ -134,8 +135,8 @@ internal sealed class BlobWriter(AccessClient client, int size, LeftBlobs left, 
 
     private static async Task<string> LearnAsync(Task<Answer<StoredBlob>> writing) => (await writing).Detail;
 
-    /// <summary>"Unexpected Error" is all that clients are told where the access service offers them no cluster.
-    /// </summary>
+    /// <summary>Looks up the cause in the status: with no writable cluster, the access service returns only "Unexpected
+    /// Error".</summary>
     private async Task<string> ExplainAsync(Answer<StoredBlob> failed, ulong cluster, CancellationToken ct) =>
         Explain(failed, (await client.GetStatusAsync(ct)).Value, cluster);
 

@@ -2,15 +2,9 @@ using System.Collections.Concurrent;
 
 namespace ClustermgrExporter.Access;
 
-/// <summary>
-/// Writes a small blob through an access service, reads it back and deletes it, as a client would: with one enabled
-/// code mode after the other, and at each try with those that failed. Of each the last good blob is kept until the next
-/// one is written and read: while writes fail, it shows whether reads work. Only blobs that it has written itself are
-/// deleted.
-/// </summary>
-/// <param name="access">The access service.</param>
-/// <param name="transport">The caller disposes it.</param>
-/// <param name="state">Receives what came of each request.</param>
+/// <summary>Writes a small blob through an access service, reads it back and deletes it, as a client would. Each run
+/// tests the next enabled code mode, plus any that failed. The last good blob of each mode is kept, so that reads can
+/// be tested while writes fail. The canary deletes only its own blobs. The caller disposes the transport.</summary>
 public sealed class Canary(
     CanaryAddress access,
     CanaryConfig config,
@@ -44,7 +38,8 @@ public sealed class Canary(
             is [_, ..] failing
         && failing.TrueForAll(history => history.Last?.Error.Length == 0);
 
-    /// <summary>While its heartbeat is live, some writes may fail: few tries can miss that for minutes.</summary>
+    /// <summary>True if a host is down but its heartbeat has not expired. Only some writes fail then, which occasional
+    /// canary runs could miss for minutes.</summary>
     private bool IsHostUnreachable =>
         state.Analysis.Hosts.Get(Liveness.HostDown).Any(host => host.ExpiredSince is null)
         && state.Snapshot.CanaryTries.All(tries => tries.Put.IsFailing is not true);
@@ -52,7 +47,7 @@ public sealed class Canary(
     public async Task TryAsync(CancellationToken ct)
     {
         await Task.WhenAll(ChooseModes().Select(mode => TryAsync(mode, ct)));
-        // More tries make the alert fire sooner, and resolve sooner.
+        // Extra attempts make the alert fire sooner, and resolve sooner.
         for (var tries = 1; tries < TriesInDoubt && (IsRecovering || IsHostUnreachable); tries++)
         {
             await Task.Delay(config.Interval / TriesInDoubt, time, ct);
@@ -61,7 +56,8 @@ public sealed class Canary(
         await _left.DeleteAsync(DeleteAsync, isLast: false, ct);
     }
 
-    /// <summary>Between tries, checks that the access service responds. Two failures in a row decide.</summary>
+    /// <summary>Checks between runs that the access service responds. Two consecutive failures mark it as
+    /// unresponsive.</summary>
     public async Task ProbeAsync(CancellationToken ct)
     {
         var answer = await _client.ProbeAsync(ct);
@@ -74,7 +70,7 @@ public sealed class Canary(
         }
     }
 
-    /// <summary>Deletes what is left, at the end.</summary>
+    /// <summary>Deletes the canary's remaining blobs at shutdown.</summary>
     public async Task CleanUpAsync()
     {
         using var stop = new CancellationTokenSource(CleanupTimeout, time);
@@ -84,12 +80,12 @@ public sealed class Canary(
         }
         catch (OperationCanceledException)
         {
-            // The next process cannot know of them: some blobs stay.
+            // Cleanup at shutdown is best effort: blobs that are not deleted now are leaked.
         }
     }
 
-    /// <summary>One in turn, and those that failed. The first is the one that clients choose for the configured size;
-    /// null if the access service must choose it.</summary>
+    /// <summary>Returns the next code mode in the rotation, plus any that failed. The rotation starts with the mode for
+    /// the configured size; a null entry lets the access service choose.</summary>
     private List<CodeMode?> ChooseModes()
     {
         var modes = state.Snapshot.CodeModes;
@@ -104,7 +100,7 @@ public sealed class Canary(
 
     private async Task TryAsync(CodeMode? mode, CancellationToken ct)
     {
-        // Requests to a hung service would each wait for their timeout, and delay the page.
+        // Fail immediately if the service is hung: waiting for each timeout would delay the alert.
         if (IsUnresponsive && _failedProbe is { Outcome: Outcome.Timeout } hung)
         {
             Report(CanaryStep.Put, mode, hung);
@@ -132,8 +128,8 @@ public sealed class Canary(
         }
     }
 
-    /// <summary>Proxies and access services know only the code modes that were enabled when they started. If one has
-    /// never worked, the one counts that clients get for its sizes.</summary>
+    /// <summary>Proxies and access services know only the code modes that were enabled when they started. If a mode has
+    /// never worked, the write is retried with the mode that clients really get for its sizes.</summary>
     private async Task<BlobWrite> WriteAsync(CodeMode? mode, CancellationToken ct)
     {
         var cluster = state.Snapshot.ClusterId ?? 0;

@@ -2,11 +2,10 @@ using Refit;
 
 namespace ClustermgrExporter.Access;
 
-/// <summary>The requests of an access service that a canary needs, and no others. Bodies are JSON, but for the
-/// blob.</summary>
+/// <summary>The endpoints of the access service that the canary uses. All bodies except blob data are JSON.</summary>
 internal interface IAccessApi
 {
-    /// <summary>Where a blob may be written, before anything is.</summary>
+    /// <summary>Allocates a location for a blob without writing data.</summary>
     [Post("/alloc")]
     Task<HttpResponseMessage> AllocateAsync([Body] HttpContent place, CancellationToken ct);
 
@@ -21,7 +20,7 @@ internal interface IAccessApi
         CancellationToken ct
     );
 
-    /// <summary>Both in one, for an access service that cannot allocate.</summary>
+    /// <summary>Allocates and writes in one request; the fallback if /alloc or /putat is unavailable.</summary>
     [Put("/put?hashes=0")]
     Task<HttpResponseMessage> PutAsync(int size, [Body] HttpContent data, CancellationToken ct);
 

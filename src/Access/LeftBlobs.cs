@@ -1,13 +1,13 @@
 namespace ClustermgrExporter.Access;
 
-/// <summary>The blobs of a canary in a cluster: for each code mode one that it keeps, and those that are to be deleted.
-/// One that could not be deleted is tried again more and more rarely, and never holds up a new one.</summary>
+/// <summary>Tracks the canary's blobs: one kept per code mode, and the rest queued for deletion. Failed deletions are
+/// retried with backoff, and never delay new ones.</summary>
 internal sealed class LeftBlobs(TimeProvider time)
 {
-    /// <summary>While deletions fail, the oldest blobs beyond this number stay in the cluster: a day's worth.</summary>
+    /// <summary>A day's worth of blobs. If deletions fail for longer, the oldest blobs are leaked.</summary>
     private const int MaxCount = 2880;
 
-    /// <summary>The access service refuses more than 1,024.</summary>
+    /// <summary>The access service rejects a request to delete more than 1,024 blobs.</summary>
     private const int MaxAtOnce = 1000;
 
     private static readonly TimeSpan FirstPause = TimeSpan.FromMinutes(1);
@@ -16,7 +16,7 @@ internal sealed class LeftBlobs(TimeProvider time)
     private readonly Lock _changing = new();
     private readonly List<Entry> _left = [];
 
-    /// <summary>By the number of the code mode; 0 for the one that the access service chose.</summary>
+    /// <summary>The last good blob by code mode number; key 0 is for a mode that the access service chose.</summary>
     private readonly Dictionary<int, StoredBlob> _kept = [];
 
     public StoredBlob? FindKept(CodeMode? mode)
@@ -31,7 +31,7 @@ internal sealed class LeftBlobs(TimeProvider time)
     {
         lock (_changing)
         {
-            // A deletion needs no data, and a day's worth would fill the memory.
+            // Drop the payload: deleting needs only the location, and the queue can hold a day's worth of blobs.
             _left.Add(new(blob with { Data = [] }));
             if (_left.Count > MaxCount)
             {
@@ -40,7 +40,7 @@ internal sealed class LeftBlobs(TimeProvider time)
         }
     }
 
-    /// <summary>Keeps a good blob, and leaves the one that was kept.</summary>
+    /// <summary>Keeps a verified blob for later reads, and queues the previously kept blob for deletion.</summary>
     public void Keep(CodeMode? mode, StoredBlob blob)
     {
         lock (_changing)
@@ -59,10 +59,9 @@ internal sealed class LeftBlobs(TimeProvider time)
         }
     }
 
-    /// <summary>Deletes what is due: new ones in one request, those that could not be deleted before in
-    /// another.</summary>
-    /// <param name="delete">Returns those that could not be deleted; null if none could.</param>
-    /// <param name="isLast">Whether none is kept, and none waits.</param>
+    /// <summary>Deletes the blobs that are due: first attempts in one request, and retries in another.</summary>
+    /// <param name="delete">Returns the blobs that could not be deleted; null if the whole request failed.</param>
+    /// <param name="isLast">True at shutdown, to also delete kept blobs and ignore the backoff.</param>
     public async Task DeleteAsync(
         Func<IReadOnlyCollection<StoredBlob>, CancellationToken, Task<List<StoredBlob>?>> delete,
         bool isLast,

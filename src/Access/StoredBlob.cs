@@ -1,9 +1,8 @@
 namespace ClustermgrExporter.Access;
 
-/// <summary>A blob of the canary, or the place for one.</summary>
-/// <param name="Location">JSON, as the access service gave it: it is signed.</param>
-/// <param name="ClusterId">The cluster that takes it.</param>
-/// <param name="Token">With which it may be written; "" if it was.</param>
+/// <summary>A canary blob, either written or only allocated.</summary>
+/// <param name="Location">The location JSON exactly as the access service sent it, because it is signed.</param>
+/// <param name="Token">Authorizes /putat; empty for a blob written with /put.</param>
 internal sealed record StoredBlob(
     string Location,
     ulong ClusterId,
@@ -16,7 +15,7 @@ internal sealed record StoredBlob(
 {
     public static readonly StoredBlob None = new("", 0, 0, 0, 0, "", []);
 
-    /// <summary>The path may not be used.</summary>
+    /// <summary>A sentinel for a request whose path the access service or a gateway rejected.</summary>
     public static readonly StoredBlob Refused = new("-", 0, 0, 0, 0, "", []);
 
     /// <param name="utf8">{"location":{"code_mode":2,"blobs":[{"min_bid":61149,"vid":21}],…},"tokens":["…"]}</param>
@@ -33,7 +32,7 @@ internal sealed record StoredBlob(
         );
     }
 
-    /// <summary>Those of some blobs that could not be deleted.</summary>
+    /// <summary>Returns the blobs that a /delete response lists as failed.</summary>
     /// <param name="utf8">{}, or {"failed_locations":[…]}</param>
     public static List<StoredBlob>? FindFailed(
         ReadOnlyMemory<byte> utf8,

@@ -18,7 +18,7 @@ internal sealed class ApiCaller(ClientOptions options, TimeProvider time)
             read = await Deadline.RunAsync(
                 async stop =>
                 {
-                    // Disposed when the read has ended: after the deadline it may still write to the buffer.
+                    // The request owns the buffer, because it may still write to it after the deadline.
                     using (body)
                     {
                         using var response = await send(stop);
@@ -59,11 +59,9 @@ internal sealed class ApiCaller(ClientOptions options, TimeProvider time)
 public delegate T? BodyParser<out T>(ReadOnlyMemory<byte> utf8, out string reason)
     where T : class;
 
-/// <summary>How the answers of one endpoint are read.</summary>
-/// <param name="ErrorMapper">Maps an error of the server, by its status and text, to a value; returns null when it is
-/// an error.</param>
-/// <param name="IsUniversal">True when every clustermgr has the endpoint, so that a server without it is not a
-/// clustermgr.</param>
+/// <summary>How to interpret the responses of one endpoint.</summary>
+/// <param name="ErrorMapper">Converts an error's status and text to a value; null keeps it an error.</param>
+/// <param name="IsUniversal">True if every clustermgr has the endpoint, so that a 404 means a wrong server.</param>
 public sealed record ResponseFormat<T>(
     BodyParser<T> Parse,
     Func<int, string, T?>? ErrorMapper = null,
@@ -74,10 +72,9 @@ public sealed record ResponseFormat<T>(
     /// <summary>The value of a 200 response with an empty body; null when that is invalid.</summary>
     public T? WhenEmpty { get; init; }
 
-    /// <summary>The value where an older server does not know the path; null when that is an error.</summary>
+    /// <summary>The value to return if an older server lacks the endpoint (404); null to return an error.</summary>
     public T? WhenUnknown { get; init; }
 
-    /// <summary>The value where a gateway, or the server, does not let this path through; null when that is an
-    /// error.</summary>
+    /// <summary>The value to return if a gateway or the server rejects the path; null to return an error.</summary>
     public T? WhenRefused { get; init; }
 }

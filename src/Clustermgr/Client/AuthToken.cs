@@ -21,16 +21,16 @@ internal static partial class AuthToken
         return Base64Url.EncodeToString([.. time, .. hash]);
     }
 
-    /// <summary>Redacts every token: a server may echo what it was sent.</summary>
+    /// <summary>Redacts tokens from a response text, since a server may echo the request.</summary>
     public static string Redact(string text) => Token().Replace(text, "(secret)");
 
-    /// <summary>The upper half of the time in a token is zero until 2106.</summary>
+    /// <summary>Matches a token by AAAA: the upper four bytes of its timestamp are zero until 2106.</summary>
     [GeneratedRegex("[A-Za-z0-9_-]{6}AAAA[A-Za-z0-9_-]{22}")]
     private static partial Regex Token();
 }
 
-/// <summary>Signs each request with a token over its path and query as the member sees them: without the path of
-/// <paramref name="baseUrl"/>, which a proxy removes.</summary>
+/// <summary>Signs each request's path and query. The path prefix of <paramref name="baseUrl"/> is not signed, because a
+/// reverse proxy removes it before the member checks the token.</summary>
 internal sealed class TokenHandler(string secret, Uri baseUrl, TimeProvider time, HttpMessageHandler inner)
     : DelegatingHandler(inner)
 {

@@ -9,10 +9,9 @@ public static class BuildVersion
             ?? ""
     );
 
-    /// <summary>User-Agent of every request, by which server logs and proxies tell who asks.</summary>
     public static readonly string UserAgent = $"clustermgr-exporter/{Current.Version}";
 
-    /// <summary>Splits 0.1.0+revision, as the build writes it; a missing part is "unknown".</summary>
+    /// <summary>Splits a version such as 0.1.0+revision; a missing part becomes "unknown".</summary>
     public static (string Version, string Revision) Parse(string informational)
     {
         var parts = informational.Split('+', 2);

@@ -4,13 +4,13 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Clustermgr.Client;
 
-/// <summary>Notes on each request when the certificate expires with which it was answered.</summary>
+/// <summary>Records the expiry time of the server's TLS certificate on each request.</summary>
 public sealed class CertificateExpiry : DelegatingHandler
 {
     private static readonly HttpRequestOptionsKey<DateTimeOffset> Key = new("certificate-expiry");
 
-    /// <summary>By host and port. Most requests are sent on an open connection, whose certificate is not shown
-    /// again.</summary>
+    /// <summary>Cached by host and port, because a reused connection has no handshake to show the
+    /// certificate.</summary>
     private readonly ConcurrentDictionary<string, DateTimeOffset> _known = new();
 
     public CertificateExpiry(SocketsHttpHandler connections)
@@ -18,7 +18,7 @@ public sealed class CertificateExpiry : DelegatingHandler
 
     internal static void Set(HttpRequestMessage request, DateTimeOffset at) => request.Options.Set(Key, at);
 
-    /// <returns>Null without TLS.</returns>
+    /// <summary>Returns the expiry time of the server's certificate, or null for plain HTTP.</summary>
     public static DateTimeOffset? Get(HttpResponseMessage response) =>
         response.RequestMessage is { } request && request.Options.TryGetValue(Key, out var at) ? at : null;
 
@@ -46,7 +46,7 @@ public sealed class CertificateExpiry : DelegatingHandler
             && context.PlaintextStream is SslStream { RemoteCertificate: X509Certificate2 certificate }
         )
         {
-            _known[request.RequestUri!.Authority] = certificate.NotAfter; // a local time, which this converts
+            _known[request.RequestUri!.Authority] = certificate.NotAfter; // implicitly converted from local time
         }
         return new(context.PlaintextStream);
     }

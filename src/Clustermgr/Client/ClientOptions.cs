@@ -1,27 +1,24 @@
 namespace Clustermgr.Client;
 
-/// <summary>How requests to one member are made.</summary>
-/// <param name="BaseUrl">scheme://host:port, with a path when a proxy serves the member below one.</param>
-/// <param name="Secret">Secret of the server's auth section; null when it requires no token.</param>
-/// <param name="Timeout">Deadline of one request: connect, headers and body together.</param>
-/// <param name="MaxBodyBytes">Maximum size of a response body.</param>
+/// <param name="BaseUrl">scheme://host:port, plus a path prefix if the server is behind a reverse proxy.</param>
+/// <param name="Secret">The secret in the server's auth section; null if the server requires no token.</param>
+/// <param name="Timeout">The deadline for a whole request: connect, headers and body.</param>
 public sealed record ClientOptions(Uri BaseUrl, string? Secret, TimeSpan Timeout, int MaxBodyBytes)
 {
-    /// <summary>True for a scheduler, which has a secret of its own.</summary>
+    /// <summary>True if the server is a scheduler, whose secret is configured separately.</summary>
     public bool IsScheduler { get; init; }
 
-    /// <summary>Returns the URL of an endpoint.</summary>
-    /// <param name="path">Starts with a slash.</param>
+    /// <summary>Returns the URL of an endpoint, given a path that starts with a slash.</summary>
     public Uri At(string path) => new(BaseUrl.GetLeftPart(UriPartial.Path).TrimEnd('/') + path);
 
-    /// <summary>Prepares a detail that may quote the server: without the secret and tokens, on one line, and without a
-    /// full stop, since whoever shows it adds one.</summary>
+    /// <summary>Makes an error text that may quote the server safe to display: one line, no secret or token. The final
+    /// period is removed because callers add their own.</summary>
     public string Sanitize(string detail) =>
         TextSanitizer
             .Clean(Secret is null ? detail : AuthToken.Redact(TextSanitizer.Redact(detail, Secret)))
             .TrimEnd('.');
 
-    /// <summary>For logs: without the secret and without user information in the URL.</summary>
+    /// <summary>Omits the secret and the URL's credentials, so that the text is safe to log.</summary>
     public override string ToString() =>
         $"{BaseUrl.Scheme}://{BaseUrl.Authority}{BaseUrl.AbsolutePath.TrimEnd('/')} {(Secret is null ? "without" : "with")} secret, "
         + $"timeout {Timeout.TotalSeconds} s, at most {MaxBodyBytes} bytes";

@@ -8,42 +8,39 @@ public static class ClustermgrTransport
 {
     public const int MaxHeadersKib = 16;
 
-    /// <summary>Long enough to be reused by the slowest schedule, short enough to follow a name that moves.</summary>
+    /// <summary>Long enough for the slowest poll to reuse a connection, short enough to follow DNS changes.</summary>
     private static readonly TimeSpan IdleTimeout = TimeSpan.FromMinutes(2);
 
-    /// <summary>Name of the request's option that is called when a connection is opened for it, and again when the
-    /// other side has accepted that.</summary>
+    /// <summary>The key of a request option that holds a callback. The callback receives false when a new connection is
+    /// being opened for the request, and true when the server has accepted it.</summary>
     public const string OnConnecting = "on-connecting";
 
     private static readonly HttpRequestOptionsKey<bool> ConnectedKey = new("connected");
 
     private static readonly HttpRequestOptionsKey<Action<bool>> OnConnectingKey = new(OnConnecting);
 
-    /// <param name="tls">Null for the system's own trust and no client certificate.</param>
-    /// <param name="names">Shared by all transports of the process.</param>
-    /// <param name="proxy">Proxy for requests to members; null for direct connections, regardless of the
-    /// environment.</param>
+    /// <param name="tls">Null to use the system trust store and no client certificate.</param>
+    /// <param name="proxy">Null to connect directly, even if the environment sets a proxy.</param>
     public static SocketsHttpHandler Create(TlsOptions? tls, NameResolver names, HttpProxy? proxy = null)
     {
         var race = new HappyEyeballsConnector();
         return new SocketsHttpHandler
         {
-            // A redirect, or a proxy of the environment, would let another server answer in the member's name.
+            // A redirect, or a proxy from the environment, would let another server respond in place of the member.
             AllowAutoRedirect = false,
             UseProxy = proxy is not null,
             Proxy = proxy?.ToWebProxy(),
             UseCookies = false,
             // Compression is never requested, and a small body must not decompress to gigabytes.
             AutomaticDecompression = DecompressionMethods.None,
-            // Members do not use trace headers.
             ActivityHeadersPropagator = null,
             MaxResponseHeadersLength = MaxHeadersKib,
-            // The deadline of the request covers the connect; a second timer would only make two outcomes of one.
+            // The request deadline includes connecting. A second timer would give one failure two possible outcomes.
             ConnectTimeout = Timeout.InfiniteTimeSpan,
             PooledConnectionIdleTimeout = IdleTimeout,
-            // A name may resolve to another address while its connection is busy.
+            // Renew busy connections too, so that DNS changes take effect.
             PooledConnectionLifetime = TimeSpan.FromMinutes(5),
-            // The rest of an oversized body is not drained only to keep its connection.
+            // Close the connection instead of reading the rest of an oversized body.
             MaxResponseDrainSize = 0,
             ConnectCallback = (context, ct) => ConnectAsync(context, names, race, tls, proxy is null, ct),
             SslOptions = SslOptions(tls),
@@ -60,8 +57,7 @@ public static class ClustermgrTransport
     {
         var options = new SslClientAuthenticationOptions
         {
-            // A certificate must not make the exporter fetch URLs: a firewall may drop that, and the handshake would
-            // wait.
+            // Never download revocation lists or issuers: if a firewall dropped the request, the handshake would hang.
             CertificateChainPolicy = new()
             {
                 RevocationMode = X509RevocationMode.NoCheck,
@@ -81,7 +77,7 @@ public static class ClustermgrTransport
                 {
                     SslPolicyErrors.None => true,
                     SslPolicyErrors.RemoteCertificateChainErrors when CertificateTrust.IsTrusted(chain!, roots) => true,
-                    // Returning false would hide the reason, which TransportFailure turns into a sentence.
+                    // Throw instead of returning false, so that TransportFailure can report the reason.
                     _ => throw new AuthenticationException(
                         $"{errors} {string.Join(' ', chain?.ChainStatus.Select(status => status.Status) ?? [])}"
                     ),
@@ -123,8 +119,8 @@ public static class ClustermgrTransport
         notify?.Invoke(true);
         try
         {
-            // The handler adds TLS to a plain stream, with the URL's host as TargetHost; another name needs a separate
-            // handshake. So does a host with a final dot, which no certificate has.
+            // SocketsHttpHandler verifies the certificate against the URL's host. To verify another name (server_name,
+            // or the host without its trailing dot, which no certificate has), do the TLS handshake here.
             var host = context.DnsEndPoint.Host;
             var name = tls?.ServerName ?? (host.EndsWith('.') ? host.TrimEnd('.') : null);
             if (name is null || context.InitialRequestMessage.RequestUri?.Scheme != Uri.UriSchemeHttps)
@@ -143,7 +139,7 @@ public static class ClustermgrTransport
             await stream.DisposeAsync();
             if (e is IOException)
             {
-                // As of the handler's own handshake: a connection that is closed during it is a failure of TLS too.
+                // Like SocketsHttpHandler, treat a connection closed during the handshake as a TLS failure.
                 throw new AuthenticationException(e.Message, e);
             }
             throw;

@@ -1,22 +1,17 @@
 namespace Clustermgr.Client;
 
-/// <summary>The deadline of a request: connect, headers and body together.</summary>
 public static class Deadline
 {
-    /// <summary>A request times out only after this long without a late timer.</summary>
+    /// <summary>The deadline is extended until this process's timers have run on time for this long.</summary>
     private static readonly TimeSpan QuietPeriod = TimeSpan.FromSeconds(2);
 
     private static readonly TimeSpan MaxExtension = TimeSpan.FromMinutes(1);
 
-    /// <summary>
-    /// Ends a request at its deadline, whether or not the transport observes cancellation. A lock of the runtime's
-    /// connection pool that is never released was seen about once in 3,000 first connections on a busy machine; it
-    /// would block a poll forever.
-    /// </summary>
-    /// <param name="request">Sends the request and reads the body. It may go on after the deadline, so it owns what it
-    /// uses.</param>
+    /// <summary>Enforces one deadline for connect, headers and body, even if the transport ignores cancellation. On a
+    /// busy machine, about 1 in 3,000 first connections gets stuck on a lock in .NET's connection pool, which would
+    /// block a poll forever.</summary>
+    /// <param name="request">May keep running after the deadline, so it must own the resources it uses.</param>
     /// <exception cref="TimeoutException">The deadline has passed.</exception>
-    /// <exception cref="OperationCanceledException">The caller gave up.</exception>
     public static async Task<T> RunAsync<T>(
         Func<CancellationToken, Task<T>> request,
         TimeSpan timeout,
@@ -41,7 +36,7 @@ public static class Deadline
                         && time.GetElapsedTime(started) < timeout + MaxExtension
                     )
                 {
-                    // The response may be waiting for this process.
+                    // This process was stalled, so the response may have arrived unread. Keep waiting.
                 }
             }
         }
@@ -53,8 +48,7 @@ public static class Deadline
         }
     }
 
-    /// <summary>Observes a later exception of a task that nobody may await, which would be reported as
-    /// unobserved.</summary>
+    /// <summary>Prevents an UnobservedTaskException if a task that is no longer awaited fails later.</summary>
     internal static void Abandon(Task running) =>
         running.ContinueWith(
             static ended => ended.Exception,

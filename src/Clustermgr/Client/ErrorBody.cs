@@ -1,15 +1,14 @@
 namespace Clustermgr.Client;
 
-/// <summary>
-/// The body of an answer that is an error: {"error":"…","code":"…"?} from the services, {"Status":907,…} from the
-/// raft layer, plain text for an unknown path, nothing from a forward to a dead leader.
-/// </summary>
-/// <param name="Text">The error field or, without one, the text itself, not sanitized; "" for an empty body.</param>
-/// <param name="Status">The raft layer's own status, which can differ from that of HTTP.</param>
-/// <param name="IsJson">The text is the error field of a JSON object.</param>
+/// <summary>The body of an error response. Services send {"error":"…","code":"…"}, the raft layer sends
+/// {"Status":907,…}, an unknown path gets plain text, and a request forwarded to a dead leader gets an empty
+/// body.</summary>
+/// <param name="Text">The "error" field, or else the raw body. Not sanitized.</param>
+/// <param name="Status">The raft layer's status, which can differ from the HTTP status.</param>
+/// <param name="IsJson">True if the text comes from the "error" field.</param>
 public readonly record struct ErrorBody(string Text, int? Status, bool IsJson)
 {
-    /// <summary>Enough for every error of clustermgr, and for the start of a proxy's page.</summary>
+    /// <summary>Enough for any clustermgr error, and for the start of a proxy's error page.</summary>
     public const int MaxBytes = 4 << 10;
 
     /// <summary>True for an HTML page, which is not worth quoting.</summary>
@@ -42,7 +41,7 @@ public readonly record struct ErrorBody(string Text, int? Status, bool IsJson)
         }
         catch (Exception e) when (e is JsonException or InvalidOperationException)
         {
-            return null; // not JSON, or not text: shown as it is
+            return null; // not valid JSON: the caller uses the raw body
         }
     }
 }
@@ -54,15 +53,15 @@ public static class ErrorResponse
     private const int NoLeader = 907;
     private const int ReadIndex = 908;
 
-    /// <summary>Recognizes the two raft errors that have their own outcome, by the HTTP status or by the status in the
-    /// body: versions differ in which of the two they set.</summary>
+    /// <summary>Recognizes the raft errors 907 (no leader) and 908 (read index). Depending on its version, clustermgr
+    /// sends the code as the HTTP status or in the body.</summary>
     public static (Outcome Outcome, string Detail)? FromRaft(int status, ErrorBody error) =>
         FromStatusCode(status) ?? (error.Status is { } inner ? FromStatusCode(inner) : null);
 
     public static (Outcome Outcome, string Detail) FromStatus(int status, ErrorBody error) =>
         FromRaft(status, error) ?? (Outcome.HttpError, $"HTTP {status}{DescribeError(error)}");
 
-    /// <summary>403, which comes with an empty body.</summary>
+    /// <summary>Explains HTTP 403, which CubeFS sends with an empty body when the token is missing or wrong.</summary>
     public static string DescribeTokenRefusal(ClientOptions options) =>
         options.IsScheduler
             ? $"HTTP 403: the scheduler {(options.Secret is null ? "asks for a" : "refuses the")} token; check "
@@ -70,7 +69,7 @@ public static class ErrorResponse
         : options.Secret is null ? "HTTP 403: the member asks for a token; configure the secret of its auth section"
         : "HTTP 403: the member refuses the token; the secret of its auth section is a different one";
 
-    /// <summary>An HTML page, from another server or from a proxy without a server behind it.</summary>
+    /// <summary>Explains an HTML response: the server is not clustermgr, or is a proxy whose backend is down.</summary>
     public static string DescribeMarkupPage(int status) =>
         status is 502 or 503 or 504
             ? $"HTTP {status}, an HTML page: a proxy answers in the member's place; check what is behind it, or "

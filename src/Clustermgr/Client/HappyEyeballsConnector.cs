@@ -2,12 +2,10 @@ using System.Collections.Concurrent;
 
 namespace Clustermgr.Client;
 
-/// <summary>
-/// Connects to a host name with several addresses, of which some may drop packets. The next address is tried in
-/// parallel after 250 ms, or as soon as one fails (RFC 8305, section 5); the first connection wins, and its address is
-/// tried first the next time. The runtime's own race is only between IPv4 and IPv6, while members have several
-/// addresses of one family.
-/// </summary>
+/// <summary>Connects to a host with several addresses, some of which may drop packets. The next address is tried in
+/// parallel after 250 ms, or as soon as an attempt fails (RFC 8305, section 5). The first connection wins, and its
+/// address is tried first next time. .NET only races IPv4 against IPv6, but members have several addresses of one
+/// family.</summary>
 /// <param name="connect">Connects one socket or throws; leaves no socket open when cancelled.</param>
 public sealed class HappyEyeballsConnector(TimeProvider time, Func<IPEndPoint, CancellationToken, Task<Stream>> connect)
 {
@@ -19,8 +17,7 @@ public sealed class HappyEyeballsConnector(TimeProvider time, Func<IPEndPoint, C
     public HappyEyeballsConnector()
         : this(TimeProvider.System, ConnectAsync) { }
 
-    /// <param name="host">The name whose addresses they are.</param>
-    /// <exception cref="SocketException">No address could be connected; the error of the first.</exception>
+    /// <exception cref="SocketException">All addresses failed. The exception is the first failure.</exception>
     public async Task<Stream> ConnectAsync(
         string host,
         IReadOnlyList<IPAddress> addresses,
@@ -42,7 +39,7 @@ public sealed class HappyEyeballsConnector(TimeProvider time, Func<IPEndPoint, C
                 }
                 else if (running.Count == 0)
                 {
-                    return await failed!; // which throws
+                    return await failed!; // rethrows the first failure
                 }
                 Task[] delay = left.Count > 0 ? [Task.Delay(AttemptDelay, time, over.Token)] : [];
                 if (
@@ -72,8 +69,7 @@ public sealed class HappyEyeballsConnector(TimeProvider time, Func<IPEndPoint, C
         }
     }
 
-    /// <summary>Orders the addresses as the resolver ranks them, alternating between address families, with the one
-    /// that worked last first.</summary>
+    /// <summary>Puts the address that last worked first, then alternates between IPv4 and IPv6 in DNS order.</summary>
     private static IEnumerable<IPAddress> InOrder(IReadOnlyList<IPAddress> addresses, IPAddress? worked) =>
         addresses
             .GroupBy(address => address.AddressFamily)

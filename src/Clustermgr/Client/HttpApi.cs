@@ -2,8 +2,7 @@ using Refit;
 
 namespace Clustermgr.Client;
 
-/// <summary>Creates the clients of every HTTP API that this program calls. Call them within
-/// <see cref="Deadline.RunAsync"/>.</summary>
+/// <summary>Creates Refit clients. They have no timeout, so call them inside <see cref="Deadline.RunAsync"/>.</summary>
 public static class HttpApi
 {
     /// <summary>Transport exceptions are passed through unchanged, so that their cause can be reported.</summary>
@@ -13,13 +12,12 @@ public static class HttpApi
         CaptureMethodArguments = false,
     };
 
-    /// <typeparam name="T">An interface whose methods return HttpResponseMessage: bodies are streamed and any status
-    /// passes.</typeparam>
-    /// <param name="transport">Not disposed with the client: the members of a cluster share one.</param>
-    /// <param name="baseUrl">The paths of the interface are below it.</param>
+    /// <typeparam name="T">A Refit interface whose methods return HttpResponseMessage, so that bodies are streamed and
+    /// error statuses do not throw.</typeparam>
+    /// <param name="transport">Not disposed with the client, because the members of a cluster share it.</param>
     public static T Create<T>(HttpMessageHandler transport, Uri baseUrl) => Create<T>(CreateClient(transport, baseUrl));
 
-    /// <summary>Creates the client of a member, which may require a token.</summary>
+    /// <summary>Creates a client that signs its requests if the options contain a secret.</summary>
     public static T Create<T>(HttpMessageHandler transport, ClientOptions options, TimeProvider time) =>
         Create<T>(CreateClient(transport, options, time));
 
@@ -36,12 +34,11 @@ public static class HttpApi
         {
             BaseAddress = baseUrl,
             Timeout = Timeout.InfiniteTimeSpan,
-            // A caching proxy would go on answering for a member that is dead.
+            // Without no-cache, a caching proxy would keep responding for a dead member.
             DefaultRequestHeaders = { { "User-Agent", BuildVersion.UserAgent }, { "Cache-Control", "no-cache" } },
         };
 
-    /// <summary>True for failures of the network. Any other exception is a bug and must not become an
-    /// outcome.</summary>
+    /// <summary>True for network failures. Any other exception is a bug, and must not be caught.</summary>
     public static bool IsFailure(Exception e) =>
         e is TimeoutException or OperationCanceledException or HttpRequestException or IOException;
 }

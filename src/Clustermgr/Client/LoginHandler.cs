@@ -2,8 +2,7 @@ using System.Net.Http.Headers;
 
 namespace Clustermgr.Client;
 
-/// <summary>A user name and password, or a bearer token.</summary>
-/// <param name="User">Null for a token.</param>
+/// <summary>Basic authentication, or a bearer token if <paramref name="User"/> is null.</summary>
 public sealed record Login(string? User, Secret Secret)
 {
     public AuthenticationHeaderValue CreateHeader() =>
@@ -11,17 +10,17 @@ public sealed record Login(string? User, Secret Secret)
             ? new("Bearer", Secret.Reveal())
             : new("Basic", Convert.ToBase64String(Encoding.UTF8.GetBytes($"{User}:{Secret.Reveal()}")));
 
-    /// <summary>Equal by the contents of the secret.</summary>
+    /// <summary>Compares the secrets by value, whereas record equality compares them by reference.</summary>
     public bool Matches(Login? other) => User == other?.User && Secret.Reveal() == other?.Secret.Reveal();
 }
 
-/// <summary>Sends a login, and follows redirects that keep the method. Another host gets no login.</summary>
-/// <param name="login">Null for none.</param>
+/// <summary>Adds credentials to requests, and follows redirects that preserve the HTTP method. Credentials are never
+/// sent to another host.</summary>
 public sealed class LoginHandler(Login? login, HttpMessageHandler connections) : DelegatingHandler(connections)
 {
     private const int MaxRedirects = 5;
 
-    /// <summary>Further headers, which go where the login may go.</summary>
+    /// <summary>Custom headers. Like the credentials, they are not sent to another host.</summary>
     public ImmutableArray<(string Name, Secret Value)> Headers { get; init; } = [];
 
     protected override async Task<HttpResponseMessage> SendAsync(
@@ -52,7 +51,7 @@ public sealed class LoginHandler(Login? login, HttpMessageHandler connections) :
         }
     }
 
-    /// <summary>The same host, and encrypted if the first request was.</summary>
+    /// <summary>Credentials follow a redirect only to the same host, and never from HTTPS to HTTP.</summary>
     private static bool MayKnowLogin(Uri first, Uri next) =>
         first.Host == next.Host && (first.Scheme == next.Scheme || next.Scheme == Uri.UriSchemeHttps);
 

@@ -2,24 +2,22 @@ using System.Collections.Concurrent;
 
 namespace Clustermgr.Client;
 
-/// <summary>
-/// Resolves the names of members, for all clusters of the process. A lookup blocks a thread until the system's resolver
-/// times out, after ten seconds or more when the DNS server is dead. Therefore only a few run at once, one for each
-/// name, so that they do not take the threads of other polls and of scrapes.
-/// </summary>
-/// <param name="lookup">Takes no token: nothing can interrupt the resolver of the system.</param>
+/// <summary>Resolves host names for all clusters. If the DNS server is down, a lookup blocks a thread for ten seconds
+/// or more. Concurrent lookups are therefore limited, and shared per name, so that polls and scrapes keep their
+/// threads.</summary>
+/// <param name="lookup">Has no cancellation token, because the system resolver cannot be interrupted.</param>
 [SuppressMessage("Design", "CA1001", Justification = "A lookup may end after all else: its slot must still be there.")]
 public sealed class NameResolver(Func<string, Task<IPAddress[]>> lookup)
 {
     public const int MaxLookups = 8;
 
-    /// <summary>How long a name waits for a slot before its last addresses serve.</summary>
+    /// <summary>How long a lookup waits for a free slot before the cached addresses are used instead.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>What the DNS servers that a configuration names have answered: the system may not know it.</summary>
+    /// <summary>Addresses from the configured DNS servers, which the system resolver may not know.</summary>
     private static readonly ConcurrentDictionary<string, IPAddress[]> Known = new(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>The last addresses of each name.</summary>
+    /// <summary>The result of the last successful lookup of each name.</summary>
     private readonly ConcurrentDictionary<string, IPAddress[]> _known = new(StringComparer.OrdinalIgnoreCase);
 
     private readonly SemaphoreSlim _slots = new(MaxLookups);
@@ -29,13 +27,12 @@ public sealed class NameResolver(Func<string, Task<IPAddress[]>> lookup)
     public NameResolver()
         : this(static host => Dns.GetHostAddressesAsync(host)) { }
 
-    /// <summary>From now on the host has these addresses, for all clusters of the process.</summary>
+    /// <summary>Overrides the system resolver for a host, process-wide.</summary>
     public static void Tell(string host, IPAddress[] addresses) => Known[host] = addresses;
 
-    /// <summary>From now on the system is asked for the host again.</summary>
+    /// <summary>Removes the override, so that the system resolver is used for the host again.</summary>
     public static void Forget(string host) => Known.TryRemove(host, out _);
 
-    /// <summary>Returns an IP address at once, without a lookup.</summary>
     /// <exception cref="SocketException">The name does not resolve.</exception>
     public async Task<IPAddress[]> ResolveAsync(string host, CancellationToken ct)
     {
@@ -47,7 +44,7 @@ public sealed class NameResolver(Func<string, Task<IPAddress[]>> lookup)
         {
             return told;
         }
-        // Never resolves (RFC 6761): no lookup, and no slot is taken.
+        // Names under .invalid never resolve (RFC 6761), so skip the lookup.
         if (host.TrimEnd('.').EndsWith(".invalid", StringComparison.OrdinalIgnoreCase))
         {
             throw new SocketException((int)SocketError.HostNotFound);
@@ -58,7 +55,7 @@ public sealed class NameResolver(Func<string, Task<IPAddress[]>> lookup)
         }
         else if (!await _slots.WaitAsync(Patience, ct))
         {
-            return known; // names whose lookup hangs must not delay the others
+            return known; // hung lookups of other names must not delay this one
         }
         var addresses = await Begin(host).WaitAsync(ct);
         return addresses.Length > 0
@@ -66,12 +63,11 @@ public sealed class NameResolver(Func<string, Task<IPAddress[]>> lookup)
             : throw new SocketException((int)SocketError.HostNotFound);
     }
 
-    /// <summary>The caller has taken a slot.</summary>
+    /// <summary>Starts a lookup, or joins a running one. The caller must already hold a slot.</summary>
     private Task<IPAddress[]> Begin(string host)
     {
         lock (_gate)
         {
-            // One lookup serves all who ask for the same name.
             if (_running.TryGetValue(host, out var running))
             {
                 _slots.Release();
@@ -82,12 +78,12 @@ public sealed class NameResolver(Func<string, Task<IPAddress[]>> lookup)
             {
                 _running.Add(host, begun);
             }
-            Deadline.Abandon(begun); // the caller may have given up
+            Deadline.Abandon(begun); // the caller may be cancelled before the lookup fails
             return begun;
         }
     }
 
-    // The slot stands for the thread: it comes back when the resolver returns, not when the asking request gives up.
+    // The slot is released when the resolver returns, not when the request is cancelled: the thread stays blocked.
     private async Task<IPAddress[]> LookUpAsync(string host)
     {
         try

@@ -2,11 +2,11 @@ using System.Runtime.InteropServices;
 
 namespace Clustermgr.Client;
 
-/// <summary>The library for TLS, hashes and random numbers. Where it is not installed, .NET aborts the whole process at
-/// the first use.</summary>
+/// <summary>Detects a missing OpenSSL. Without it, .NET aborts the process at the first use of TLS, hashes or secure
+/// random numbers.</summary>
 public static class OpenSsl
 {
-    /// <summary>Follows the name of a setting that needs it.</summary>
+    /// <summary>An error text to append to the name of a setting that requires OpenSSL.</summary>
     public const string Hint =
         "needs OpenSSL, which is not installed; install the package libssl3 (Debian, Ubuntu) or openssl-libs (Fedora, "
         + "Red Hat)";

@@ -3,13 +3,13 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Clustermgr.Client;
 
-/// <summary>Reads PEM files of certificates and keys. Errors are InvalidDataExceptions whose message follows the name
-/// of the setting.</summary>
+/// <summary>Reads PEM certificates and keys. Errors are InvalidDataExceptions, with a message to append to the name of
+/// the setting.</summary>
 public static partial class PemFile
 {
     private const int MaxBytes = 1 << 20;
 
-    /// <summary>Key algorithms that .NET cannot use.</summary>
+    /// <summary>The OIDs of key algorithms that .NET does not support.</summary>
     private static readonly Dictionary<string, string> UnsupportedKeys = new()
     {
         ["1.3.101.112"] = "Ed25519",
@@ -20,7 +20,7 @@ public static partial class PemFile
     {
         var (text, _) = ReadText(path, "CERTIFICATE", "-----BEGIN CERTIFICATE-----");
         var certificates = new X509Certificate2Collection();
-        // .NET skips damaged blocks without an error.
+        // Parse each block separately, because .NET's own import silently skips damaged blocks.
         foreach (Match begin in BeginCertificate().Matches(text))
         {
             if (ParseCertificate(text.AsSpan(begin.Index)) is not { } certificate)
@@ -36,7 +36,7 @@ public static partial class PemFile
         return certificates;
     }
 
-    /// <param name="text">Begins with the block.</param>
+    /// <summary>Parses the PEM block at the very start of the text; returns null if that block is damaged.</summary>
     private static X509Certificate2? ParseCertificate(ReadOnlySpan<char> text)
     {
         try
@@ -51,7 +51,6 @@ public static partial class PemFile
         }
     }
 
-    /// <summary>Returns the text of a private key, which others may read if the second value is true.</summary>
     public static (string Key, bool IsWorldReadable) ReadKey(string path)
     {
         var (text, isWorldReadable) = ReadText(path, "PRIVATE KEY", "PRIVATE KEY-----");
@@ -62,8 +61,7 @@ public static partial class PemFile
             : (text, isWorldReadable);
     }
 
-    /// <summary>Returns the first certificate with its key.</summary>
-    /// <param name="certificates">At least one.</param>
+    /// <summary>Combines the first certificate with its private key. The collection must not be empty.</summary>
     public static X509Certificate2 Pair(
         X509Certificate2Collection certificates,
         string key,
@@ -115,7 +113,7 @@ public static partial class PemFile
         {
             return (text, file.IsWorldReadable);
         }
-        // Binary ASN.1 begins with a sequence that is longer than 127 bytes.
+        // DER and PKCS#12 files start with an ASN.1 SEQUENCE tag (0x30, '0') and a long-form length.
         var isBinary = text is ['0', > '\x80' and < '\x85', ..];
         throw new InvalidDataException(
             isBinary
@@ -125,7 +123,7 @@ public static partial class PemFile
         );
     }
 
-    /// <summary>But for those in a comment.</summary>
+    /// <summary>Matches the start of a certificate, unless the line is commented out with #.</summary>
     [GeneratedRegex(@"(?<!#[^\n]*)-----BEGIN CERTIFICATE-----")]
     private static partial Regex BeginCertificate();
 }

@@ -2,21 +2,20 @@ using System.Buffers;
 
 namespace Clustermgr.Client;
 
-/// <summary>One body in a rented buffer, which grows with the data received and not with the length
-/// announced.</summary>
+/// <summary>A response body in a pooled buffer. The buffer grows as data arrives, ignoring Content-Length.</summary>
 public sealed class PooledBody : IDisposable
 {
     private const int FirstBytes = 16 << 10;
 
     private byte[] _buffer = [];
 
-    /// <summary>How many bytes were read; known after the disposal too.</summary>
+    /// <summary>The number of bytes read. Remains valid after Dispose.</summary>
     public int Length { get; private set; }
 
     public ReadOnlyMemory<byte> Memory => _buffer.AsMemory(0, Length);
 
-    /// <summary>Reads to the end.</summary>
-    /// <returns>False when there are more than <paramref name="limit"/> bytes.</returns>
+    /// <summary>Reads the stream to its end. Returns false if it has more than <paramref name="limit"/>
+    /// bytes.</summary>
     public async Task<bool> FillAsync(Stream stream, int limit, CancellationToken ct)
     {
         while (true)

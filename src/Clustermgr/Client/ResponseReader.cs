@@ -2,9 +2,8 @@ namespace Clustermgr.Client;
 
 internal static class ResponseReader
 {
-    /// <param name="body">Receives the body, so that the caller can report how much arrived.</param>
-    /// <returns>The detail is not sanitized yet.</returns>
-    /// <exception cref="OperationCanceledException">The caller gave up, or the deadline has passed.</exception>
+    /// <param name="body">Owned by the caller, which reports after a timeout how many bytes arrived.</param>
+    /// <returns>A result whose error text is not sanitized yet.</returns>
     public static async Task<ReadResponse<T>> ReadAsync<T>(
         ResponseFormat<T> format,
         HttpResponseMessage response,
@@ -29,7 +28,7 @@ internal static class ResponseReader
         {
             return new(Outcome.Auth, null, ErrorResponse.DescribeTokenRefusal(options));
         }
-        // An access service says with 226 that it has done a part.
+        // The access service returns 226 (IM Used) for a partial success.
         var ok = response.StatusCode is HttpStatusCode.OK or HttpStatusCode.IMUsed;
         if (ok && CheckHeaders(response, options.MaxBodyBytes) is { } reason)
         {
@@ -45,7 +44,7 @@ internal static class ResponseReader
                 return new(Outcome.TooLarge, null, $"the body is larger than {limit} bytes");
             }
         }
-        // A truncated error body does not change the outcome.
+        // If the body of an error response is truncated, the HTTP status still determines the outcome.
         catch (Exception e) when (e is IOException or HttpRequestException && !ct.IsCancellationRequested)
         {
             if (ok)
@@ -71,7 +70,7 @@ internal static class ResponseReader
     private static ReadResponse<T> ReadBody<T>(ResponseFormat<T> format, ReadOnlyMemory<byte> utf8)
         where T : class
     {
-        // For most empty lists clustermgr answers null, for some with an empty body.
+        // clustermgr encodes most empty lists as JSON null, but some as an empty body.
         if (utf8.IsEmpty)
         {
             return format.WhenEmpty is { } nothing
@@ -126,7 +125,6 @@ internal static class ResponseReader
     }
 }
 
-/// <inheritdoc cref="Answer{T}"/>
 internal readonly record struct ReadResponse<T>(Outcome Outcome, T? Value, string Detail)
     where T : class
 {

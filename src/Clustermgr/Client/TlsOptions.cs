@@ -2,11 +2,9 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Clustermgr.Client;
 
-/// <summary>TLS settings that differ from the system's.</summary>
-/// <param name="Roots">The only authorities that are trusted; null for the system's.</param>
-/// <param name="ClientCertificate">With its private key; null to present none.</param>
-/// <param name="ServerName">Expected in the member's certificate, and sent as SNI, instead of the URL's host.</param>
-/// <param name="InsecureSkipVerify">True to accept any certificate.</param>
+/// <param name="Roots">The only trusted certificate authorities; null to use the system trust store.</param>
+/// <param name="ClientCertificate">Includes the private key; null to present no certificate.</param>
+/// <param name="ServerName">Replaces the URL's host in SNI and in certificate verification.</param>
 public sealed record TlsOptions(
     X509Certificate2Collection? Roots,
     X509Certificate2? ClientCertificate,
@@ -14,11 +12,10 @@ public sealed record TlsOptions(
     bool InsecureSkipVerify
 )
 {
-    /// <summary>Certificates that are sent after the client's, so that the server can verify it.</summary>
+    /// <summary>Intermediate certificates that are sent along with the client certificate.</summary>
     public X509Certificate2Collection ClientChain { get; init; } = [];
 
-    /// <summary>Reads PEM files.</summary>
-    /// <exception cref="InvalidDataException">A file cannot be used; the message names it.</exception>
+    /// <exception cref="InvalidDataException">A PEM file is unreadable or invalid.</exception>
     public static TlsOptions Load(
         string? caFile,
         string? certFile,
@@ -44,14 +41,15 @@ public sealed record TlsOptions(
     }
 }
 
-/// <summary>Trusts every certificate of a file of authorities, as OpenSSL's tools and Go do. .NET trusts only
-/// self-signed ones.</summary>
+/// <summary>Treats every certificate in a CA file as a trust anchor, as OpenSSL's tools and Go do. .NET trusts only
+/// self-signed roots.</summary>
 public static class CertificateTrust
 {
-    /// <summary>Whether a chain is valid up to one of the authorities. What is above it does not matter.</summary>
+    /// <summary>Whether the chain is valid from the leaf up to any of the authorities. Higher issuers are
+    /// ignored.</summary>
     public static bool IsTrusted(X509Chain chain, X509Certificate2Collection authorities)
     {
-        var now = TimeProvider.System.GetLocalNow().DateTime; // certificates have local times here
+        var now = TimeProvider.System.GetLocalNow().DateTime; // NotBefore and NotAfter are in local time
         return chain
             .ChainElements.TakeWhile(element =>
                 element.ChainElementStatus.All(status =>
@@ -61,7 +59,7 @@ public static class CertificateTrust
                 && now >= element.Certificate.NotBefore
                 && now <= element.Certificate.NotAfter
             )
-            // Every byte counts; Equals compares only issuer and serial number.
+            // Compare the raw bytes, because Equals compares only the issuer and serial number.
             .Any(element =>
                 authorities.Any(one => one.RawDataMemory.Span.SequenceEqual(element.Certificate.RawDataMemory.Span))
             );

@@ -4,14 +4,12 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Clustermgr.Client;
 
-/// <summary>Converts an exception of the transport, thrown before the response headers, to an outcome and a
-/// sentence.</summary>
+/// <summary>Converts an exception thrown before the response headers to an outcome and an error text.</summary>
 public static class TransportFailure
 {
     private const string Unresolved = "the host name does not resolve; check the URL and DNS";
 
-    /// <param name="scheme">Scheme of the requested URL; many mistakes are http in place of https, or the
-    /// reverse.</param>
+    /// <param name="scheme">The URL's scheme, used to suggest https when http may be a mistake.</param>
     public static (Outcome Outcome, string Detail) FromException(Exception exception, string scheme) =>
         (exception as HttpRequestException)?.HttpRequestError switch
         {
@@ -39,7 +37,7 @@ public static class TransportFailure
             _ => FromCause(exception),
         };
 
-    /// <summary>Whether the kernel found nobody at the address, or gave up waiting for a packet.</summary>
+    /// <summary>Whether the kernel reported the host as unreachable or down, or the connection as timed out.</summary>
     public static bool IsUnreachable(Exception exception) =>
         exception.GetBaseException()
             is SocketException
@@ -75,7 +73,7 @@ public static class TransportFailure
                 Outcome.Dns,
                 Unresolved
             ),
-            // The kernel gave up before our deadline did.
+            // The kernel's TCP timeout expired before the request deadline.
             SocketError.TimedOut => (Outcome.Timeout, "the connection timed out"),
             _ => (Outcome.Refused, $"no connection: {e.Message}"),
         };
@@ -83,7 +81,7 @@ public static class TransportFailure
     private static (Outcome, string) FromTlsFailure(Exception exception) =>
         (Outcome.Tls, $"TLS handshake failed: {DescribeTlsFailure(exception.GetBaseException().Message)}");
 
-    // The platform reports the cause only as text, but the names of its flags in it are part of its API.
+    // The cause is available only as an exception message, but the enum names in that message are stable API.
     private static string DescribeTlsFailure(string said)
     {
         bool Says(string flag) => said.Contains(flag, StringComparison.Ordinal);
@@ -95,7 +93,7 @@ public static class TransportFailure
                 ? "its certificate has expired or is not valid yet; renew it, or compare the clocks"
             : Says(nameof(X509ChainStatusFlags.UntrustedRoot)) || Says(nameof(X509ChainStatusFlags.PartialChain))
                 ? "its certificate is not from a trusted authority; set tls.ca_file"
-            // The peer did not send a TLS frame.
+            // .NET's message mentions a "frame" if the server's reply is not TLS.
             : Says("frame") ? "the port does not speak TLS; write http://"
             : said;
     }

@@ -1,13 +1,14 @@
 namespace Clustermgr.Collection;
 
-/// <summary>Reads the volumes that a command about some disks must evaluate, without a scan of all. The unit lists show
-/// how many units each volume would lack; a volume is read only if that may do harm.</summary>
+/// <summary>Reads only the volumes that removing some disks would affect, instead of scanning all volumes. The disks'
+/// unit lists show how many units each volume would lose, and a volume is fetched only if that puts it at
+/// risk.</summary>
 public sealed class AffectedVolumes
 {
-    /// <summary>So few additional requests are worth knowing the code mode of each volume.</summary>
+    /// <summary>The allowance of extra requests for fetching volumes if the cluster has several code modes.</summary>
     private const int FewBatches = 15;
 
-    /// <summary>Volumes share a request only if their ids are this close: each row costs a member database
+    /// <summary>The largest gap between volume IDs in one request. Each volume in the gap costs database
     /// reads.</summary>
     private const int MaxGap = 4;
 
@@ -15,7 +16,7 @@ public sealed class AffectedVolumes
     private readonly CodeModePolicies _modes;
     private readonly IReadOnlySet<ulong> _leaving;
 
-    /// <summary>The host of each disk that leaves or accepts no writes.</summary>
+    /// <summary>Maps each disk that is being removed or is not writable to its host.</summary>
     private readonly Dictionary<ulong, string> _hosts;
 
     private AffectedVolumes(DiskAnalysis analysis, HostChunks normal, IReadOnlySet<ulong> leaving)
@@ -33,7 +34,7 @@ public sealed class AffectedVolumes
             .ToDictionary();
     }
 
-    /// <returns>Null if a scan takes fewer requests, or if disks or code modes are not known.</returns>
+    /// <summary>Returns null if a full scan takes fewer requests, or if disks or code modes are unknown.</summary>
     public static AffectedVolumes? Choose(DiskAnalysis analysis, IReadOnlySet<ulong> leaving)
     {
         var snapshot = analysis.Snapshot;
@@ -51,8 +52,8 @@ public sealed class AffectedVolumes
         return affected._hosts.Count + (snapshot.CodeModes.Only is null ? FewBatches : 0) < batches ? affected : null;
     }
 
-    /// <param name="onBatch">Receives each volume with a unit on a disk that leaves or accepts no writes. A volume that
-    /// was not read has only these units.</param>
+    /// <param name="onBatch">Receives each volume with a unit on a removed or unwritable disk. A volume that was not
+    /// fetched lists only those units.</param>
     /// <returns>False if a read failed.</returns>
     public async Task<bool> ReadAsync(ClusterCollector cluster, Action<VolumeBatch> onBatch, CancellationToken ct)
     {
@@ -75,8 +76,8 @@ public sealed class AffectedVolumes
         );
     }
 
-    /// <summary>While some unavailable disks cannot be identified, only its health score shows what a volume
-    /// lacks.</summary>
+    /// <summary>Whether a volume must be fetched. If some unavailable disks cannot be identified, only the volume's
+    /// health score shows how many units it has lost.</summary>
     private bool MayBeHarmed(IGrouping<uint, ulong> disks) =>
         disks.Any(_leaving.Contains)
         && (

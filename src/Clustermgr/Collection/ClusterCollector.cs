@@ -2,7 +2,7 @@ namespace Clustermgr.Collection;
 
 public delegate void RequestObserver(in CompletedRequest request);
 
-/// <param name="Detail">What went wrong, as a sentence; "" for nothing.</param>
+/// <param name="Detail">The error text; empty on success.</param>
 public readonly record struct CompletedRequest(
     string Cluster,
     string Member,
@@ -12,7 +12,7 @@ public readonly record struct CompletedRequest(
     string Detail
 );
 
-/// <summary>Reads from the members of one cluster and folds every answer into its state as it arrives.</summary>
+/// <summary>Sends requests to the members of one cluster, and applies each response to the cluster's state.</summary>
 public sealed class ClusterCollector(
     ImmutableArray<ClustermgrClient> clients,
     ClusterState state,
@@ -36,13 +36,13 @@ public sealed class ClusterCollector(
 
     public LostUnitCollector LostUnits => field ??= new(this);
 
-    /// <summary>Null if schedulers are not asked.</summary>
+    /// <summary>Null if polling of schedulers is disabled.</summary>
     public SchedulerCollector? Schedulers { get; init; }
 
-    /// <summary>Null if probes are off.</summary>
+    /// <summary>Null if probes are disabled.</summary>
     public ProbeCollector? Probes { get; init; }
 
-    /// <summary>Null if disks are not measured.</summary>
+    /// <summary>Null if reading of disk I/O counters is disabled.</summary>
     public DiskIoCollector? DiskIo { get; init; }
 
     internal SteadyClock Clock => clock;
@@ -53,8 +53,7 @@ public sealed class ClusterCollector(
         {
             var answer = WithSteadyTime(await clients[member].GetStatAsync(ct));
             state.Apply(before => before.Apply(member, answer));
-            // Whether the answer was forwarded follows from what is known of the other members, so the outcome is that
-            // after folding.
+            // Report the outcome from the snapshot: a forwarded response is detected only when it is applied.
             NotifyCompleted(
                 member,
                 Endpoint.Stat,
@@ -66,7 +65,7 @@ public sealed class ClusterCollector(
         }
         catch (Exception) when (!ct.IsCancellationRequested)
         {
-            // A bug in this program must not keep the member's last good values: it counts as a failed poll.
+            // Record an unexpected exception as a failed poll, so that the member's old values go stale.
             state.Apply(before =>
                 before.Apply(
                     member,
@@ -83,12 +82,10 @@ public sealed class ClusterCollector(
         }
     }
 
-    /// <summary>
-    /// Asks one member after another, in <see cref="MemberSelector"/>, until one has a value.
-    /// </summary>
-    /// <param name="apply">Folds the value into the snapshot, in one step with the count of its request, since every
-    /// step is judged and rendered. Null when the values are collected first.</param>
-    /// <returns>The value or the last failure; null when no member answers at all.</returns>
+    /// <summary>Tries members in the order of <see cref="MemberSelector"/> until one gives a final result.</summary>
+    /// <param name="apply">Applies the value in the same update that counts the request, since every update triggers an
+    /// analysis. Null if the caller applies the value later.</param>
+    /// <returns>The value or the last failure; null if no member could be queried.</returns>
     internal async Task<Answer<T>?> AskAsync<T>(
         Endpoint endpoint,
         ReadRound round,
@@ -134,7 +131,7 @@ public sealed class ClusterCollector(
         return answer;
     }
 
-    /// <summary>Replaces the client's wall-clock time by the steady clock, on which ages are judged.</summary>
+    /// <summary>Replaces the response's wall-clock timestamp with monotonic time, which is used for all ages.</summary>
     private Answer<T> WithSteadyTime<T>(Answer<T> answer)
         where T : class => answer with { At = clock.Now };
 

@@ -1,12 +1,9 @@
 namespace Clustermgr.Collection;
 
-/// <summary>Called with the previous and the new judgement, one call at a time.</summary>
+/// <summary>Called after each update of a cluster's state. Calls never overlap.</summary>
 public delegate void AnalysisObserver(ClusterAnalysis before, ClusterAnalysis after);
 
-/// <summary>The state of one cluster. Answers are folded in one at a time, and each result is judged at once.</summary>
-/// <param name="start">What is known already.</param>
-/// <param name="analysisObserver">Called after each fold; null for no callback.</param>
-/// <param name="clock">The clock of the answers' instants.</param>
+/// <summary>The current state of one cluster. Updates are serialized, and each produces a new analysis.</summary>
 public sealed class ClusterState(ClusterAnalysis start, SteadyClock clock, AnalysisObserver? analysisObserver = null)
 {
     private readonly Lock _applying = new();

@@ -1,19 +1,16 @@
 namespace Clustermgr.Collection;
 
-/// <summary>Creates the collectors of a cluster from its configuration, for continuous polling and for one-time reads
-/// alike.</summary>
-/// <param name="requestObserver">Called for each completed request; null for no callback.</param>
+/// <summary>Creates a cluster's collectors from its configuration, for both polling and one-off checks.</summary>
 public sealed class CollectorFactory(TimeProvider time, RequestObserver? requestObserver = null)
 {
     private readonly ProbeBudget _probeBudget = new();
 
     public SteadyClock Clock { get; } = new(time);
 
-    /// <summary>Creates the analysis before the first response: empty, or carried over from the same cluster under
-    /// another configuration.</summary>
-    /// <param name="before">The last analysis of the cluster; null when the cluster is new.</param>
-    /// <param name="isSameCluster">True when it is the same cluster even if its members changed.</param>
-    /// <param name="continues">Whether anything of <paramref name="before"/> is kept.</param>
+    /// <summary>Creates the initial analysis: empty, or carried over from before a configuration change.</summary>
+    /// <param name="before">The cluster's last analysis; null for a new cluster.</param>
+    /// <param name="continues">Set to true if state from <paramref name="before"/> was kept.</param>
+    /// <param name="isSameCluster">True to keep the state even if the members have changed.</param>
     public ClusterAnalysis CreateAnalysis(
         ClusterConfig cluster,
         ExporterConfig config,
@@ -54,8 +51,8 @@ public sealed class CollectorFactory(TimeProvider time, RequestObserver? request
         return new() { Snapshot = known ?? start, Memory = continues ? before!.Memory : ClusterMemory.None };
     }
 
-    /// <param name="transport">The connections of the cluster; the caller disposes them.</param>
-    /// <param name="initial">What is known already; null for nothing.</param>
+    /// <param name="transport">The caller disposes the transport.</param>
+    /// <param name="initial">The analysis to continue from; null to start empty.</param>
     public ClusterCollector CreateCollector(
         ClusterConfig cluster,
         ExporterConfig config,
@@ -88,8 +85,6 @@ public sealed class CollectorFactory(TimeProvider time, RequestObserver? request
             new(transport, new(host, cluster.SchedulerSecret?.Reveal(), config.Timeout, config.MaxBodyBytes), time);
     }
 
-    /// <summary>Creates the client of a member, or of a leader that a member names, with the secret and the
-    /// certificates of the cluster.</summary>
     public ClustermgrClient CreateClient(
         MemberConfig member,
         ClusterConfig cluster,
@@ -102,7 +97,6 @@ public sealed class CollectorFactory(TimeProvider time, RequestObserver? request
             time
         );
 
-    /// <param name="names">Shared by all transports of the process.</param>
     /// <param name="idle">How long an unused connection is kept; null for the default.</param>
     /// <exception cref="InvalidDataException">A certificate cannot be read.</exception>
     public static HttpMessageHandler CreateTransport(
@@ -111,20 +105,19 @@ public sealed class CollectorFactory(TimeProvider time, RequestObserver? request
         TimeSpan? idle = null
     ) => MemberTransport.Create(CreateTlsOptions(cluster.Tls), names, cluster.Proxy, idle);
 
-    /// <summary>Creates the connections to the access services of a canary.</summary>
-    /// <inheritdoc cref="CreateTransport"/>
+    /// <exception cref="InvalidDataException">A certificate cannot be read.</exception>
     public static HttpMessageHandler CreateCanaryTransport(CanaryConfig canary, NameResolver names)
     {
         var connections = ClustermgrTransport.Create(CreateTlsOptions(canary.Tls), names, canary.Proxy);
-        // Each try connects anew, as a new client does.
+        // Close idle connections quickly, so that each canary run opens a new connection as a new client would.
         connections.PooledConnectionIdleTimeout = MemberTransport.ShortIdleTimeout;
         return HttpProxy.AddLogin(canary.Proxy, new CertificateExpiry(connections));
     }
 
-    /// <summary>Null for the system's own trust and no client certificate.</summary>
+    /// <summary>Returns null for the default: the system trust store and no client certificate.</summary>
     /// <exception cref="InvalidDataException">A certificate cannot be read.</exception>
     public static TlsOptions? CreateTlsOptions(TlsConfig? tls) =>
-        tls is null || OpenSsl.IsMissing // then no URL is https
+        tls is null || OpenSsl.IsMissing // without OpenSSL, validation has rejected all https URLs
             ? null
             : TlsOptions.Load(tls.CaFile, tls.CertFile, tls.KeyFile, tls.ServerName, tls.InsecureSkipVerify);
 }

@@ -2,13 +2,13 @@ namespace Clustermgr.Collection;
 
 public sealed class DiskCollector(ClusterCollector cluster)
 {
-    /// <summary>Maximum number of disks whose units are counted in one round, one read each.</summary>
+    /// <summary>The maximum number of disks whose units are counted per round; each disk costs one request.</summary>
     private const int MaxUnitReads = 32;
 
-    /// <summary>A drop that has not moved a unit for so long waits for something.</summary>
+    /// <summary>If a disk drop moves no unit for this long, check whether active volumes block it.</summary>
     private static readonly TimeSpan DropPause = TimeSpan.FromMinutes(2);
 
-    /// <returns>True when every list was read.</returns>
+    /// <summary>Reads the lists of disks that are not normal. Returns true if every list was read.</summary>
     public async Task<bool> CollectAsync(CancellationToken ct)
     {
         var lists = new Dictionary<DiskState, DiskList>();
@@ -25,8 +25,8 @@ public sealed class DiskCollector(ClusterCollector cluster)
             {
                 lists.Add(kind, list);
             }
-            // Without a quorum every list would hang as this one did; a list that the cluster does not support does not
-            // affect the others.
+            // Without a quorum, the other lists would time out too. An HTTP error affects only this list: the cluster's
+            // version may not support it.
             if (
                 outcome is not (Outcome.Ok or Outcome.HttpError)
                 && cluster.State.Snapshot.LinearizableReadUp is not true
@@ -46,8 +46,8 @@ public sealed class DiskCollector(ClusterCollector cluster)
         return lists.Count == kinds.Length;
     }
 
-    /// <summary>Nobody must pull a disk that stands where a repaired one was, and all normal disks are listed only
-    /// every five minutes.</summary>
+    /// <summary>Detects replacements of repaired disks early, so that an operator does not pull the new disk by
+    /// mistake. The full list of normal disks is read only every five minutes.</summary>
     private async Task CollectNewDisksAsync(ReadRound round, CancellationToken ct)
     {
         var (disks, hosts) = (cluster.State.Snapshot.Disks, cluster.State.Snapshot.HostChunks);
@@ -105,9 +105,8 @@ public sealed class DiskCollector(ClusterCollector cluster)
         }
     }
 
-    /// <summary>Reads how many units are left on the disks that are not normal, first those that are being repaired,
-    /// then those that were not read for the longest. A disk that is out of use and empty is read once more after
-    /// some minutes.</summary>
+    /// <summary>Counts the units left on disks that are not normal: repairing disks first, then the least recently
+    /// read. An empty, retired disk is checked once more after some minutes.</summary>
     private async Task CollectUnitsAsync(ReadRound round, CancellationToken ct)
     {
         var disks = cluster.State.Snapshot.Disks;
@@ -128,15 +127,14 @@ public sealed class DiskCollector(ClusterCollector cluster)
             );
             if (answer is not { Outcome: Outcome.Ok or Outcome.HttpError })
             {
-                return; // the others would hang too
+                return; // requests for the other disks would fail too
             }
         }
         await CollectStuckJobsAsync(round, ct);
         await CollectActiveVolumesAsync(round, ct);
     }
 
-    /// <summary>The disks of shardnodes that are in use or wait for their repair; null if they cannot be
-    /// listed.</summary>
+    /// <summary>Lists shardnode disks in all states but dropped. Returns null if a list is incomplete.</summary>
     public async Task<ImmutableArray<ListedDisk>?> ListOfShardnodesAsync(CancellationToken ct)
     {
         var disks = new List<ListedDisk>();
@@ -158,8 +156,8 @@ public sealed class DiskCollector(ClusterCollector cluster)
         return [.. disks];
     }
 
-    /// <summary>The disks of one blobnode that are normal, read-only or being dropped; null if nobody tells.</summary>
-    /// <param name="host">Its URL.</param>
+    /// <summary>Lists a blobnode's normal, read-only and dropping disks. Returns null if a request fails.</summary>
+    /// <param name="host">The blobnode's URL.</param>
     public async Task<ImmutableArray<ListedDisk>?> ListInUseAsync(string host, CancellationToken ct)
     {
         var round = new ReadRound();
@@ -185,14 +183,15 @@ public sealed class DiskCollector(ClusterCollector cluster)
         ];
     }
 
-    /// <summary>How many units of volumes are on a disk; null if nobody tells.</summary>
+    /// <summary>Counts the volume units on a disk. Returns null if the request fails.</summary>
     public async Task<int?> CountUnitsAsync(ulong disk, CancellationToken ct) =>
         (await cluster.AskAsync(Endpoint.Disks, new ReadRound(), client => client.ListUnitsAsync(disk, ct)))
             ?.Value
             ?.Units
             .Length;
 
-    /// <summary>Reads whether proxies hold the volumes of a drop that does not advance.</summary>
+    /// <summary>If disk drops have stalled, lists the active volumes: a volume held by a proxy cannot be
+    /// moved.</summary>
     private async Task CollectActiveVolumesAsync(ReadRound round, CancellationToken ct)
     {
         var drops = ProgressFacts
@@ -209,7 +208,7 @@ public sealed class DiskCollector(ClusterCollector cluster)
         }
     }
 
-    /// <summary>Reads the jobs of a repair or drop that is stalled, to tell which one is stuck.</summary>
+    /// <summary>Reads the jobs of a stalled repair or drop, to show which job is stuck.</summary>
     private async Task CollectStuckJobsAsync(ReadRound round, CancellationToken ct)
     {
         var stuck = ProgressFacts
@@ -248,8 +247,8 @@ public sealed class DiskCollector(ClusterCollector cluster)
             }
             rows.AddRange(batch.Disks);
             cuts += batch.Cuts;
-            // The last batch still has a marker: only an empty batch ends the list. A marker that comes again would
-            // return the same batches forever, and the rest of the list cannot be read.
+            // Even the last batch has a marker, so only an empty batch ends the list. A repeated marker would loop
+            // forever, so the list is then reported as truncated.
             var ended = kind == DiskState.Dropping || batch.Disks.IsEmpty;
             if (ended || rows.Count > Thresholds.MaxListedDisks || !markers.Add(batch.Marker))
             {

@@ -1,6 +1,6 @@
 namespace Clustermgr.Collection;
 
-/// <summary>Reads the disk counters of the blobnodes that answer their probes.</summary>
+/// <summary>Reads disk I/O counters from the blobnodes that respond to probes.</summary>
 public sealed class DiskIoCollector(
     PollSettings config,
     ProbeClient client,
@@ -36,10 +36,10 @@ public sealed class DiskIoCollector(
         return true;
     }
 
-    /// <summary>Reads all blobnodes for a command, and then those with operations in flight until each disk has made
-    /// progress or is hung.</summary>
+    /// <summary>Samples all blobnodes for a one-off check. Blobnodes with operations in flight are sampled again until
+    /// each disk has made progress or is considered hung.</summary>
     /// <param name="duration">The minimum time for which all disks are observed.</param>
-    /// <param name="say">Called once if the command has to wait.</param>
+    /// <param name="say">Prints a notice, once, if the check has to wait.</param>
     public async Task MeasureAsync(TimeSpan duration, Action<string>? say, CancellationToken ct)
     {
         var (began, hosts) = (clock.Now, Answering.ToList());
@@ -50,7 +50,7 @@ public sealed class DiskIoCollector(
             await ReadAsync(hosts, ct);
         }
 
-        // Only the stalls of this sample are followed: a busy disk has a new one in each.
+        // Follow only stalls that have already begun: a busy disk shows a new stall in every sample.
         began = clock.Now;
         for (var round = 0; (hosts = hosts.FindAll(host => IsUndecided(host, 1, began))).Count > 0; round++)
         {

@@ -1,20 +1,16 @@
 namespace Clustermgr.Collection;
 
-/// <summary>
-/// Finds a leader that a member names but that is not configured. The named address is the leader's own view of itself:
-/// on another machine, or after an election, another process may listen there. Whoever answers must prove to be the
-/// named leader before its answers are used or anything is written to it.
-/// </summary>
+/// <summary>Finds a leader that members report but that is not configured. The reported address is the one the leader
+/// advertises; seen from another machine, or after an election, a different process may listen there. The server's
+/// identity is therefore verified before its responses are used or a write is sent to it.</summary>
 public static class LeaderLocator
 {
-    /// <summary>What to do when the leader cannot be found from here.</summary>
     private const string AskLeaderHint =
         "ask the leader by its own address: --clustermgr.url=http://HOST:9998, or list it in the file";
 
-    /// <summary>Whether the leader that was added, if one was, is still named by another member: all were read again
-    /// since, and it may have changed.</summary>
-    /// <param name="configured">The cluster as configured.</param>
-    /// <param name="cluster">The same, or with the leader that was found as its last member.</param>
+    /// <summary>Verifies a discovered leader again after a new poll, since leadership may have changed. Returns true if
+    /// no leader had to be discovered.</summary>
+    /// <param name="cluster">The configured cluster, with the discovered leader (if any) as its last member.</param>
     public static bool IsStillProven(ClusterConfig configured, ClusterConfig cluster, ClusterSnapshot snapshot) =>
         cluster.Members.Length == configured.Members.Length
         || (
@@ -27,9 +23,8 @@ public static class LeaderLocator
                 )
         );
 
-    /// <summary>Finds the leader, if a member names one that is not configured and that proves to be it.</summary>
-    /// <param name="createClient">Creates a client for a member that is not configured, with the secret and the
-    /// certificates of the cluster.</param>
+    /// <summary>Finds and verifies the leader if members report one that is not configured.</summary>
+    /// <param name="createClient">Creates a client with the cluster's secret and certificates.</param>
     public static async Task<LeaderLocation> FindAsync(
         ClusterConfig cluster,
         ClusterAnalysis analysis,
@@ -40,7 +35,7 @@ public static class LeaderLocator
         var first = LeaderLocation.Nothing;
         foreach (var (config, follower) in analysis.Leader is null ? FindFollowers(cluster, analysis.Snapshot) : [])
         {
-            // One that was removed names its last leader, which does not list it any more.
+            // Try every follower: a removed member keeps reporting its last leader, and fails verification.
             var next = await AskAsync(analysis, config, follower, createClient, ct);
             if (next.Leader is not null)
             {
@@ -84,9 +79,8 @@ public static class LeaderLocator
             : new() { Leader = leader, Raft = reading.Raft };
     }
 
-    /// <summary>Returns why the process that answers is not the named leader; null when it is.</summary>
-    /// <param name="follower">Name of the member that named the leader.</param>
-    /// <param name="named">The raft status of that member.</param>
+    /// <summary>Explains why the responding server is not the leader that a follower reported; null if it is.</summary>
+    /// <param name="named">The follower's raft status.</param>
     private static string? DescribeMismatch(string follower, RaftReading named, MemberConfig leader, RaftReading found)
     {
         var seen =
@@ -115,8 +109,8 @@ public static class LeaderLocator
                 && raft.Leader != raft.NodeId
             );
 
-    /// <summary>Returns null with a reason when the address must not be asked, and null without one when it is
-    /// configured.</summary>
+    /// <summary>Returns the leader's address as reported by a follower. Returns null if that address is already
+    /// configured, or if it is unusable, in which case <paramref name="refusal"/> has the reason.</summary>
     private static MemberConfig? ResolveAddress(
         ClusterSnapshot snapshot,
         MemberConfig follower,
@@ -138,21 +132,21 @@ public static class LeaderLocator
     }
 }
 
-/// <summary>The result of the search for the leader; all null when none was needed.</summary>
+/// <summary>The result of the search for the leader. All properties are null if no search was needed.</summary>
 public sealed record LeaderLocation
 {
     public static readonly LeaderLocation Nothing = new();
 
-    /// <summary>Proven to be the one that was named.</summary>
+    /// <summary>The discovered leader, after its identity was verified.</summary>
     public MemberConfig? Leader { get; init; }
 
-    /// <summary>What <see cref="Leader"/> answered.</summary>
+    /// <summary>The raft status that the discovered leader reported.</summary>
     public RaftReading? Raft { get; init; }
 
-    /// <summary>A sentence: the named leader does not answer from here.</summary>
+    /// <summary>An error text if the reported leader does not respond from this host.</summary>
     public string? UnreachableReason { get; init; }
 
-    /// <summary>A sentence: the named leader must not be asked, or another process answers there. Nothing may be
-    /// written then.</summary>
+    /// <summary>An error text if the leader's address is unusable or belongs to another process. Writes must then be
+    /// refused.</summary>
     public string? WriteRefusal { get; init; }
 }

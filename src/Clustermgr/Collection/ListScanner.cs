@@ -1,12 +1,9 @@
 namespace Clustermgr.Collection;
 
-/// <summary>
-/// Reads a whole list batch by batch with low impact: one batch in flight, a pause after each that bounds the share of
-/// a member's time, followers before the leader. A batch that fails is read again, but none before it.
-/// </summary>
-/// <param name="readBatch">Reads one batch from a member and counts the request.</param>
-/// <param name="createScan">Creates an empty result with its start time.</param>
-/// <param name="dutyCycle">Share of a member's time that the scan may use, from 0 to 1.</param>
+/// <summary>Reads a paginated list with low impact: one batch at a time, with pauses, preferring followers to the
+/// leader. After a failure, the scan resumes at the failed batch.</summary>
+/// <param name="readBatch">Reads one batch, given a member's index and a marker.</param>
+/// <param name="dutyCycle">The fraction of a member's time that the scan may use, from 0 to 1.</param>
 public sealed class ListScanner<TBatch, TScan>(
     Func<int, ulong, CancellationToken, Task<Answer<TBatch>>> readBatch,
     Func<DateTimeOffset, TScan> createScan,
@@ -17,23 +14,21 @@ public sealed class ListScanner<TBatch, TScan>(
     where TBatch : class, IListBatch
     where TScan : class, IListScan<TBatch, TScan>
 {
-    /// <summary>Pause before the first retry of a batch; doubled for each further one.</summary>
+    /// <summary>The pause before the first retry of a batch; it doubles with each retry.</summary>
     private static readonly TimeSpan FirstPause = TimeSpan.FromSeconds(2);
 
     private static readonly TimeSpan MaxPause = TimeSpan.FromMinutes(1);
 
-    /// <summary>A scan that has failed for longer starts again, since its batches are out of date.</summary>
+    /// <summary>A scan that is interrupted for longer than this restarts, because its earlier batches are
+    /// stale.</summary>
     private static readonly TimeSpan MaxInterruption = TimeSpan.FromHours(1);
 
-    /// <summary>Maximum number of batches, in case a list never ends.</summary>
     private const int MaxBatches = 100_000;
 
-    /// <summary>Number of failures in a row after which the scan is given up; unlimited unless set.</summary>
+    /// <summary>The number of consecutive failures after which the scan is aborted.</summary>
     public int MaxFailures { get; init; } = int.MaxValue;
 
-    /// <param name="onBatch">Called with each batch as it arrives.</param>
-    /// <returns>Null when the list does not end, or was given up.</returns>
-    /// <exception cref="OperationCanceledException"><paramref name="ct"/> was cancelled.</exception>
+    /// <summary>Returns null if the list exceeds the size limits or too many requests fail.</summary>
     public async Task<TScan?> ScanAsync(Action<TBatch, TScan>? onBatch, CancellationToken ct)
     {
         var scan = createScan(clock.Now);
@@ -50,14 +45,14 @@ public sealed class ListScanner<TBatch, TScan>(
                 markers.Clear();
             }
             var answer = SelectMember(turn) is { } member ? await readBatch(member, marker, ct) : default;
-            // A marker that comes again would return the same batches forever. One that falls is none of the server's
-            // errors: with a filter, ids are ordered as text.
+            // A repeated marker would loop forever, so it counts as a failure. A decreasing marker is valid: in
+            // filtered lists, clustermgr sorts IDs as text.
             if (
                 answer.Value is not { } batch
                 || !(batch.IsEmpty ? scan.IsComplete(state.Analysis.LeaderStat) : markers.Add(batch.Marker))
             )
             {
-                // Switch to another member, and stay with it.
+                // Switch to the next member for the rest of the scan.
                 (failures, turn) = (failures + 1, turn + 1);
                 if (failures == MaxFailures)
                 {
@@ -84,7 +79,6 @@ public sealed class ListScanner<TBatch, TScan>(
         return null;
     }
 
-    /// <summary>Selects the member to ask, another one at each turn.</summary>
     private int? SelectMember(int attempt)
     {
         var up = MemberSelector.LeaderLast(state.Analysis).ToList();
@@ -92,16 +86,16 @@ public sealed class ListScanner<TBatch, TScan>(
     }
 }
 
-/// <summary>Shares of a member's time that a scan may use.</summary>
+/// <summary>The fractions of a member's time that a scan may use (its duty cycle).</summary>
 public static class ScanShare
 {
-    /// <summary>In the background.</summary>
+    /// <summary>For background scans.</summary>
     public const double Gentle = 0.02;
 
-    /// <summary>While a person waits, or during an incident.</summary>
+    /// <summary>For scans that a user waits for, and during incidents.</summary>
     public const double Patient = 0.2;
 
-    /// <summary>Without pauses: a short list that a person waits for.</summary>
+    /// <summary>No pauses between batches: for short lists that a user waits for.</summary>
     public const double Urgent = 1;
 
     public static TimeSpan GetPause(TimeSpan took, double share) => took * ((1 / share) - 1);

@@ -4,19 +4,20 @@ namespace Clustermgr.Collection;
 /// request.</summary>
 public sealed class LostUnitCollector(ClusterCollector cluster)
 {
-    /// <summary>Some racks. A list has about 1,000 units, and costs a member a database read for each.</summary>
+    /// <summary>Enough unit lists for the disks of a few racks. A list has about 1,000 units, and each unit costs the
+    /// member a database read.</summary>
     private const int MaxLists = 2000;
 
-    /// <summary>Requests for the code modes of volumes, in one round.</summary>
+    /// <summary>The maximum number of requests per round for looking up the code modes of volumes.</summary>
     private const int MaxVolumeRequests = 100;
 
-    /// <summary>The code modes of degraded volumes, where a cluster has several.</summary>
+    /// <summary>The code mode of each degraded volume, by volume ID. Needed only if the cluster has several.</summary>
     private readonly Dictionary<ulong, int> _modes = [];
 
     private bool _needsModes;
 
-    /// <summary>Whether other disks are unavailable than were counted, units have moved, or the risk depends on code
-    /// modes that were not read yet.</summary>
+    /// <summary>True if the set of unavailable disks has changed, units have moved, or code modes are
+    /// missing.</summary>
     public bool IsDue =>
         !cluster.State.Snapshot.CodeModes.All.IsEmpty
         && (
@@ -25,7 +26,7 @@ public sealed class LostUnitCollector(ClusterCollector cluster)
             || cluster.Units.Lists.Keys.Any(HasMoved)
         );
 
-    /// <returns>False if a read failed.</returns>
+    /// <summary>Counts the lost units again if that is due. Returns false if a read failed.</summary>
     public async Task<bool> CollectAsync(CancellationToken ct)
     {
         if (!IsDue)
@@ -64,8 +65,8 @@ public sealed class LostUnitCollector(ClusterCollector cluster)
         return isRead;
     }
 
-    /// <summary>Reads the worst volumes first. Later rounds go on while a request has failed, or an unread volume may be
-    /// close to data loss.</summary>
+    /// <summary>Looks up code modes, starting with the most damaged volumes. The lookup continues in the next round if
+    /// a request failed, or if a remaining volume may be close to data loss.</summary>
     private async Task<bool> ReadModesAsync(
         Dictionary<uint, UnitSet> lost,
         ImmutableArray<CodeMode?> modes,
@@ -104,13 +105,13 @@ public sealed class LostUnitCollector(ClusterCollector cluster)
         return isRead;
     }
 
-    /// <summary>A volume need not be read if its lost units fit only one code mode.</summary>
+    /// <summary>Infers the code mode if the positions of the lost units fit only one, which saves a request.</summary>
     private int FindMode(KeyValuePair<uint, UnitSet> volume, ImmutableArray<CodeMode?> modes) =>
         modes.RemoveAll(mode => mode is not null && !volume.Value.Fits(mode)) is [{ } only]
             ? only.Number
             : _modes.GetValueOrDefault(volume.Key, CodeMode.Unread);
 
-    /// <summary>Whether the progress of a repair or drop shows fewer units than the disk's list.</summary>
+    /// <summary>Whether a repair or drop has moved units off the disk since its unit list was cached.</summary>
     private bool HasMoved(ulong disk) =>
         cluster.State.Snapshot.Disks.Progress.GetValueOrDefault(disk)?.Left < cluster.Units.Lists[disk].Length;
 }

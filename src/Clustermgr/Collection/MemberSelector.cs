@@ -1,43 +1,35 @@
 namespace Clustermgr.Collection;
 
-/// <summary>
-/// The order in which members are asked, of those that answer. Any member serves the reads, each at the cost of a round
-/// of the quorum.
-/// </summary>
+/// <summary>Decides in which order responding members are queried. Any member can serve a linearizable read, at the
+/// cost of one round trip to a quorum.</summary>
 public static class MemberSelector
 {
-    /// <summary>How many linearizable reads run at once at one member. Two, so that one that hangs does not block the
-    /// others.</summary>
+    /// <summary>Concurrent linearizable reads per member: two, so that one hung read does not block the rest.</summary>
     public const int ParallelReads = 2;
 
     private const int Leader = 0;
     private const int Following = 1;
 
-    /// <summary>The rank of a member that follows no known leader.</summary>
+    /// <summary>The rank of a member that does not report the current leader.</summary>
     private const int CutOff = 2;
 
-    /// <summary>The leader if known, then members that follow one, then the others: for reads that the leader answers
-    /// at the least cost.</summary>
-    /// <returns>Indices of members.</returns>
+    /// <summary>Returns member indexes: the leader (where reads are cheapest), its followers, then the rest.</summary>
     public static IEnumerable<int> LeaderFirst(ClusterAnalysis analysis) =>
         Enumerable
             .Range(0, analysis.Snapshot.Members.Length)
             .Where(i => analysis.Snapshot.Members[i].Up)
             .OrderBy(i => Rank(analysis, i));
 
-    /// <summary>Members that follow a leader, then the others, the leader last: for long reads that need not burden the
-    /// leader.</summary>
-    /// <returns>Indices of members.</returns>
+    /// <summary>Returns member indexes with the leader last, to keep long scans off the leader.</summary>
     public static IEnumerable<int> LeaderLast(ClusterAnalysis analysis) =>
         LeaderFirst(analysis).OrderBy(i => Rank(analysis, i) == Leader);
 
-    /// <returns>The first member of <see cref="LeaderFirst"/> that was not asked; null when no other member
-    /// answers.</returns>
+    /// <summary>Returns the index of the best member not queried yet; null if none is left.</summary>
     public static int? SelectNext(ClusterAnalysis analysis, Func<int, bool> asked) =>
         LeaderFirst(analysis).Where(i => !asked(i)).Select(i => (int?)i).FirstOrDefault();
 
-    /// <summary>Whether an outcome is final, so that no other member need be asked. 907 or 908 is final from a member
-    /// that follows the leader, but not from one that is cut off.</summary>
+    /// <summary>Whether trying another member is pointless. Errors 907 (no leader) and 908 (no quorum) are final unless
+    /// they come from a partitioned member.</summary>
     public static bool IsFinal(ClusterAnalysis analysis, int member, Outcome outcome) =>
         outcome == Outcome.Ok || (outcome is Outcome.ReadIndex or Outcome.NoLeader && Rank(analysis, member) < CutOff);
 
@@ -50,8 +42,8 @@ public static class MemberSelector
     }
 }
 
-/// <summary>One round of sequential reads. A member that hung twice is not asked again in this round, since
-/// the other reads would time out too.</summary>
+/// <summary>Tracks timeouts during a series of reads. A member that times out twice is skipped for the rest of the
+/// series.</summary>
 internal sealed class ReadRound
 {
     private readonly Dictionary<int, int> _timeouts = [];

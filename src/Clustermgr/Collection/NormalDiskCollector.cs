@@ -1,14 +1,11 @@
 namespace Clustermgr.Collection;
 
-/// <summary>Scans the normal disks of a cluster, batch by batch.</summary>
 public sealed class NormalDiskCollector(ClusterCollector cluster)
 {
-    /// <summary>Failures after which the list is given up.</summary>
     private const int MaxDiskFailures = 3;
 
-    /// <summary>Lists all normal disks.</summary>
-    /// <param name="isUrgent">True to read without pauses, and to give up at the first failure.</param>
-    /// <returns>False when the list did not end.</returns>
+    /// <summary>Lists all normal disks into the snapshot. Returns false if the scan was aborted.</summary>
+    /// <param name="isUrgent">True to read without pauses, and to abort at the first failure.</param>
     public async Task<bool> CollectAsync(bool isUrgent, CancellationToken ct)
     {
         var (share, failures) = isUrgent ? (ScanShare.Urgent, 1) : (ScanShare.Gentle, MaxDiskFailures);
@@ -20,10 +17,9 @@ public sealed class NormalDiskCollector(ClusterCollector cluster)
         return true;
     }
 
-    /// <summary>Reads the disks that are not normal, and then all others.</summary>
+    /// <summary>Lists the disks in all states. Returns null if the scan was aborted.</summary>
     /// <param name="share">One of <see cref="ScanShare"/>.</param>
-    /// <param name="onProgress">Called with the number of disks so far.</param>
-    /// <returns>Null when the list did not end.</returns>
+    /// <param name="onProgress">Called with the number of disks read so far.</param>
     public async Task<DiskInventory?> ListDisksAsync(double share, Action<int> onProgress, CancellationToken ct)
     {
         await cluster.Services.CollectAsync(ct);
@@ -53,8 +49,8 @@ public sealed class NormalDiskCollector(ClusterCollector cluster)
             MaxFailures = maxFailures,
         };
 
-    /// <summary>Lists normal disks, with disks that are being dropped marked read-only: the list does not show it, and
-    /// they accept no writes either. Nothing is read before the dropping disks are known.</summary>
+    /// <summary>Reads a batch of normal disks, and marks dropping disks as read-only: they accept no writes, but the
+    /// list does not show that. Fails until the dropping disks are known.</summary>
     private async Task<Answer<DiskBatch>> ListWritableDisksAsync(int member, ulong marker, CancellationToken ct)
     {
         if (!cluster.State.Snapshot.Disks.Has(DiskState.Dropping))

@@ -1,15 +1,13 @@
 namespace Clustermgr.Collection;
 
-/// <summary>
-/// Finds the members of a cluster that are not configured: at the hosts of the leader's list, with the
-/// HTTP port of the member that was named. Another process may listen there, so each must prove that it is the node of
-/// the list, and follows the same leader or is cut off from it. Before that it is asked for /stat alone, whose token
-/// opens nothing else. Then it must have the same cluster id.
-/// </summary>
+/// <summary>Discovers unconfigured members by combining the hosts in the leader's peer list with the HTTP port of the
+/// configured member. Another process may listen there, so a candidate must have the listed node ID, and either follow
+/// the same leader or be partitioned from it. Until that is verified, only /stat is requested, whose token is valid for
+/// no other path. Finally, the cluster IDs must match.</summary>
 public static class PeerLocator
 {
-    /// <param name="named">The member that was configured.</param>
-    /// <param name="isKnown">Whether a node need not be found.</param>
+    /// <param name="named">The configured member.</param>
+    /// <param name="isKnown">Returns true for node IDs that need no discovery.</param>
     public static async Task<LocatedPeers> FindAsync(
         ClusterConfig cluster,
         MemberConfig named,
@@ -52,7 +50,7 @@ public static class PeerLocator
         var answer = await createClient(address).GetStatAsync(ct);
         if (answer.Value is { Raft: var found })
         {
-            // One that is cut off follows nobody, and the leader gets no response from it.
+            // A partitioned member reports no leader, and the leader lists it as inactive.
             var belongs =
                 found.Leader == leader.NodeId
                     ? found.Term == leader.Term
@@ -61,7 +59,8 @@ public static class PeerLocator
             {
                 return new(peer, null, $"at {address.Name} node {found.NodeId} answers, in term {found.Term}");
             }
-            // Clusters number their nodes and terms alike. Without a leader it cannot read its cluster's id.
+            // Different clusters can have equal node IDs and terms, so compare cluster IDs too. That read needs a
+            // leader.
             return
                 found.Leader != 0
                 && await clusterId.Value is { } own
@@ -71,8 +70,8 @@ public static class PeerLocator
                 : new(peer, address, "");
         }
 
-        // The leader does not hear it either: it is dead, wherever it listens. The name of a dead pod does not
-        // resolve, and a proxy in between answers for it.
+        // The leader also lists the peer as inactive, so accept it as a dead member. DNS and HTTP errors count too: a
+        // dead pod's name does not resolve, and a proxy may respond in its place.
         if (
             peer.Active is false
             && answer.Outcome is Outcome.Refused or Outcome.Timeout or Outcome.Dns or Outcome.HttpError
@@ -83,14 +82,15 @@ public static class PeerLocator
         return new(peer, null, $"{address.Name} does not answer ({answer.Detail})") { NotResponding = address };
     }
 
-    /// <summary>Services register with it; null if none is listed.</summary>
+    /// <summary>Reads the cluster ID from a registered service. Returns null if no service is listed.</summary>
     private static async Task<ulong?> ReadClusterIdAsync(ClustermgrClient client, CancellationToken ct) =>
         (await client.ListServicesAsync(ct)).Value?.Instances.FirstOrDefault()?.ClusterId;
 
-    /// <summary>Its raft address without the port.</summary>
+    /// <summary>Returns the peer's raft address without the port.</summary>
     public static string GetHost(PeerReading peer) => peer.Host[..Math.Max(0, peer.Host.LastIndexOf(':'))];
 
-    /// <summary>Where a peer presumably answers; null where that cannot be its address.</summary>
+    /// <summary>Guesses a peer's HTTP address. Returns null if it is invalid, unreachable or already
+    /// configured.</summary>
     public static MemberConfig? GetAddress(ClusterConfig cluster, MemberConfig named, PeerReading peer)
     {
         return
@@ -107,8 +107,8 @@ public static class PeerLocator
     }
 }
 
-/// <param name="Missing">A sentence for each that was not found.</param>
-/// <param name="NotResponding">The presumed addresses of those of them that gave no answer.</param>
+/// <param name="Missing">An explanation for each peer that was not found.</param>
+/// <param name="NotResponding">The guessed addresses of the missing peers that did not respond.</param>
 public sealed record LocatedPeers(
     ImmutableArray<(ulong Node, MemberConfig Member)> Found,
     ImmutableArray<string> Missing,

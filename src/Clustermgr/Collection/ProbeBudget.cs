@@ -2,7 +2,7 @@ using System.Threading.Channels;
 
 namespace Clustermgr.Collection;
 
-/// <summary>What the probes of blobnodes may cost, for all clusters of one process together.</summary>
+/// <summary>Limits the rate and concurrency of blobnode probes across all clusters.</summary>
 public sealed class ProbeBudget
 {
     public const int MaxConcurrent = 64;
@@ -17,15 +17,15 @@ public sealed class ProbeBudget
     private int _blobnodes;
     private int _rounds;
 
-    /// <summary>Changes the number of blobnodes that share it.</summary>
+    /// <summary>Adjusts the number of blobnodes that share the budget; the argument may be negative.</summary>
     public void Add(int blobnodes) => Interlocked.Add(ref _blobnodes, blobnodes);
 
-    /// <summary>The time between two probes of a healthy blobnode.</summary>
+    /// <summary>Returns the probe interval of a healthy blobnode, stretched to stay within the total rate.</summary>
     public TimeSpan GetInterval(TimeSpan least) =>
         TimeSpan.FromSeconds(Math.Max(least.TotalSeconds, _blobnodes / PerSecond));
 
-    /// <summary>Runs the probes of one cluster's round. The round gets a share of the slots, never all, so that
-    /// a cluster whose probes all time out does not delay the others.</summary>
+    /// <summary>Runs one cluster's probes. A cluster never gets all concurrency slots, so that its timeouts cannot
+    /// delay other clusters.</summary>
     public async Task<TResult[]> RunAsync<THost, TResult>(
         List<THost> hosts,
         Func<THost, Task<TResult>> probe,

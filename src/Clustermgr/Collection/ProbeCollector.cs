@@ -13,20 +13,21 @@ public sealed class ProbeCollector(
     TimeProvider time
 )
 {
-    /// <summary>From a first failure to the probe that decides.</summary>
+    /// <summary>The delay between a first failed probe and the retry that confirms the failure.</summary>
     private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(1);
 
-    /// <summary>A round that is early by at most this much is on time.</summary>
+    /// <summary>A probe may run this much early, so that timer jitter does not postpone it by a whole round.</summary>
     private static readonly TimeSpan Slack = TimeSpan.FromSeconds(0.5);
 
     private static readonly TimeSpan MinSweepInterval = TimeSpan.FromMinutes(1);
 
-    /// <summary>A host that has been down for so long is probed like a proxy, and not in every round.</summary>
+    /// <summary>A host that has been down for this long is probed every SettledInterval, not in every round.</summary>
     private static readonly TimeSpan SettledAfter = TimeSpan.FromMinutes(15);
 
     private static readonly TimeSpan SettledInterval = TimeSpan.FromSeconds(30);
 
-    /// <summary>Each rejected request appears in the blobnode's error counters and audit log.</summary>
+    /// <summary>Long, because each rejected /stat request appears in the blobnode's error counters and audit
+    /// log.</summary>
     private static readonly TimeSpan RetryRejectedAfter = TimeSpan.FromHours(6);
 
     private readonly ConcurrentDictionary<string, DateTimeOffset> _probedAt = new(StringComparer.Ordinal);
@@ -37,8 +38,9 @@ public sealed class ProbeCollector(
     private int _blobnodes;
     private bool _isCounted;
 
-    /// <summary>Probes those that are due.</summary>
-    /// <param name="ct">The same in every call; when it is cancelled, the cluster leaves the budget.</param>
+    /// <summary>Probes the hosts that are due.</summary>
+    /// <param name="ct">Must be the same in every call. Cancelling it releases the cluster's share of the
+    /// budget.</param>
     public async Task<bool> CollectAsync(CancellationToken ct)
     {
         var hosts = GetProbed().ToList();
@@ -48,7 +50,7 @@ public sealed class ProbeCollector(
             ct.Register(() => Count(0));
         }
         Count(ct.IsCancellationRequested ? 0 : hosts.Count(host => host.IsBlobnode));
-        // A host that is no longer probed must not keep its last verdict.
+        // Clear the probe history of hosts that are no longer probed.
         if (hosts.Count < state.Snapshot.Hosts.All.Length)
         {
             Apply(state.Snapshot.Hosts.All.Except(hosts).Select(host => (host, ProbeHistory.None)));
@@ -58,15 +60,15 @@ public sealed class ProbeCollector(
         return true;
     }
 
-    /// <summary>Probes all of them, for a one-off check.</summary>
+    /// <summary>Probes all hosts, for a one-off check.</summary>
     public async Task SweepAsync(CancellationToken ct)
     {
-        // Those with an expired heartbeat first: a deadline may end the sweep.
+        // Probe hosts with an expired heartbeat first, since a deadline may cut the sweep short.
         var hosts = GetProbed().OrderBy(host => host.ExpiredSince is null);
         foreach (var batch in hosts.Chunk(ProbeBudget.MaxShare))
         {
             await ProbeTwiceAsync([.. batch], ct);
-            // Behind a firewall that drops them, each further batch would cost two timeouts and show nothing.
+            // If no live blobnode responds, a firewall probably drops the probes. More batches would only time out.
             if (
                 !state.Snapshot.Hosts.All.Any(host => host is { IsBlobnode: true, Probes.HasAnswered: true })
                 && batch.Any(host => host is { IsBlobnode: true, ExpiredSince: null })
@@ -77,7 +79,8 @@ public sealed class ProbeCollector(
         }
     }
 
-    /// <summary>A scheduler that answered for its tasks needs no probe, unless the last ones failed.</summary>
+    /// <summary>Postpones the probe of a scheduler that has just served /stats, unless its last probes
+    /// failed.</summary>
     public void OnAnswer(Uri scheduler)
     {
         var url = scheduler.GetLeftPart(UriPartial.Authority);
@@ -129,7 +132,8 @@ public sealed class ProbeCollector(
         bool IsOlder(HostRecord host, TimeSpan age) =>
             host.Probes.Last is null || now - _probedAt.GetValueOrDefault(host.Url) >= age - Slack;
 
-        // A host that probes are known not to reach would be a suspect forever.
+        // Suspects are probed in every round. Hosts that probes have never reached are excluded, or they would stay
+        // suspects forever.
         bool IsSuspect(HostRecord host) =>
             host.Probes is { IsUndecided: true } or { Latency.Recent: > 0 }
             || (
@@ -138,7 +142,8 @@ public sealed class ProbeCollector(
             );
     }
 
-    /// <summary>Once when clients begin to fail, and once when a member becomes unhealthy.</summary>
+    /// <summary>All hosts are probed once when clients start to fail, and once when a member becomes
+    /// unhealthy.</summary>
     private bool IsSweepDue(DateTimeOffset now)
     {
         var analysis = state.Analysis;
@@ -187,7 +192,8 @@ public sealed class ProbeCollector(
         );
     }
 
-    /// <returns>Whether any history has changed: only then is the snapshot analyzed again.</returns>
+    /// <summary>Stores probe histories and returns whether any changed. Only a change triggers a new
+    /// analysis.</summary>
     private bool Apply(IEnumerable<(HostRecord Host, ProbeHistory Probes)> probed)
     {
         var changed = probed
@@ -202,7 +208,7 @@ public sealed class ProbeCollector(
         return changed.Count > 0;
     }
 
-    /// <returns>Null for an address that cannot be probed from here.</returns>
+    /// <summary>Returns null if the host's address is invalid or cannot be reached from this machine.</summary>
     private async Task<ProbeResult?> ProbeAsync(HostRecord host, DateTimeOffset now, CancellationToken ct)
     {
         _probedAt[host.Url] = now;

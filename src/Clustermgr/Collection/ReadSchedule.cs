@@ -1,6 +1,6 @@
 namespace Clustermgr.Collection;
 
-/// <summary>Decides whether to read before the interval is over.</summary>
+/// <summary>Decides whether to repeat a read before its interval has elapsed. </summary>
 /// <param name="hasSucceeded">Whether the last read succeeded.</param>
 /// <param name="earlyReads">The number of early reads since the last regular one.</param>
 public delegate bool EarlyRead(bool hasSucceeded, int earlyReads);
@@ -24,12 +24,12 @@ public sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig config
 
     private ClusterSnapshot Snapshot => cluster.State.Snapshot;
 
-    /// <summary>While this holds, the switches are read at every tick, which detects both the loss and the recovery of
-    /// the quorum. Other reads wait: they would only time out.</summary>
+    /// <summary>While the quorum is in doubt, the switches are read at every tick to detect its loss and recovery.
+    /// Other early reads are held back, since they would time out.</summary>
     private bool IsQuorumInDoubt =>
         Analysis is { Snapshot.LinearizableReadUp: false } or { NamedLeader: 0 } or { QuorumMargin: < 0 };
 
-    /// <summary>The reads of an exporter, in the order of their first runs. Each has its own loop.</summary>
+    /// <summary>The exporter's periodic reads, in startup order. Each runs in its own loop.</summary>
     public IEnumerable<RepeatedRead> GetRepeatedReads()
     {
         yield return new(
@@ -76,7 +76,8 @@ public sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig config
         yield return new(config.DiskInterval, cluster.LostUnits.CollectAsync, When(() => cluster.LostUnits.IsDue));
     }
 
-    /// <summary>The reads of a one-off check. Those of one row run together, and need the rows before.</summary>
+    /// <summary>The reads of a one-off check, in stages. The reads of a stage run concurrently, and depend on earlier
+    /// stages.</summary>
     public Func<CancellationToken, Task>[][] GetOneOffReads() =>
         [
             [
@@ -99,8 +100,8 @@ public sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig config
     private EarlyRead When(Func<bool> isDue) =>
         (hasSucceeded, early) => hasSucceeded ? !IsQuorumInDoubt && isDue() : ShouldCatchUp(hasSucceeded, early);
 
-    /// <summary>A failed read is repeated when the quorum is back, and only once: a read that fails for another reason
-    /// would fail again and load the quorum.</summary>
+    /// <summary>Retries a failed read early once the quorum is back. It retries only once, because a read that fails
+    /// for another reason would keep failing and add load.</summary>
     private bool ShouldCatchUp(bool hasSucceeded, int earlyReads) =>
         !hasSucceeded && earlyReads == 0 && Snapshot.LinearizableReadUp is true && !IsQuorumInDoubt;
 
@@ -110,8 +111,8 @@ public sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig config
         return cluster.Disks.CollectAsync(ct);
     }
 
-    /// <summary>Whether the leader's counts have changed, a blobnode reports a failure, or the progress of a repair is old: units leave a disk faster
-    /// than the lists change.</summary>
+    /// <summary>True if the leader's disk counts changed, a blobnode reports an unlisted disk failure, or the repair
+    /// progress is old: progress changes more often than the disk lists do.</summary>
     private bool AreDisksDue()
     {
         var due = Snapshot.At - config.SchedulerInterval + (config.PollInterval / 2);
@@ -127,7 +128,7 @@ public sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig config
             );
     }
 
-    /// <summary>Sums are doubles, so that absurd values cannot overflow.</summary>
+    /// <summary>Sums the leader's disk counts by state, as doubles so that corrupt values cannot overflow.</summary>
     private (double, double, double, double, double)? CountAbnormalDisks()
     {
         if (Analysis.Leader?.Reading?.Blobnodes is not { } blobnodes)
@@ -169,7 +170,8 @@ public sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig config
             || (mayHaveExpired && age >= HeartbeatRecheckInterval);
     }
 
-    /// <summary>Whether the volumes have just begun to matter, or none is left.</summary>
+    /// <summary>Whether to look for allocatable volumes early: the result is missing or outdated, or none was
+    /// left.</summary>
     private bool IsStockDue()
     {
         var (snapshot, figures) = (Snapshot, Snapshot.RecentFigures);
@@ -186,7 +188,7 @@ public sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig config
             );
     }
 
-    /// <summary>While some volumes can lose at most one more unit, they are scanned six times as often.</summary>
+    /// <summary>While any volume can lose at most one more unit, volume scans run six times as often.</summary>
     private bool IsScanDue() =>
         Snapshot is { VolumeScan: { } scan, At: var now }
         && scan.CountWithDataLeft(left => left <= 1) > 0

@@ -1,11 +1,8 @@
 namespace Clustermgr.Collection;
 
-/// <summary>
-/// Reads the background tasks from the scheduler that leads and folds them into the state of the cluster. The
-/// schedulers' hosts come from the cluster's list of services or from the configuration. One host is asked at a time;
-/// while none answers, attempts become less frequent. Errors are counted by each scheduler for itself, so all are
-/// asked.
-/// </summary>
+/// <summary>Polls the leading scheduler for the state of the background tasks. Hosts come from the configuration or the
+/// service list, and are tried in turn, with backoff while none responds. Each scheduler counts only its own errors, so
+/// the other schedulers are polled too.</summary>
 /// <param name="connect">Creates a client that never sends clustermgr's token.</param>
 public sealed class SchedulerCollector(
     ClusterConfig cluster,
@@ -16,7 +13,6 @@ public sealed class SchedulerCollector(
     RequestObserver? requestObserver = null
 )
 {
-    /// <summary>Maximum pause between rounds while no host answers.</summary>
     private static readonly TimeSpan MaxPause = TimeSpan.FromMinutes(1);
 
     private ImmutableArray<Uri> _hosts = [];
@@ -27,19 +23,19 @@ public sealed class SchedulerCollector(
 
     private const string LostBlobs = "lost blobs";
 
-    /// <summary>By host and counter, as last read.</summary>
+    /// <summary>The last value of each error counter, by scheduler.</summary>
     private readonly Dictionary<(Uri Host, string Task), long> _errors = [];
 
-    /// <summary>By counter, of all hosts. A sum that fell, when one of them restarts or is missing, would look like a
-    /// restart of all: Prometheus would count every error again.</summary>
+    /// <summary>Error totals over all schedulers, accumulated so that they never decrease. If a total fell when one
+    /// scheduler restarted, Prometheus would see a counter reset and count every error again.</summary>
     private readonly Dictionary<string, long> _allErrors = (state.Snapshot.Scheduler.Reading?.Tasks ?? [])
         .SelectMany(GetCounters)
         .ToDictionary();
 
-    /// <summary>Called with each scheduler that answers in time.</summary>
+    /// <summary>Called with the URL of each scheduler that responds successfully and is not slow.</summary>
     public Action<Uri>? OnAnswer { get; init; }
 
-    /// <summary>Whether a scheduler has failed or returned since the last round.</summary>
+    /// <summary>Whether a scheduler has gone down or recovered since the last round.</summary>
     public bool HasAnyChanged => !_hosts.IsEmpty && !_offline.SetEquals(Offline);
 
     private IEnumerable<string> Offline =>
@@ -50,8 +46,7 @@ public sealed class SchedulerCollector(
             )
             .Select(host => host.Url);
 
-    /// <summary>Runs one round; does nothing while it waits after failures.</summary>
-    /// <returns>False when no host is known.</returns>
+    /// <summary>Polls the schedulers, unless backing off after failures. Returns false if no host is known.</summary>
     public async Task<bool> CollectAsync(CancellationToken ct)
     {
         if (Hosts(out var reason) is not { Length: > 0 } hosts)
@@ -76,7 +71,7 @@ public sealed class SchedulerCollector(
         if (await AskAsync(hosts, ct) is { } failure)
         {
             state.Apply(before => before.ApplySchedulerFailure(failure.Outcome, failure.Detail, failure.At));
-            // What is known must not go stale for a single failure.
+            // Back off only after StaleAfter failures, so that a single failure does not make the data stale.
             var pause = config.SchedulerInterval * Math.Pow(2, Math.Clamp(++_failures - config.StaleAfter, 0, 16));
             _notBefore = clock.Now + (pause < MaxPause ? pause : MaxPause) - (config.SchedulerInterval / 2);
         }
@@ -88,12 +83,12 @@ public sealed class SchedulerCollector(
         return true;
     }
 
-    /// <returns>The last failure when no host answers; null when one does.</returns>
+    /// <summary>Returns a failure if no scheduler responds, and null otherwise.</summary>
     private async Task<Answer<SchedulerReading>?> AskAsync(ImmutableArray<Uri> hosts, CancellationToken ct)
     {
         Answer<SchedulerReading>? failure = null;
         SchedulerClient? follower = null;
-        // The host that led last is asked first: normally the only request.
+        // Try the previous leader first, since it usually still leads.
         foreach (var host in hosts.OrderBy(host => host != _last?.Url))
         {
             var client = _last?.Url == host ? _last : connect(host);
@@ -113,7 +108,7 @@ public sealed class SchedulerCollector(
             }
             if (answer.Value is null)
             {
-                // A refused token says more than another host that is down.
+                // Prefer reporting a rejected token: it is more useful than another host being down.
                 failure = failure?.Outcome == Outcome.Auth ? failure : answer;
             }
             else
@@ -125,7 +120,7 @@ public sealed class SchedulerCollector(
         {
             return failure;
         }
-        // Whoever leads may be neither registered nor configured: the others forward to it.
+        // The leader may be neither registered nor configured, so query it through a follower.
         var forwarded = Complete(follower, await follower.GetLeaderStatsAsync(ct));
         if (forwarded.Value is { } leaders)
         {
@@ -148,7 +143,8 @@ public sealed class SchedulerCollector(
     private async Task<(Uri, SchedulerReading?)> ReadAsync(SchedulerClient client, CancellationToken ct) =>
         (client.Url, Complete(client, await client.GetStatsAsync(ct)).Value);
 
-    /// <param name="isFirst">In the first round all errors count; later those of a new host are old.</param>
+    /// <param name="isFirst">True in the first round, where existing errors count. For a host that appears later, only
+    /// new errors count.</param>
     private void Count(Uri host, SchedulerReading? reading, bool isFirst)
     {
         foreach (var (name, errors) in (reading?.Tasks ?? []).SelectMany(GetCounters))
@@ -181,7 +177,7 @@ public sealed class SchedulerCollector(
     private void Apply(SchedulerClient client, SchedulerReading reading, bool isForwarded, DateTimeOffset at) =>
         state.Apply(before => before.Apply(reading, client.Url.GetLeftPart(UriPartial.Authority), isForwarded, at));
 
-    /// <param name="reason">Why there is no host, as a sentence without its full stop.</param>
+    /// <param name="reason">Explains an empty result; has no final period.</param>
     private ImmutableArray<Uri> Hosts(out string reason)
     {
         reason = "";
@@ -190,7 +186,7 @@ public sealed class SchedulerCollector(
             return cluster.Schedulers;
         }
         var services = state.Snapshot.Services.Services;
-        // The list of services needs a quorum; without one the known hosts are still asked.
+        // Listing services needs a quorum. Without one, keep polling the known hosts.
         if (services.IsEmpty && !_hosts.IsEmpty)
         {
             return _hosts;
@@ -220,7 +216,7 @@ public sealed class SchedulerCollector(
         return hosts.ToImmutable();
     }
 
-    /// <summary>Reports a request, and gives its answer the steady time.</summary>
+    /// <summary>Notifies the observers of a completed request, and stamps the response with monotonic time.</summary>
     private Answer<SchedulerReading> Complete(SchedulerClient client, Answer<SchedulerReading> answer)
     {
         if (answer.Outcome == Outcome.Ok && answer.Took <= Latency.SlowAbove)

@@ -2,9 +2,9 @@ namespace Clustermgr.Collection;
 
 public sealed class ServiceCollector(ClusterCollector cluster)
 {
-    /// <summary>Reads the registered instances, for each service that has some the live ones, and the code modes; one
-    /// after another, since these reads share their connections with the disks.</summary>
-    /// <returns>True when all was read.</returns>
+    /// <summary>Reads the registered instances, the live instances of each service, and the code modes. The reads are
+    /// sequential because they share connections with the disk reads.</summary>
+    /// <returns>True if all service lists were read.</returns>
     public async Task<bool> CollectAsync(CancellationToken ct)
     {
         var all = await CollectAllAsync(ct);
@@ -36,7 +36,7 @@ public sealed class ServiceCollector(ClusterCollector cluster)
         {
             return false;
         }
-        // One read per service: an unbounded number of registered names must not cause an unbounded number of reads.
+        // Each service costs one request, so limit the number of services.
         var services = batch.Instances.GroupBy(instance => instance.Name, StringComparer.Ordinal);
         foreach (var service in services.Take(Thresholds.MaxServices))
         {

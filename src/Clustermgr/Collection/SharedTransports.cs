@@ -1,19 +1,17 @@
 namespace Clustermgr.Collection;
 
-/// <summary>The connections to all clusters that a process polls. Clusters with the same settings share them.</summary>
-/// <param name="names">Resolves the names of all members.</param>
-/// <param name="shortIdle">How long an unused connection is kept where a new one is cheaper; null for 2 s, long enough
-/// for the requests of one round.</param>
+/// <summary>Shares connection pools among clusters that have the same TLS and proxy settings.</summary>
+/// <param name="shortIdle">The idle timeout of connections that are closed between polls; default: 2 s.</param>
 public sealed class SharedTransports(NameResolver names, TimeSpan? shortIdle = null)
 {
-    /// <summary>From this poll interval on, plain HTTP connections are closed between polls.</summary>
+    /// <summary>If the poll interval is at least this long, plain HTTP connections are closed between polls.</summary>
     private static readonly TimeSpan LongInterval = TimeSpan.FromSeconds(10);
 
     private readonly TimeSpan _shortIdle = shortIdle ?? MemberTransport.ShortIdleTimeout;
     private readonly Lock _gate = new();
     private readonly Dictionary<PoolKey, SharedPool> _shared = [];
 
-    /// <summary>Number of sets of connections that clusters share.</summary>
+    /// <summary>The number of connection pools in use.</summary>
     public int Count
     {
         get
@@ -25,7 +23,7 @@ public sealed class SharedTransports(NameResolver names, TimeSpan? shortIdle = n
         }
     }
 
-    /// <returns>A handler for this cluster; the last user of a shared set disposes it.</returns>
+    /// <summary>Returns a lease on a shared pool. Disposing the last lease closes the pool.</summary>
     /// <exception cref="InvalidDataException">A certificate cannot be read.</exception>
     public HttpMessageHandler Acquire(ClusterConfig cluster, ExporterConfig config)
     {
@@ -42,11 +40,8 @@ public sealed class SharedTransports(NameResolver names, TimeSpan? shortIdle = n
         }
     }
 
-    /// <summary>
-    /// With a long poll interval, keeping a plain connection costs more memory (two buffers and a socket for each
-    /// member) than a new one costs time. With TLS a new one costs a handshake at both ends, so it is kept.
-    /// </summary>
-    /// <returns>Null for the default.</returns>
+    /// <summary>With a long poll interval, reconnecting is cheaper than keeping a socket and two buffers per member.
+    /// TLS connections keep the default timeout (null), because handshakes are expensive.</summary>
     private TimeSpan? GetIdleTimeout(ClusterConfig cluster, ExporterConfig config) =>
         config.PollInterval >= LongInterval && cluster.Members.All(member => member.Url.Scheme == Uri.UriSchemeHttp)
             ? _shortIdle

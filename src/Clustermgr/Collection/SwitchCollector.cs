@@ -4,21 +4,20 @@ namespace Clustermgr.Collection;
 
 public sealed class SwitchCollector(ClusterCollector cluster)
 {
-    /// <summary>A member that answers all its keys within this time needs no second connection, and a thousand second
-    /// connections are 10 MiB.</summary>
+    /// <summary>A second connection is opened only if reading all switches takes longer than this. A thousand extra
+    /// connections would cost 10 MiB.</summary>
     private static readonly TimeSpan SecondReadDelay = TimeSpan.FromMilliseconds(250);
 
     private ImmutableArray<string> _skipped = [];
 
-    /// <summary>True when the scheduler no longer vouches for a key that the last round left out, so that its value may
-    /// have changed.</summary>
+    /// <summary>True if the last round skipped a switch that the scheduler no longer reports as enabled.</summary>
     public bool HasUnconfirmed =>
         cluster.State.Snapshot.Switches.Any(entry => _skipped.Contains(entry.Key) && !IsConfirmed(entry));
 
     private bool IsConfirmed(SwitchRecord entry) => TaskSwitches.IsConfirmedBy(entry, cluster.State.Snapshot.Scheduler);
 
-    /// <summary>True when every member answers and no disk is broken, repaired or dropped. Only then may a switched-off
-    /// task be noticed some seconds later.</summary>
+    /// <summary>True if all members respond and no disk is broken, repairing or dropping. Only then is it acceptable to
+    /// notice a disabled task some seconds late.</summary>
     private bool IsHealthy =>
         cluster.State.Snapshot.Members.All(member => member.Up)
         && !cluster.State.Snapshot.Disks.Disks.Any(disk =>
@@ -32,11 +31,10 @@ public sealed class SwitchCollector(ClusterCollector cluster)
             <= cluster.State.Snapshot.Settings.TaskInterval * 1.5
         && cluster.Clock.Now - entry.AnsweredAt < TaskSwitches.RereadAfter;
 
-    /// <summary>Reads the switches. Keys that one member does not answer are read from the next member, unread keys
-    /// first, so that a key that hangs does not block the others.</summary>
-    /// <remarks>Keys that the scheduler vouches for are read again only every few minutes, since each read costs the
-    /// cluster a quorum round. The other keys are read every time and show whether there is a quorum.</remarks>
-    /// <returns>False when no member could be asked.</returns>
+    /// <summary>Reads the task switches, falling back to the next member for keys that fail. Each read costs a quorum
+    /// round trip, so switches that the scheduler confirms are read only every few minutes. The remaining reads double
+    /// as the quorum check.</summary>
+    /// <returns>False if no member could be queried.</returns>
     public async Task<bool> CollectAsync(CancellationToken ct)
     {
         _skipped = IsHealthy ? [.. cluster.State.Snapshot.Switches.Where(CanSkip).Select(entry => entry.Key)] : [];
@@ -50,7 +48,7 @@ public sealed class SwitchCollector(ClusterCollector cluster)
             )
             .Select(entry => entry.Key);
         IReadOnlyCollection<string> left = [.. TaskSwitches.Keys.Except(_skipped).Except(unset)];
-        // One read at least shows whether there is a quorum.
+        // Always read at least one key, to check the quorum.
         left = left.Count > 0 ? left : [_skipped.FirstOrDefault(TaskSwitches.Keys[0])];
         while (left.Count > 0 && MemberSelector.SelectNext(cluster.State.Analysis, asked.Contains) is { } member)
         {
@@ -61,11 +59,10 @@ public sealed class SwitchCollector(ClusterCollector cluster)
         return !outcomes.IsEmpty;
     }
 
-    /// <summary>
-    /// Reads keys from one member, one after another, and two at once only when the first takes long. A timeout ends
-    /// its series of reads, so a hung member costs one timeout.
-    /// </summary>
-    /// <returns>The keys to read from another member: the unread ones first, then those that failed.</returns>
+    /// <summary>Reads keys from one member in sequence, and starts a second sequence if the first is slow. A timeout
+    /// ends a sequence, so a hung member costs one timeout.</summary>
+    /// <returns>The keys to read from another member. Failed keys come last, so that they do not block the
+    /// rest.</returns>
     private async Task<IReadOnlyCollection<string>> CollectAsync(
         int member,
         IEnumerable<string> keys,
@@ -104,8 +101,8 @@ public sealed class SwitchCollector(ClusterCollector cluster)
         }
     }
 
-    /// <summary>True when some read reached a quorum, false when reads were denied or hung, null when they were
-    /// inconclusive, such as a refused token.</summary>
+    /// <summary>True if any read reached a quorum; false if reads failed for lack of one or timed out; null if they
+    /// were inconclusive, such as with a rejected token.</summary>
     private static bool? ReachedQuorum(ICollection<Outcome> outcomes) =>
         outcomes.Contains(Outcome.Ok) ? true
         : outcomes.Any(outcome => outcome is Outcome.ReadIndex or Outcome.NoLeader or Outcome.Timeout) ? false

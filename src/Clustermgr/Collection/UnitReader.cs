@@ -1,13 +1,13 @@
 namespace Clustermgr.Collection;
 
-/// <summary>Reads the unit lists of some disks, and some volumes, one request at a time and with pauses. Its cost does
+/// <summary>Reads the unit lists of selected disks, and selected volumes, sequentially and with pauses. The cost does
 /// not depend on the number of volumes in the cluster.</summary>
 public sealed class UnitReader(ClusterCollector cluster)
 {
-    /// <summary>The units of each disk. A list is read again only after it was removed here.</summary>
+    /// <summary>The cached unit lists, by disk ID. Remove an entry to have it read again.</summary>
     public Dictionary<ulong, ImmutableArray<UnitId>> Lists { get; } = [];
 
-    /// <returns>False if a list is missing.</returns>
+    /// <summary>Reads the unit lists that are not cached yet. Returns false if any list is still missing.</summary>
     public async Task<bool> ReadListsAsync(IReadOnlyCollection<ulong> disks, CancellationToken ct)
     {
         var round = new ReadRound();
@@ -16,7 +16,7 @@ public sealed class UnitReader(ClusterCollector cluster)
             var answer = await cluster.AskAsync(Endpoint.Disks, round, client => client.ListUnitsAsync(disk, ct));
             if (answer is not { Outcome: Outcome.Ok or Outcome.HttpError } read)
             {
-                return false; // the others would hang too
+                return false; // requests for the other disks would fail too
             }
             if (read.Value is { } list)
             {
@@ -27,8 +27,8 @@ public sealed class UnitReader(ClusterCollector cluster)
         return disks.All(Lists.ContainsKey);
     }
 
-    /// <summary>Reads volumes in the given order; those with nearby ids share a request.</summary>
-    /// <param name="maxGap">The largest step from one id to the next within a request.</param>
+    /// <summary>Reads volumes in the given order; volumes with nearby IDs share a request.</summary>
+    /// <param name="maxGap">The largest step from one ID to the next within a request.</param>
     /// <returns>False if a request failed.</returns>
     public async Task<bool> ReadVolumesAsync(
         IReadOnlyCollection<uint> ids,

@@ -1,13 +1,12 @@
 namespace Clustermgr.Collection;
 
-/// <summary>Scans all volumes of a cluster, batch by batch.</summary>
 public sealed class VolumeCollector(ClusterCollector cluster)
 {
-    /// <summary>10,000 volumes. Of older ones hardly any has space left: they are read slowly, and only while
-    /// clients may lack a volume.</summary>
+    /// <summary>The newest 10,000 volumes. Older volumes rarely have free space, so they are read slowly, and only
+    /// while clients may have no volume to write to.</summary>
     private const int RecentBatches = 50;
 
-    /// <returns>False when the list did not end.</returns>
+    /// <summary>Scans all volumes into the snapshot. Returns false if the scan was aborted.</summary>
     public async Task<bool> CollectAsync(CancellationToken ct)
     {
         var scanner = CreateScanner(units: false, ScanShare.Gentle);
@@ -19,9 +18,8 @@ public sealed class VolumeCollector(ClusterCollector cluster)
         return true;
     }
 
-    /// <summary>Looks for volumes that clients can write to, the newest first, while /stat does not tell
-    /// enough.</summary>
-    /// <returns>False when the list could not be read.</returns>
+    /// <summary>Searches for writable volumes, newest first, when the counts in /stat are inconclusive. Returns false
+    /// if a request failed.</summary>
     public async Task<bool> CollectStockAsync(CancellationToken ct)
     {
         var modes = cluster.State.Snapshot.CodeModes.Known;
@@ -36,7 +34,7 @@ public sealed class VolumeCollector(ClusterCollector cluster)
         var figures = cluster.State.Snapshot.RecentFigures;
         var stock = VolumeStock.Create(cluster.Clock.Now) with { WasNoneLeft = VolumeStock.IsNoneLeft(figures) };
         var round = new ReadRound();
-        // Volumes are numbered from 1, and stay.
+        // Volume IDs start at 1 and volumes are never deleted, so the total is also the highest ID.
         var last = (ulong)Math.Max(0, figures?.Volumes?.Total ?? 0);
         for (var batches = 1; ; batches++)
         {
@@ -71,7 +69,7 @@ public sealed class VolumeCollector(ClusterCollector cluster)
         cluster.State.Apply(before => before with { VolumeStock = stock });
         return true;
 
-        // Volumes that are created meanwhile are found by the next read.
+        // Stop if volumes were created during the search: the next search will start with them.
         bool IsStillNeeded() =>
             stock.IsUndecided(cluster.State.Snapshot.CodeModes)
             && cluster.State.Snapshot.RecentFigures is var now
@@ -80,7 +78,7 @@ public sealed class VolumeCollector(ClusterCollector cluster)
     }
 
     /// <param name="units">True to read the units even while all disks are writable.</param>
-    /// <param name="share">Share of a member's time that the scan may use, from 0 to 1.</param>
+    /// <param name="share">One of <see cref="ScanShare"/>.</param>
     public ListScanner<VolumeBatch, VolumeScan> CreateScanner(
         bool units,
         double share,
@@ -89,7 +87,8 @@ public sealed class VolumeCollector(ClusterCollector cluster)
         new(
             async (member, marker, ct) =>
             {
-                // Health scores count the disks of running hosts whose heartbeats a member loses.
+                // While a member blocks heartbeats, health scores count working disks as lost, so read the units
+                // instead.
                 var analysis = cluster.State.Analysis;
                 var isDistorted = share == ScanShare.Gentle && analysis.AreHeartbeatsDistorted(cluster.Clock.Now);
                 var needsUnits = units || isDistorted || !analysis.DiskMap.AreAllWritable;

@@ -1,13 +1,13 @@
 namespace Clustermgr.Configuration;
 
-/// <summary>Writes and reads a small blob through access services.</summary>
+/// <summary>The settings of the canary, which writes and reads a small blob through access services.</summary>
 public sealed record CanaryConfig
 {
     public required ImmutableArray<CanaryAddress> Access { get; init; }
 
     public TimeSpan Interval { get; init; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>Length of a blob, in bytes.</summary>
+    /// <summary>The size of the test blob, in bytes.</summary>
     public int Size { get; init; } = 4 << 10;
 
     /// <summary>Null when the access services require no token.</summary>
@@ -16,10 +16,9 @@ public sealed record CanaryConfig
     /// <inheritdoc cref="ClusterConfig.Tls"/>
     public TlsConfig? Tls { get; init; }
 
-    /// <summary>Null for direct connections.</summary>
     public HttpProxy? Proxy { get; init; }
 
-    /// <summary>Equal in every setting, secrets by their contents.</summary>
+    /// <summary>Compares all settings, with arrays and secrets compared by value.</summary>
     public bool Matches(CanaryConfig? other) =>
         other is not null
         && Access.SequenceEqual(other.Access)
@@ -27,9 +26,9 @@ public sealed record CanaryConfig
         && (Interval, Size, Tls, Proxy) == (other.Interval, other.Size, other.Tls, other.Proxy);
 }
 
-/// <param name="Url">The name that clients use, not one instance that may be restarted.</param>
+/// <param name="Url">The address that clients use, rather than a single instance that may be restarted.</param>
 public sealed record CanaryAddress(Uri Url)
 {
-    /// <summary>The access label.</summary>
+    /// <summary>The value of the "access" label.</summary>
     public string Name { get; } = Url.Authority;
 }

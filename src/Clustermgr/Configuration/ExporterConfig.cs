@@ -1,74 +1,71 @@
 namespace Clustermgr.Configuration;
 
-/// <summary>How every cluster is polled.</summary>
+/// <summary>The polling settings shared by all clusters.</summary>
 public record PollSettings
 {
     public TimeSpan PollInterval { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>Deadline of one request: connect, headers and body together.</summary>
+    /// <summary>The deadline for a whole request: connect, headers and body.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(3);
 
-    /// <summary>Read interval of the task switches; each key is one linearizable read.</summary>
+    /// <summary>How often the task switches are read. Each key costs one linearizable read.</summary>
     public TimeSpan TaskInterval { get; init; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>Read interval of the disks that are not normal.</summary>
+    /// <summary>How often the disks that are not normal are listed.</summary>
     public TimeSpan DiskInterval { get; init; } = TimeSpan.FromSeconds(60);
 
-    /// <summary>Read interval of the registered and live services.</summary>
     public TimeSpan ServiceInterval { get; init; } = TimeSpan.FromSeconds(60);
 
-    /// <summary>Read interval of the scheduler's progress of repairs and drops; zero to ask no scheduler.</summary>
+    /// <summary>How often schedulers are polled for the progress of repairs and drops; zero disables this.</summary>
     public TimeSpan SchedulerInterval { get; init; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>Least time between two probes of a healthy blobnode; zero to probe no process.</summary>
+    /// <summary>The minimum time between probes of a healthy blobnode; zero disables all probes.</summary>
     public TimeSpan ProbeInterval { get; init; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>Least time between two reads of a blobnode's disk counters; zero for none.</summary>
+    /// <summary>The minimum time between reads of a blobnode's disk counters; zero disables them.</summary>
     public TimeSpan DiskHealthInterval { get; init; } = TimeSpan.FromSeconds(30);
 
     public bool MeasuresDisks => ProbeInterval > TimeSpan.Zero && DiskHealthInterval > TimeSpan.Zero;
 
-    /// <summary>Interval of volume scans; zero for none.</summary>
+    /// <summary>How often all volumes are scanned; zero disables scans.</summary>
     public TimeSpan VolumeScanInterval { get; init; }
 
-    /// <summary>Number of failed polls in a row after which a member's series are dropped.</summary>
+    /// <summary>The number of consecutive failed polls after which a member's series are dropped.</summary>
     public int StaleAfter { get; init; } = 3;
 
-    /// <summary>Maximum size of a response body, in bytes.</summary>
     public int MaxBodyBytes { get; init; } = 8 << 20;
 
-    /// <summary>A copy without what a derived record adds: equal if all clusters are polled alike.</summary>
+    /// <summary>Copies only the polling settings, so that two configurations can be compared by them.</summary>
     public PollSettings ToPollSettings() => new(this);
 }
 
-/// <summary>What to poll, and how. Complete and validated.</summary>
+/// <summary>The complete, validated configuration of the exporter.</summary>
 public sealed record ExporterConfig : PollSettings
 {
     private static readonly ImmutableArray<string> DefaultPageSeverities = ["page", "critical"];
 
     public required ImmutableArray<ClusterConfig> Clusters { get; init; }
 
-    /// <summary>Servers that resolve DNS names; empty for those of the system.</summary>
+    /// <summary>The DNS servers for discovering members; empty to use the system's servers.</summary>
     public ImmutableArray<IPEndPoint> DnsServers { get; init; } = [];
 
-    /// <summary>Absolute paths and path patterns of further files with clusters.</summary>
+    /// <summary>Absolute paths or glob patterns of additional files that define clusters.</summary>
     public ImmutableArray<string> ClusterFiles { get; init; } = [];
 
-    /// <summary>Names of clusters that were taken out on purpose.</summary>
+    /// <summary>The names of clusters that were deliberately removed from monitoring.</summary>
     public ImmutableArray<string> RetiredClusters { get; init; } = [];
 
-    /// <summary>Null when all clusters are polled here.</summary>
+    /// <summary>This exporter's shard; null if it polls all clusters.</summary>
     public ClusterShare? Share { get; init; }
 
     public PageLinks Links { get; init; } = new();
 
-    /// <summary>The rules that this site gives its Prometheus; null for those of this program.</summary>
+    /// <summary>The site's own Prometheus rules; null to use the built-in rules.</summary>
     public RulesFile? Rules { get; init; }
 
-    /// <summary>Values of the label severity of alerts that wake somebody.</summary>
+    /// <summary>The values of the "severity" label that page the on-call engineer.</summary>
     public ImmutableArray<string> PageSeverities { get; init; } = DefaultPageSeverities;
 
-    /// <summary>The files of all secrets and certificates, each once.</summary>
     public IEnumerable<string> SecretFiles() =>
         Clusters
             .SelectMany(cluster =>
@@ -93,23 +90,23 @@ public sealed record ExporterConfig : PollSettings
             .Distinct(StringComparer.Ordinal);
 }
 
-/// <summary>The part of all clusters that is polled here, when several exporters divide them.</summary>
-/// <param name="Shard">Index of this shard, from 0.</param>
-/// <param name="Count">Number of shards.</param>
-/// <param name="Clusters">Number of clusters over all shards.</param>
+/// <summary>This exporter's shard when several exporters divide the clusters among them.</summary>
+/// <param name="Shard">The zero-based index of the shard.</param>
+/// <param name="Count">The number of shards.</param>
+/// <param name="Clusters">The number of clusters in all shards together.</param>
 public sealed record ClusterShare(int Shard, int Count, int Clusters);
 
-/// <param name="Path">Absolute.</param>
+/// <summary>A Prometheus rules file: its absolute path and its contents.</summary>
 public sealed record RulesFile(string Path, string Text);
 
-/// <summary>URLs of related programs; null for one that does not exist.</summary>
+/// <summary>The URLs of related services; each is null if it is not configured.</summary>
 public sealed record PageLinks
 {
     public Uri? Grafana { get; init; }
     public Uri? Prometheus { get; init; }
     public Uri? Alertmanager { get; init; }
 
-    /// <summary>The exporter that watches these clusters, for commands.</summary>
+    /// <summary>The running exporter that commands query about these clusters.</summary>
     public Uri? Exporter { get; init; }
 }
 
@@ -117,10 +114,10 @@ public sealed record ClusterConfig
 {
     public required string Name { get; init; }
 
-    /// <summary>Includes those of <see cref="Sources"/> once they are resolved.</summary>
+    /// <summary>The configured members, plus those from <see cref="Sources"/> once DNS names are resolved.</summary>
     public required ImmutableArray<MemberConfig> Members { get; init; }
 
-    /// <summary>DNS names that stand for further members.</summary>
+    /// <summary>DNS names that resolve to additional members.</summary>
     public ImmutableArray<MemberSource> Sources { get; init; } = [];
 
     /// <summary>True when <see cref="Members"/> includes the members of <see cref="Sources"/>.</summary>
@@ -129,53 +126,52 @@ public sealed record ClusterConfig
     /// <summary>Null when the cluster requires no token.</summary>
     public Secret? Secret { get; init; }
 
-    /// <summary>Null for the system's own trust and no client certificate.</summary>
+    /// <summary>Null to use the system trust store and no client certificate.</summary>
     public TlsConfig? Tls { get; init; }
 
-    /// <summary>Proxy for requests to members; null for direct connections.</summary>
+    /// <summary>The HTTP proxy for requests to members; null to connect directly.</summary>
     public HttpProxy? Proxy { get; init; }
 
-    /// <summary>Schedulers to ask instead of the registered ones; empty to ask the registered ones.</summary>
+    /// <summary>The schedulers to poll; empty to poll those registered with clustermgr.</summary>
     public ImmutableArray<Uri> Schedulers { get; init; } = [];
 
     /// <summary>Null when the schedulers require no token.</summary>
     public Secret? SchedulerSecret { get; init; }
 
-    /// <summary>Null for none.</summary>
     public CanaryConfig? Canary { get; init; }
 
-    /// <summary>By switch key: whether the operator wants it enabled.</summary>
+    /// <summary>Whether the operator expects each task to be enabled, by switch key.</summary>
     public ImmutableSortedDictionary<string, bool> Tasks { get; init; } = ImmutableSortedDictionary<string, bool>.Empty;
 
-    /// <summary>Labels of the operator, on clustermgr_cluster_info and in /sd.</summary>
+    /// <summary>Custom labels, exposed on clustermgr_cluster_info and in /sd.</summary>
     public ImmutableSortedDictionary<string, string> Labels { get; init; } =
         ImmutableSortedDictionary.Create<string, string>(StringComparer.Ordinal);
 
-    /// <summary>One URL given by flag: the other members are unknown by design.</summary>
+    /// <summary>True if only one member is configured, by flag, and the other members are unknown.</summary>
     public bool Sidecar { get; init; }
 
-    /// <summary>Whether a sidecar looks for the other members.</summary>
+    /// <summary>Whether a sidecar discovers the other members from the leader's peer list.</summary>
     public bool DiscoversPeers { get; init; } = true;
 
-    /// <summary>Name of the member beside which the exporter runs, if it has found the others.</summary>
+    /// <summary>The name of a sidecar's own member once it has discovered the other members; otherwise null.</summary>
     public string? Beside { get; init; }
 
-    /// <summary>The other members, if the exporter looked for them and did not find them all.</summary>
+    /// <summary>Describes the members that a sidecar failed to discover; empty if there are none.</summary>
     public string UnfoundMembers { get; init; } = "";
 
-    /// <summary>Flags by which this program's own verbs reach the cluster; "" if they are not known.</summary>
+    /// <summary>The flags that select this cluster in suggested commands; empty if they are unknown.</summary>
     public string CommandFlags { get; init; } = "";
 
-    /// <summary>The member of a sidecar; null for another exporter.</summary>
+    /// <summary>The member that this sidecar runs next to; null if the exporter is not a sidecar.</summary>
     public MemberConfig? OwnMember =>
         Sidecar ? Members.FirstOrDefault() : Members.FirstOrDefault(member => member.Name == Beside);
 
-    /// <summary>False for a loopback address of another machine.</summary>
+    /// <summary>False for a loopback address reported by a cluster that runs on another machine.</summary>
     public bool CanReach(MemberUrl address) =>
         !address.IsLoopback || Members.All(member => MemberUrl.ReachesThisMachine(member.Url));
 
-    /// <summary>True when every setting of the polls is equal: compares arrays and secrets by their contents, which
-    /// records compare by reference.</summary>
+    /// <summary>Compares all settings that affect polling. Unlike record equality, this compares arrays and secrets by
+    /// value.</summary>
     public bool Matches(ClusterConfig other) =>
         Name == other.Name
         && Members.SequenceEqual(other.Members)
@@ -193,15 +189,15 @@ public sealed record ClusterConfig
         && UnfoundMembers == other.UnfoundMembers;
 }
 
-/// <param name="Name">The member label: host:port as configured, or the name given to it.</param>
-/// <param name="Url">scheme://host:port, with a path when a proxy serves the member below one.</param>
+/// <param name="Name">The value of the "member" label: the configured name, or else host:port.</param>
+/// <param name="Url">scheme://host:port, plus a path prefix if the member is behind a reverse proxy.</param>
 public sealed record MemberConfig(string Name, Uri Url)
 {
     /// <inheritdoc cref="MemberUrl.FormatAddress"/>
     public string Address => MemberUrl.FormatAddress(Url);
 }
 
-/// <summary>TLS settings as in Prometheus' tls_config; paths of PEM files.</summary>
+/// <summary>TLS settings as in Prometheus' tls_config. The files are in PEM format.</summary>
 public sealed record TlsConfig(
     string? CaFile,
     string? CertFile,
@@ -210,14 +206,15 @@ public sealed record TlsConfig(
     bool InsecureSkipVerify
 )
 {
-    /// <summary>Digest of the files' contents when they were checked: a renewed certificate keeps its path.</summary>
+    /// <summary>A hash of the files' contents, so that a certificate renewed at the same path counts as a
+    /// change.</summary>
     public string Digest { get; init; } = "";
 }
 
-/// <summary>A secret that no log, error text or debugger shows by accident.</summary>
+/// <summary>Wraps a secret so that logs, error texts and debuggers do not show it by accident.</summary>
 public sealed class Secret(string value)
 {
-    /// <summary>The file it was read from; null for an environment variable.</summary>
+    /// <summary>The file that holds the secret; null if it came from an environment variable.</summary>
     public string? File { get; init; }
 
     public string Reveal() => value;

@@ -1,15 +1,15 @@
 namespace Clustermgr.Configuration;
 
-/// <summary>The content of a text file, or why it cannot be read: "no such file", "permission denied", …</summary>
-/// <param name="IsWorldReadable">Every user of the machine may read it.</param>
+/// <summary>The contents of a text file. If it cannot be read, Text is null and Problem has the reason, such as "no
+/// such file".</summary>
 public readonly record struct FileText(string? Text, string Problem, bool IsWorldReadable)
 {
     public const string Denied = "permission denied";
 
     private static readonly UTF8Encoding StrictUtf8 = new(false, throwOnInvalidBytes: true);
 
-    /// <summary>Never throws for what the file system holds.</summary>
-    /// <param name="latin1">Accept every byte: a PEM file may have comments in any encoding.</param>
+    /// <summary>Reads a file, and returns I/O and encoding errors instead of throwing them.</summary>
+    /// <param name="latin1">True to accept any byte, since a PEM file may have comments in any encoding.</param>
     public static FileText Read(string path, int maxBytes, bool latin1 = false)
     {
         try
@@ -24,7 +24,7 @@ public readonly record struct FileText(string? Text, string Problem, bool IsWorl
             }
             const FileShare Share = FileShare.ReadWrite | FileShare.Delete;
             using var file = new FileStream(path, FileMode.Open, FileAccess.Read, Share);
-            // By the open handle: a mounted Kubernetes secret is a link, and its target is what counts.
+            // Check permissions on the open handle: a mounted Kubernetes secret is a symlink, whose target matters.
             var readByAll =
                 !OperatingSystem.IsWindows()
                 && (File.GetUnixFileMode(file.SafeFileHandle) & UnixFileMode.OtherRead) != 0;
@@ -42,7 +42,7 @@ public readonly record struct FileText(string? Text, string Problem, bool IsWorl
         }
     }
 
-    /// <summary>Returns null if there are more bytes. The length of the file is not used: a pipe has none.</summary>
+    /// <summary>Returns null if the file exceeds the limit. Does not use Length, which a pipe lacks.</summary>
     private static byte[]? ReadAllBytes(Stream file, int maxBytes)
     {
         var bytes = new MemoryStream();
@@ -60,7 +60,7 @@ public readonly record struct FileText(string? Text, string Problem, bool IsWorl
     {
         if (encoding == Encoding.Latin1 && bytes.StartsWith(Encoding.Unicode.Preamble))
         {
-            return new(Encoding.Unicode.GetString(bytes[2..]), "", false); // as PowerShell saves what openssl prints
+            return new(Encoding.Unicode.GetString(bytes[2..]), "", false); // PowerShell redirects output as UTF-16
         }
         try
         {

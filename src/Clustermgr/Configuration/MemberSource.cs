@@ -1,25 +1,23 @@
 namespace Clustermgr.Configuration;
 
-/// <summary>A DNS name that stands for members: dns+http://name:9998 for each of its addresses, dns+srv+http://name
-/// for each of its services.</summary>
-/// <param name="Scheme">http or https, for requests to the members.</param>
-/// <param name="Name">As it was written.</param>
-/// <param name="Port">Port of every member; null when SRV records contain it.</param>
-/// <param name="Path">Path below which a proxy serves every member; empty, or starting with a slash.</param>
+/// <summary>A DNS name that resolves to members: dns+http://name:9998 for address records, or dns+srv+http://name for
+/// SRV records.</summary>
+/// <param name="Port">The port of every member; null if SRV records provide it.</param>
+/// <param name="Path">The path prefix of a reverse proxy; empty, or starting with a slash.</param>
 public sealed record MemberSource(string Scheme, string Name, int? Port, string Path)
 {
     private const string AddressPrefix = "dns+";
     private const string SrvPrefix = "dns+srv+";
 
-    /// <summary>Domain of an address that never resolves (RFC 6761). A name that was never resolved is one member
-    /// there, so that the cluster is shown as down and not without members.</summary>
+    /// <summary>A domain that never resolves (RFC 6761). An unresolved source gets one placeholder member in this
+    /// domain, so that the cluster appears down instead of empty.</summary>
     private const string InvalidDomain = "invalid.";
 
     private const int DefaultPort = 9998;
 
     public static bool IsMatch(string text) => text.StartsWith(AddressPrefix, StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>Returns null with an error that continues the name of the setting.</summary>
+    /// <summary>Returns null on failure, with an error text to append to the name of the setting.</summary>
     public static MemberSource? Parse(string text, out string error)
     {
         var services = text.StartsWith(SrvPrefix, StringComparison.OrdinalIgnoreCase);
@@ -52,19 +50,17 @@ public sealed record MemberSource(string Scheme, string Name, int? Port, string 
         );
     }
 
-    /// <summary>The source as configured, for messages and to compare sources.</summary>
     public override string ToString() =>
         Port is { } port ? $"{AddressPrefix}{Scheme}://{Name}:{port}{Path}" : $"{SrvPrefix}{Scheme}://{Name}{Path}";
 
-    /// <summary>Creates one of the members.</summary>
-    /// <param name="host">An address, or the target of an SRV record.</param>
-    /// <returns>Null when it cannot be a member's address: DNS can return anything.</returns>
+    /// <summary>Creates a member from an IP address or an SRV target. Returns null if DNS returned an invalid host or
+    /// port.</summary>
     public MemberConfig? CreateMember(string host, int port) =>
         MemberUrl.Parse($"{Scheme}://{(host.Contains(':') ? $"[{host}]" : host)}:{port}{Path}", out _) is { } url
             ? new(url.Label, url.Url)
             : null;
 
-    /// <summary>The placeholder for the members while none is known.</summary>
+    /// <summary>The member that represents this source until its name resolves.</summary>
     public MemberConfig Placeholder
     {
         get
@@ -74,7 +70,6 @@ public sealed record MemberSource(string Scheme, string Name, int? Port, string 
         }
     }
 
-    /// <summary>Returns the start and the end of the authority in a URL.</summary>
     private static (int Start, int End) Authority(string url)
     {
         var start = url.IndexOf("://", StringComparison.Ordinal) is var at and >= 0 ? at + 3 : 0;

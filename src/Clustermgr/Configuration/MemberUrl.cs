@@ -2,22 +2,20 @@ using System.Buffers;
 
 namespace Clustermgr.Configuration;
 
-/// <summary>
-/// A member's URL, strictly scheme://host:port, with a path when a proxy serves the member below one. The port is
-/// required: clustermgr listens on 9998, so the default of a scheme (80, 443) is never right.
-/// </summary>
-/// <param name="Label">host:port as written, with the path: the member label unless a name is given.</param>
-/// <param name="Address">The same with the host in lower case, to tell whether two URLs are one member.</param>
+/// <summary>A member's URL: scheme://host:port, plus a path prefix if it is behind a reverse proxy. The port is
+/// required, because clustermgr listens on 9998 and the defaults 80 and 443 would be wrong.</summary>
+/// <param name="Label">host:port and path as written; the default value of the "member" label.</param>
+/// <param name="Address">The canonical form of the label, for detecting duplicate members.</param>
 public sealed record MemberUrl(Uri Url, string Label, string Address)
 {
-    // A host name has at most 253, and a path is a few words.
+    // Enough for a host name of 253 characters and a short path.
     private const int MaxCharacters = 400;
 
     private static readonly SearchValues<char> PathCharacters = SearchValues.Create(
         "/-._~abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
     );
 
-    /// <summary>Paths of clustermgr that people copy into a URL; each request adds its own path.</summary>
+    /// <summary>API paths that users paste into a member's URL by mistake.</summary>
     private static readonly string[] ApiPaths =
     [
         "/stat",
@@ -30,11 +28,11 @@ public sealed record MemberUrl(Uri Url, string Label, string Address)
         "/volume/list",
     ];
 
-    /// <summary>Returns null with an error that continues the name of the setting.</summary>
+    /// <summary>Returns null on failure, with an error text to append to the name of the setting.</summary>
     public static MemberUrl? Parse(string text, out string error) => Parse(text, withPath: true, out error);
 
-    /// <summary>Parses host:port alone, as members name each other and proxies are named.</summary>
-    /// <inheritdoc cref="Parse(string, out string)"/>
+    /// <summary>Like <see cref="Parse(string, out string)"/>, but rejects a path. Used for proxies, and for addresses
+    /// that members report.</summary>
     public static MemberUrl? ParseAddress(string text, out string error) => Parse(text, withPath: false, out error);
 
     private static MemberUrl? Parse(string text, bool withPath, out string error)
@@ -62,10 +60,9 @@ public sealed record MemberUrl(Uri Url, string Label, string Address)
         return error.Length > 0 ? null : ParseAuthority(scheme, authority, path, out error);
     }
 
-    /// <summary>True when it reaches only the machine that uses it.</summary>
     public bool IsLoopback => ReachesThisMachine(Url);
 
-    /// <inheritdoc cref="IsLoopback"/>
+    /// <summary>Whether the URL's host is a loopback address or localhost.</summary>
     public static bool ReachesThisMachine(Uri url) =>
         ParseIp(url.DnsSafeHost) is { } ip
             ? IPAddress.IsLoopback(ip)
@@ -75,14 +72,14 @@ public sealed record MemberUrl(Uri Url, string Label, string Address)
                     || name.EndsWith(".localhost", StringComparison.OrdinalIgnoreCase)
                 );
 
-    /// <summary>Returns host:port and path in one canonical form.</summary>
+    /// <summary>Returns host:port and path in canonical form.</summary>
     public static string FormatAddress(Uri url)
     {
         var host = url.HostNameType == UriHostNameType.IPv6 ? url.Host : url.IdnHost.TrimEnd('.').ToLowerInvariant();
         return $"{host}:{url.Port}{url.AbsolutePath.TrimEnd('/')}";
     }
 
-    // A text that may contain a password is not repeated.
+    // Returns an error text, or "" if the URL passes. A URL with an @ is never quoted: it may contain a password.
     private static string Validate(string text) =>
         text.Length == 0 ? "is empty; write a URL, such as http://10.0.0.1:9998"
         : text.Contains('@')
@@ -94,8 +91,8 @@ public sealed record MemberUrl(Uri Url, string Label, string Address)
         : FindMisspelling(text) is { } meant ? $"{Quoted.From(text)} lacks // after the scheme; write {meant}"
         : $"{Quoted.From(Authority(text))} has no scheme; write http://{WithPort(Authority(text))}";
 
-    /// <summary>Recognizes http:/host:9998 and http:host:9998 and returns the correct URL; http:9998 alone is a host
-    /// named http.</summary>
+    /// <summary>Corrects http:/host:9998 and http:host:9998. Returns null for http:9998, which is a host named
+    /// http.</summary>
     private static string? FindMisspelling(string text)
     {
         var scheme = text[..Math.Max(0, text.IndexOf(':'))].ToLowerInvariant();
@@ -123,7 +120,7 @@ public sealed record MemberUrl(Uri Url, string Label, string Address)
         var host = hasPort ? authority[..colon] : authority;
         if (host.StartsWith('['))
         {
-            // The interface of an IPv6 address: a percent sign, which URLs may escape.
+            // The zone of an IPv6 address starts with a percent sign, which a URL may escape as %25.
             host = host.Replace("%25", "%", StringComparison.Ordinal);
         }
         var written = Quoted.From($"{scheme}://{authority}");
@@ -146,7 +143,7 @@ public sealed record MemberUrl(Uri Url, string Label, string Address)
         return error.Length > 0 ? null : new MemberUrl(url!, $"{host}:{port}{path}", FormatAddress(url!));
     }
 
-    /// <summary>Parses an address, an IPv4-mapped IPv6 address as IPv4; null for a name.</summary>
+    /// <summary>Returns null for a host name. IPv4-mapped IPv6 addresses are converted to IPv4.</summary>
     private static IPAddress? ParseIp(string host) =>
         !IPAddress.TryParse(host, out var ip) ? null
         : ip.IsIPv4MappedToIPv6 ? ip.MapToIPv4()
@@ -155,8 +152,7 @@ public sealed record MemberUrl(Uri Url, string Label, string Address)
     private static bool IsPort(string text, out int port) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out port) && port is >= 1 and <= 65535;
 
-    // 10.1 would be 10.0.0.1, and 010.0.0.1 would be 8.0.0.1: only an address that formats to the same text is
-    // accepted.
+    // Accept only canonical IPv4 addresses: .NET reads 10.1 as 10.0.0.1, and 010.0.0.1 as 8.0.0.1.
     private static bool IsHost(string host) =>
         Uri.CheckHostName(host) switch
         {

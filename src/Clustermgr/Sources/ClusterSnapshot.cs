@@ -1,38 +1,35 @@
 namespace Clustermgr.Sources;
 
-/// <summary>What the servers of one cluster have answered, and when. It holds no conclusions. Each directory of Sources
-/// creates the next snapshot from a response.</summary>
+/// <summary>The raw responses from one cluster's servers, with their times and without conclusions. The update methods
+/// under Sources derive the next snapshot from a response.</summary>
 public sealed record ClusterSnapshot
 {
     public required string Cluster { get; init; }
 
-    /// <summary>When the newest answer was folded in. Like all instants here, on a monotonic clock.</summary>
+    /// <summary>When the newest response was applied. All times in a snapshot use a monotonic clock.</summary>
     public required DateTimeOffset At { get; init; }
 
-    /// <summary>The offset of the wall clock from the clock of these instants.</summary>
+    /// <summary>Wall-clock time minus monotonic time.</summary>
     public TimeSpan WallClockOffset { get; init; }
 
     public DateTimeOffset WallClockAt => ToWallClock(At);
 
-    /// <summary>Converts an instant to the wall clock, for display only.</summary>
+    /// <summary>Converts monotonic time to wall-clock time, for display only.</summary>
     public DateTimeOffset ToWallClock(DateTimeOffset at) => at + WallClockOffset;
 
-    /// <inheritdoc cref="ToWallClock(DateTimeOffset)"/>
     public DateTimeOffset? ToWallClock(DateTimeOffset? at) => at + WallClockOffset;
 
     public required AnalysisSettings Settings { get; init; }
 
-    /// <summary>In configured order.</summary>
+    /// <summary>The members, in the order of the configuration.</summary>
     public required ImmutableArray<MemberRecord> Members { get; init; }
 
-    /// <summary>One per key that is read, in the order of <see cref="TaskSwitches.Keys"/>.</summary>
+    /// <summary>The task switches, in the order of <see cref="TaskSwitches.Keys"/>.</summary>
     public required ImmutableArray<SwitchRecord> Switches { get; init; }
 
-    /// <summary>The result of the last conclusive linearizable read: true when it reached a quorum, false when it did
-    /// not.</summary>
+    /// <summary>Whether the last round of linearizable reads reached a quorum; null if that is unknown.</summary>
     public bool? LinearizableReadUp { get; init; }
 
-    /// <summary>When that read ended.</summary>
     public DateTimeOffset? LinearizableReadAt { get; init; }
 
     /// <summary>True once a round of switch reads has ended, successful or not.</summary>
@@ -52,19 +49,19 @@ public sealed record ClusterSnapshot
 
     public SchedulerRecord Scheduler { get; init; } = SchedulerRecord.None;
 
-    /// <summary>The id with which services register; null before they were listed.</summary>
+    /// <summary>The cluster ID, taken from the registered services; null until a service was listed.</summary>
     public ulong? ClusterId { get; init; }
 
-    /// <summary>One for each access service that a canary tries.</summary>
     public ImmutableArray<CanaryRecord> Canaries { get; init; } = [];
 
-    /// <summary>Whether canaries show that the proxies cannot store deletions; null if they do not tell.</summary>
+    /// <summary>True if canary deletes fail, which means that the proxies cannot write to Kafka. Null if the canaries
+    /// are inconclusive.</summary>
     public bool? IsKafkaAway =>
         Canaries.Any(canary => canary.Delete is { IsFailing: true, Last.IsAnswered: true }) ? true
         : Canaries.Any(canary => canary.Delete.IsFailing is false) ? false
         : null;
 
-    /// <summary>Of those that prove something; an empty one before the first.</summary>
+    /// <summary>The results of all conclusive canaries. A canary that has not run yet has one empty entry.</summary>
     public IEnumerable<CanaryTries> CanaryTries =>
         Canaries
             .Where(canary => canary.Flaw.Length == 0)
@@ -72,7 +69,7 @@ public sealed record ClusterSnapshot
 
     public HostRecords Hosts { get; init; } = HostRecords.None;
 
-    /// <summary>Null while /stat tells enough.</summary>
+    /// <summary>Null while the volume counts in /stat are enough to know that clients can allocate volumes.</summary>
     public VolumeStock? VolumeStock { get; init; }
 
     public LostUnits LostUnits { get; init; } = LostUnits.None;
@@ -83,37 +80,36 @@ public sealed record ClusterSnapshot
     /// <summary>Free chunks by host; null before the first listing of all normal disks, and once it is stale.</summary>
     public HostChunks? HostChunks { get; init; }
 
-    /// <summary>Their ids are numbers of their own: a blobnode's disk may have the same.</summary>
+    /// <summary>Shardnode disks are numbered separately, so their IDs can collide with those of blobnode
+    /// disks.</summary>
     public ImmutableArray<DiskReading> BrokenShardnodeDisks { get; init; } = [];
 
-    /// <summary>Ids of volumes that are being unlocked, at most <see cref="Thresholds.MaxUnlockingVolumes"/>.</summary>
+    /// <summary>The IDs of volumes being unlocked, at most <see cref="Thresholds.MaxUnlockingVolumes"/>.</summary>
     public ImmutableArray<ulong> UnlockingVolumes { get; init; } = [];
 
     public CodeModePolicies CodeModes { get; init; } = CodeModePolicies.None;
 
-    /// <summary>The enabled one with the most units; null until the code modes were read.</summary>
+    /// <summary>The enabled code mode with the most units; null if that is unknown.</summary>
     public CodeMode? WidestCodeMode => CodeModes.Widest;
 
-    /// <summary>The last answer of a leader: its figures of disks and volumes.</summary>
+    /// <summary>The last /stat response from a leader, kept for its disk and volume statistics.</summary>
     public StatReading? LastFigures { get; init; }
 
     public DateTimeOffset LastFiguresAt { get; init; }
 
-    /// <summary><see cref="LastFigures"/> until they are stale; they outlive an election.</summary>
+    /// <summary>The leader's last statistics, which stay available during an election; null once stale.</summary>
     public StatReading? RecentFigures => At - LastFiguresAt < Thresholds.FiguresLast ? LastFigures : null;
 
-    /// <summary>The voters according to the newest leader's list; kept while no leader answers, since only a leader can
-    /// change them.</summary>
+    /// <summary>The voters in the last leader's peer list. Still valid without a leader, since only a leader can change
+    /// the membership.</summary>
     public VoterList? LastVoters { get; init; }
 
-    /// <summary>Node id of the leader that members last named in the highest term: 0 none, null before any answered.
-    /// </summary>
+    /// <summary>The node ID of the leader that members last reported in the highest term: 0 if they reported no leader,
+    /// null before the first response.</summary>
     public ulong? LastNamedLeader { get; init; }
 
-    /// <summary>Null before any member answered.</summary>
     public TermObservation? HighestTermSeen { get; init; }
 
-    /// <summary>True once every member has answered or failed once.</summary>
     public bool PolledOnce => Members.All(member => member.Outcome is not null);
 
     public static ClusterSnapshot CreateInitial(
@@ -148,31 +144,26 @@ public sealed record ClusterSnapshot
             ],
         };
 
-    /// <summary>By the names of a leader and of a member, while it is in doubt whether they are of one
-    /// cluster.</summary>
+    /// <summary>Commit index comparisons that test whether a leader and a member belong to the same cluster.</summary>
     public ImmutableDictionary<(string Leader, string Member), CommitComparison> Commits { get; init; } =
         ImmutableDictionary<(string Leader, string Member), CommitComparison>.Empty;
 
-    /// <summary>Peers that the leader's list has called inactive without interruption, by node id.</summary>
+    /// <summary>The peers that the leader currently reports as inactive, by node ID.</summary>
     public ImmutableDictionary<ulong, Inactivity> Inactive { get; init; } =
         ImmutableDictionary<ulong, Inactivity>.Empty;
 
-    /// <summary>Whether every member was asked, and none answers. The exporter itself may be partitioned.</summary>
+    /// <summary>True if the last poll of every member failed. The exporter itself may be partitioned.</summary>
     public bool IsBlind => Members.All(member => member is { Outcome: not null, Up: false });
 
-    /// <summary>Whether the exporter's own host may be partitioned from the cluster: no packet comes from so many
-    /// members that the others are no majority.</summary>
+    /// <summary>True if at least half of the members are unreachable, so that the exporter's own host may be the one
+    /// that is partitioned.</summary>
     public bool MayBePartitioned =>
         Members.Count(member => member.Unresponsiveness != Unresponsiveness.Unreachable) * 2 <= Members.Length;
 }
 
-/// <summary>The settings that the judgement needs.</summary>
-/// <param name="Sidecar">One URL given by flag: the other members are unknown by design.</param>
-/// <param name="StaleAfter">Number of failed polls in a row after which a member's series are dropped.</param>
-/// <param name="TaskInterval">Read interval of the switches; they are stale after <paramref name="StaleAfter"/> such
-/// intervals.</param>
-/// <param name="DiskInterval">Read interval of the disks that are not normal; stale likewise.</param>
-/// <param name="ServiceInterval">Read interval of the services; stale likewise.</param>
+/// <summary>The settings that the analysis needs. Data is stale after StaleAfter of its read intervals.</summary>
+/// <param name="Sidecar">True if only one member is configured, by flag, and the others are unknown.</param>
+/// <param name="StaleAfter">The number of consecutive failed polls after which a member's series are dropped.</param>
 public sealed record AnalysisSettings(
     bool Sidecar,
     int StaleAfter,
@@ -181,15 +172,15 @@ public sealed record AnalysisSettings(
     TimeSpan ServiceInterval
 )
 {
-    /// <summary>Read interval of the scheduler; stale likewise. Zero when no scheduler is asked.</summary>
+    /// <summary>Zero if schedulers are not polled.</summary>
     public TimeSpan SchedulerInterval { get; init; }
 
-    /// <summary>Whether processes are probed.</summary>
+    /// <summary>Whether blobnodes, proxies and schedulers are probed.</summary>
     public bool Probes { get; init; }
 
     public bool MeasuresDisks { get; init; }
 
-    /// <summary>Interval of volume scans; stale likewise. Zero when volumes are not scanned.</summary>
+    /// <summary>Zero if volumes are not scanned.</summary>
     public TimeSpan VolumeScanInterval { get; init; }
 
     /// <inheritdoc cref="Configuration.ClusterConfig.Beside"/>
@@ -201,7 +192,6 @@ public sealed record AnalysisSettings(
     /// <inheritdoc cref="Configuration.ClusterConfig.CommandFlags"/>
     public string CommandFlags { get; init; } = "";
 
-    /// <summary>Labels that the operator gave the cluster.</summary>
     public ImmutableSortedDictionary<string, string> Labels { get; init; } =
         ImmutableSortedDictionary.Create<string, string>(StringComparer.Ordinal);
 }

@@ -2,15 +2,14 @@ using System.Numerics;
 
 namespace Clustermgr.Sources;
 
-/// <summary>Whether a process answers slowly: from three slow answers among the last eight, until five in a row are
-/// fast.</summary>
-/// <param name="Recent">One bit per answer, the newest lowest; 1 for a slow one.</param>
+/// <summary>Tracks whether a server is slow. Three slow responses among the last eight set the state, and five
+/// consecutive fast ones clear it.</summary>
+/// <param name="Recent">One bit per response, 1 if slow. The lowest bit is the newest.</param>
 public readonly record struct Latency(byte Recent, bool IsSlow)
 {
     public static readonly TimeSpan SlowAbove = TimeSpan.FromSeconds(1);
 
-    /// <param name="wasLate">Whether the exporter's own timers ran late meanwhile: a slow response proves nothing
-    /// then.</param>
+    /// <param name="wasLate">True if the exporter itself was stalled, in which case a slow response is ignored.</param>
     public Latency Add(TimeSpan took, bool wasLate = false)
     {
         if (wasLate && took > SlowAbove)

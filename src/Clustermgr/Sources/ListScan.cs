@@ -2,18 +2,18 @@ namespace Clustermgr.Sources;
 
 public interface IListBatch
 {
-    /// <summary>The last batch is empty, whatever its marker.</summary>
+    /// <summary>An empty batch ends the list, whatever its marker.</summary>
     bool IsEmpty { get; }
 
-    /// <summary>Where the next batch starts.</summary>
+    /// <summary>The pagination cursor for the next batch.</summary>
     ulong Marker { get; }
 }
 
 /// <summary>The accumulated result of all batches of a list.</summary>
 public interface IListScan<in TBatch, out TScan>
 {
-    /// <summary>Share of the leader's count from which a list counts as complete: rows come and go while they are
-    /// listed.</summary>
+    /// <summary>A list is complete once it has this fraction of the leader's count, since rows change during a
+    /// scan.</summary>
     const double MinShareOfTotal = 0.9;
 
     DateTimeOffset At { get; }
@@ -25,7 +25,7 @@ public interface IListScan<in TBatch, out TScan>
 
     TScan Complete(DateTimeOffset at);
 
-    /// <summary>False when the leader counts more rows than were listed: then the empty batch is not the end of this
-    /// list.</summary>
+    /// <summary>False if the leader counts clearly more rows than were listed, so an empty batch came too
+    /// early.</summary>
     bool IsComplete(StatReading? leader);
 }

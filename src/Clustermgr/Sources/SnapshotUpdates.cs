@@ -46,7 +46,7 @@ public static class SnapshotUpdates
             };
         }
 
-        // The next scan is expected to take as long as the last one.
+        // Allow for the duration of the next scan, assuming that it takes as long as the last one.
         if (
             snapshot.HostChunks is { } chunks
             && IsStale(chunks.At, HostChunks.ScanInterval + (chunks.At - chunks.BeganAt))
@@ -92,12 +92,10 @@ public static class SnapshotUpdates
         bool IsStaleSwitch(SwitchRecord entry) => IsStale(entry.ReadAt, settings.TaskInterval);
     }
 
-    /// <summary>Carries what is known of the same cluster over to other settings: counters, first-seen times of disks,
-    /// voters.</summary>
-    /// <param name="initial">An initial snapshot with the other settings.</param>
-    /// <param name="isSameCluster">True when it is known to be the same cluster even if its members changed, because
-    /// the DNS name that stands for them is the same.</param>
-    /// <returns>Null when most members differ: then it is another cluster with the same name.</returns>
+    /// <summary>Carries a cluster's state (counters, first-seen times, voters) over to a new configuration.</summary>
+    /// <param name="initial">An empty snapshot with the new settings.</param>
+    /// <param name="isSameCluster">True to keep the state even if the members changed, as with DNS discovery.</param>
+    /// <returns>Null if most members differ, which means a different cluster with the same name.</returns>
     public static ClusterSnapshot? CarryOverTo(
         this ClusterSnapshot before,
         ClusterSnapshot initial,
@@ -137,7 +135,7 @@ public static class SnapshotUpdates
             Hosts = before.Hosts.Select(host => settings.Probes ? host : host with { Probes = ProbeHistory.None }),
             DiskIo = settings.MeasuresDisks ? before.DiskIo : DiskIoRecords.None,
             VolumeScan = settings.VolumeScanInterval > TimeSpan.Zero ? before.VolumeScan : null,
-            // The unit lists stay with the previous collector, so the units are counted again.
+            // The new collector has no cached unit lists, so force a recount.
             LostUnits = before.LostUnits with
             {
                 Disks = [],
@@ -151,8 +149,8 @@ public static class SnapshotUpdates
         };
     }
 
-    /// <summary>The snapshot when nothing more will be read. What the leader has said of a peer in every look is no
-    /// flicker, and a round that was cut off counts as ended, so that the judgement reports what is missing.</summary>
+    /// <summary>Finalizes the snapshot of a one-off check. A peer that was inactive in every poll counts as inactive,
+    /// and interrupted reads count as attempted, so that the analysis reports the missing data.</summary>
     public static ClusterSnapshot EndOneOffCheck(ClusterSnapshot before)
     {
         var ended = before with

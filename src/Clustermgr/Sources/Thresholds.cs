@@ -1,71 +1,72 @@
 namespace Clustermgr.Sources;
 
-/// <summary>The numbers behind the facts, with where they come from. Those of the alerts are in the rules.</summary>
+/// <summary>The thresholds and limits of the analysis. Alert thresholds are in the alerting rules.</summary>
 public static class Thresholds
 {
-    /// <summary>
-    /// CheckQuorum clears a peer's active flag every election timeout and the next heartbeat answer sets it: false for
-    /// one second on healthy followers, and for about 10 s after an election. Longer than that is real.
-    /// </summary>
+    /// <summary>How long a peer must be inactive to count as such. Raft's CheckQuorum clears the active flag every
+    /// election timeout, so it is false for a second on healthy followers, and for about 10 s after an
+    /// election.</summary>
     public static readonly TimeSpan InactiveAfter = TimeSpan.FromSeconds(15);
 
-    /// <summary>With slow polls, two short flickers in a row must not count as silence.</summary>
+    /// <summary>Also required for inactivity, so that slow polls that hit two brief dips do not count.</summary>
     public const int InactiveReadings = 3;
 
     /// <summary>A follower within this many entries of the leader's commit has caught up: one batch of
     /// writes.</summary>
     public const ulong CaughtUpLagEntries = 1000;
 
-    /// <summary>Until then a new leader's list follows that of the one before.</summary>
+    /// <summary>If a leader responds within this time of the previous one, the peers' inactivity carries
+    /// over.</summary>
     public static readonly TimeSpan ElectionEndsWithin = TimeSpan.FromMinutes(1);
 
-    /// <summary>Figures of disks, which come from the leader, outlive an election.</summary>
+    /// <summary>How long the leader's last disk statistics stay valid, so that they survive an election.</summary>
     public static readonly TimeSpan FiguresLast = TimeSpan.FromMinutes(5);
 
-    /// <summary>Members compute their figures of disks every five minutes.</summary>
+    /// <summary>Members recompute their disk statistics every five minutes; this adds a margin.</summary>
     public static readonly TimeSpan RefreshesWithin = TimeSpan.FromMinutes(6);
 
-    /// <summary>A heartbeat that was sent to a machine without power is given up by TCP after 15 minutes.</summary>
+    /// <summary>TCP takes 15 minutes to abandon a heartbeat sent to a powered-off host; this adds a margin.</summary>
     public static readonly TimeSpan HeartbeatsWaitFor = TimeSpan.FromMinutes(16);
 
-    /// <summary>Committed entries that wait for a shorter time before they are applied are normal.</summary>
+    /// <summary>A member is stalled if it applies none of its committed entries for this long.</summary>
     public static readonly TimeSpan AppliesWithin = TimeSpan.FromMinutes(2);
 
-    /// <summary>The same for a member that was never seen to apply any: it may have been stalled for long.</summary>
+    /// <summary>The stall threshold for a member never seen to apply an entry, which may have been stalled long before
+    /// the first poll.</summary>
     public static readonly TimeSpan FirstAppliesWithin = TimeSpan.FromSeconds(2);
 
-    /// <summary>Below this share of the median of free chunks a host is short of them.</summary>
+    /// <summary>A host is low on space if its free chunks are below this fraction of the median.</summary>
     public const double SparseHostShare = 0.1;
 
-    /// <summary>Number of polls after which another reason of a down member is reported.</summary>
+    /// <summary>The number of polls for which a down member's new failure reason must persist to be logged.</summary>
     public const int ReportAfterPolls = 3;
 
     /// <summary>Maximum number of disks that are not normal that one cluster may expose.</summary>
     public const int MaxDiskRows = 500;
 
-    /// <summary>Maximum number of disks that are read of each state but normal.</summary>
+    /// <summary>Maximum number of disks that are read per state, except for normal disks.</summary>
     public const int MaxListedDisks = 10_000;
 
-    /// <summary>Maximum length of one text from a member, in UTF-8 bytes. A host name has at most 253, and no text of
-    /// clustermgr itself is longer.</summary>
+    /// <summary>Maximum length of a string from a member, in UTF-8 bytes. A host name has at most 253, and clustermgr
+    /// sends nothing longer.</summary>
     public const int MaxTextBytes = 256;
 
-    /// <summary>Maximum number of IDCs in one answer. Volumes span one to three.</summary>
+    /// <summary>Maximum number of IDCs in one response. Volumes span one to three.</summary>
     public const int MaxIdcs = 64;
 
     /// <summary>Maximum number of services that one cluster may expose; clustermgr has five.</summary>
     public const int MaxServices = 32;
 
-    /// <summary>Maximum number of schedulers, and of proxies, that are asked in each IDC.</summary>
+    /// <summary>Maximum number of schedulers, and of proxies, that are queried in each IDC.</summary>
     public const int MaxAskedHosts = 8;
 
-    /// <summary>A repair or drop without a finished job for this long is shown as standing still. The alert waits
+    /// <summary>A repair or drop is shown as stalled after this long without progress. The alert waits
     /// longer.</summary>
     public static readonly TimeSpan StalledAfter = TimeSpan.FromMinutes(10);
 
     public const int MaxHosts = 100_000;
 
-    /// <summary>Maximum number of jobs that are shown of a disk whose repair or drop is stalled.</summary>
+    /// <summary>Maximum number of jobs shown for a disk whose repair or drop is stalled.</summary>
     public const int MaxJobsOfDisk = 5;
 
     /// <summary>Maximum number of unlocking volumes that one cluster may expose.</summary>

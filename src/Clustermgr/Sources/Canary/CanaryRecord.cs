@@ -1,6 +1,5 @@
 namespace Clustermgr.Sources.Canary;
 
-/// <summary>What a canary does with an access service.</summary>
 public enum CanaryStep
 {
     Put,
@@ -8,22 +7,21 @@ public enum CanaryStep
     Delete,
 }
 
-/// <summary>One request of a canary.</summary>
-/// <param name="Error">"" if it worked.</param>
+/// <summary>The result of one canary request. <paramref name="Error"/> is empty on success.</summary>
 public sealed record CanaryAttempt(DateTimeOffset At, TimeSpan Took, string Error)
 {
-    /// <summary>Whether the access service answered, with success or an error: then it is not the exporter's own
-    /// network that fails.</summary>
+    /// <summary>True if the access service responded, even with an error. This rules out the exporter's own network as
+    /// the cause.</summary>
     public bool IsAnswered { get; init; }
 
     /// <inheritdoc cref="Answer{T}.WasLate"/>
     public bool WasLate { get; init; }
 }
 
-/// <summary>The requests of one kind.</summary>
+/// <summary>The recent results of one kind of canary request: put, get or delete.</summary>
 public sealed record CanaryHistory
 {
-    /// <summary>How many of the last ones decide.</summary>
+    /// <summary>The number of recent attempts that determine <see cref="IsFailing"/>.</summary>
     private const int Window = 4;
 
     private const int MaxFailures = 2;
@@ -36,20 +34,21 @@ public sealed record CanaryHistory
 
     public DateTimeOffset? LastSuccess { get; private init; }
 
-    /// <summary>Of those that worked.</summary>
+    /// <summary>The latency of successful attempts.</summary>
     public Latency Latency { get; private init; }
 
-    /// <summary>True once two of four failed, until four worked; null before either.</summary>
+    /// <summary>True once two of the last four attempts failed, false once four in a row succeeded, null until either
+    /// happens.</summary>
     public bool? IsFailing { get; private init; }
 
-    /// <summary>The error with which it began to fail; "" while it does not.</summary>
+    /// <summary>The error that made <see cref="IsFailing"/> true; empty otherwise.</summary>
     public string Error { get; private init; } = "";
 
-    /// <summary>When the last ones worked, since the last failure.</summary>
+    /// <summary>The times of the most recent successes since the last failure.</summary>
     public ImmutableArray<DateTimeOffset> Successes { get; private init; } = [];
 
-    /// <param name="isTelling">False if a failure has a cause that pages by itself: no quorum, or no member that the
-    /// exporter reaches. Later failures count anew.</param>
+    /// <param name="isTelling">False if a failure has a cause with its own alert: no quorum, or no reachable member.
+    /// Such a failure resets the window instead of counting.</param>
     public CanaryHistory Add(CanaryAttempt attempt, bool isTelling = true)
     {
         var works = attempt.Error.Length == 0;
@@ -83,12 +82,13 @@ public sealed record CanaryHistory
         };
     }
 
-    /// <summary>Whether the next try is worth more than that of another code mode.</summary>
+    /// <summary>True if requests are failing or the last one failed. The code mode is then retried in every
+    /// run.</summary>
     public bool IsInDoubt => IsFailing is true || Last?.Error.Length > 0;
 
     public int CountSuccesses(DateTimeOffset since) => Successes.Count(at => at >= since);
 
-    /// <summary>The same request, whose reason is known later than its failure.</summary>
+    /// <summary>Replaces the error of the last failed attempt with a more specific one that arrived later.</summary>
     public CanaryHistory WithReason(string error) =>
         Last is not { Error.Length: > 0 } last
             ? this
@@ -99,41 +99,42 @@ public sealed record CanaryHistory
             };
 }
 
-/// <summary>What a canary got from one access service with one code mode.</summary>
-/// <param name="Access">host:port.</param>
-/// <param name="CodeMode">Null while those of the cluster are not known: the access service chooses one.</param>
+/// <summary>The canary's results for one access service and one code mode.</summary>
+/// <param name="Access">The access service's host:port.</param>
+/// <param name="CodeMode">Null while the cluster's code modes are unknown; the access service then chooses.</param>
 public sealed record CanaryTries(string Access, CodeMode? CodeMode)
 {
     public CanaryHistory Put { get; init; } = new();
 
     public CanaryHistory Get { get; init; } = new();
 
-    /// <summary>The code mode that clients get in its place; null if they get this one.</summary>
+    /// <summary>The code mode that the access service assigns instead of this one; null if it supports this
+    /// one.</summary>
     public CodeMode? Substitute { get; init; }
 
-    /// <summary>As people read it: "access.example.com:9500 with EC6P6".</summary>
+    /// <summary>The display name, such as "access.example.com:9500 with EC6P6".</summary>
     public string Name => CodeMode is null ? Access : $"{Access} with {CodeMode.Name}";
 }
 
-/// <summary>What a canary got from one access service.</summary>
-/// <param name="Access">host:port.</param>
+/// <summary>The canary's results for one access service, identified by host:port.</summary>
 public sealed record CanaryRecord(string Access)
 {
-    /// <summary>One for each code mode that was tried.</summary>
     public ImmutableArray<CanaryTries> Tries { get; init; } = [];
 
     public CanaryHistory Delete { get; init; } = new();
 
-    /// <summary>Why it proves nothing of this cluster; "" if it does.</summary>
+    /// <summary>Why the results are inconclusive for this cluster, such as blobs going to another cluster. Empty if the
+    /// results are valid.</summary>
     public string Flaw { get; init; } = "";
 
-    /// <summary>Whether the access service itself refuses connections, or hangs.</summary>
+    /// <summary>Whether the access service refuses connections or is hung.</summary>
     public bool IsUnresponsive { get; init; }
 
-    /// <summary>When that was last seen.</summary>
+    /// <summary>When the access service last became unresponsive or recovered.</summary>
     public DateTimeOffset? UnresponsiveAt { get; init; }
 
-    /// <summary>A path that its way to the access service does not let through; "" for none.</summary>
+    /// <summary>An API path that the access service, or a gateway in front of it, rejects; empty if there is
+    /// none.</summary>
     public string RefusedPath { get; init; } = "";
 
     /// <summary>When the service's TLS certificate expires; null without TLS.</summary>
@@ -141,7 +142,7 @@ public sealed record CanaryRecord(string Access)
 
     public CanaryRecord With(CodeMode? mode, Func<CanaryTries, CanaryTries> update)
     {
-        // What was tried before the code modes were known is the one that is tried first.
+        // Results from before the code modes were known go to the first mode tried, which is the default mode.
         var known = Tries.FirstOrDefault(tries => tries.CodeMode is null || tries.CodeMode == mode);
         return this with
         {
@@ -151,7 +152,7 @@ public sealed record CanaryRecord(string Access)
         };
     }
 
-    /// <summary>Forgets code modes that were disabled.</summary>
+    /// <summary>Removes the results of code modes that are no longer enabled.</summary>
     public CanaryRecord Without(CodeModePolicies policies) =>
         policies.Enabled.IsEmpty
             ? this
@@ -161,12 +162,10 @@ public sealed record CanaryRecord(string Access)
             };
 }
 
-/// <summary>Folds what a canary was answered into a snapshot.</summary>
 public static class CanaryUpdates
 {
-    /// <param name="mode">Of a blob that is written or read; null if the access service has chosen it.</param>
-    /// <param name="isLeaderless">Without a leader, a failed write says nothing about the access
-    /// service.</param>
+    /// <param name="mode">The blob's code mode; null if the access service chose it.</param>
+    /// <param name="isLeaderless">Without a raft leader, failed writes are not blamed on the access service.</param>
     public static ClusterSnapshot ApplyCanary(
         this ClusterSnapshot before,
         string access,
@@ -176,7 +175,8 @@ public static class CanaryUpdates
         bool isLeaderless
     )
     {
-        // Beside a dead member nobody knows whether there is a quorum.
+        // Failures count only if the exporter reaches the cluster. A sidecar whose member is down cannot know whether
+        // there is a quorum, so it ignores even error responses.
         var isReached = (attempt.IsAnswered && !before.Settings.Sidecar) || before.Members.Any(member => member.Up);
         return (before with { At = attempt.At }).Update(
             access,
@@ -196,7 +196,6 @@ public static class CanaryUpdates
         );
     }
 
-    /// <inheritdoc cref="CanaryRecord.IsUnresponsive"/>
     public static ClusterSnapshot ApplyCanaryProcess(this ClusterSnapshot before, string access, bool isUnresponsive) =>
         before.Update(
             access,
@@ -208,7 +207,7 @@ public static class CanaryUpdates
                 }
         );
 
-    /// <summary>Folds why the last write failed, when that is known later.</summary>
+    /// <summary>Updates the error of the last failed write when a more specific one arrives later.</summary>
     public static ClusterSnapshot ApplyCanaryReason(
         this ClusterSnapshot before,
         string access,
@@ -216,7 +215,6 @@ public static class CanaryUpdates
         string error
     ) => before.Update(access, canary => canary.With(mode, tries => tries with { Put = tries.Put.WithReason(error) }));
 
-    /// <inheritdoc cref="CanaryTries.Substitute"/>
     public static ClusterSnapshot ApplyCanarySubstitute(
         this ClusterSnapshot before,
         string access,
@@ -224,7 +222,7 @@ public static class CanaryUpdates
         CodeMode? substitute
     ) => before.Update(access, canary => canary.With(mode, tries => tries with { Substitute = substitute }));
 
-    /// <param name="flaw">Why the canary proves nothing; "" if it does.</param>
+    /// <param name="flaw">Why the canary's results are inconclusive; empty if they are valid.</param>
     public static ClusterSnapshot ApplyCanaryService(
         this ClusterSnapshot before,
         string access,

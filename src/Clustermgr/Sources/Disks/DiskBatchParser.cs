@@ -1,18 +1,17 @@
 namespace Clustermgr.Sources.Disks;
 
-/// <summary>{disks:[…], marker} of /disk/list and /disk/droppinglist.</summary>
+/// <summary>Parses the {disks:[…], marker} responses of /disk/list and /disk/droppinglist.</summary>
 internal static class DiskBatchParser
 {
-    /// <summary>A batch has at most 200 rows, but the dropping list is a single batch: further rows are left out and
-    /// counted.</summary>
+    /// <summary>A batch has at most 200 rows, but the dropping list is not paginated. Excess rows are counted and
+    /// dropped.</summary>
     private const int MaxRows = Thresholds.MaxListedDisks;
 
-    /// <summary>Without the chunks, which change all the time: two answers are equal while no disk changes its
+    /// <summary>Skips chunk counts, which change constantly, so that rows stay equal until a disk changes
     /// state.</summary>
     public static DiskBatch? Parse(ReadOnlyMemory<byte> utf8, out string reason) => Parse(utf8, ReadDisk, out reason);
 
-    /// <summary>A disk without a count of chunks makes the list invalid; one whose count cannot be right has
-    /// none.</summary>
+    /// <summary>A missing chunk count makes the response invalid; an implausible count becomes null.</summary>
     public static DiskBatch? ParseWithChunks(ReadOnlyMemory<byte> utf8, out string reason) =>
         Parse(
             utf8,

@@ -1,8 +1,9 @@
 namespace Clustermgr.Sources.Disks;
 
-/// <summary>The work of a disk during a minute or more.</summary>
-/// <param name="Milliseconds">The mean service time of reads and writes. Background work has larger operations.</param>
-/// <param name="PerSecond">Operations of all kinds.</param>
+/// <summary>A disk's I/O statistics over a window of at least one minute.</summary>
+/// <param name="Milliseconds">The mean service time of reads and writes, without the larger background
+/// operations.</param>
+/// <param name="PerSecond">The rate of all operations.</param>
 public readonly record struct IoWindow(double Milliseconds, double PerSecond);
 
 /// <summary>Consecutive samples in which an IO pool had operations in flight, and completed none.</summary>
@@ -15,7 +16,7 @@ public sealed record DiskIo(ulong Id, DateTimeOffset ReadAt, long BadShards)
 
     private static readonly TimeSpan MinWindow = TimeSpan.FromMinutes(1);
 
-    /// <summary>A disk that takes longer for <see cref="MinOperations"/> is idle.</summary>
+    /// <summary>A disk that completes fewer than <see cref="MinOperations"/> in this time is considered idle.</summary>
     private static readonly TimeSpan MaxWindow = TimeSpan.FromMinutes(10);
 
     public ImmutableArray<IoStall> Stalls { get; private init; } = [];
@@ -27,10 +28,10 @@ public sealed record DiskIo(ulong Id, DateTimeOffset ReadAt, long BadShards)
 
     private Totals WindowStart { get; init; }
 
-    /// <summary>Lower counters than these mean that the blobnode has restarted.</summary>
+    /// <summary>The previous sample. If a counter falls below it, the blobnode has restarted.</summary>
     private Totals Latest { get; init; }
 
-    /// <param name="before">Null for the first sample.</param>
+    /// <param name="before">Null for the disk's first sample.</param>
     public static DiskIo Add(DiskIo? before, ulong id, DiskCounters counters, DateTimeOffset at)
     {
         var (read, write, other) = (counters.Pools[0], counters.Pools[1], counters.Pools[2]);
@@ -74,13 +75,13 @@ public sealed record DiskIo(ulong Id, DateTimeOffset ReadAt, long BadShards)
     private readonly record struct Totals(DateTimeOffset At, long Timed, double Milliseconds, long All);
 }
 
-/// <summary>The samples of all disks, by the URL of their blobnode.</summary>
-/// <param name="BeganAt">When the first blobnode was read; null before.</param>
+/// <summary>The I/O samples of all disks, by blobnode URL.</summary>
+/// <param name="BeganAt">When the first blobnode was sampled; null until then.</param>
 public sealed record DiskIoRecords(ImmutableDictionary<string, ImmutableArray<DiskIo>> ByHost, DateTimeOffset? BeganAt)
 {
     public static readonly DiskIoRecords None = new([], null);
 
-    /// <param name="counters">Null to forget the host.</param>
+    /// <summary>Adds a sample of a host's disks, or removes the host if the counters are null.</summary>
     public DiskIoRecords Add(string host, Dictionary<ulong, DiskCounters>? counters, DateTimeOffset at)
     {
         var known = ByHost.GetValueOrDefault(host, []);

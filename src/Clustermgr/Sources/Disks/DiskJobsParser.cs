@@ -1,7 +1,7 @@
 namespace Clustermgr.Sources.Disks;
 
-/// <summary>{kvs:[{key, value}]} of /kv/list: the jobs that the scheduler stores for a disk. A value is base64 of a
-/// job; on master of an object whose data is base64 of it.</summary>
+/// <summary>Parses the scheduler's jobs for a disk from /kv/list: {kvs:[{key, value}]}. Each value is a base64-encoded
+/// job. On CubeFS master, the job is wrapped in the base64 "data" field of another object.</summary>
 internal static class DiskJobsParser
 {
     private static readonly string[] Stages = ["", "preparing", "working", "finishing"];
@@ -31,7 +31,7 @@ internal static class DiskJobsParser
         var target = job.GetProperty("destination");
         var state = job.GetProperty("state").GetInt32();
         return new DiskJob(
-            job.GetProperty("source_vuid").GetUInt64() >> 32, // the rest is the unit
+            job.GetProperty("source_vuid").GetUInt64() >> 32, // the upper 32 bits are the volume ID
             state > 0 && state < Stages.Length ? Stages[state] : $"in state {state}",
             target.GetProperty("disk_id").GetUInt64(),
             MemberText.Truncate(target.GetProperty("host").GetString() ?? "", out _)

@@ -7,20 +7,21 @@ namespace Clustermgr.Sources.Disks;
 /// <param name="Milliseconds">The service time of the completed operations.</param>
 public readonly record struct PoolCounters(long Started, long Completed, double Milliseconds);
 
-/// <summary>What a blobnode's /metrics says about one disk.</summary>
+/// <summary>The counters of one disk, from its blobnode's /metrics.</summary>
 public sealed class DiskCounters
 {
-    /// <summary>Read, write, and all others: master adds pools for background work and deletions.</summary>
+    /// <summary>The read pool, the write pool, and the sum of the rest: CubeFS master adds pools for background work
+    /// and deletions.</summary>
     public PoolCounters[] Pools { get; } = new PoolCounters[3];
 
-    /// <summary>Found since the current round of the inspection began. A shard may count twice.</summary>
+    /// <summary>Corrupt shards found in the current round of data inspection. A shard may be counted twice.</summary>
     public long BadShards { get; set; }
 }
 
 /// <summary>Streams a blobnode's /metrics, and keeps the three families that show the health of its disks.</summary>
 public static class DiskMetricsParser
 {
-    /// <summary>A disk takes about 6 KB.</summary>
+    /// <summary>The metrics of one disk take about 6 KB.</summary>
     private const int MaxBytes = 16 << 20;
 
     private const int MaxLineBytes = 32 << 10;

@@ -1,11 +1,9 @@
 namespace Clustermgr.Sources.Disks;
 
-/// <summary>The units of volumes that are still on a disk that is not normal: the exact progress of its repair or drop,
-/// as this program observed it.</summary>
+/// <summary>The progress of a disk's repair or drop, measured by the volume units left on the disk.</summary>
 /// <param name="Task">disk_repair or disk_drop.</param>
-/// <param name="Total">The most units that it had since this program first read them.</param>
-/// <param name="Left">0: the disk is empty.</param>
-/// <param name="AdvancedAt">When their number was last seen to fall; until then, when it was first read.</param>
+/// <param name="Total">The highest number of units observed on the disk.</param>
+/// <param name="AdvancedAt">When the number of units last fell; initially, the time of the first read.</param>
 public sealed record DiskProgress(
     ulong Disk,
     string Task,
@@ -15,37 +13,35 @@ public sealed record DiskProgress(
     DateTimeOffset AdvancedAt
 )
 {
-    /// <summary>Older marks do not count for the current rate.</summary>
     private static readonly TimeSpan RateWindow = TimeSpan.FromHours(1);
 
-    /// <summary>A rate over a shorter time would be a guess.</summary>
+    /// <summary>Shorter observations give no reliable rate.</summary>
     private static readonly TimeSpan MinObservation = TimeSpan.FromMinutes(1);
 
     private const int MinAdvances = 2;
 
     private const int MaxMarks = 32;
 
-    /// <summary>Units left at each instant at which their number changed, oldest first; the first entry is the last
-    /// observation before any left.</summary>
+    /// <summary>The number of units left after each decrease, oldest first. The first entry is the baseline.</summary>
     public ImmutableArray<(DateTimeOffset At, long Left)> Marks { get; private init; } = [];
 
     public long Done => Total - Left;
 
-    /// <summary>Its first jobs; read only while it is stalled.</summary>
+    /// <summary>The scheduler's first few jobs for the disk; read only while the disk is stalled.</summary>
     public ImmutableArray<DiskJob> Jobs { get; init; } = [];
 
-    /// <summary>Units of volumes that proxies hold; read only while a drop does not advance.</summary>
+    /// <summary>Units that belong to volumes held by proxies; read only while a drop is stalled.</summary>
     public long ActiveUnits { get; init; }
 
-    /// <summary>A drop cannot lock an active volume, and goes on when its proxy releases it.</summary>
+    /// <summary>A drop cannot lock an active volume, so it waits until the proxy releases the volume.</summary>
     public bool WaitsForActiveVolumes => Left > 0 && ActiveUnits >= Left;
 
-    /// <summary>The disk is empty: what is left of a repair or drop is the scheduler's last step, which needs the
-    /// switch.</summary>
+    /// <summary>True if the disk is empty. The scheduler's final step may remain, and needs the task switch
+    /// on.</summary>
     public bool IsDone => Left == 0;
 
-    /// <summary>Units per second over the last hour; null while too little was observed.</summary>
-    /// <param name="now">The current instant; the rate falls while no unit leaves.</param>
+    /// <summary>Units moved per second over the last hour; null if there are too few observations. The rate decays
+    /// while no unit moves.</summary>
     public double? Rate(DateTimeOffset now)
     {
         if (Marks.Length <= MinAdvances)
@@ -57,7 +53,7 @@ public sealed record DiskProgress(
         return observed >= MinObservation ? (left - Left) / observed.TotalSeconds : null;
     }
 
-    /// <summary>Time until the disk is empty at that rate; null when the rate is unknown or it is empty.</summary>
+    /// <summary>Estimates the time until the disk is empty; null if the rate is unknown or the disk is empty.</summary>
     public TimeSpan? EstimateRemaining(DateTimeOffset now)
     {
         if (IsDone || Rate(now) is not (> 0 and var rate))
@@ -68,7 +64,7 @@ public sealed record DiskProgress(
         return seconds < TimeSpan.MaxValue.TotalSeconds / 2 ? TimeSpan.FromSeconds(seconds) : null;
     }
 
-    /// <param name="before">Null for the first reading.</param>
+    /// <param name="before">Null for the disk's first reading.</param>
     public static DiskProgress Update(DiskProgress? before, ulong disk, string task, long left, DateTimeOffset at)
     {
         if (before is null || before.Task != task || left > before.Total)
@@ -86,7 +82,7 @@ public sealed record DiskProgress(
             AdvancedAt = at,
             Jobs = [],
             ActiveUnits = 0,
-            // The rate begins with the first unit that leaves: before, the disk waited for its repair.
+            // Measure from just before the first unit moved, to exclude the time spent waiting for the repair.
             Marks =
                 before.Marks.Length == 1
                     ? [(before.ReadAt, before.Left), (at, left)]
@@ -94,7 +90,7 @@ public sealed record DiskProgress(
         };
     }
 
-    /// <summary>Keeps the last hour, or as many marks as a rate needs when the last hour has fewer.</summary>
+    /// <summary>Drops marks older than the rate window, but keeps the minimum needed to compute a rate.</summary>
     private static ImmutableArray<(DateTimeOffset At, long Left)> TrimMarks(
         ImmutableArray<(DateTimeOffset At, long Left)> marks,
         DateTimeOffset at
@@ -113,5 +109,4 @@ public sealed record DiskProgress(
 /// <param name="TargetDisk">0 until the job has a target.</param>
 public sealed record DiskJob(ulong Volume, string Stage, ulong TargetDisk, string TargetHost);
 
-/// <summary>/kv/list of the jobs of one disk.</summary>
 public sealed record DiskJobs(ImmutableArray<DiskJob> Jobs);

@@ -1,13 +1,13 @@
 namespace Clustermgr.Sources.Disks;
 
-/// <summary>One list as one member answered it.</summary>
+/// <summary>The disks in one state, as listed by clustermgr.</summary>
 public sealed record DiskList(DateTimeOffset ReadAt, ImmutableArray<DiskReading> Rows, bool Truncated)
 {
-    /// <summary>Number of rows left out and texts shortened because they exceed a limit.</summary>
+    /// <summary>The number of rows dropped and strings truncated because of size limits.</summary>
     public int Cuts { get; init; }
 }
 
-/// <summary>The disks that are not normal, from the newest answer of each list.</summary>
+/// <summary>The disks that are not normal, merged from the latest list of each state.</summary>
 public sealed record DiskRecords
 {
     public static readonly DiskRecords None = new();
@@ -15,69 +15,67 @@ public sealed record DiskRecords
     public ImmutableSortedDictionary<DiskState, DiskList> Lists { get; init; } =
         ImmutableSortedDictionary<DiskState, DiskList>.Empty;
 
-    /// <summary>By ascending id, one row a disk.</summary>
+    /// <summary>One record per disk, sorted by ID.</summary>
     public ImmutableArray<DiskRecord> All { get; private init; } = [];
 
-    /// <summary>The same, by the URL of their blobnode.</summary>
+    /// <summary>The records of <see cref="All"/>, by blobnode URL.</summary>
     public ILookup<string, DiskRecord> ByHost { get; private init; } =
         Array.Empty<DiskRecord>().ToLookup(record => record.Disk.Host);
 
-    /// <summary>By id, when this exporter saw a disk fail; null if its repair had begun before the exporter's
-    /// start.</summary>
+    /// <summary>When each disk was seen to fail, by ID; null if its repair began before the exporter started.</summary>
     public ImmutableDictionary<ulong, DateTimeOffset?> FailedAt { get; private init; } = [];
 
-    /// <summary>The lists that were read to their end at least once.</summary>
+    /// <summary>The states whose lists were read completely at least once.</summary>
     private ImmutableHashSet<DiskState> OnceWhole { get; init; } = [];
 
-    /// <summary>Those that are shown and followed: at most <see cref="Thresholds.MaxDiskRows"/>.</summary>
+    /// <summary>The disks that are displayed and tracked: at most <see cref="Thresholds.MaxDiskRows"/>.</summary>
     public ImmutableArray<DiskRecord> Disks { get; init; } = [];
 
-    /// <summary>The first list of which disks may be missing: there were more than the limit, or it did not end. Null
-    /// if none are missing.</summary>
+    /// <summary>The most severe state whose disks may be incomplete, because of a row limit or a truncated list. Null
+    /// if no disk is missing.</summary>
     public DiskState? FirstCut { get; init; }
 
     public bool Truncated => FirstCut is not null;
 
-    /// <summary>When this exporter first saw a disk in a state. Kept while lists are stale, so that an outage does not
-    /// reset it; removed when a list was read that does not contain the disk.</summary>
+    /// <summary>When each disk was first seen in its state. Entries survive stale lists, so that an outage does not
+    /// reset them, and are removed once a fresh list lacks the disk.</summary>
     public ImmutableDictionary<(ulong Id, DiskState State), DateTimeOffset> FirstSeen { get; init; } =
         ImmutableDictionary<(ulong Id, DiskState State), DateTimeOffset>.Empty;
 
-    /// <summary>For repaired disks, by id: whether a newer disk is registered at the same path of the same host. Disks
-    /// of which that is not known are absent.</summary>
+    /// <summary>For each repaired disk, by ID: whether a newer disk is registered at the same host and path. A disk has
+    /// no entry while that is unknown.</summary>
     public ImmutableDictionary<ulong, bool> Replaced { get; init; } = ImmutableDictionary<ulong, bool>.Empty;
 
-    /// <summary>The units that are left on each of these disks, by id, as far as they were read.</summary>
+    /// <summary>The progress of repairs and drops, by disk ID, for the disks whose units were counted.</summary>
     public ImmutableDictionary<ulong, DiskProgress> Progress { get; init; } =
         ImmutableDictionary<ulong, DiskProgress>.Empty;
 
-    /// <summary>When the newest list was read; null unless both the broken and the repairing disks are known, since an
-    /// empty table would otherwise say that nothing is wrong.</summary>
+    /// <summary>When the newest list was read. Null unless both the broken and the repairing list are known, so that
+    /// missing data does not look like a healthy cluster.</summary>
     public DateTimeOffset? ReadAt =>
         Has(DiskState.Broken) && Has(DiskState.Repairing) ? Lists.Values.Max(list => list.ReadAt) : null;
 
     public bool Has(DiskState kind) => Lists.ContainsKey(kind);
 
-    /// <summary>Whether a disk is broken, in repair, repaired or dropped. The list of normal disks may be five minutes
-    /// older.</summary>
+    /// <summary>Whether a disk is broken, repairing, repaired or dropped. The list of normal disks may still contain
+    /// such a disk for five minutes.</summary>
     public bool HasLeftService(string host, ulong disk) =>
         ByHost[host].Any(record => record.Disk.Id == disk && !record.IsDropping);
 
-    /// <summary>Whether <see cref="All"/> has every disk in that state.</summary>
     public bool IsWhole(DiskState kind) => Lists.GetValueOrDefault(kind) is { Truncated: false };
 
-    /// <summary>Whether the units on a disk are to be read again: a volume that was being created when the disk was
-    /// repaired or dropped can have one there afterwards.</summary>
+    /// <summary>Whether to count a disk's units again. An empty disk is checked once more, because a volume that was
+    /// being created during the repair or drop can still place a unit there.</summary>
     public bool HasToBeRead(DiskRecord record, DateTimeOffset now) =>
         record.IsUnderWay
         || Progress.GetValueOrDefault(record.Disk.Id) is not { IsDone: true, ReadAt: var readAt }
         || (readAt < record.SettledAt && now >= record.SettledAt);
 
-    /// <summary>The state of a disk in a few words: "repaired, 3 units left".</summary>
+    /// <summary>Describes a disk's state briefly, such as "repaired, 3 units left".</summary>
     public Message Describe(DiskRecord record)
     {
         var state = Message.ForState(record.State.Name);
-        // The progress of those under way has a separate table.
+        // Omit the progress of ongoing repairs and drops, which is shown in a separate table.
         var more =
             record.IsUnderWay ? null
             : Replaced.GetValueOrDefault(record.Disk.Id) ? Message.ForState("replaced")
@@ -129,9 +127,9 @@ public sealed record DiskRecords
         };
     }
 
-    /// <summary>Finds out which repaired disks were replaced. One that was registered later at the same place is the
-    /// replacement, whatever its state is now.</summary>
-    /// <param name="added">Disks that were registered after those were listed.</param>
+    /// <summary>Determines which repaired disks were replaced: a disk registered later at the same host and path is the
+    /// replacement, whatever its state.</summary>
+    /// <param name="added">Disks registered after the normal disks were last listed.</param>
     public DiskRecords WithReplaced(HostChunks? normal, IEnumerable<DiskReading>? added = null)
     {
         var newest = All.Select(disk => disk.Disk)
@@ -157,10 +155,9 @@ public sealed record DiskRecords
         };
     }
 
-    /// <summary>Merges the lists. A disk in several lists (it moved between two requests, or is also dropping) gets the
-    /// state that was read last; dropping is a flag, so any status takes precedence.</summary>
-    /// <param name="normal">If there are more disks than are shown, those that it has replaced are left out
-    /// first.</param>
+    /// <summary>Merges the lists. A disk that changed state between two requests gets the state that was read last.
+    /// Dropping is only a flag in clustermgr, so any other state overrides it.</summary>
+    /// <param name="normal">Used to hide replaced disks first if there are too many disks to display.</param>
     public DiskRecords WithLists(
         ImmutableSortedDictionary<DiskState, DiskList> lists,
         DateTimeOffset at,
@@ -219,27 +216,27 @@ public sealed record DiskRecords
                 .Min(),
             FirstSeen = remembered.ToImmutableDictionary(),
 
-            // Kept while a list is unknown, so that an outage does not reset how long a disk has stood still.
+            // Keep all progress while a list is missing, so that an outage does not reset stall durations.
             Progress = unread.Count > 0 ? Progress : Progress.RemoveRange(Progress.Keys.Except(states.Keys)),
         };
     }
 }
 
-/// <param name="Since">When this exporter first saw that state.</param>
+/// <param name="Since">When the exporter first saw the disk in this state.</param>
 public sealed record DiskRecord(DiskReading Disk, DiskState State, DateTimeOffset Since)
 {
     public bool IsRepaired => State == DiskState.Repaired;
 
     public bool IsDropping => State == DiskState.Dropping;
 
-    /// <summary>Whether its units are to move elsewhere: it waits for its repair or drop, or is in it.</summary>
+    /// <summary>Whether the disk's repair or drop is pending or in progress.</summary>
     public bool IsUnderWay => State is DiskState.Broken or DiskState.Repairing or DiskState.Dropping;
 
-    /// <summary>When no volume can be under way any more that was to be placed there before its state
-    /// changed.</summary>
+    /// <summary>After this time, volumes that were being created when the disk changed state can no longer place units
+    /// on it.</summary>
     public DateTimeOffset SettledAt => Since + TimeSpan.FromMinutes(10);
 
-    /// <summary>The task that empties it.</summary>
+    /// <summary>The scheduler task that moves the units off this disk.</summary>
     public string Task =>
         State is DiskState.Dropping or DiskState.Dropped ? TaskReading.DiskDrop : TaskReading.DiskRepair;
 }
@@ -247,13 +244,13 @@ public sealed record DiskRecord(DiskReading Disk, DiskState State, DateTimeOffse
 /// <summary>One row of /disk/list or /disk/droppinglist.</summary>
 public sealed record DiskReading(ulong Id, string Host, string Path, string Idc, string Rack, bool Readonly)
 {
-    /// <summary>Null when it was not requested, like the next.</summary>
+    /// <summary>Null if chunk counts were not parsed; the same applies to the other counts and sizes.</summary>
     public long? FreeChunks { get; init; }
 
-    /// <summary>With chunk_oversold_ratio, of master only.</summary>
+    /// <summary>Free chunks including chunk_oversold_ratio. Only CubeFS master reports this field.</summary>
     public long? OversoldFreeChunks { get; init; }
 
-    /// <summary>Those that can take a unit: clustermgr places units by the larger count.</summary>
+    /// <summary>Chunks that can take a unit. clustermgr places units by the larger of the two free counts.</summary>
     public long? UsableChunks =>
         Readonly ? 0
         : OversoldFreeChunks > FreeChunks ? OversoldFreeChunks
@@ -261,18 +258,16 @@ public sealed record DiskReading(ulong Id, string Host, string Path, string Idc,
 
     public long? UsedChunks { get; init; }
 
-    /// <summary>In bytes, like the next.</summary>
+    /// <summary>Size and Used are in bytes.</summary>
     public long? Size { get; init; }
 
     public long? Used { get; init; }
 }
 
-/// <summary>One batch of disks. An empty batch is the last one, whatever its marker.</summary>
-/// <param name="Marker">Where the next batch starts.</param>
 public sealed record DiskBatch(ImmutableArray<DiskReading> Disks, ulong Marker) : IListBatch
 {
     public bool IsEmpty => Disks.IsEmpty;
 
-    /// <summary>Number of rows left out and texts shortened because they exceed a limit.</summary>
+    /// <summary>The number of rows dropped and strings truncated because of size limits.</summary>
     public int Cuts { get; init; }
 }

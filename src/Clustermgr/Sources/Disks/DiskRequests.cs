@@ -11,8 +11,8 @@ public static class DiskRequests
     private static readonly ResponseFormat<DiskJobs> Jobs = new(DiskJobsParser.Parse);
     private static readonly ResponseFormat<UnitList> Units = new(UnitList.Parse);
 
-    /// <summary>One batch of a list of disks. Dropping is a flag beside the status of a disk, and has a list of a
-    /// single batch.</summary>
+    /// <summary>Lists one batch of the disks in a state. Dropping is a flag rather than a status in clustermgr, and has
+    /// a separate, unpaginated endpoint.</summary>
     /// <param name="marker">The marker of the previous batch; 0 for the first.</param>
     public static Task<Answer<DiskBatch>> ListDisksAsync(
         this ClustermgrClient client,
@@ -24,30 +24,27 @@ public static class DiskRequests
             ? client.AskAsync(Disks, client.Get<IDiskReads>().ListDroppingAsync, ct)
             : client.ListAsync(Disks, GetStatus(kind), marker, null, ct);
 
-    /// <summary>The normal disks of one blobnode, which fit in one batch.</summary>
+    /// <summary>Lists the normal disks of one blobnode, which always fit in one batch.</summary>
     public static Task<Answer<DiskBatch>> ListNormalDisksAsync(
         this ClustermgrClient client,
         string host,
         CancellationToken ct
     ) => client.ListAsync(Disks, Normal, 0, host, ct);
 
-    /// <summary>One batch of all normal disks, with their chunks; an empty one is the last.</summary>
-    /// <param name="marker">The marker of the previous batch; 0 for the first.</param>
+    /// <summary>Lists one batch of normal disks, with chunk counts. Pass marker 0 for the first batch.</summary>
     public static Task<Answer<DiskBatch>> ListNormalDisksAsync(
         this ClustermgrClient client,
         ulong marker,
         CancellationToken ct
     ) => client.ListAsync(DisksWithChunks, Normal, marker, null, ct);
 
-    /// <summary>Disks in any state that were registered after one that is known.</summary>
+    /// <summary>Lists the disks, in any state, whose IDs are higher than <paramref name="known"/>.</summary>
     public static Task<Answer<DiskBatch>> ListNewDisksAsync(
         this ClustermgrClient client,
         ulong known,
         CancellationToken ct
     ) => client.ListAsync(Disks, null, known, null, ct);
 
-    /// <summary>One batch of the disks of shardnodes; an empty one is the last.</summary>
-    /// <param name="kind">Null for the normal ones.</param>
     public static Task<Answer<DiskBatch>> ListShardnodeDisksAsync(
         this ClustermgrClient client,
         DiskState kind,
@@ -74,8 +71,7 @@ public static class DiskRequests
         CancellationToken ct
     ) => client.AskAsync(Units, stop => client.Get<IDiskReads>().ListUnitsAsync(disk, stop), ct);
 
-    /// <summary>The first jobs of a disk that is repaired or dropped.</summary>
-    /// <param name="task">disk_repair or disk_drop.</param>
+    /// <summary>Lists the first few scheduler jobs of a disk. The task is disk_repair or disk_drop.</summary>
     public static Task<Answer<DiskJobs>> ListJobsAsync(
         this ClustermgrClient client,
         string task,
@@ -118,11 +114,12 @@ public static class DiskRequests
 
 public interface IDiskReads
 {
-    /// <param name="host">URL of the blobnode whose disks are listed; null for all.</param>
+    /// <param name="host">The URL of a blobnode to filter by; null for all blobnodes.</param>
     [Get("/disk/list")]
     Task<HttpResponseMessage> ListAsync(int? status, int count, ulong? marker, string? host, CancellationToken ct);
 
-    /// <summary>Disks of shardnodes, which are numbered separately; master only.</summary>
+    /// <summary>Only CubeFS master has this endpoint. Shardnode disks are numbered separately from blobnode
+    /// disks.</summary>
     [Get("/shardnode/disk/list")]
     Task<HttpResponseMessage> ListOfShardnodesAsync(int status, int count, ulong? marker, CancellationToken ct);
 
@@ -132,7 +129,7 @@ public interface IDiskReads
     [Get("/volume/unit/list")]
     Task<HttpResponseMessage> ListUnitsAsync([AliasAs("disk_id")] ulong diskId, CancellationToken ct);
 
-    /// <summary>Keys and values that the scheduler stores, such as its jobs.</summary>
+    /// <summary>Lists clustermgr's key-value store, where the scheduler keeps its jobs.</summary>
     [Get("/kv/list")]
     Task<HttpResponseMessage> ListValuesAsync(string prefix, int count, CancellationToken ct);
 }

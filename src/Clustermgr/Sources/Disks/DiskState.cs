@@ -1,6 +1,6 @@
 namespace Clustermgr.Sources.Disks;
 
-/// <summary>Those that are not normal come worst first, because the row limit cuts from the end.</summary>
+/// <summary>Ordered from most to least severe, because the row limit drops the last states first.</summary>
 public enum DiskState
 {
     Broken,
@@ -14,7 +14,7 @@ public enum DiskState
 
 public static class DiskStates
 {
-    /// <summary>The states that have a list of their own: together, the disks that are not normal.</summary>
+    /// <summary>The states other than normal and read-only. Each is read with a separate list request.</summary>
     public static readonly ImmutableArray<DiskState> Listed =
     [
         DiskState.Broken,
@@ -26,7 +26,7 @@ public static class DiskStates
 
     extension(DiskState state)
     {
-        /// <summary>As in series, the API and text.</summary>
+        /// <summary>The state's name in metrics, the API and messages.</summary>
         public string Name => LabelNames.ToLabel(state);
     }
 }

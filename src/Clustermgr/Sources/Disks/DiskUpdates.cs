@@ -1,10 +1,8 @@
 namespace Clustermgr.Sources.Disks;
 
-/// <summary>Folds the lists of disks, and the progress of their repairs, into the snapshot.</summary>
 public static class DiskUpdates
 {
-    /// <summary>Folds all lists of one round at once, so that a disk that moves between lists does not
-    /// disappear.</summary>
+    /// <summary>Applies all lists of a round at once, so that a disk moving between lists does not disappear.</summary>
     public static ClusterSnapshot Apply(this ClusterSnapshot before, IReadOnlyDictionary<DiskState, DiskList> lists) =>
         before with
         {

@@ -1,10 +1,10 @@
 namespace Clustermgr.Sources.Disks;
 
-/// <summary>The normal disks of one blobnode.</summary>
-/// <param name="Host">Its URL.</param>
-/// <param name="Disks">Those that accept writes.</param>
-/// <param name="Free">Free chunks on disks that accept writes; those of the others cannot be used.</param>
-/// <param name="Used">Used chunks on all.</param>
+/// <summary>The chunk counts of one blobnode's normal disks.</summary>
+/// <param name="Host">The blobnode's URL.</param>
+/// <param name="Disks">The number of writable disks.</param>
+/// <param name="Free">Free chunks on writable disks only.</param>
+/// <param name="Used">Used chunks on all normal disks.</param>
 public sealed record HostSpace(string Host, string Idc, int Disks, long Free, long Used)
 {
     public ImmutableArray<DiskChunks> Listed { get; init; } = [];
@@ -12,30 +12,29 @@ public sealed record HostSpace(string Host, string Idc, int Disks, long Free, lo
     public string Rack { get; init; } = "";
 }
 
-/// <summary>A normal disk, and its chunks.</summary>
 public readonly record struct DiskChunks(ulong Id, string Path, long Used, long Free)
 {
     public bool IsReadonly { get; init; }
 
-    /// <summary>In bytes; 0 if it is unknown.</summary>
+    /// <summary>The disk's size in bytes; 0 if unknown.</summary>
     public long Size { get; init; }
 
-    /// <summary>From 0 to 1, in thousandths; null without chunks.</summary>
+    /// <summary>The fraction of chunks in use, rounded to three decimals; null if the disk has no chunks.</summary>
     public double? UsedShare => Used + (double)Free is > 0 and var all ? Math.Round(1000.0 * Used / all) / 1000 : null;
 }
 
-/// <summary>Where a repair can put units: a unit must stay in its IDC.</summary>
-/// <param name="Usable">Free chunks on writable disks of hosts that are live.</param>
-/// <param name="Hosts">Number of live hosts with a free chunk on a writable disk.</param>
-/// <param name="LargestHost">Used and usable chunks of the host that has the most: if it failed, the others would need
-/// as many as are usable in all. Null in an IDC of one host.</param>
+/// <summary>The capacity available for repairs in one IDC. A repaired unit must stay in its IDC.</summary>
+/// <param name="Hosts">The number of live hosts with a free chunk on a writable disk.</param>
+/// <param name="Usable">Free chunks on the writable disks of live hosts.</param>
+/// <param name="LargestHost">The used plus usable chunks of the largest host. The IDC can absorb the loss of that host
+/// if Usable is at least as large. Null if the IDC has only one host.</param>
 public sealed record IdcReserve(string Idc, int Hosts, long Usable, long? LargestHost)
 {
-    /// <summary>Used chunks on the normal disks of hosts that are live.</summary>
+    /// <summary>Used chunks on the normal disks of live hosts.</summary>
     public long Used { get; init; }
 }
 
-/// <summary>Shares of used chunks, from 0 to 1, over the normal disks of an IDC.</summary>
+/// <summary>The distribution of chunk usage, from 0 to 1, over the normal disks of an IDC.</summary>
 public sealed record IdcBalance(string Idc, double Smallest, double Median, double Largest);
 
 /// <summary>Free and used chunks by host, from one listing of all normal disks.</summary>
@@ -43,38 +42,37 @@ public sealed record IdcBalance(string Idc, double Smallest, double Median, doub
 /// <param name="At">When the last batch arrived.</param>
 public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : IListScan<DiskBatch, HostChunks>
 {
-    /// <summary>Time from one listing to the next.</summary>
     public static readonly TimeSpan ScanInterval = TimeSpan.FromMinutes(5);
 
-    /// <summary>With a smaller median, a tenth of it would be less than one chunk.</summary>
+    /// <summary>Below this median of free chunks, no host counts as sparse: a tenth would be less than one
+    /// chunk.</summary>
     private const int MinMedian = 10;
 
-    /// <summary>While no host is silent: every answer of a member asks for them.</summary>
+    /// <summary>The cached reserves for the case that no host is offline, since every poll needs them.</summary>
     private ImmutableArray<IdcReserve> _reserves;
 
-    /// <summary>Number of disks listed.</summary>
     public long Disks { get; init; }
 
-    /// <summary>Hosts by URL.</summary>
+    /// <summary>The blobnodes, by URL.</summary>
     public ImmutableDictionary<string, HostSpace> Hosts { get; init; } =
         ImmutableDictionary.Create<string, HostSpace>(StringComparer.Ordinal);
 
-    /// <summary>Hosts of which a disk does not tell its chunks, with their IDCs; they are in no other figure.</summary>
+    /// <summary>The IDC of each host that has a disk with unknown chunk counts. These hosts are excluded from all
+    /// statistics.</summary>
     private ImmutableDictionary<string, string> Unknown { get; init; } =
         ImmutableDictionary.Create<string, string>(StringComparer.Ordinal);
 
-    /// <summary>Ids of the disks that are read-only or being dropped.</summary>
+    /// <summary>The IDs of disks that are read-only or being dropped.</summary>
     public ImmutableHashSet<ulong> ReadOnlyDisks { get; private init; } = [];
 
-    /// <summary>By IDC.</summary>
     public ImmutableArray<IdcBalance> Balances { get; private init; } = [];
 
     public bool IsWithinLimits => Hosts.Count <= Thresholds.MaxHosts;
 
-    /// <summary>Median of free chunks per host; null without hosts.</summary>
+    /// <summary>The median number of free chunks per writable host; null if there is no such host.</summary>
     public long? Median { get; private init; }
 
-    /// <summary>Hosts with less than a tenth of the median, the fullest first.</summary>
+    /// <summary>The hosts whose free chunks are below a tenth of the median, fullest first.</summary>
     public ImmutableArray<HostSpace> Sparse { get; private init; } = [];
 
     public HostChunks Add(DiskBatch batch, DateTimeOffset at)
@@ -150,26 +148,25 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
         };
     }
 
-    /// <summary>Whether every disk of an IDC tells its chunks.</summary>
+    /// <summary>Whether the chunk counts of all disks in an IDC are known.</summary>
     public bool Knows(string idc) => !Unknown.ContainsValue(idc);
 
     public bool IsEachHostKnown => Unknown.IsEmpty;
 
     public ImmutableArray<DiskChunks> GetDisks(string host) => Hosts.GetValueOrDefault(host)?.Listed ?? [];
 
-    /// <summary>The newest one; 0 without any.</summary>
+    /// <summary>The highest disk ID; 0 if there are no disks.</summary>
     public ulong NewestDisk =>
         Hosts.Values.SelectMany(host => host.Listed).Select(disk => disk.Id).DefaultIfEmpty().Max();
 
-    /// <summary>Whether a normal disk that was registered later is at the place of this one; null if that is not
-    /// known.</summary>
+    /// <summary>Whether a newer normal disk is registered at the same host and path; null if that is unknown.</summary>
     public bool? HasReplaced(DiskReading disk) =>
         Unknown.ContainsKey(disk.Host)
             ? null
             : Hosts.GetValueOrDefault(disk.Host)?.Listed.Any(one => one.Path == disk.Path && one.Id > disk.Id) is true;
 
-    /// <summary>By IDC, without those of which not all is known.</summary>
-    /// <param name="offline">URLs of the hosts that are silent.</param>
+    /// <summary>Returns the repair capacity of each IDC whose chunk counts are all known.</summary>
+    /// <param name="offline">The URLs of hosts to exclude because they are not responding.</param>
     public ImmutableArray<IdcReserve> GetReserves(IReadOnlyCollection<string> offline) =>
         offline.Count == 0 && !_reserves.IsDefault ? _reserves : [.. FindReserves(offline)];
 
@@ -188,8 +185,8 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
                 Used = idc.Aggregate(0L, (sum, host) => AddSaturating(sum, host.Used)),
             });
 
-    /// <summary>Normal disks are those in no other state, whether or not they send heartbeats. An unknown count of
-    /// another state counts as 0: the listing must then have all the more disks.</summary>
+    /// <summary>Compares the number of listed disks with the leader's count of normal disks, which includes expired
+    /// ones. A missing count of another state is treated as 0, which only makes the check stricter.</summary>
     public bool IsComplete(StatReading? leader)
     {
         double Normal(IdcReading idc) =>
@@ -206,6 +203,5 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
         return new(idc.Key, shares[0], shares[(shares.Count - 1) / 2], shares[^1]);
     }
 
-    /// <summary>Adds with saturation, so that absurd values cannot overflow.</summary>
     private static long AddSaturating(long sum, long more) => more > long.MaxValue - sum ? long.MaxValue : sum + more;
 }

@@ -1,17 +1,17 @@
 namespace Clustermgr.Sources.Hosts;
 
-/// <summary>What the probes of one process have shown.</summary>
+/// <summary>The accumulated probe results of one blobnode, proxy or scheduler.</summary>
 public sealed record ProbeHistory
 {
     public static readonly ProbeHistory None = new();
 
-    /// <summary>Of the last probe; null before the first.</summary>
+    /// <summary>The outcome of the last probe; null before the first.</summary>
     public ProbeOutcome? Last { get; private init; }
 
-    /// <summary>Two failures in a row decide; one answer does.</summary>
+    /// <summary>The confirmed outcome. A failure needs two consecutive probes; a success needs only one.</summary>
     public ProbeOutcome? Verdict { get; private init; }
 
-    /// <summary>Since when the verdict has been an answer, or has been a failure.</summary>
+    /// <summary>When the verdict last changed between success and failure.</summary>
     public DateTimeOffset Since { get; private init; }
 
     public bool HasAnswered { get; private init; }
@@ -27,10 +27,9 @@ public sealed record ProbeHistory
     /// <summary>When the blobnode last rejected a request for /stat.</summary>
     public DateTimeOffset? RejectedAt { get; private init; }
 
-    /// <inheritdoc cref="ProbeResult.LocalReason"/>
     public string? LocalReason { get; private init; }
 
-    /// <summary>Whether the next probe decides.</summary>
+    /// <summary>True after a first failed probe, until the next probe confirms or clears the failure.</summary>
     public bool IsUndecided => Last is not (null or ProbeOutcome.Answers) && Verdict is null or ProbeOutcome.Answers;
 
     /// <param name="expected">The disks that clustermgr listed as normal before the probe was sent.</param>
@@ -72,18 +71,17 @@ public sealed record ProbeHistory
 }
 
 /// <summary>A registered blobnode, proxy or scheduler.</summary>
-/// <param name="Service">As in <see cref="ServiceRecord"/>.</param>
 public record HostRecord(string Service, string Url, string Idc)
 {
-    /// <summary>Since when clustermgr's list has had its heartbeat expired; null while it is live.</summary>
+    /// <summary>When clustermgr first reported the host's heartbeat as expired; null while it is live.</summary>
     public DateTimeOffset? ExpiredSince { get; init; }
 
-    /// <summary>Whether it was ever live. Otherwise it may have been retired long ago.</summary>
+    /// <summary>Whether the exporter ever saw the host live. If not, it may have been retired long ago.</summary>
     public bool WasLive { get; init; }
 
     public ProbeHistory Probes { get; init; } = ProbeHistory.None;
 
-    /// <summary>host:port.</summary>
+    /// <summary>The URL without its scheme: host:port.</summary>
     public string Name => Url.Split("://")[^1];
 
     public bool IsBlobnode => Service == ServiceRecord.Blobnode;
@@ -95,14 +93,14 @@ public sealed class HostRecords(ImmutableArray<HostRecord> all, ImmutableDiction
 {
     public static readonly HostRecords None = new([], ImmutableDictionary<string, DateTimeOffset>.Empty);
 
-    /// <summary>By service, then live ones first.</summary>
+    /// <summary>Sorted by service, with live hosts first.</summary>
     public ImmutableArray<HostRecord> All => all;
 
-    /// <summary>By service, when its heartbeats were last read.</summary>
+    /// <summary>When the heartbeats of each service were last read.</summary>
     public ImmutableDictionary<string, DateTimeOffset> ListedAt => listedAt;
 
-    /// <summary>The hosts of which a heartbeat or a probe shows anything unusual. Few hosts are, so the analysis of
-    /// each poll looks only at these.</summary>
+    /// <summary>The hosts with an abnormal heartbeat or probe result. The analysis examines only these few hosts at
+    /// each poll.</summary>
     public ImmutableArray<HostRecord> Suspects { get; } =
         all.RemoveAll(host =>
             host
@@ -118,13 +116,13 @@ public sealed class HostRecords(ImmutableArray<HostRecord> all, ImmutableDiction
                 }
         );
 
-    /// <summary>The services and IDCs from which a probe has been answered. If no blobnode answers any more, a new
-    /// firewall is likelier than the loss of all of them, and blobnodes are left out.</summary>
+    /// <summary>The services and IDCs that probes have reached. Blobnodes are excluded if none responds any more,
+    /// because a new firewall is more likely than the loss of all blobnodes.</summary>
     public IReadOnlySet<(string Service, string Idc)> Reached => field ??= FindReached();
 
     public HostRecord? Find(string url) => all.FirstOrDefault(host => host.Url == url);
 
-    /// <summary>Returns this instance if nothing changes.</summary>
+    /// <summary>Applies an update to every host. Returns the same instance if no host changes.</summary>
     public HostRecords Select(Func<HostRecord, HostRecord> update) =>
         ImmutableArray.CreateRange(all, update) is var next && next.SequenceEqual(all) ? this : new(next, listedAt);
 

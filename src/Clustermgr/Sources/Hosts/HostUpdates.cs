@@ -1,9 +1,8 @@
 namespace Clustermgr.Sources.Hosts;
 
-/// <summary>Folds heartbeats and probes into the snapshot.</summary>
 public static class HostUpdates
 {
-    /// <summary>Folds the registered instances of one service.</summary>
+    /// <summary>Replaces the hosts of one service with its current instances, and keeps their history.</summary>
     internal static ClusterSnapshot ApplyListing(this ClusterSnapshot before, ServiceRecord service)
     {
         var known = before.Hosts.All.Where(host => host.Service == service.Service).ToDictionary(host => host.Url);
@@ -43,9 +42,9 @@ public static class HostUpdates
             ),
         };
 
-    /// <summary>Adds a probe to a host's history. After a stale DNS record, NAT or a reused address, the disks in the
-    /// response are those of another blobnode.</summary>
-    /// <param name="snapshot">As it was before the probe was sent.</param>
+    /// <summary>Adds a probe result to a host's history. A response that lists another blobnode's disks (stale DNS, NAT
+    /// or a reused address) counts as foreign.</summary>
+    /// <param name="snapshot">The snapshot from before the probe was sent.</param>
     public static ProbeHistory AddProbe(
         this ClusterSnapshot snapshot,
         HostRecord host,

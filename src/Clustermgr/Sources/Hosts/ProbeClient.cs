@@ -5,29 +5,29 @@ namespace Clustermgr.Sources.Hosts;
 
 public enum ProbeOutcome
 {
-    /// <summary>A response that the registered process may have sent, errors included.</summary>
+    /// <summary>The response, even an error, could be from the registered process.</summary>
     Answers,
     Refused,
 
     /// <summary>A new connection was accepted, and no response came.</summary>
     Hung,
 
-    /// <summary>No connection, a reset, or a gateway error of a proxy in between.</summary>
+    /// <summary>The connection failed or was reset, or an HTTP proxy returned a gateway error.</summary>
     Unreachable,
 
-    /// <summary>Another process answers at the address.</summary>
+    /// <summary>A different process responds at the registered address.</summary>
     Foreign,
 
-    /// <summary>The probe failed on the exporter's side, and says nothing about the host.</summary>
+    /// <summary>The probe failed on the exporter's side, so the host's state is unknown.</summary>
     LocalFailure,
 }
 
-/// <summary>A row of a blobnode's /stat. Host and cluster are null if the row lacks them.</summary>
+/// <summary>A disk in a blobnode's /stat response. Host and ClusterId are null if the fields are absent.</summary>
 public sealed record LoadedDisk(ulong Id, bool IsBroken, string? Host, ulong? ClusterId);
 
 public sealed record ProbeResult(ProbeOutcome Outcome, TimeSpan Took = default)
 {
-    /// <summary>Null if the response does not list them.</summary>
+    /// <summary>The disks that the blobnode has loaded; null if the response has no disk list.</summary>
     public IReadOnlyList<LoadedDisk>? Disks { get; init; }
 
     /// <summary>Whether the blobnode requires a token for /stat that the exporter does not have.</summary>
@@ -36,12 +36,10 @@ public sealed record ProbeResult(ProbeOutcome Outcome, TimeSpan Took = default)
     /// <inheritdoc cref="Answer{T}.WasLate"/>
     public bool WasLate { get; init; }
 
-    /// <summary>The reason of a <see cref="ProbeOutcome.LocalFailure"/>.</summary>
     public string? LocalReason { get; init; }
 }
 
-/// <summary>Checks whether a blobnode, proxy or scheduler works.</summary>
-/// <param name="transport">The caller disposes it.</param>
+/// <summary>Probes blobnodes, proxies and schedulers over HTTP. The caller disposes the transport.</summary>
 public sealed class ProbeClient(
     HttpMessageHandler transport,
     ClusterConfig cluster,
@@ -49,14 +47,13 @@ public sealed class ProbeClient(
     TimeProvider time
 )
 {
-    /// <summary>A disk takes about 420 bytes.</summary>
+    /// <summary>A blobnode's /stat takes about 420 bytes per disk.</summary>
     private const int MaxBodyBytes = 1 << 20;
 
     private const int BrokenStatus = 2;
 
-    /// <param name="listsDisks">True to request a blobnode's /stat, with the cluster's token, which is valid for that
-    /// path alone. Otherwise the request is for /, which needs no token.</param>
-    /// <exception cref="OperationCanceledException"><paramref name="ct"/> was cancelled.</exception>
+    /// <param name="listsDisks">True to request a blobnode's /stat with a token, which is valid for that path only.
+    /// False to request /, which needs no token.</param>
     public async Task<ProbeResult> ProbeAsync(Uri url, bool listsDisks, CancellationToken ct)
     {
         var api = HttpApi.Create<IProbeReads>(
@@ -110,7 +107,7 @@ public sealed class ProbeClient(
             {
                 407 => FailedLocally("the proxy of proxy_url refuses the login"),
                 >= 502 and <= 504 => new(ProbeOutcome.Unreachable),
-                // CubeFS rejects a token without a body, and never sends HTML.
+                // CubeFS rejects a token with an empty 403 and never sends HTML, so anything else is another server.
                 403 when type is null && response.Content.Headers.ContentLength is null or 0 => new(
                     ProbeOutcome.Answers
                 )
@@ -125,8 +122,7 @@ public sealed class ProbeClient(
         }
     }
 
-    /// <summary>Reads a blobnode's /metrics, which needs no token.</summary>
-    /// <returns>Null if the request fails.</returns>
+    /// <summary>Reads a blobnode's /metrics, which needs no token. Returns null if the request fails.</summary>
     public async Task<Dictionary<ulong, DiskCounters>?> ReadDiskCountersAsync(
         Uri url,
         ulong? clusterId,
@@ -183,7 +179,8 @@ public sealed class ProbeClient(
         );
 }
 
-/// <summary>Each probe has its own connection: only a new one tells a hung process from a dead host.</summary>
+/// <summary>Each probe uses a new connection, because only connecting distinguishes a hung process from a dead
+/// host.</summary>
 [Headers("Connection: close")]
 public interface IProbeReads
 {

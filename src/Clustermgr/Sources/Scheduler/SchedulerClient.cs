@@ -2,10 +2,9 @@ using Refit;
 
 namespace Clustermgr.Sources.Scheduler;
 
-/// <summary>The client of one scheduler, which never sends clustermgr's token. Every failure is returned as an answer
-/// with an outcome and a sentence; only cancellation by the caller throws.</summary>
-/// <param name="transport">The caller disposes it.</param>
-/// <param name="options">With the secret of the schedulers.</param>
+/// <summary>The HTTP client for one scheduler. A failure is returned as an <see cref="Answer{T}"/>; only cancellation
+/// by the caller throws. The caller disposes the transport.</summary>
+/// <param name="options">Must contain the schedulers' secret, never clustermgr's.</param>
 public sealed class SchedulerClient(HttpMessageHandler transport, ClientOptions options, TimeProvider time)
 {
     private static readonly ResponseFormat<SchedulerReading> Stats = new(SchedulerParser.ParseStats);
@@ -15,11 +14,11 @@ public sealed class SchedulerClient(HttpMessageHandler transport, ClientOptions 
 
     public Uri Url => options.BaseUrl;
 
-    /// <summary>The tasks that this scheduler runs itself.</summary>
+    /// <summary>Reads the statistics of the tasks that this scheduler runs itself.</summary>
     public Task<Answer<SchedulerReading>> GetStatsAsync(CancellationToken ct) =>
         _caller.AskAsync(Stats, _api.GetStatsAsync, ct);
 
-    /// <summary>The tasks of the scheduler that leads, to which the others forward.</summary>
+    /// <summary>Reads the leading scheduler's task statistics. Followers forward this request to the leader.</summary>
     public async Task<Answer<SchedulerReading>> GetLeaderStatsAsync(CancellationToken ct)
     {
         var answer = await _caller.AskAsync(Stats, _api.GetLeaderStatsAsync, ct);
@@ -32,17 +31,16 @@ public sealed class SchedulerClient(HttpMessageHandler transport, ClientOptions 
     }
 }
 
-/// <summary>The read endpoints of a cluster's scheduler.</summary>
 public interface ISchedulerReads
 {
     [Get("/stats")]
     Task<HttpResponseMessage> GetStatsAsync(CancellationToken ct);
 
-    /// <summary>502 with an empty body while the leader is dead.</summary>
+    /// <summary>Returns 502 with an empty body while the leading scheduler is down.</summary>
     [Get("/stats/leader")]
     Task<HttpResponseMessage> GetLeaderStatsAsync(CancellationToken ct);
 
-    /// <summary>The same in v3.2.</summary>
+    /// <summary>The path of /stats/leader in CubeFS v3.2.</summary>
     [Get("/leader/stats")]
     Task<HttpResponseMessage> GetLeaderStatsOfOldReleaseAsync(CancellationToken ct);
 }

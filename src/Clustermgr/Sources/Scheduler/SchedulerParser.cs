@@ -1,9 +1,7 @@
 namespace Clustermgr.Sources.Scheduler;
 
-/// <summary>
-/// Parses /stats and /stats/leader. Releases differ in their fields, and the figures per minute are texts for people:
-/// known fields are read, others are skipped.
-/// </summary>
+/// <summary>Parses /stats and /stats/leader. Unknown fields are skipped: they differ between releases, and the
+/// per-minute statistics are free text.</summary>
 internal static class SchedulerParser
 {
     private static readonly ImmutableArray<string> TaskNames =
@@ -23,7 +21,7 @@ internal static class SchedulerParser
 
     private static SchedulerReading ReadStats(JsonFields stats)
     {
-        // Older releases lack the two sections, and have the tasks at the top.
+        // Older releases have the tasks at the top level instead of under "blobnode" and "shard".
         List<TaskReading> tasks =
         [
             .. ReadTasks(stats),
@@ -60,7 +58,7 @@ internal static class SchedulerParser
             task.Figure("preparing_cnt"u8, absent: Absent.Anywhere),
             task.Figure("worker_doing_cnt"u8, absent: Absent.Anywhere),
             task.Figure("finishing_cnt"u8, absent: Absent.Anywhere),
-            // A moment after the start of a repair the jobs that are done can be negative.
+            // Just after a repair starts, the scheduler can report a negative number of finished jobs.
             NotNegative(task.Signed("total_tasks_cnt"u8, absent: Absent.Anywhere)),
             NotNegative(task.Signed("repaired_tasks_cnt"u8, absent: Absent.Anywhere)),
             task.Figure("total_err_cnt"u8, absent: Absent.Anywhere)
@@ -72,7 +70,7 @@ internal static class SchedulerParser
                     : null,
         };
 
-    /// <param name="entry">For example "shard may be lost: 12.00%[5]".</param>
+    /// <summary>Extracts the count from an err_stats entry such as "shard may be lost: 12.00%[5]".</summary>
     private static long CountLostBlobs(string entry) =>
         entry.StartsWith("shard may be lost", StringComparison.Ordinal)
         && long.TryParse(entry.Split('[')[^1].TrimEnd(']'), CultureInfo.InvariantCulture, out var count)

@@ -1,22 +1,21 @@
 namespace Clustermgr.Sources.Scheduler;
 
-/// <summary>/stats of a scheduler: the background tasks that it runs, by name.</summary>
+/// <summary>A scheduler's /stats response: the background tasks that it runs.</summary>
 public sealed record SchedulerReading(ImmutableArray<TaskReading> Tasks)
 {
-    /// <summary>Only the scheduler that leads repairs disks.</summary>
+    /// <summary>Whether the response is from the leading scheduler, the only one that runs disk repair.</summary>
     public bool IsLeaders => Task(TaskReading.DiskRepair) is not null;
 
-    /// <summary>Returns null when the scheduler has no such task.</summary>
     public TaskReading? Task(string name) => Tasks.FirstOrDefault(task => task.Task == name);
 }
 
-/// <summary>One task as the scheduler reports it. Fields that are missing from the answer are null.</summary>
-/// <param name="Task">disk_repair, disk_drop, balance, …: the names of the switches, and manual_migrate.</param>
-/// <param name="Enabled">The switch as last read by the scheduler, 5 to 15 s late.</param>
-/// <param name="Preparing">Number of jobs over all disks, as are the next two.</param>
-/// <param name="Total">Number of jobs, as is <paramref name="Done"/>. Of disk_drop, and at the start of disk_repair,
-/// both are wrong: the units that are left on a disk are exact.</param>
-/// <param name="Errors">Errors since the scheduler was started.</param>
+/// <summary>One task as the scheduler reports it. Fields that are missing from the response are null.</summary>
+/// <param name="Task">The name of a switch, such as disk_repair, or manual_migrate.</param>
+/// <param name="Enabled">The switch as the scheduler last read it, with a delay of 5 to 15 s.</param>
+/// <param name="Preparing">A number of jobs over all disks, as are Working, Finishing, Total and Done.</param>
+/// <param name="Total">Total and Done are wrong for disk_drop and at the start of disk_repair. The number of units left
+/// on a disk is exact.</param>
+/// <param name="Errors">Errors since the scheduler started.</param>
 public sealed record TaskReading(
     string Task,
     bool? Enabled,
@@ -32,7 +31,7 @@ public sealed record TaskReading(
         DiskDrop = "disk_drop",
         ShardDiskRepair = "shard_disk_repair";
 
-    /// <summary>Those errors of shard_repair in which too few shards were left to rebuild a blob; null for other
+    /// <summary>The shard_repair errors in which too few shards were left to rebuild a blob; null for other
     /// tasks.</summary>
     public long? LostBlobErrors { get; init; }
 }

@@ -1,40 +1,38 @@
 namespace Clustermgr.Sources.Scheduler;
 
-/// <summary>The schedulers' answers about the background tasks; empty when no scheduler is asked.</summary>
+/// <summary>The result of polling the schedulers; empty if they are not polled.</summary>
 public sealed record SchedulerRecord
 {
     public static readonly SchedulerRecord None = new();
 
-    /// <summary>Ok when the last round was answered, else how the last host that was asked failed. Null before the
-    /// first round and when no host is known.</summary>
+    /// <summary>The outcome of the last round; null before the first round and while no scheduler is known.</summary>
     public Outcome? Outcome { get; init; }
 
-    /// <summary>What went wrong when <see cref="Outcome"/> is not Ok; why no host is asked when it is null.</summary>
+    /// <summary>The error text of a failed round, or the reason why no scheduler is known.</summary>
     public string Detail { get; init; } = "";
 
-    /// <summary>scheme://host:port of the scheduler that leads, or of one that forwards to it; "" before the first
-    /// answer.</summary>
+    /// <summary>The URL of the leading scheduler or of one that forwards to it; empty before the first
+    /// response.</summary>
     public string Host { get; init; } = "";
 
     /// <summary>True when <see cref="Host"/> forwards to a leader that is neither registered nor configured.</summary>
     public bool IsForwarded { get; init; }
 
-    /// <summary>False when another scheduler answers, and the leading one does not: nothing is repaired then, since no
-    /// other takes over. Null when none answers.</summary>
+    /// <summary>Whether the leading scheduler responds; null if no scheduler does. Repairs stop while the leader is
+    /// down, because schedulers have no failover.</summary>
     public bool? LeaderAnswers { get; init; }
 
-    /// <summary>Whether it did not answer when another scheduler last did.</summary>
+    /// <summary>Whether the leading scheduler was down the last time that any scheduler responded.</summary>
     public bool IsLeaderSilent { get; private init; }
 
-    /// <summary>Since when none answers; null while one does.</summary>
+    /// <summary>When all schedulers stopped responding; null while any responds.</summary>
     public DateTimeOffset? SilentSince { get; private init; }
 
-    /// <summary>Null before the first answer and once it is stale.</summary>
+    /// <summary>Null before the first response and once the response is stale.</summary>
     public SchedulerReading? Reading { get; init; }
 
     public DateTimeOffset? ReadAt { get; init; }
 
-    /// <summary>Which scheduler leads, in a few words.</summary>
     public Message Describe() =>
         LeaderAnswers switch
         {
@@ -46,8 +44,8 @@ public sealed record SchedulerRecord
             null => Detail.Length > 0 ? Message.Verbatim(Detail) : Messages.NotPolledYet,
         };
 
-    /// <summary>Returns the record after a failed round; earlier values stay until they are stale.</summary>
-    /// <param name="leaderAnswers">False when another scheduler answers; null when none does.</param>
+    /// <summary>Records a failed round. Earlier values are kept until they are stale.</summary>
+    /// <param name="leaderAnswers">False if only followers respond; null if no scheduler does.</param>
     public SchedulerRecord WithFailure(
         Outcome? outcome,
         string detail,

@@ -1,11 +1,8 @@
 namespace Clustermgr.Sources.Scheduler;
 
-/// <summary>Folds what the scheduler says of background tasks into the snapshot.</summary>
 public static class SchedulerUpdates
 {
-    /// <summary>Folds an answered round of scheduler reads.</summary>
-    /// <param name="host">Who leads, or forwards to who does.</param>
-    /// <param name="isForwarded">It forwards.</param>
+    /// <param name="host">The URL of the leading scheduler, or of the follower that forwarded the request.</param>
     public static ClusterSnapshot Apply(
         this ClusterSnapshot before,
         SchedulerReading reading,
@@ -28,9 +25,8 @@ public static class SchedulerUpdates
             }
         ).RefreshConfirmedSwitches().DropStale();
 
-    /// <summary>Folds a round of scheduler reads that failed, or in which no scheduler was known.</summary>
-    /// <param name="outcome">Null when no scheduler was asked.</param>
-    /// <param name="leaderAnswers">False when another scheduler answers; null when none does.</param>
+    /// <param name="outcome">Null if no scheduler is known.</param>
+    /// <param name="leaderAnswers">False if only followers respond; null if no scheduler does.</param>
     public static ClusterSnapshot ApplySchedulerFailure(
         this ClusterSnapshot before,
         Outcome? outcome,

@@ -1,18 +1,18 @@
 namespace Clustermgr.Sources.Services;
 
-/// <summary>The erasure code of a volume and the losses it survives. The numbers are those of CubeFS; numbers from 240
-/// are site-specific and unknown here.</summary>
+/// <summary>A volume's erasure code, numbered as in CubeFS. Numbers from 240 are site-specific and unknown to the
+/// exporter.</summary>
 /// <param name="Data">N: data units, or replicas.</param>
 /// <param name="Parity">M: parity units; 0 for replicas.</param>
 /// <param name="LocalParity">L: local parity units, which help only within one AZ and do not count for writes.</param>
-/// <param name="PutQuorum">Data and parity units that a write needs.</param>
-/// <param name="Azs">IDCs over which the units are spread evenly.</param>
+/// <param name="PutQuorum">The number of data and parity units that a write needs.</param>
+/// <param name="Azs">The number of IDCs over which the units are spread evenly.</param>
 public sealed record CodeMode(int Number, string Name, int Data, int Parity, int LocalParity, int PutQuorum, int Azs)
 {
-    /// <summary>In place of the number, for a volume that was not read. CubeFS begins with 1.</summary>
+    /// <summary>The placeholder for a volume whose code mode was not read. CubeFS numbers code modes from 1.</summary>
     public const int Unread = 0;
 
-    // Stryker disable all: data that is read once, so every test would have to run for every entry
+    // Stryker disable all: mutating static data would rerun every test for every entry
     private static readonly ImmutableSortedDictionary<int, CodeMode> All = new CodeMode[]
     {
         new(1, "EC15P12", 15, 12, 0, 24, 3),
@@ -45,27 +45,26 @@ public sealed record CodeMode(int Number, string Name, int Data, int Parity, int
 
     public int Units => Data + Parity + LocalParity;
 
-    /// <summary>Hosts that each IDC needs, where host_aware puts every unit on another one.</summary>
+    /// <summary>The hosts needed per IDC if host_aware is set, which puts each unit on a different host.</summary>
     public int HostsPerIdc => Units / Azs;
 
-    /// <summary>Share of raw space that holds user data.</summary>
     public double DataShare => (double)Data / Units;
 
     public static string GetName(int number) =>
         number == Unread ? "unknown" : Find(number)?.Name ?? number.ToString(CultureInfo.InvariantCulture);
 
-    /// <summary>Units that may be lost before data is lost.</summary>
+    /// <summary>The number of units that a volume can lose without losing data.</summary>
     public int SurvivesLosses => Parity > 0 ? Parity : Data - 1;
 
-    /// <summary>Units that may be lost before writes fail.</summary>
+    /// <summary>The number of units that a volume can lose and still accept writes.</summary>
     public int WritesThroughLosses => Data + Parity - PutQuorum;
 
-    /// <summary>Units that may still be lost before data is lost; -1 when data may be lost already.</summary>
+    /// <summary>How many more units a volume can lose without losing data; -1 if data may already be lost.</summary>
     public int DataLeft(int missing) => Math.Max(-1, SurvivesLosses - missing);
 
-    /// <summary>Whether half of the parity is used up: from then on, unavailable disks page.</summary>
+    /// <summary>Whether half of the redundancy is lost, the point at which unavailable disks trigger a page.</summary>
     public bool IsHalfLost(int missing) => missing * 2 >= SurvivesLosses;
 
-    /// <summary>Units that may still be lost before writes stop; -1 when they have stopped.</summary>
+    /// <summary>How many more units a volume can lose and still accept writes; -1 if writes already fail.</summary>
     public int WritesLeft(int missing) => Math.Max(-1, WritesThroughLosses - missing);
 }

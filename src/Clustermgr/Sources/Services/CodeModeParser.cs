@@ -1,6 +1,6 @@
 namespace Clustermgr.Sources.Services;
 
-/// <summary>The value of the key code_mode: the code modes of a cluster, disabled ones included, as JSON in a JSON
+/// <summary>Parses the config key code_mode, which lists enabled and disabled code modes as JSON inside a JSON
 /// string.</summary>
 internal static class CodeModeParser
 {

@@ -1,36 +1,34 @@
 namespace Clustermgr.Sources.Services;
 
-/// <summary>A code mode that is enabled, and the sizes for which clients choose it.</summary>
-/// <param name="Mode">Null for one that is a site's own.</param>
+/// <summary>An enabled code mode and the range of blob sizes that use it. Mode is null if it is
+/// site-specific.</summary>
 public sealed record CodeModePolicy(CodeMode? Mode, long MinSize, long MaxSize);
 
-/// <summary>The enabled code modes of a cluster.</summary>
-/// <param name="Enabled">Empty while they cannot be told.</param>
+/// <summary>A cluster's code modes. <paramref name="Enabled"/> is empty while they are unknown.</summary>
 public sealed record CodeModePolicies(ImmutableArray<CodeModePolicy> Enabled)
 {
     public static readonly CodeModePolicies None = new([]);
 
-    /// <summary>Those with volumes that clients do not write to any more; null for one that is a site's own.</summary>
+    /// <summary>Code modes that may still have volumes but take no new writes. Site-specific modes are null.</summary>
     public ImmutableArray<CodeMode?> Disabled { get; init; } = [];
 
     public bool HasDisabled => !Disabled.IsEmpty;
 
-    /// <summary>Those that a volume may have.</summary>
     public ImmutableArray<CodeMode?> All => [.. Enabled.Select(policy => policy.Mode), .. Disabled];
 
     public bool AreAllKnown => All is [_, ..] all && !all.Contains(null);
 
-    /// <summary>That of every volume; null if there are several.</summary>
+    /// <summary>The cluster's only code mode; null if it has several, or if the mode is unknown.</summary>
     public CodeMode? Only => All is [var only] ? only : null;
 
     public ImmutableArray<CodeMode> Known => [.. Enabled.Select(policy => policy.Mode).OfType<CodeMode>()];
 
-    /// <summary>The one with the most units, by which clustermgr computes the writable space. Null when it cannot be
-    /// told.</summary>
+    /// <summary>The enabled code mode with the most units, which clustermgr uses to compute writable space. Null if any
+    /// enabled mode is unknown.</summary>
     public CodeMode? Widest =>
         Enabled.Any(policy => policy.Mode is null) ? null : Enabled.MaxBy(policy => policy.Mode!.Units)?.Mode;
 
-    /// <summary>The one that clients choose for a blob.</summary>
+    /// <summary>Returns the code mode that clients get for a blob of this size.</summary>
     public CodeMode? Find(long size) =>
         Enabled.FirstOrDefault(policy => size >= policy.MinSize && size <= policy.MaxSize)?.Mode;
 }

@@ -1,6 +1,6 @@
 namespace Clustermgr.Sources.Services;
 
-/// <summary>{nodes:[…]} of /service/list and /service/get.</summary>
+/// <summary>Parses the {nodes:[…]} responses of /service/list and /service/get.</summary>
 internal static class ServiceListParser
 {
     public static ServiceList? Parse(ReadOnlyMemory<byte> utf8, out string reason) =>

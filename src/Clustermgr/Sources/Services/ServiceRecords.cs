@@ -8,26 +8,27 @@ public sealed record ServiceRecords
     public ImmutableSortedDictionary<string, ServiceRecord> Services { get; init; } =
         ImmutableSortedDictionary.Create<string, ServiceRecord>(StringComparer.Ordinal);
 
-    /// <summary>When the registered ones were last listed, however long ago; null before the first time.</summary>
+    /// <summary>When the registered services were last listed, even if that list is stale; null if never.</summary>
     public DateTimeOffset? ListedAt { get; init; }
 
-    /// <summary>Whether that list had none.</summary>
+    /// <summary>Whether the last list of registered services was empty.</summary>
     public bool IsNoneRegistered { get; init; }
 
-    /// <summary>Number of rows left out and texts shortened in the list of registered instances.</summary>
+    /// <summary>The number of rows dropped and strings truncated in the list of registered instances.</summary>
     public int ListCuts { get; init; }
 
-    /// <summary>Number of services, IDCs, hosts and texts left out or shortened because they exceed a limit.</summary>
+    /// <summary>The number of services, IDCs, hosts and strings dropped or truncated because of size limits.</summary>
     public int Cuts => Services.IsEmpty ? 0 : ListCuts + Services.Values.Sum(service => service.Cuts);
 
-    /// <summary>The instances that a row counts as offline, in order; at most
-    /// <see cref="Thresholds.MaxServiceRows"/> of a service.</summary>
+    /// <summary>Returns the offline instances of one service in one IDC, limited to
+    /// <see cref="Thresholds.MaxServiceRows"/> per service.</summary>
     public IEnumerable<OfflineInstance> GetOffline(ServiceCount row) =>
         Services[row.Service].Offline.Where(instance => instance.Idc == row.Idc);
 
     public IEnumerable<string> GetOfflineHosts(ServiceCount row) => GetOffline(row).Select(instance => instance.Host);
 
-    /// <summary>URLs of the blobnodes that were silent a short while ago.</summary>
+    /// <summary>Returns the URLs of blobnodes that recovered so recently that clustermgr's statistics may
+    /// lag.</summary>
     public IReadOnlyCollection<string> GetReturnedBlobnodes(DateTimeOffset at) =>
         Services.TryGetValue(ServiceRecord.Blobnode, out var blobnodes)
             ?
@@ -38,12 +39,12 @@ public sealed record ServiceRecords
             ]
             : [];
 
-    /// <summary>By service, then idc.</summary>
+    /// <summary>The instance counts, sorted by service and then by IDC.</summary>
     public IEnumerable<ServiceCount> Counts => Services.Values.SelectMany(service => service.Counts);
 }
 
-/// <summary>One service, by ascending idc.</summary>
-/// <param name="Offline">By idc, then host; at most <see cref="Thresholds.MaxServiceRows"/>.</param>
+/// <summary>The instances of one service. Counts and Offline are sorted by IDC, and limited to
+/// <see cref="Thresholds.MaxServiceRows"/> entries.</summary>
 public sealed record ServiceRecord(
     string Service,
     DateTimeOffset ReadAt,
@@ -51,23 +52,20 @@ public sealed record ServiceRecord(
     ImmutableArray<OfflineInstance> Offline
 )
 {
-    /// <summary>The name under which schedulers register.</summary>
     public const string Scheduler = "scheduler";
 
-    /// <summary>The name under which proxies register.</summary>
     public const string Proxy = "proxy";
 
-    /// <summary>The name under which blobnodes register.</summary>
     public const string Blobnode = "blobnode";
 
-    /// <summary>Hosts of all instances that are registered and not live.</summary>
+    /// <summary>The URLs of all instances that are registered but not live, without a row limit.</summary>
     public ImmutableHashSet<string> OfflineHosts { get; init; } = [];
 
-    /// <summary>Since when hosts that were offline are live again.</summary>
+    /// <summary>When each recently offline host became live again.</summary>
     public ImmutableDictionary<string, DateTimeOffset> Returned { get; private init; } =
         ImmutableDictionary.Create<string, DateTimeOffset>(StringComparer.Ordinal);
 
-    /// <summary>Remembers which hosts have returned since an earlier reading, and since when the others are
+    /// <summary>Carries history over from the previous reading: which hosts recovered, and when the rest went
     /// offline.</summary>
     public ServiceRecord After(ServiceRecord? before) =>
         before is null || (before.OfflineHosts.IsEmpty && before.Returned.IsEmpty)
@@ -87,17 +85,17 @@ public sealed record ServiceRecord(
                     .ToImmutableDictionary(StringComparer.Ordinal),
             };
 
-    /// <summary>Of blobnodes, proxies and schedulers: all instances, live ones first.</summary>
+    /// <summary>All instances, live ones first. Empty for services other than blobnode, proxy and scheduler.</summary>
     public ImmutableArray<ServiceHost> Hosts { get; init; } = [];
 
-    /// <summary>Number of IDCs, hosts and texts left out or shortened because they exceed a limit.</summary>
+    /// <summary>The number of IDCs, hosts and strings dropped or truncated because of size limits.</summary>
     public int Cuts { get; init; }
 
-    /// <summary>Converts a service name such as SCHEDULER to the lower case of metrics and batches.</summary>
+    /// <summary>Converts a service name such as SCHEDULER to the lower case used in metrics.</summary>
     public static string ToLabel(string name) => name.ToLowerInvariant();
 
-    /// <summary>An instance that is registered and not among the live ones is offline. Hosts are compared, since one
-    /// host runs at most one instance of a service.</summary>
+    /// <summary>An instance is offline if it is registered but not live. Instances are matched by host, since a host
+    /// runs at most one instance of a service.</summary>
     public static ServiceRecord Create(
         string service,
         IEnumerable<ServiceInstance> registered,
@@ -150,14 +148,12 @@ public sealed record ServiceRecord(
     }
 }
 
-/// <summary>A registered instance.</summary>
-/// <param name="IsLive">Whether clustermgr calls it live.</param>
+/// <summary>A registered instance, and whether clustermgr lists it as live.</summary>
 public readonly record struct ServiceHost(string Host, string Idc, bool IsLive);
 
-/// <summary>An instance that is registered and not live.</summary>
 public sealed record OfflineInstance(string Service, string Idc, string Host)
 {
-    /// <summary>When this exporter first saw it so, without a break.</summary>
+    /// <summary>When the exporter first saw the instance offline in the current outage.</summary>
     public DateTimeOffset Since { get; init; }
 }
 
@@ -172,6 +168,6 @@ public sealed record ServiceInstance(string Name, string Host, string Idc)
 /// <summary>All rows of /service/list (registered, dead ones included) or /service/get (the live ones).</summary>
 public sealed record ServiceList(ImmutableArray<ServiceInstance> Instances)
 {
-    /// <summary>Number of texts shortened because they exceed a limit.</summary>
+    /// <summary>The number of strings truncated because of size limits.</summary>
     public int Cuts { get; init; }
 }

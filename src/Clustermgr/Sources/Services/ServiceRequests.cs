@@ -10,12 +10,12 @@ public static class ServiceRequests
         static (status, error) => SwitchRequests.IsUnset(status, error) ? CodeModePolicies.None : null
     );
 
-    /// <summary>Every registered instance of every service, dead ones included.</summary>
+    /// <summary>Lists every registered instance of every service, including dead instances.</summary>
     public static Task<Answer<ServiceList>> ListServicesAsync(this ClustermgrClient client, CancellationToken ct) =>
         client.AskAsync(Services, client.Get<IServiceReads>().ListAsync, ct);
 
-    /// <summary>The live instances of one service.</summary>
-    /// <param name="name">Upper case, as the server has it: BLOBNODE, PROXY, SCHEDULER, WORKER, SHARDNODE.</param>
+    /// <summary>Lists the live instances of one service.</summary>
+    /// <param name="name">In upper case: BLOBNODE, PROXY, SCHEDULER, WORKER or SHARDNODE.</param>
     public static Task<Answer<ServiceList>> GetServiceAsync(
         this ClustermgrClient client,
         string name,

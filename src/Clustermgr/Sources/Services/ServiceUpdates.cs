@@ -1,12 +1,11 @@
 namespace Clustermgr.Sources.Services;
 
-/// <summary>Folds the registered services into the snapshot.</summary>
 public static class ServiceUpdates
 {
-    /// <summary>Drops the services that are no longer registered.</summary>
-    /// <param name="registered">All names of /service/list, in lower case.</param>
-    /// <param name="cuts">Number of rows left out and texts shortened in the list.</param>
-    /// <param name="clusterId">The id with which they are registered; null for none.</param>
+    /// <summary>Applies a /service/list response, and drops the services that are no longer registered.</summary>
+    /// <param name="registered">The service names, in lower case.</param>
+    /// <param name="cuts">The number of rows dropped and strings truncated in the list.</param>
+    /// <param name="clusterId">Null to keep the known cluster ID.</param>
     public static ClusterSnapshot ApplyRegistered(
         this ClusterSnapshot before,
         ImmutableHashSet<string> registered,
@@ -23,7 +22,7 @@ public static class ServiceUpdates
                 IsNoneRegistered = registered.IsEmpty,
             },
             ClusterId = clusterId ?? before.ClusterId,
-            // Clients miss the proxies also if they have unregistered.
+            // Keep proxies that have unregistered: clients need them, so their absence is still an outage.
             Hosts = new(
                 before.Hosts.All.RemoveAll(host =>
                     host.Service != ServiceRecord.Proxy && !registered.Contains(host.Service)
@@ -42,7 +41,7 @@ public static class ServiceUpdates
         return record.Hosts.IsEmpty ? next : next.ApplyListing(record);
     }
 
-    /// <summary>Forgets code modes that were disabled.</summary>
+    /// <summary>Stores the code modes, and drops the canary results of modes that are no longer enabled.</summary>
     public static ClusterSnapshot Apply(this ClusterSnapshot before, CodeModePolicies policies) =>
         before with
         {

@@ -1,13 +1,12 @@
 namespace Clustermgr.Sources.Stat;
 
-/// <summary>
-/// What a leader and a member that names it, by another address, had committed at one instant. In one cluster the
-/// leader has soon committed what a follower had, and a follower what the leader says that it has. Where the addresses
-/// agree, a contradiction is a loss of data, and CommitWentBack reports it.
-/// </summary>
-/// <param name="Leaders">Commit of the leader, at most what the member has according to it.</param>
-/// <param name="Agrees">Whether these commits fit those of the comparison before; false for the first.</param>
-/// <param name="ContradictsSince">Since when no comparison has fitted; null when the last one did.</param>
+/// <summary>Compares the commit indexes of a leader and of a member that reports it under a different address. Within
+/// one cluster, each soon reaches the other's previous index, so a lasting mismatch proves two clusters. If the
+/// addresses agree, a mismatch means data loss instead, which CommitWentBack reports.</summary>
+/// <param name="Leaders">The leader's commit index, capped at its match index for the member.</param>
+/// <param name="Members">The member's commit index.</param>
+/// <param name="Agrees">Whether both reached the indexes of the previous comparison; false for the first.</param>
+/// <param name="ContradictsSince">When the current mismatch began; null if there is none.</param>
 public sealed record CommitComparison(
     ulong Term,
     DateTimeOffset At,
@@ -24,8 +23,9 @@ public sealed record CommitComparison(
 
 public static class CommitComparisons
 {
-    /// <summary>Compares a member that has just answered with every other one.</summary>
-    /// <param name="answered">With the answer as its reading.</param>
+    /// <summary>Compares the commit index of a member that has just responded with those of the other
+    /// members.</summary>
+    /// <param name="answered">The member's record, with the new response as its reading.</param>
     public static ClusterSnapshot CompareCommits(
         this ClusterSnapshot snapshot,
         MemberRecord answered,
@@ -58,7 +58,7 @@ public static class CommitComparisons
         {
             return snapshot;
         }
-        // The leader's own row says nothing: then two members lead under one id.
+        // Equal node IDs mean that two servers claim to be the same leader, so the peer list is of no use.
         if (raft.NodeId != leads.NodeId)
         {
             var row = leads.Peers.FirstOrDefault(peer => peer.Id == raft.NodeId);

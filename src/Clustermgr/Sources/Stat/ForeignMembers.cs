@@ -1,19 +1,18 @@
 namespace Clustermgr.Sources.Stat;
 
-/// <summary>
-/// Recognizes configured members that belong to different clusters: a reused address, or a wrong line. Clusters number
-/// their nodes alike, so an id proves nothing, but terms do: a member's term never falls, a leader needs the votes of a
-/// majority, and whoever is cut off from the majority no longer names a leader after some seconds. Within one term,
-/// another address of the leader is a doubt, and the commits decide (<see cref="CommitComparison"/>). The smaller group
-/// is foreign; of two equal ones, that without the leader.
-/// </summary>
+/// <summary>Detects configured members that belong to another cluster, after a typo or a reused address. Node IDs
+/// repeat across clusters, so the proof uses terms: a term never decreases, a leader needs a majority, and a
+/// partitioned member stops reporting a leader within seconds. If terms are equal but leader addresses differ, a
+/// <see cref="CommitComparison"/> decides. The smaller group is foreign; in a tie, the group without the leader
+/// is.</summary>
 public static class ForeignMembers
 {
-    /// <summary>Longer than a deposed leader claims to lead, or a follower that is cut off names its leader.</summary>
+    /// <summary>Longer than a deposed leader keeps claiming leadership, or a partitioned follower reports it.</summary>
     private static readonly TimeSpan ClaimDuration = TimeSpan.FromSeconds(20);
 
-    /// <summary>Returns a sentence when this member belongs to another cluster than the rest; null otherwise.</summary>
-    /// <param name="member">With the answer to judge as its reading.</param>
+    /// <summary>Returns an error text if the member belongs to a different cluster than the rest; otherwise
+    /// null.</summary>
+    /// <param name="member">The member's record, with the response to check as its reading.</param>
     public static string? Describe(ClusterSnapshot snapshot, MemberRecord member)
     {
         foreach (var other in snapshot.Members)
@@ -34,7 +33,7 @@ public static class ForeignMembers
         return null;
     }
 
-    /// <summary>Takes back answers that only a later answer of another member shows to be foreign.</summary>
+    /// <summary>Discards earlier responses that a newer response shows to be from another cluster.</summary>
     public static ClusterSnapshot WithoutForeignMembers(this ClusterSnapshot snapshot)
     {
         for (var i = 0; i < snapshot.Members.Length; i++)
@@ -56,7 +55,7 @@ public static class ForeignMembers
         return snapshot;
     }
 
-    /// <summary>Forgets what the member said: nothing of it is about this cluster.</summary>
+    /// <summary>Stores a foreign member's record, and discards everything that the member reported.</summary>
     public static ClusterSnapshot WithForeign(this ClusterSnapshot snapshot, int index, MemberRecord member) =>
         snapshot with
         {
@@ -75,8 +74,8 @@ public static class ForeignMembers
                     : snapshot.LastVoters,
         };
 
-    /// <summary>Says which answers may come from different clusters, while nothing proves or disproves it: after one
-    /// look, or until commits were compared. Null for none.</summary>
+    /// <summary>Returns a warning if two members may belong to different clusters but there is no proof yet, as after a
+    /// single poll or before commit indexes were compared. Otherwise returns null.</summary>
     public static string? DescribeDoubt(ClusterSnapshot snapshot)
     {
         foreach (var leader in snapshot.Members)
@@ -107,17 +106,17 @@ public static class ForeignMembers
         return null;
     }
 
-    /// <summary>Whether a member has another address for its leader than that leader. Each takes it from its own file,
-    /// so that it may only be spelled differently.</summary>
+    /// <summary>Whether a member reports a leader address that differs from the leader's own. Each reads the address
+    /// from its own configuration file, so the difference may be only in spelling.</summary>
     internal static bool NamesOtherAddress(MemberRecord member, MemberRecord leader) =>
         member.Reading!.LeaderHost is { Length: > 0 } named
         && !MemberIdentity.Same(leader.Reading!.LeaderHost, named)
         && !MemberIdentity.Same(leader.Address, named);
 
-    /// <summary>Divides the members into those that belong to the leader and those that belong to the other member;
-    /// null when these two may be of one cluster. Where no leader is polled, a follower stands for it, and only more
-    /// members of another cluster show that it is foreign.</summary>
-    /// <param name="answered">Stands for its record in the snapshot.</param>
+    /// <summary>Splits the members into the leader's cluster and the other member's cluster. Returns null if the two
+    /// may be in one cluster. A follower can stand in for an unpolled leader, but then only being outnumbered counts as
+    /// proof.</summary>
+    /// <param name="answered">The member that just responded; overrides its record in the snapshot.</param>
     private static (bool IsLeaderForeign, string Sentence)? Divide(
         ClusterSnapshot snapshot,
         MemberRecord leader,
@@ -162,7 +161,7 @@ public static class ForeignMembers
         );
     }
 
-    /// <summary>Whether this leader and this member cannot be of one cluster.</summary>
+    /// <summary>Whether it is proven that the leader and the member belong to different clusters.</summary>
     private static bool IsProven(ClusterSnapshot snapshot, MemberRecord leader, MemberRecord member)
     {
         var term = leader.Reading!.Raft.Term;
@@ -173,11 +172,11 @@ public static class ForeignMembers
                 && commits.Term == term;
     }
 
-    /// <summary>Whether a leader still led, or a majority still followed it, when the member was in its higher term
-    /// already.</summary>
+    /// <summary>Whether the leader kept leading, or kept a majority, after the member had reached a higher
+    /// term.</summary>
     private static bool LeadsDespite(ClusterSnapshot snapshot, MemberRecord leader, MemberRecord member)
     {
-        // One that stood still claims it anew.
+        // The leader must also have been responding all along: a paused leader repeats its old claim on resuming.
         if (
             leader.RequestedAt - (member.TermSince ?? member.Since) > ClaimDuration
             && IsLasting(leader, leader.RequestedAt - leader.Since)
@@ -199,15 +198,16 @@ public static class ForeignMembers
         return following >= Leadership.MajorityOf(voters.Count);
     }
 
-    /// <summary>Whether a voter goes on naming a leader of a lower term. A learner and a removed member do so for
-    /// ever.</summary>
+    /// <summary>Whether a voter keeps reporting the leader of an older term. Learners and removed members are excluded,
+    /// because they can do so forever.</summary>
     private static bool IsInOtherTerm(MemberRecord leader, MemberRecord member) =>
         member.Reading!.Raft is { Leader: not 0 } raft
         && IsLasting(leader, member.RequestedAt - (leader.TermSince ?? leader.Since))
         && IsLasting(member, member.RequestedAt - member.Since)
         && MayHaveVoter(leader.Reading!.Raft, raft.NodeId);
 
-    /// <summary>False when a leader does not list the node as a voter; others have no list.</summary>
+    /// <summary>False only if the leader does not list the node as a voter. Followers have no peer list to
+    /// check.</summary>
     private static bool MayHaveVoter(RaftReading leader, ulong node) =>
         leader.State != RaftState.Leader || leader.Peers.Any(peer => peer.Id == node && peer.Learner is not true);
 

@@ -1,18 +1,15 @@
 namespace Clustermgr.Sources.Stat;
 
-/// <summary>Queries on what the members report about raft.</summary>
 public static class Leadership
 {
-    /// <summary>
-    /// The member that says StateLeader in the highest term that any fresh answer names, one that answers before one
-    /// that does not; null when there is none. A deposed or cut-off leader goes on claiming its old term for up to
-    /// 16 s: the higher term is right, even while the new leader itself has not answered yet.
-    /// </summary>
+    /// <summary>Returns the member that reports StateLeader in the highest known term, preferring one that is up; null
+    /// if there is none. A deposed or partitioned leader keeps its claim for up to 16 s, so older terms are ignored
+    /// even before the new leader has responded.</summary>
     public static MemberRecord? FindLeader(ClusterSnapshot snapshot)
     {
         var highest = HighestTerm(snapshot);
         MemberRecord? leader = null;
-        // A loop, like the next: every answer of a member asks dozens of times.
+        // A loop instead of LINQ, because this runs dozens of times per response.
         foreach (var member in snapshot.Members)
         {
             if (
@@ -27,7 +24,7 @@ public static class Leadership
         return leader;
     }
 
-    /// <summary>The highest term of all fresh answers; null when there is none.</summary>
+    /// <summary>The highest term in any fresh response; null if there is no fresh response.</summary>
     public static ulong? HighestTerm(ClusterSnapshot snapshot)
     {
         ulong? highest = null;
@@ -38,13 +35,13 @@ public static class Leadership
         return highest;
     }
 
-    /// <summary>Whether a member answers and names a leader in the highest term; true for the leader itself. False for
-    /// a member that is cut off from the others or still in an old term.</summary>
+    /// <summary>Whether a member is up and reports a leader (possibly itself) in the highest term. False for a member
+    /// that is partitioned or still in an old term.</summary>
     public static bool NamesCurrentLeader(ClusterSnapshot snapshot, MemberRecord member) =>
         member is { Up: true, Reading.Raft: { Leader: not 0 } raft } && raft.Term == HighestTerm(snapshot);
 
-    /// <summary>Distinct node ids of the leaders that answering members name in the highest term; empty when they name
-    /// none; null when no member answers, or when none that answers is in the highest term.</summary>
+    /// <summary>Returns the distinct leader IDs that responding members report in the highest term. The list is empty
+    /// if they report no leader, and null if no responding member is in that term.</summary>
     public static List<ulong>? FindNamedLeaders(ClusterSnapshot snapshot)
     {
         var highest = HighestTerm(snapshot);
@@ -55,7 +52,7 @@ public static class Leadership
         return named.Count == 0 ? null : [.. named.Where(leader => leader != 0).Distinct()];
     }
 
-    /// <summary>The member with a node id. If two addresses lead to it, the one that answers.</summary>
+    /// <summary>Finds a member by node ID. If two addresses have that ID, prefers the one that responds.</summary>
     public static MemberRecord? FindMember(ClusterSnapshot snapshot, ulong id) =>
         snapshot.Members.Where(member => member.NodeId == id).MaxBy(member => member.Up);
 

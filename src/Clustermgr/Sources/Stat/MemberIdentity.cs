@@ -1,19 +1,15 @@
 namespace Clustermgr.Sources.Stat;
 
-/// <summary>
-/// Distinguishes a member's own answer from a forwarded one. A member whose status is not normal (it installs a
-/// snapshot) forwards even GETs to the leader, and the answer then carries the leader's node_id.
-/// </summary>
+/// <summary>Distinguishes a member's own response from a forwarded one. While a member installs a raft snapshot, it
+/// forwards even GET requests to the leader, so the response has the leader's node_id.</summary>
 public static class MemberIdentity
 {
-    /// <summary>
-    /// Returns the name of the member that actually gave this answer; null when it is <paramref name="index"/>'s own.
-    /// Addresses decide when leader_host names a configured member. Otherwise (names, NAT, loopback) earlier answers
-    /// decide: an id that another member has proven (<see cref="Proves"/>), or a leader's body from a member known
-    /// under another id, is not its own. At first contact, with neither, the answer is accepted, even when two members
-    /// answer as one leader: it is unknown which of them forwards, and a wrong choice would report a healthy leader as
-    /// down for as long as the other forwards. The first answer of either as a follower corrects it.
-    /// </summary>
+    /// <summary>Returns the name of the member that really sent a response, or null if the polled member did. If
+    /// leader_host matches a configured address, that decides. Otherwise (DNS names, NAT, loopback), a response is
+    /// forwarded if another member has proven its node ID (<see cref="Proves"/>), or if it is a leader's response from
+    /// a member known under another ID. Without such history the response is accepted, even if two members respond as
+    /// the same leader: a wrong guess would report a healthy leader as down. The first response of either as a follower
+    /// corrects this.</summary>
     public static string? ForwardedFrom(ClusterSnapshot snapshot, int index, StatReading reading)
     {
         var self = snapshot.Members[index];
@@ -34,7 +30,7 @@ public static class MemberIdentity
             member != self
             && member is { IsNodeIdProven: true, Reading: not null }
             && member.NodeId == reading.Raft.NodeId
-            // Followers of different terms with one id are members of two clusters.
+            // Followers with the same ID but different terms belong to two clusters, so nothing was forwarded.
             && (leads || member.Reading.Raft.Term == reading.Raft.Term)
         );
         if (holder is not null)
@@ -46,12 +42,10 @@ public static class MemberIdentity
             : FindSameMember(snapshot, self, reading)?.Name;
     }
 
-    /// <summary>
-    /// Returns the member that <paramref name="self"/> is only another address of; null when it is a member of its own.
-    /// A follower's body is never forwarded, so two addresses that answer with the same one are one member. A leader's
-    /// body may be, by a peer whose address is not known: one that has the same host, or that does not replicate.
-    /// </summary>
-    /// <param name="reading">What this address answered last, whoever's body it was.</param>
+    /// <summary>Returns the member of which <paramref name="self"/> is a second address, or null. A follower's response
+    /// is never forwarded, so two addresses with the same response are one member. A leader's response is ambiguous if
+    /// an unidentified peer could have forwarded it: one on the same host, or one that is not replicating.</summary>
+    /// <param name="reading">The last response from this address, forwarded or not.</param>
     public static MemberRecord? FindSameMember(ClusterSnapshot snapshot, MemberRecord self, StatReading? reading)
     {
         if (reading?.Raft is not { } raft || self.NodeId is { } known && known != raft.NodeId)
@@ -77,8 +71,8 @@ public static class MemberIdentity
 
     internal static bool IsSameHost(string address, string other) => HostOf(address) == HostOf(other);
 
-    /// <summary>Whether members are polled at the IP addresses under which the leader lists them: not by name, through
-    /// NAT, or on another network than raft's.</summary>
+    /// <summary>Whether members can be matched to raft peers by IP address. False if they are polled by DNS name,
+    /// through NAT, or on a different network than raft uses.</summary>
     internal static bool DoHostsIdentify(ClusterSnapshot snapshot, ImmutableArray<PeerReading> peers) =>
         snapshot
             .Members.Select(member => member.Address)
@@ -88,8 +82,8 @@ public static class MemberIdentity
             Leadership.FindMember(snapshot, peer.Id) is not { } member || IsSameHost(peer.Host, member.Address)
         );
 
-    /// <summary>Whether this answer proves the member's identity: only a leader's body is ever forwarded, and one that
-    /// names the member's own address is its own.</summary>
+    /// <summary>Whether a response cannot have been forwarded: it is not a leader's response, or its leader_host is the
+    /// member's own address.</summary>
     public static bool Proves(MemberRecord self, StatReading reading) =>
         reading.Raft.State is not (RaftState.Leader or RaftState.Unknown) || Same(self.Address, reading.LeaderHost);
 

@@ -2,16 +2,16 @@ namespace Clustermgr.Sources.Stat;
 
 public sealed record MemberRecord
 {
-    /// <summary>The member label.</summary>
+    /// <summary>The value of the "member" label.</summary>
     public required string Name { get; init; }
 
-    /// <summary>host:port of its URL, to compare with leader_host.</summary>
+    /// <summary>The host:port of the member's URL, for comparison with leader_host.</summary>
     public required string Address { get; init; }
 
-    /// <summary>Outcome of the last /stat; null before the first.</summary>
+    /// <summary>The outcome of the last /stat request; null before the first.</summary>
     public Outcome? Outcome { get; init; }
 
-    /// <summary>What went wrong when <see cref="Outcome"/> is not Ok.</summary>
+    /// <summary>The error text of the last /stat request; empty on success.</summary>
     public string Detail { get; init; } = "";
 
     /// <inheritdoc cref="Answer{T}.Reason"/>
@@ -19,84 +19,81 @@ public sealed record MemberRecord
 
     public int ConsecutiveOutcomes { get; init; }
 
-    /// <summary>The outcome that was last reported in the log. Another failure outcome is reported only after several
-    /// polls, so that a member that alternates between refusing and hanging is not reported at every poll.</summary>
+    /// <summary>The outcome that was last logged. A change from one kind of failure to another is logged only after
+    /// several polls, so that a flapping member does not flood the log.</summary>
     public Outcome? ReportedOutcome { get; init; }
 
-    /// <summary>Number of failed /stat requests in a row.</summary>
     public int ConsecutiveFailures { get; init; }
 
-    /// <summary>What its silence shows; null while it answers or refuses. One that hangs accepts no connection any more
-    /// once too many wait.</summary>
+    /// <summary>Whether the member is hung or unreachable; null while it responds or refuses connections. A hung member
+    /// stays hung when its listen backlog fills up and connections time out.</summary>
     public Unresponsiveness? Unresponsiveness { get; init; }
 
-    /// <summary>Of its answers to /stat.</summary>
     public Latency Latency { get; init; }
 
-    /// <summary>When its process last answered, if only with an error; null if it never did.</summary>
+    /// <summary>When the member's process last responded, even with an error; null if it never did.</summary>
     public DateTimeOffset? RanAt { get; init; }
 
-    /// <summary>Since when it has been up, or down, without a break; null before the first poll.</summary>
+    /// <summary>When the member last changed between up and down; null before the first poll.</summary>
     public DateTimeOffset? Since { get; init; }
 
-    /// <summary>The newest answer of the member itself; null before the first and once it is stale.</summary>
+    /// <summary>The member's own latest response; null before the first and once it is stale.</summary>
     public StatReading? Reading { get; init; }
 
-    /// <summary>The last answer, if it was another member's.</summary>
+    /// <summary>The last response if it was forwarded from another member; otherwise null.</summary>
     public StatReading? Forwarded { get; init; }
 
     /// <summary>When the request for <see cref="Reading"/> was sent.</summary>
     public DateTimeOffset RequestedAt { get; init; }
 
-    /// <summary>The term of its last answer.</summary>
+    /// <summary>The raft term in the last response.</summary>
     public ulong Term { get; init; }
 
-    /// <summary>When it first answered with <see cref="Term"/>; null if it did when the members were polled for the
-    /// first time: differing terms are no election then.</summary>
+    /// <summary>When the member first reported this term. Null if the term dates from the first poll, so that startup
+    /// is not mistaken for an election.</summary>
     public DateTimeOffset? TermSince { get; init; }
 
-    /// <summary>Node id from the member's last own answer.</summary>
+    /// <summary>The node ID in the member's last response that was not forwarded.</summary>
     public ulong? NodeId { get; init; }
 
-    /// <summary>True when <see cref="NodeId"/> cannot come from another member's forwarded answer.</summary>
+    /// <summary>True once <see cref="NodeId"/> was seen in a response that cannot have been forwarded.</summary>
     public bool IsNodeIdProven { get; init; }
 
-    /// <summary>The last leader that it named, ignoring 0.</summary>
+    /// <summary>The node ID of the last leader that the member reported; kept while it reports none.</summary>
     public ulong? LastLeader { get; init; }
 
     public long LeaderChanges { get; init; }
 
-    /// <summary>Since when it has reported no writable space; null while it reports some.</summary>
+    /// <summary>When the member began to report no writable space; null while it reports some.</summary>
     public DateTimeOffset? NoSpaceSince { get; init; }
 
-    /// <summary>Whether it has ever reported some.</summary>
+    /// <summary>Whether the member has ever reported writable space.</summary>
     public bool HadSpace { get; init; }
 
-    /// <summary>Since when it has applied nothing although entries are committed; null while none wait.</summary>
+    /// <summary>When the applied index stopped advancing despite a backlog; null while there is no backlog.</summary>
     public DateTimeOffset? NotAppliedSince { get; init; }
 
-    /// <summary>Whether it was seen to apply entries, or to have none waiting, since it began to answer.</summary>
+    /// <summary>Whether the member was seen to apply entries, or to have no backlog, since it began to
+    /// respond.</summary>
     public bool HasApplied { get; init; }
 
-    /// <summary>Indexed by <see cref="Endpoint"/>.</summary>
+    /// <summary>The request counters, indexed by <see cref="Endpoint"/>.</summary>
     public required ImmutableArray<EndpointTally> Tallies { get; init; }
 
     public bool Up => Outcome == Client.Outcome.Ok;
 
-    /// <summary>Whether nothing responds at the address, so that starting the member helps.</summary>
+    /// <summary>Whether the member refuses connections or times out, so that starting it may help.</summary>
     public bool NeedsStart => Outcome is Client.Outcome.Refused or Client.Outcome.Timeout;
 
-    /// <summary>When the member last answered /stat itself.</summary>
     public DateTimeOffset? LastAnswer => Tallies[(int)Endpoint.Stat].LastSuccess;
 }
 
-/// <summary>Request counters of one endpoint of one member.</summary>
-/// <param name="Polls">Requests by <see cref="Outcome"/>, since start.</param>
-/// <param name="Took">Duration of the last request; null before the first.</param>
-/// <param name="LastSuccess">When the member last answered it itself.</param>
+/// <summary>The request counters for one endpoint of one member.</summary>
+/// <param name="Polls">The number of requests since startup, indexed by <see cref="Outcome"/>.</param>
+/// <param name="Took">The duration of the last request; null before the first.</param>
 public sealed record EndpointTally(ImmutableArray<long> Polls, TimeSpan? Took, DateTimeOffset? LastSuccess)
 {
-    /// <summary>How the last request ended; null before the first.</summary>
+    /// <summary>The outcome of the last request; null before the first.</summary>
     public Outcome? Outcome { get; init; }
 
     /// <summary>When the last request ended.</summary>
@@ -105,18 +102,18 @@ public sealed record EndpointTally(ImmutableArray<long> Polls, TimeSpan? Took, D
     public static readonly EndpointTally Zero = new([.. new long[LabelNames.Outcomes.Length]], null, null);
 }
 
-/// <summary>An unbroken run of readings of one leader that call a peer inactive.</summary>
-/// <param name="Before">Whether the peer was active before it; null if that is not known.</param>
+/// <summary>A run of consecutive responses in which one leader reports a peer as inactive.</summary>
+/// <param name="Before">Whether the peer was active before the run; null if unknown.</param>
 public readonly record struct Inactivity(DateTimeOffset Since, DateTimeOffset Latest, int Readings, bool? Before)
 {
-    /// <summary>Null while the run is too short to count, and nothing is known of the time before it.</summary>
+    /// <summary>False once the run is long enough to count; until then, the peer's previous state.</summary>
     public bool? IsActive =>
         Readings >= Thresholds.InactiveReadings && Latest - Since >= Thresholds.InactiveAfter ? false : Before;
 }
 
-/// <summary>The highest term that fresh answers name.</summary>
-/// <param name="Since">When it was first seen; null when it was seen while the members were polled for the first time:
-/// differing terms are not an election then.</param>
+/// <summary>The highest raft term in fresh responses.</summary>
+/// <param name="Since">When the term was first seen. Null if it dates from the first poll, so that startup is not
+/// mistaken for an election.</param>
 public sealed record TermObservation(ulong Term, DateTimeOffset? Since);
 
 /// <summary>Voters and learners, according to the leader of <paramref name="Term"/>.</summary>

@@ -1,16 +1,13 @@
 namespace Clustermgr.Sources.Stat;
 
-/// <summary>
-/// Parses /stat in both spellings, and in any mixture of them: that of master, and that of every released tag from v3.2
-/// to v3.5.3, whose builds differ. Without the core of raft_status (node id, term, state, leader) the answer is
-/// invalid; any other missing field is null and a finding.
-/// </summary>
+/// <summary>Parses /stat with the field names of CubeFS master, of the releases v3.2 to v3.5.3, or any mixture. The
+/// response is invalid without node ID, term, state and leader. Any other missing field becomes null and is recorded as
+/// a schema finding.</summary>
 internal static class StatParser
 {
-    /// <summary>Far above any raft group; a body of millions of tiny rows must not become as many objects.</summary>
+    /// <summary>Far above any real raft group; limits the memory that a malformed response can allocate.</summary>
     private const int MaxPeers = 128;
 
-    /// <returns>Null, with a reason, when the body is not a known /stat.</returns>
     public static StatReading? Parse(ReadOnlyMemory<byte> utf8, out string reason)
     {
         var log = new SchemaLog(strict: false);
@@ -25,7 +22,7 @@ internal static class StatParser
 
     private static StatReading Read(JsonFields stat)
     {
-        // First, since it tells the spelling, by which other fields may be absent.
+        // Parse raft_status first: it reveals the dialect, which determines the optional fields.
         var raft = stat.Object("raft_status"u8, ReadRaft) ?? throw stat.Log.CreateException();
         return new()
         {
@@ -93,7 +90,7 @@ internal static class StatParser
             _ => RaftState.Unknown,
         };
 
-    /// <summary>The oldest documentation puts Progress before the word.</summary>
+    /// <summary>The oldest CubeFS documentation shows these states with the prefix "Progress".</summary>
     private static PeerState ParsePeerState(string? word) =>
         word switch
         {
@@ -103,7 +100,8 @@ internal static class StatParser
             _ => PeerState.Unknown,
         };
 
-    /// <summary>Both sections have the fields of both kinds of node; each counts its own kind.</summary>
+    /// <summary>Parses space_stat or shard_node_space_stat. Both have the fields of both node types, but fill in only
+    /// their own.</summary>
     private static SpaceReading ReadSpace(JsonFields space, bool shardnodes)
     {
         var ofBlobnodes = Absent.WhenZero | (shardnodes ? Absent.InReleases : Absent.Never);

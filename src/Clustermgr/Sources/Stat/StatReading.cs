@@ -1,16 +1,16 @@
 namespace Clustermgr.Sources.Stat;
 
-/// <summary>How a member spells its raft fields.</summary>
+/// <summary>The naming style of the raft fields in /stat.</summary>
 public enum Dialect
 {
-    /// <summary>nodeId, raftState: every released tag from v3.2 to v3.5.3.</summary>
+    /// <summary>nodeId, raftState: CubeFS releases from v3.2 to v3.5.3.</summary>
     CamelCase,
 
-    /// <summary>node_id, raft_state: master.</summary>
+    /// <summary>node_id, raft_state: the master branch of CubeFS.</summary>
     SnakeCase,
 }
 
-/// <summary>raft_state of a member. Unknown: a word that this version does not know.</summary>
+/// <summary>A member's raft_state. Unrecognized values become Unknown.</summary>
 public enum RaftState
 {
     Unknown,
@@ -20,7 +20,7 @@ public enum RaftState
     PreCandidate,
 }
 
-/// <summary>state of a peer in the leader's list.</summary>
+/// <summary>A peer's replication state in the leader's peer list.</summary>
 public enum PeerState
 {
     Unknown,
@@ -29,47 +29,44 @@ public enum PeerState
     Snapshot,
 }
 
-/// <summary>
-/// One member's own /stat, in either spelling. A null number is a field that the answer does not contain: it is
-/// optional in that version, or missing and then also one of <see cref="SchemaFindings"/>. A missing number is never 0.
-/// </summary>
+/// <summary>A member's /stat response. A missing field is null, never 0. If the field is required in that CubeFS
+/// version, it is also listed in <see cref="SchemaFindings"/>.</summary>
 public sealed record StatReading
 {
     public required Dialect Dialect { get; init; }
 
-    /// <summary>host:port of the leader's HTTP side, without scheme; "" when no leader is known.</summary>
+    /// <summary>The leader's HTTP address as host:port; empty if the member knows no leader.</summary>
     public required string LeaderHost { get; init; }
 
     public bool? ReadOnly { get; init; }
 
     public required RaftReading Raft { get; init; }
 
-    /// <summary>space_stat: HDD blobnode disks only.</summary>
+    /// <summary>The space_stat section, which covers only the HDDs of blobnodes.</summary>
     public SpaceReading? Blobnodes { get; init; }
 
-    /// <summary>shard_node_space_stat; null where the version has none.</summary>
+    /// <summary>The shard_node_space_stat section; null in versions without shardnodes.</summary>
     public SpaceReading? Shardnodes { get; init; }
 
     public VolumeReading? Volumes { get; init; }
 
     public ImmutableArray<SchemaFinding> SchemaFindings { get; init; } = [];
 
-    /// <summary>Number of rows left out and texts shortened because they exceed a limit.</summary>
+    /// <summary>The number of rows dropped and strings truncated because of size limits.</summary>
     public int Cuts { get; init; }
 
-    /// <summary>When the member's TLS certificate expires, on the wall clock; null without TLS. Not part of the
-    /// body.</summary>
+    /// <summary>When the member's TLS certificate expires, in wall-clock time; null without TLS.</summary>
     public DateTimeOffset? CertificateExpiresAt { get; init; }
 }
 
-/// <summary>raft_status. Indexes and ids are uint64 with all their digits.</summary>
+/// <summary>The raft_status section. Indexes and IDs keep their full uint64 precision.</summary>
 public sealed record RaftReading
 {
     public required ulong NodeId { get; init; }
     public required ulong Term { get; init; }
     public required RaftState State { get; init; }
 
-    /// <summary>Node id of the leader that this member believes in; 0 when none.</summary>
+    /// <summary>The node ID of the leader according to this member; 0 if it knows none.</summary>
     public required ulong Leader { get; init; }
 
     public ulong? Vote { get; init; }
@@ -77,17 +74,17 @@ public sealed record RaftReading
     public ulong? Applied { get; init; }
     public ulong? RaftApplied { get; init; }
 
-    /// <summary>Node id; 0 unless a leadership transfer is under way.</summary>
+    /// <summary>The node ID of the target of a leadership transfer; 0 if no transfer is in progress.</summary>
     public ulong? Transferee { get; init; }
 
-    /// <summary>Queued batches, at most 128; from v3.3.</summary>
+    /// <summary>Batches of entries waiting to be applied, at most 128. Reported since v3.3.</summary>
     public long? ApplyingLength { get; init; }
 
-    /// <summary>By ascending id, without duplicates; empty unless this member is the leader.</summary>
+    /// <summary>The raft peers, sorted by ID and without duplicates; empty unless this member is the leader.</summary>
     public ImmutableArray<PeerReading> Peers { get; init; } = [];
 }
 
-/// <summary>One row of the leader's peers list, the leader's own row included.</summary>
+/// <summary>An entry in the leader's peer list, which includes the leader itself.</summary>
 public sealed record PeerReading
 {
     public required ulong Id { get; init; }
@@ -106,7 +103,7 @@ public sealed record PeerReading
     public ulong? PendingSnapshot { get; init; }
 }
 
-/// <summary>space_stat or shard_node_space_stat, in bytes.</summary>
+/// <summary>The space_stat or shard_node_space_stat section. Sizes are in bytes.</summary>
 public sealed record SpaceReading
 {
     public long? Total { get; init; }
@@ -114,25 +111,23 @@ public sealed record SpaceReading
     public long? Used { get; init; }
     public long? Writable { get; init; }
 
-    /// <summary>From v3.5.1.</summary>
+    /// <summary>Reported since CubeFS v3.5.1.</summary>
     public long? Readonly { get; init; }
 
-    /// <summary>Master only.</summary>
+    /// <summary>Reported only by the master branch of CubeFS.</summary>
     public long? Reserved { get; init; }
 
-    /// <summary>total_blob_node or total_shard_node; left out when 0 on master.</summary>
+    /// <summary>The field total_blob_node or total_shard_node. CubeFS master omits it when it is 0.</summary>
     public long? Nodes { get; init; }
 
     public long? Disks { get; init; }
 
-    /// <summary>By ascending idc (ordinal), without duplicates; empty before the first disk registers.</summary>
+    /// <summary>Sorted by IDC name, without duplicates; empty until the first disk registers.</summary>
     public ImmutableArray<IdcReading> Idcs { get; init; } = [];
 }
 
-/// <summary>
-/// Disks of one IDC. The states overlap and are no partition: available includes expired, total includes repaired and
-/// dropped.
-/// </summary>
+/// <summary>The disk counts of one IDC. The states overlap: Available includes Expired, and Total includes Repaired and
+/// Dropped.</summary>
 public sealed record IdcReading
 {
     public required string Idc { get; init; }
@@ -147,24 +142,22 @@ public sealed record IdcReading
     public long? Dropping { get; init; }
     public long? Dropped { get; init; }
 
-    /// <summary>Blobnode rows only.</summary>
+    /// <summary>The total number of chunks. Only blobnode statistics have chunk counts.</summary>
     public long? Chunks { get; init; }
 
-    /// <summary>Blobnode rows only. With those of disks that are read-only, silent, broken, repaired or
-    /// dropped.</summary>
+    /// <summary>Includes the free chunks of read-only, expired, broken, repaired and dropped disks.</summary>
     public long? ChunksFree { get; init; }
 
-    /// <summary>Blobnode rows of master only.</summary>
+    /// <summary>Reported only by the master branch of CubeFS.</summary>
     public long? ChunksOversoldFree { get; init; }
 
-    /// <summary>Shardnode rows only.</summary>
+    /// <summary>The total number of shards. Only shardnode statistics have shard counts.</summary>
     public long? Shards { get; init; }
 
-    /// <summary>Shardnode rows only.</summary>
     public long? ShardsFree { get; init; }
 }
 
-/// <summary>volume_stat: counts of volumes.</summary>
+/// <summary>The volume_stat section: the number of volumes in each state.</summary>
 public sealed record VolumeReading
 {
     public long? Total { get; init; }
@@ -175,15 +168,15 @@ public sealed record VolumeReading
     public long? Unlocking { get; init; }
 }
 
-/// <summary>What in an answer differs from the JSON we know.</summary>
+/// <summary>How a response deviates from the expected JSON schema.</summary>
 public enum SchemaFindingKind
 {
-    /// <summary>A field that no known version has.</summary>
+    /// <summary>A field that no known CubeFS version sends.</summary>
     UnknownField,
 
     /// <summary>A required field is absent, null or of another type.</summary>
     MissingField,
 }
 
-/// <param name="Path">Dotted, rows without index: raft_status.peers[].match.</param>
+/// <param name="Path">The field's path without array indexes, such as raft_status.peers[].match.</param>
 public readonly record struct SchemaFinding(SchemaFindingKind Kind, string Path);

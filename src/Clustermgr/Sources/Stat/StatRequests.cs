@@ -6,7 +6,7 @@ public static class StatRequests
 {
     private static readonly ResponseFormat<StatReading> Stat = new(StatParser.Parse, IsUniversal: true);
 
-    /// <summary>The member's own view. It is served locally, quorum or not.</summary>
+    /// <summary>Requests /stat, which a member serves from its local state even without a quorum.</summary>
     public static async Task<Answer<StatReading>> GetStatAsync(this ClustermgrClient client, CancellationToken ct)
     {
         DateTimeOffset? expiry = null;

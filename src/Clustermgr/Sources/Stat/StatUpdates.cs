@@ -1,6 +1,6 @@
 namespace Clustermgr.Sources.Stat;
 
-/// <summary>Folds one member's answer to /stat into the snapshot.</summary>
+/// <summary>Applies a member's /stat response to the snapshot.</summary>
 public static class StatUpdates
 {
     public static ClusterSnapshot Apply(this ClusterSnapshot before, int index, Answer<StatReading> answer)
@@ -41,7 +41,7 @@ public static class StatUpdates
             Forwarded = forwarded,
             Latency = answer.Outcome switch
             {
-                // A single timeout was a slow answer.
+                // A single timeout followed by a success counts as a slow response.
                 Outcome.Ok when member is { Outcome: Outcome.Timeout, ConsecutiveFailures: 1 } => member
                     .Latency.Add(TimeSpan.MaxValue)
                     .Add(answer.Took, answer.WasLate),
@@ -118,10 +118,10 @@ public static class StatUpdates
         };
     }
 
-    /// <summary>Remembers what only a leader's list contains and what must survive the loss of the leader.</summary>
+    /// <summary>Stores the data that only a leader reports, so that it survives the loss of the leader.</summary>
     private static ClusterSnapshot ApplyLeaderList(ClusterSnapshot snapshot, StatReading leader, DateTimeOffset at)
     {
-        // One that led before and leads again remembers nothing of the time between.
+        // After a long time without a leader, the recorded inactivity of peers is outdated.
         var isContinued =
             snapshot.LastVoters is not null && at - snapshot.LastFiguresAt < Thresholds.ElectionEndsWithin;
         snapshot = snapshot with { LastFigures = leader, LastFiguresAt = at };
@@ -129,7 +129,7 @@ public static class StatUpdates
         {
             return snapshot;
         }
-        // A new leader calls every peer inactive for an election timeout, so the runs begin anew.
+        // A new leader reports every peer as inactive for one election timeout, so restart the inactivity runs.
         var newLeader = snapshot.LastVoters?.Term != leader.Raft.Term;
         var inactive = isContinued ? snapshot.Inactive : ImmutableDictionary<ulong, Inactivity>.Empty;
         foreach (var peer in leader.Raft.Peers)

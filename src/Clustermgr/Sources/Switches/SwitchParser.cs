@@ -1,12 +1,12 @@
 namespace Clustermgr.Sources.Switches;
 
-/// <summary>The value of /config/get: a JSON string, whatever was stored.</summary>
+/// <summary>Parses a /config/get response, which is always a JSON string.</summary>
 internal static class SwitchParser
 {
     public static SwitchReading? Parse(ReadOnlyMemory<byte> utf8, out string reason) =>
         JsonBody.Parse(utf8, value => new SwitchReading(MemberText.Truncate(ReadText(value), out _)), out reason);
 
-    /// <summary>The whole value of a key.</summary>
+    /// <summary>Returns the stored string without truncating it.</summary>
     public static string ReadText(JsonElement value)
     {
         if (value.ValueKind != JsonValueKind.String)

@@ -9,7 +9,8 @@ public static class SwitchRequests
         static (status, error) => IsUnset(status, error) ? new SwitchReading(null) : null
     );
 
-    /// <summary>A linearizable read: it costs the cluster a round of the quorum, and hangs without one.</summary>
+    /// <summary>Reads a switch. The read is linearizable: it costs a quorum round trip, and hangs without a
+    /// quorum.</summary>
     public static Task<Answer<SwitchReading>> GetSwitchAsync(
         this ClustermgrClient client,
         string key,

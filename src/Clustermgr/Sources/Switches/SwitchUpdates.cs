@@ -1,6 +1,5 @@
 namespace Clustermgr.Sources.Switches;
 
-/// <summary>Folds the switches of background tasks into the snapshot.</summary>
 public static class SwitchUpdates
 {
     public static ClusterSnapshot Apply(
@@ -27,9 +26,9 @@ public static class SwitchUpdates
         };
     }
 
-    /// <summary>Folds the end of a round of switch reads. If it reached a quorum, keys that were not read because they
-    /// are not set stay so.</summary>
-    /// <param name="reachedQuorum">Null when the reads were inconclusive.</param>
+    /// <summary>Records the end of a round of switch reads. If the round reached a quorum, unset keys that were skipped
+    /// are refreshed as still unset.</summary>
+    /// <param name="reachedQuorum">Null if the reads were inconclusive.</param>
     public static ClusterSnapshot ApplyQuorum(this ClusterSnapshot before, bool? reachedQuorum) =>
         before with
         {
@@ -50,10 +49,9 @@ public static class SwitchUpdates
             SwitchesAttempted = true,
         };
 
-    /// <summary>
-    /// Refreshes switches that the scheduler reports as enabled, while reads reach a quorum: without one the scheduler
-    /// repeats an old value. A switch that could not be read when due is refreshed only for a limited time.
-    /// </summary>
+    /// <summary>Marks switches as fresh if the scheduler reports them as enabled. This requires a quorum, because
+    /// without one the scheduler repeats old values. A switch whose direct read is overdue is refreshed only for a
+    /// limited time.</summary>
     internal static ClusterSnapshot RefreshConfirmedSwitches(this ClusterSnapshot snapshot)
     {
         var scheduler = snapshot.Scheduler;

@@ -1,31 +1,31 @@
 namespace Clustermgr.Sources.Switches;
 
-/// <summary>The effect of a switch's stored string.</summary>
+/// <summary>The effect that a switch's stored value has on its task.</summary>
 public enum SwitchState
 {
-    /// <summary>Exactly "true".</summary>
+    /// <summary>The value is exactly "true".</summary>
     Enabled,
 
-    /// <summary>"false", or the "Disable" of older documentation: off on purpose.</summary>
+    /// <summary>The value is "false", or "Disable" as in older CubeFS documentation.</summary>
     Disabled,
 
     /// <summary>Any other value, such as "Enable": the server stores it, and the scheduler reads it as off.</summary>
     Ineffective,
 
-    /// <summary>404: never set.</summary>
+    /// <summary>The key was never set, so /config/get returns 404.</summary>
     Unset,
 
-    /// <summary>Not read, or stale.</summary>
+    /// <summary>The switch was not read yet, or its value is stale.</summary>
     Unknown,
 }
 
 /// <summary>The switches of the background tasks: the scheduler reads them every 15 s.</summary>
 public static class TaskSwitches
 {
-    /// <summary>The key of the documentation up to v3.5.3 that nothing reads; volume_inspect is the real one.</summary>
+    /// <summary>The CubeFS documentation up to v3.5.3 names this key, but only volume_inspect has an effect.</summary>
     public const string Misspelled = "vol_inspect";
 
-    // Stryker disable all: data that is read once, so every test would have to run for every entry
+    // Stryker disable all: mutating static data would rerun every test for every entry
     /// <summary>Every key that is read, in display order.</summary>
     public static readonly ImmutableArray<string> Keys =
     [
@@ -43,14 +43,14 @@ public static class TaskSwitches
 
     // Stryker restore all
 
-    /// <summary>The keys that at least one version reads.</summary>
+    /// <summary>The keys that have an effect in at least one CubeFS version.</summary>
     public static readonly ImmutableArray<string> Settable = Keys.Remove(Misspelled);
 
     /// <summary>Keys that no release up to v3.5.3 has.</summary>
     private static readonly ImmutableArray<string> OfMasterOnly = ["shard_disk_repair", "shard_node_blob_delete"];
 
-    /// <summary>The switches that the cluster has: without those that its release does not know, and without the
-    /// misspelled one, unless they are set.</summary>
+    /// <summary>Returns the switches to display. Unset keys are omitted if they are misspelled, or unknown to the
+    /// cluster's version.</summary>
     public static IEnumerable<SwitchRecord> GetPresent(ClusterSnapshot snapshot)
     {
         var isRelease = snapshot.Members.Any(member => member.Reading is { Dialect: Dialect.CamelCase });
@@ -60,8 +60,7 @@ public static class TaskSwitches
         );
     }
 
-    /// <summary>Only the exact lower-case "true" enables. The misspelled key never does anything, whatever it holds.
-    /// </summary>
+    /// <summary>Only the exact value "true" enables a task. The misspelled key has no effect with any value.</summary>
     public static SwitchState GetState(string key, SwitchReading? reading) =>
         reading switch
         {
@@ -73,32 +72,27 @@ public static class TaskSwitches
             _ => SwitchState.Ineffective,
         };
 
-    /// <summary>A switch that the scheduler vouches for is read again after this time anyway: the scheduler may belong
-    /// to another cluster, or may no longer read its switches.</summary>
+    /// <summary>Even a switch that the scheduler confirms is read again after this time: the scheduler may belong to
+    /// another cluster, or may have stopped reading its switches.</summary>
     public static readonly TimeSpan RereadAfter = TimeSpan.FromMinutes(5);
 
-    /// <summary>A key that is not set is read again after this time: clustermgr logs an error for each such
-    /// read.</summary>
+    /// <summary>Unset keys are read rarely, because clustermgr logs an error for each such read.</summary>
     private static readonly TimeSpan UnsetRereadAfter = TimeSpan.FromHours(1);
 
-    /// <summary>Whether a key was not set when it was last read, and need not be read again yet. If a scheduler runs
-    /// the task, somebody has set it.</summary>
+    /// <summary>Whether a key was recently read as unset and can be skipped. If the scheduler reports the task as
+    /// enabled, the key must have been set since.</summary>
     public static bool IsKnownUnset(SwitchRecord entry, SchedulerRecord scheduler, DateTimeOffset now) =>
         entry.LastKnown is { Raw: null }
         && now - entry.AnsweredAt < UnsetRereadAfter
         && scheduler.Reading?.Task(entry.Key) is not { Enabled: true };
 
-    /// <summary>
-    /// Whether the scheduler runs a task whose switch was read as enabled. The scheduler reads the switch every 15 s,
-    /// so it need not be read here as well. Not for a switch that is off: the scheduler does not distinguish unset,
-    /// disabled and ineffective.
-    /// </summary>
+    /// <summary>Whether the scheduler confirms that a switch is still enabled, which saves a read. It cannot confirm
+    /// other states, because it does not distinguish unset, disabled and ineffective.</summary>
     public static bool IsConfirmedBy(SwitchRecord entry, SchedulerRecord scheduler) =>
         scheduler is { Outcome: Outcome.Ok, Reading: { } reading }
         && GetState(entry.Key, entry.Reading) == SwitchState.Enabled
         && reading.Task(entry.Key) is { Enabled: true };
 }
 
-/// <summary>/config/get of one key.</summary>
-/// <param name="Raw">The stored string as it is; null when the key is unset (404).</param>
+/// <param name="Raw">The string that /config/get returned; null if the key is unset (404).</param>
 public sealed record SwitchReading(string? Raw);

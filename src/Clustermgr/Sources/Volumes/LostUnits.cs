@@ -1,8 +1,8 @@
 namespace Clustermgr.Sources.Volumes;
 
-/// <summary>How many units volumes have on some unavailable disks.</summary>
-/// <param name="Disks">The disks that were counted, and those of <paramref name="UnlistedIdcs"/>.</param>
-/// <param name="Counts">Volumes by their damage; some may have <see cref="CodeMode.Unread"/>.</param>
+/// <summary>Counts volumes by the number of units that they have on unavailable disks.</summary>
+/// <param name="Disks">The disks that were counted, plus the unavailable disks in UnlistedIdcs.</param>
+/// <param name="Counts">The number of volumes by damage. The code mode may be <see cref="CodeMode.Unread"/>.</param>
 /// <param name="UnlistedIdcs">IDCs with too many unavailable disks to read their unit lists.</param>
 public sealed record LostUnits(
     ImmutableHashSet<ulong> Disks,

@@ -1,6 +1,6 @@
 namespace Clustermgr.Sources.Volumes;
 
-/// <summary>{volume_unit_infos:[…]} of /volume/unit/list: the units that are on one disk.</summary>
+/// <summary>The volume units on one disk, from /volume/unit/list.</summary>
 public sealed record UnitList(ImmutableArray<UnitId> Units)
 {
     internal static UnitList? Parse(ReadOnlyMemory<byte> utf8, out string reason) =>
@@ -11,7 +11,7 @@ public sealed record UnitList(ImmutableArray<UnitId> Units)
             out reason
         );
 
-    /// <summary>A vuid has 32 bits of volume, 8 of position and 24 of epoch.</summary>
+    /// <summary>A vuid consists of the volume ID (32 bits), the unit's position (8) and an epoch (24).</summary>
     private static UnitId ReadUnit(JsonFields unit)
     {
         var vuid = unit.Unsigned("vuid"u8) ?? 0;

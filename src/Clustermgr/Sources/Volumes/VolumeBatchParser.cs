@@ -1,15 +1,14 @@
 namespace Clustermgr.Sources.Volumes;
 
-/// <summary>{volumes:[…], marker} of /volume/list: the health of each volume, and where its units are.</summary>
+/// <summary>Parses the {volumes:[…], marker} response of /volume/list.</summary>
 internal static class VolumeBatchParser
 {
-    /// <summary>A batch has at most 2,000 volumes.</summary>
+    /// <summary>clustermgr returns at most 2,000 volumes per batch; the limit leaves a margin.</summary>
     private const int MaxRows = 4096;
 
-    /// <summary>The widest code has 38 units.</summary>
+    /// <summary>The widest known code mode has 38 units; the limit leaves a margin.</summary>
     private const int MaxUnits = 256;
 
-    /// <summary>Without the units.</summary>
     public static VolumeBatch? Parse(ReadOnlyMemory<byte> utf8, out string reason) => Parse(utf8, false, out reason);
 
     public static VolumeBatch? ParseWithUnits(ReadOnlyMemory<byte> utf8, out string reason) =>

@@ -2,28 +2,28 @@ using System.Numerics;
 
 namespace Clustermgr.Sources.Volumes;
 
-/// <summary>Some units of one volume.</summary>
-/// <param name="Positions">One bit for the position of each unit in the stripe.</param>
+/// <summary>A subset of one volume's units.</summary>
+/// <param name="Positions">A bit mask of the units' positions in the stripe.</param>
 public readonly record struct UnitSet(int Count, ulong Positions)
 {
     public UnitSet Add(int position) => new(Count + 1, Positions | (1UL << position));
 
-    /// <summary>Whether a volume of this code mode has all these positions.</summary>
+    /// <summary>Whether all these positions exist in a volume of the given code mode.</summary>
     public bool Fits(CodeMode mode) => Positions >> mode.Units == 0;
 
-    /// <summary>Local parity comes last in a stripe. It helps only within its IDC, so its loss costs neither data nor
-    /// writes.</summary>
+    /// <summary>Local parity units come last in a stripe. They help only within their IDC, so losing them affects
+    /// neither data nor writes.</summary>
     public int CountWithoutLocalParity(CodeMode? mode) =>
         mode is null ? Count : Count - BitOperations.PopCount(Positions >> (mode.Data + mode.Parity));
 }
 
-/// <summary>How many units a volume lacks.</summary>
-/// <param name="Missing">Units that cannot be read, local parity included.</param>
-/// <param name="Lost">The same without local parity.</param>
-/// <param name="Unwritable">Units that cannot be written, without local parity.</param>
+/// <summary>The number of unavailable units of a volume.</summary>
+/// <param name="Missing">Unreadable units, including local parity.</param>
+/// <param name="Lost">Unreadable units, excluding local parity.</param>
+/// <param name="Unwritable">Unwritable units, excluding local parity.</param>
 public readonly record struct VolumeDamage(int CodeMode, int Missing, int Lost, int Unwritable)
 {
-    /// <summary>Null for a code mode that is unknown here.</summary>
+    /// <summary>Null if the code mode is site-specific or was not read.</summary>
     public CodeMode? Mode => Services.CodeMode.Find(CodeMode);
 
     public string ModeName => Services.CodeMode.GetName(CodeMode);
@@ -34,7 +34,7 @@ public readonly record struct VolumeDamage(int CodeMode, int Missing, int Lost, 
     /// <inheritdoc cref="CodeMode.WritesLeft"/>
     public int? WritesLeft => Mode?.WritesLeft(Unwritable);
 
-    /// <param name="unlocated">Further units that cannot be read, at unknown positions.</param>
+    /// <param name="unlocated">The number of additional unreadable units whose positions are unknown.</param>
     public static VolumeDamage Create(int codeMode, UnitSet lost, UnitSet unwritable, int unlocated = 0)
     {
         var mode = Services.CodeMode.Find(codeMode);
@@ -51,7 +51,7 @@ public readonly record struct DamagedVolume(ulong Id, VolumeDamage Damage)
 {
     public const int MaxListed = 20;
 
-    /// <summary>The volumes that can lose the fewest further units, the worst first.</summary>
+    /// <summary>Returns the volumes closest to data loss, worst first.</summary>
     public static ImmutableArray<DamagedVolume> TakeWorst(IEnumerable<DamagedVolume> volumes) =>
         [
             .. volumes

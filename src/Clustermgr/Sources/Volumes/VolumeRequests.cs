@@ -16,9 +16,8 @@ public static class VolumeRequests
         WhenEmpty = VolumeBatch.Empty,
     };
 
-    /// <summary>One batch of all volumes; an empty one is the last.</summary>
-    /// <param name="marker">The marker of the previous batch; 0 for the first.</param>
-    /// <param name="units">True to read the units as well.</param>
+    /// <summary>Lists one batch of volumes. Pass marker 0 for the first batch; an empty batch ends the list.</summary>
+    /// <param name="units">True to parse the units as well.</param>
     public static Task<Answer<VolumeBatch>> ListVolumesAsync(
         this ClustermgrClient client,
         ulong marker,
@@ -32,7 +31,7 @@ public static class VolumeRequests
             ct
         );
 
-    /// <summary>The volumes that proxies hold, with their units.</summary>
+    /// <summary>Lists the volumes that are allocated to proxies, with their units.</summary>
     public static Task<Answer<VolumeBatch>> ListActiveVolumesAsync(
         this ClustermgrClient client,
         CancellationToken ct
@@ -44,16 +43,15 @@ public static class VolumeRequests
     ) => client.AskAsync(Volumes, stop => client.Get<IVolumeReads>().ListByStatusAsync(Unlocking, stop), ct);
 }
 
-/// <summary>/volume/allocated/list must not be added: clustermgr reads a map there without its lock, and an allocation
-/// in that moment ends the process.</summary>
+/// <summary>Never add /volume/allocated/list: its handler reads a map without a lock, so a concurrent allocation
+/// crashes clustermgr.</summary>
 public interface IVolumeReads
 {
-    /// <summary>After the last batch: 200 with a body of no bytes.</summary>
+    /// <summary>After the last batch, clustermgr returns 200 with an empty body.</summary>
     [Get("/volume/list")]
     Task<HttpResponseMessage> ListAsync(int count, ulong? marker, CancellationToken ct);
 
-    /// <summary>A body of no bytes for none.</summary>
-    /// <param name="status">2 active, 3 locked, 4 unlocking.</param>
+    /// <summary>Returns an empty body if no volume has the status: 2 active, 3 locked or 4 unlocking.</summary>
     [Get("/v2/volume/list")]
     Task<HttpResponseMessage> ListByStatusAsync(int status, CancellationToken ct);
 }

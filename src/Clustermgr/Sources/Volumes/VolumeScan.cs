@@ -1,32 +1,31 @@
 namespace Clustermgr.Sources.Volumes;
 
-/// <summary>One row of /volume/list, as far as it is read.</summary>
-/// <param name="Missing">Units that cannot be written: −health_score.</param>
+/// <summary>A volume as listed by /volume/list.</summary>
+/// <param name="Missing">The number of unwritable units, which is the negated health_score.</param>
 public readonly record struct VolumeRow(ulong Id, int CodeMode, int Missing)
 {
     /// <summary>1 idle, 2 active, 3 locked, 4 unlocking.</summary>
     public int Status { get; init; }
 
-    /// <summary>In bytes, like the next.</summary>
+    /// <summary>Size, Free and Used are in bytes.</summary>
     public long Size { get; init; }
 
     public long Free { get; init; }
 
     public long Used { get; init; }
 
-    /// <summary>Where its units are; empty when they were not requested.</summary>
+    /// <summary>The locations of the volume's units; empty if they were not parsed.</summary>
     public ImmutableArray<VolumeUnit> Units { get; init; } = [];
 
-    /// <summary>By the health score, unless the collector has evaluated the units.</summary>
+    /// <summary>Derived from the health score by default. The collector overrides it after evaluating the
+    /// units.</summary>
     public VolumeDamage Damage { get; init; } = new(CodeMode, Missing, Missing, Missing);
 }
 
-/// <param name="Host">URL of the blobnode.</param>
+/// <param name="Host">The URL of the disk's blobnode.</param>
 public readonly record struct VolumeUnit(ulong DiskId, string Host);
 
-/// <summary>One batch of volumes. An empty one is the last.</summary>
-/// <param name="Marker">Where the next batch starts.</param>
-/// <param name="Bytes">Size of the answer.</param>
+/// <param name="Bytes">The size of the response body.</param>
 public sealed record VolumeBatch(ImmutableArray<VolumeRow> Volumes, ulong Marker, int Bytes) : IListBatch
 {
     public bool IsEmpty => Volumes.IsEmpty;
@@ -34,9 +33,7 @@ public sealed record VolumeBatch(ImmutableArray<VolumeRow> Volumes, ulong Marker
     public static readonly VolumeBatch Empty = new([], 0, 0);
 }
 
-/// <summary>The result of a complete volume scan.</summary>
-/// <param name="BeganAt">When its first batch was requested.</param>
-/// <param name="At">When its last batch arrived.</param>
+/// <summary>The result of a volume scan that ran from <paramref name="BeganAt"/> to <paramref name="At"/>.</summary>
 public sealed record VolumeScan(DateTimeOffset BeganAt, DateTimeOffset At) : IListScan<VolumeBatch, VolumeScan>
 {
     /// <summary>Maximum number of combinations of code mode and missing units; a cluster has a few dozen.</summary>
@@ -48,11 +45,11 @@ public sealed record VolumeScan(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
 
     public ImmutableDictionary<VolumeDamage, long> Counts { get; init; } = [];
 
-    /// <summary>By code mode, then the least damage first.</summary>
+    /// <summary>The volume counts, sorted by code mode and then by increasing damage.</summary>
     public IEnumerable<KeyValuePair<VolumeDamage, long>> OrderedCounts =>
         Counts.OrderBy(count => (count.Key.CodeMode, count.Key.Missing, count.Key.Lost, count.Key.Unwritable));
 
-    /// <inheritdoc cref="DamagedVolume.TakeWorst"/>
+    /// <summary>The volumes closest to data loss, worst first.</summary>
     public ImmutableArray<DamagedVolume> Worst { get; init; } = [];
 
     public bool IsWithinLimits => Counts.Count <= MaxCounts;
@@ -64,7 +61,7 @@ public sealed record VolumeScan(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
     /// <summary>Number of volumes with an unknown code mode.</summary>
     public long Unknown => Counts.Where(count => count.Key.Mode is null).Sum(count => count.Value);
 
-    /// <summary>Counts volumes by the number of units that may still be lost before data is lost.</summary>
+    /// <summary>Counts the volumes whose remaining fault tolerance, in units, satisfies a predicate.</summary>
     public long CountWithDataLeft(Func<int, bool> left) =>
         Counts.Where(count => count.Key.DataLeft is { } units && left(units)).Sum(count => count.Value);
 

@@ -1,12 +1,12 @@
 namespace Clustermgr.Sources.Volumes;
 
-/// <summary>Whether volumes of the enabled code modes are left for clients, by the list of volumes: /stat counts those
-/// of disabled code modes too. Known only while that matters.</summary>
-/// <param name="Allocatable">Code modes of which a proxy can get a volume.</param>
-/// <param name="Held">Code modes of which proxies hold a volume with space. Whether its disks live is another
-/// question.</param>
-/// <param name="Used">Code modes with data. Nobody may use the others, and proxies ask for no volumes then.</param>
-/// <param name="IsWhole">False if not all volumes were seen.</param>
+/// <summary>Which code modes still have volumes for clients to write to. This needs the volume list, because the count
+/// in /stat includes disabled code modes.</summary>
+/// <param name="Allocatable">Code modes with a volume that a proxy can allocate.</param>
+/// <param name="Held">Code modes with a volume that a proxy holds and that has space, even if its disks are
+/// down.</param>
+/// <param name="Used">Code modes that store data. Proxies may never request volumes of the other modes.</param>
+/// <param name="IsWhole">Whether all volumes were read.</param>
 public sealed record VolumeStock(
     DateTimeOffset At,
     ImmutableHashSet<int> Allocatable,
@@ -15,25 +15,24 @@ public sealed record VolumeStock(
     bool IsWhole
 )
 {
-    /// <summary>The default of allocatable_size, whatever the size of a volume.</summary>
+    /// <summary>clustermgr's default allocatable_size: the free space that an allocatable volume needs.</summary>
     private const long MinFreeBytes = 1L << 30;
 
-    /// <summary>A site with volumes of less than 16 GiB has lowered it too.</summary>
+    /// <summary>Assumes that a site with volumes under 16 GiB has lowered allocatable_size in proportion.</summary>
     private const double MinFreeShare = 1.0 / 16;
 
     private const int Idle = 1,
         Active = 2;
 
-    /// <summary>Whether /stat said at that time that none is left: once it says otherwise, this is out of
-    /// date.</summary>
+    /// <summary>Whether /stat reported no allocatable volume when this search began.</summary>
     public bool WasNoneLeft { get; init; }
 
     public static VolumeStock Create(DateTimeOffset at) => new(at, [], [], [], false);
 
     public bool IsOutdated(StatReading? figures) => WasNoneLeft && !IsNoneLeft(figures);
 
-    /// <summary>Whether /stat cannot tell: it says that none is left, or counts those of a disabled code
-    /// mode.</summary>
+    /// <summary>Whether the volume list must be searched: /stat reports no allocatable volume, or its count includes a
+    /// disabled code mode.</summary>
     public static bool Matters(ClusterSnapshot snapshot) =>
         IsNoneLeft(snapshot.RecentFigures) || snapshot.CodeModes.HasDisabled;
 
@@ -60,15 +59,15 @@ public sealed record VolumeStock(
             batch.Volumes.Where(holds).Select(volume => volume.CodeMode);
     }
 
-    /// <summary>Whether it depends on volumes that were not read: so far none can be allocated, of a code mode that is
-    /// used or of any.</summary>
+    /// <summary>Whether more volumes must be read: no allocatable volume was found yet for a code mode in use, or for
+    /// any code mode.</summary>
     public bool IsUndecided(CodeModePolicies policies) =>
         !IsWhole
         && policies.Known.RemoveAll(mode => Allocatable.Contains(mode.Number)) is var lacking
         && (lacking.Length == policies.Known.Length || lacking.Any(mode => Used.Contains(mode.Number)));
 
-    /// <summary>The enabled code modes to which clients cannot write for lack of a volume. Of one that nobody has used
-    /// it matters only if there is no other.</summary>
+    /// <summary>Returns the enabled code modes that have no volume left for writes. Unused code modes are included only
+    /// if all code modes are exhausted.</summary>
     public ImmutableArray<CodeMode> FindExhausted(CodeModePolicies policies)
     {
         var left = policies.Known.RemoveAll(mode =>
