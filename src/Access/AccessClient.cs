@@ -44,7 +44,7 @@ internal sealed class AccessClient(
         AllocateAsync(data, data.Length, cluster, mode, ct);
 
     /// <summary>Returns the code mode that clients get for a size, or null on failure. No data is written.</summary>
-    public async Task<CodeMode?> AskCodeModeAsync(long size, CancellationToken ct) =>
+    public async Task<CodeMode?> GetCodeModeAsync(long size, CancellationToken ct) =>
         (await AllocateAsync([], size, 0, 0, ct)).Value is { } place ? CodeMode.Find(place.CodeMode) : null;
 
     private Task<Answer<StoredBlob>> AllocateAsync(

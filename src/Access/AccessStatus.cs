@@ -9,7 +9,7 @@ internal sealed record AccessStatus(ImmutableArray<AccessStatus.Cluster> Cluster
 
     /// <summary>Finds a cluster by ID. An unknown ID (0) matches if the service has only one cluster.</summary>
     public Cluster? Find(ulong cluster) =>
-        cluster == 0 && Clusters.Length == 1 ? Clusters[0] : Clusters.FirstOrDefault(one => one.Id == cluster);
+        cluster == 0 && Clusters.Length == 1 ? Clusters[0] : Clusters.FirstOrDefault(known => known.Id == cluster);
 
     /// <summary>Explains why clients cannot write to a cluster; returns "" if the status shows no obstacle.</summary>
     public string Explain(ulong cluster) =>

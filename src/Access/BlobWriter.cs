@@ -22,14 +22,14 @@ internal sealed class BlobWriter(AccessClient client, int size, LeftBlobs left, 
     /// those.</summary>
     private const int MinUnitSize = 2 << 10;
 
-    private static readonly Task<string> Nothing = Task.FromResult("");
+    private static readonly Task<string> NoReason = Task.FromResult("");
 
     /// <summary>Whether any write to the cluster has succeeded.</summary>
     private bool _hasWritten;
 
     /// <summary>Why the last successful write was inconclusive. Reused for failed writes, which do not show the target
     /// cluster.</summary>
-    private string _flaw = "";
+    private string _inconclusiveReason = "";
 
     /// <summary>False if the access service allows only /put, which picks the code mode by blob size.</summary>
     public bool CanChooseMode { get; private set; } = true;
@@ -39,38 +39,38 @@ internal sealed class BlobWriter(AccessClient client, int size, LeftBlobs left, 
     public async Task<BlobWrite> WriteAsync(ulong cluster, CodeMode? mode, CancellationToken ct)
     {
         var write = await TryAsync(cluster, mode, ct);
-        _flaw = write is { Answer.Value: null, Flaw: "" } ? _flaw : write.Flaw;
-        return write with { Flaw = _flaw };
+        _inconclusiveReason = write is { Answer.Value: null, Flaw: "" } ? _inconclusiveReason : write.Flaw;
+        return write with { Flaw = _inconclusiveReason };
     }
 
     private async Task<BlobWrite> TryAsync(ulong cluster, CodeMode? mode, CancellationToken ct)
     {
         var data = RandomNumberGenerator.GetBytes(Math.Max(size, (mode?.Data ?? 0) * MinUnitSize));
-        var place = await client.AllocateAsync(data, 0, mode?.Number ?? 0, ct);
-        CanChooseMode = place.Value != StoredBlob.None && place.Value != StoredBlob.Refused;
+        var allocation = await client.AllocateAsync(data, 0, mode?.Number ?? 0, ct);
+        CanChooseMode = allocation.Value != StoredBlob.None && allocation.Value != StoredBlob.Refused;
         if (!CanChooseMode)
         {
-            return await WriteAtOnceAsync(cluster, place.Value == StoredBlob.None ? "" : "/alloc", ct);
+            return await WriteWithPutAsync(cluster, allocation.Value == StoredBlob.None ? "" : "/alloc", ct);
         }
-        if (place.Value is { } found && cluster != 0 && found.ClusterId != cluster)
+        if (allocation.Value is { } found && cluster != 0 && found.ClusterId != cluster)
         {
             // Allocating in an explicit cluster skips the check that clients may write there, so check the status.
             var status = (await client.GetStatusAsync(ct)).Value;
             if (!_hasWritten && status?.Find(cluster) is null && status is not null)
             {
                 return new(
-                    Fail(place, "a blob went elsewhere"),
-                    Nothing,
+                    Fail(allocation, "a blob went elsewhere"),
+                    NoReason,
                     $"it serves cluster {found.ClusterId}, and not {cluster}"
                 );
             }
-            place = status?.Explain(cluster) is { Length: > 0 } why
-                ? Fail(place, why)
+            allocation = status?.Explain(cluster) is { Length: > 0 } reason
+                ? Fail(allocation, reason)
                 : await client.AllocateAsync(data, cluster, found.CodeMode, ct);
         }
-        return place.Value is { } blob
-            ? await WriteAsync(blob, place.Took, cluster, ct)
-            : new(place, ExplainAsync(place, cluster, ct));
+        return allocation.Value is { } blob
+            ? await WriteAsync(blob, allocation.Took, cluster, ct)
+            : new(allocation, ExplainAsync(allocation, cluster, ct));
     }
 
     private async Task<BlobWrite> WriteAsync(StoredBlob blob, TimeSpan spent, ulong cluster, CancellationToken ct)
@@ -83,21 +83,21 @@ internal sealed class BlobWriter(AccessClient client, int size, LeftBlobs left, 
         {
             ct.ThrowIfCancellationRequested();
             var late = $"no answer within {limit.TotalSeconds} s";
-            return new(new(Outcome.Timeout, null, late, time.GetUtcNow(), limit), LearnAsync(writing));
+            return new(new(Outcome.Timeout, null, late, time.GetUtcNow(), limit), AwaitErrorAsync(writing));
         }
         var answer = await writing;
         if (answer.Value == StoredBlob.Refused)
         {
             CanChooseMode = false;
-            return await WriteAtOnceAsync(cluster, "/putat", ct);
+            return await WriteWithPutAsync(cluster, "/putat", ct);
         }
         _hasWritten |= answer.Value is not null;
-        return new(answer with { Took = spent + answer.Took }, Nothing);
+        return new(answer with { Took = spent + answer.Took }, NoReason);
     }
 
     /// <summary>Writes with /put, the fallback that reveals the blob's location only after the write.</summary>
     /// <param name="refusedPath">The rejected path that forced the fallback; empty if the service is too old.</param>
-    private async Task<BlobWrite> WriteAtOnceAsync(ulong cluster, string refusedPath, CancellationToken ct)
+    private async Task<BlobWrite> WriteWithPutAsync(ulong cluster, string refusedPath, CancellationToken ct)
     {
         var answer = await client.PutAsync(RandomNumberGenerator.GetBytes(size), ct);
         if (answer.Value is { } blob)
@@ -105,7 +105,7 @@ internal sealed class BlobWriter(AccessClient client, int size, LeftBlobs left, 
             left.Add(blob);
         }
         var status = (await client.GetStatusAsync(ct)).Value;
-        var clusters = status?.Clusters.Select(one => one.Id) ?? [];
+        var clusters = status?.Clusters.Select(known => known.Id) ?? [];
         var isElsewhere =
             clusters.Count() > 1
             || (
@@ -114,7 +114,7 @@ internal sealed class BlobWriter(AccessClient client, int size, LeftBlobs left, 
             );
         return new(
             answer,
-            answer.Value is null ? Task.FromResult(Explain(answer, status, cluster)) : Nothing,
+            answer.Value is null ? Task.FromResult(Explain(answer, status, cluster)) : NoReason,
             isElsewhere
                 ? "it serves several clusters, and "
                     + (refusedPath.Length > 0 ? $"refuses {refusedPath}" : "is too old to be told which")
@@ -125,15 +125,15 @@ internal sealed class BlobWriter(AccessClient client, int size, LeftBlobs left, 
         };
     }
 
-    private static Answer<StoredBlob> Fail(Answer<StoredBlob> place, string why) =>
-        place with
+    private static Answer<StoredBlob> Fail(Answer<StoredBlob> allocation, string reason) =>
+        allocation with
         {
             Outcome = Outcome.HttpError,
             Value = null,
-            Detail = why,
+            Detail = reason,
         };
 
-    private static async Task<string> LearnAsync(Task<Answer<StoredBlob>> writing) => (await writing).Detail;
+    private static async Task<string> AwaitErrorAsync(Task<Answer<StoredBlob>> writing) => (await writing).Detail;
 
     /// <summary>Looks up the cause in the status: with no writable cluster, the access service returns only "Unexpected
     /// Error".</summary>
@@ -141,7 +141,7 @@ internal sealed class BlobWriter(AccessClient client, int size, LeftBlobs left, 
         Explain(failed, (await client.GetStatusAsync(ct)).Value, cluster);
 
     private static string Explain(Answer<StoredBlob> failed, AccessStatus? status, ulong cluster) =>
-        status?.Explain(cluster) is { Length: > 0 } why && !failed.Detail.Contains(why, StringComparison.Ordinal)
-            ? $"{failed.Detail}: {why}"
+        status?.Explain(cluster) is { Length: > 0 } reason && !failed.Detail.Contains(reason, StringComparison.Ordinal)
+            ? $"{failed.Detail}: {reason}"
             : "";
 }

@@ -14,12 +14,12 @@ public sealed class Canary(
     TimeProvider time
 )
 {
-    private const int TriesInDoubt = 3;
+    private const int MaxAttemptsPerRun = 3;
 
     private static readonly TimeSpan CleanupTimeout = TimeSpan.FromSeconds(2);
 
     private readonly AccessClient _client = new(transport, access.Url, config.Secret?.Reveal(), config.Size, time);
-    private readonly LeftBlobs _left = new(time);
+    private readonly LeftBlobs _blobs = new(time);
     private readonly ConcurrentDictionary<CodeMode, bool> _worked = [];
     private int _turn;
     private Answer<AccessStatus>? _failedProbe;
@@ -27,7 +27,7 @@ public sealed class Canary(
     private bool IsUnresponsive =>
         state.Snapshot.Canaries.Any(canary => canary.Access == access.Name && canary.IsUnresponsive);
 
-    private BlobWriter Writer => field ??= new(_client, config.Size, _left, time);
+    private BlobWriter Writer => field ??= new(_client, config.Size, _blobs, time);
 
     private bool IsRecovering =>
         state
@@ -48,12 +48,12 @@ public sealed class Canary(
     {
         await Task.WhenAll(ChooseModes().Select(mode => TryAsync(mode, ct)));
         // Extra attempts make the alert fire sooner, and resolve sooner.
-        for (var tries = 1; tries < TriesInDoubt && (IsRecovering || IsHostUnreachable); tries++)
+        for (var tries = 1; tries < MaxAttemptsPerRun && (IsRecovering || IsHostUnreachable); tries++)
         {
-            await Task.Delay(config.Interval / TriesInDoubt, time, ct);
+            await Task.Delay(config.Interval / MaxAttemptsPerRun, time, ct);
             await Task.WhenAll(ChooseModes().Select(mode => TryAsync(mode, ct)));
         }
-        await _left.DeleteAsync(DeleteAsync, isLast: false, ct);
+        await _blobs.DeleteAsync(DeleteAsync, isLast: false, ct);
     }
 
     /// <summary>Checks between runs that the access service responds. Two consecutive failures mark it as
@@ -76,7 +76,7 @@ public sealed class Canary(
         using var stop = new CancellationTokenSource(CleanupTimeout, time);
         try
         {
-            await _left.DeleteAsync(DeleteAsync, isLast: true, stop.Token);
+            await _blobs.DeleteAsync(DeleteAsync, isLast: true, stop.Token);
         }
         catch (OperationCanceledException)
         {
@@ -93,9 +93,9 @@ public sealed class Canary(
         var others = first is null || !Writer.CanChooseMode ? [] : modes.Known.Where(mode => mode != first);
         List<CodeMode?> all = [first, .. others];
         var next = all[_turn++ % all.Count];
-        var tries = state.Snapshot.Canaries.Where(canary => canary.Access == access.Name).SelectMany(one => one.Tries);
-        var doubtful = tries.Where(one => one.Put.IsInDoubt || one.Get.IsInDoubt).Select(one => one.CodeMode).ToList();
-        return all.FindAll(mode => mode == next || doubtful.Contains(mode));
+        var tries = state.Snapshot.Canaries.Where(canary => canary.Access == access.Name).SelectMany(canary => canary.Tries);
+        var failedModes = tries.Where(result => result.Put.IsInDoubt || result.Get.IsInDoubt).Select(result => result.CodeMode).ToList();
+        return all.FindAll(mode => mode == next || failedModes.Contains(mode));
     }
 
     private async Task TryAsync(CodeMode? mode, CancellationToken ct)
@@ -113,13 +113,13 @@ public sealed class Canary(
             before.ApplyCanaryService(access.Name, write.Flaw, write.RefusedPath, _client.CertificateExpiresAt)
         );
         Report(CanaryStep.Put, mode, write.Answer);
-        if ((write.Answer.Value ?? _left.FindKept(mode)) is { } blob)
+        if ((write.Answer.Value ?? _blobs.FindKept(mode)) is { } blob)
         {
             var read = await _client.GetAsync(blob, ct);
             Report(CanaryStep.Get, mode, read);
             if (read.Value is not null)
             {
-                _left.Keep(mode, blob);
+                _blobs.Keep(mode, blob);
             }
         }
         if (await write.Reason is { Length: > 0 } reason)
@@ -146,7 +146,7 @@ public sealed class Canary(
         else if (
             write.Answer.Outcome == Outcome.HttpError
             && state.Snapshot.CodeModes.Enabled.FirstOrDefault(policy => policy.Mode == mode) is { } policy
-            && await _client.AskCodeModeAsync(Math.Max(1, policy.MinSize), ct) is { } chosen
+            && await _client.GetCodeModeAsync(Math.Max(1, policy.MinSize), ct) is { } chosen
             && chosen != mode
         )
         {

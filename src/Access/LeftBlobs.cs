@@ -14,7 +14,7 @@ internal sealed class LeftBlobs(TimeProvider time)
     private static readonly TimeSpan LongestPause = TimeSpan.FromHours(1);
 
     private readonly Lock _changing = new();
-    private readonly List<Entry> _left = [];
+    private readonly List<Entry> _queue = [];
 
     /// <summary>The last good blob by code mode number; key 0 is for a mode that the access service chose.</summary>
     private readonly Dictionary<int, StoredBlob> _kept = [];
@@ -32,10 +32,10 @@ internal sealed class LeftBlobs(TimeProvider time)
         lock (_changing)
         {
             // Drop the payload: deleting needs only the location, and the queue can hold a day's worth of blobs.
-            _left.Add(new(blob with { Data = [] }));
-            if (_left.Count > MaxCount)
+            _queue.Add(new(blob with { Data = [] }));
+            if (_queue.Count > MaxCount)
             {
-                _left.RemoveAt(0);
+                _queue.RemoveAt(0);
             }
         }
     }
@@ -50,7 +50,7 @@ internal sealed class LeftBlobs(TimeProvider time)
             {
                 return;
             }
-            _left.RemoveAll(left => left.Blob.Id == blob.Id);
+            _queue.RemoveAll(queued => queued.Blob.Id == blob.Id);
             _kept[mode?.Number ?? 0] = blob;
             if (before is not null)
             {
@@ -74,19 +74,19 @@ internal sealed class LeftBlobs(TimeProvider time)
             _kept.Clear();
         }
         var now = time.GetUtcNow();
-        foreach (var part in _left.Where(one => isLast || one.Due <= now).ToLookup(one => one.Pause == TimeSpan.Zero))
+        foreach (var group in _queue.Where(entry => isLast || entry.Due <= now).ToLookup(entry => entry.Pause == TimeSpan.Zero))
         {
-            var tried = part.Take(MaxAtOnce).ToList();
-            var failed = await delete([.. tried.Select(one => one.Blob)], ct);
-            foreach (var one in tried.Where(one => failed?.Contains(one.Blob) is not false))
+            var tried = group.Take(MaxAtOnce).ToList();
+            var failed = await delete([.. tried.Select(entry => entry.Blob)], ct);
+            foreach (var entry in tried.Where(entry => failed?.Contains(entry.Blob) is not false))
             {
-                one.Pause =
-                    one.Pause == TimeSpan.Zero ? FirstPause
-                    : one.Pause < LongestPause / 2 ? one.Pause * 2
+                entry.Pause =
+                    entry.Pause == TimeSpan.Zero ? FirstPause
+                    : entry.Pause < LongestPause / 2 ? entry.Pause * 2
                     : LongestPause;
-                one.Due = now + one.Pause;
+                entry.Due = now + entry.Pause;
             }
-            _left.RemoveAll(one => tried.Contains(one) && one.Due <= now);
+            _queue.RemoveAll(entry => tried.Contains(entry) && entry.Due <= now);
         }
     }
 

@@ -12,7 +12,7 @@ internal sealed class ApiCaller(ClientOptions options, TimeProvider time)
         var started = time.GetTimestamp();
         var body = new PooledBody();
         ReadResponse<T> read;
-        Unresponsiveness? silence = null;
+        Unresponsiveness? unresponsiveness = null;
         try
         {
             read = await Deadline.RunAsync(
@@ -38,12 +38,12 @@ internal sealed class ApiCaller(ClientOptions options, TimeProvider time)
                     ? (Outcome.Timeout, DescribeTimeout(body.Length))
                     : TransportFailure.FromException(e, options.BaseUrl.Scheme);
             read = new(outcome, null, detail);
-            silence = TransportFailure.IsUnreachable(e) ? Unresponsiveness.Unreachable : null;
+            unresponsiveness = TransportFailure.IsUnreachable(e) ? Unresponsiveness.Unreachable : null;
         }
         var took = time.GetElapsedTime(started);
         return new(read.Outcome, read.Value, options.Sanitize(read.Detail), time.GetUtcNow(), took)
         {
-            Unresponsiveness = silence,
+            Unresponsiveness = unresponsiveness,
             WasLate = WatchedTime.WasLate(time, took),
             Reason = read.Reason,
         };

@@ -11,10 +11,10 @@ public sealed class CertificateExpiry : DelegatingHandler
 
     /// <summary>Cached by host and port, because a reused connection has no handshake to show the
     /// certificate.</summary>
-    private readonly ConcurrentDictionary<string, DateTimeOffset> _known = new();
+    private readonly ConcurrentDictionary<string, DateTimeOffset> _expiryByServer = new();
 
     public CertificateExpiry(SocketsHttpHandler connections)
-        : base(connections) => connections.PlaintextStreamFilter = Keep;
+        : base(connections) => connections.PlaintextStreamFilter = RecordExpiry;
 
     internal static void Set(HttpRequestMessage request, DateTimeOffset at) => request.Options.Set(Key, at);
 
@@ -28,7 +28,7 @@ public sealed class CertificateExpiry : DelegatingHandler
     )
     {
         var response = await base.SendAsync(request, cancellationToken);
-        if (IsSecure(request) && _known.TryGetValue(request.RequestUri!.Authority, out var at))
+        if (IsSecure(request) && _expiryByServer.TryGetValue(request.RequestUri!.Authority, out var at))
         {
             Set(request, at);
         }
@@ -38,7 +38,7 @@ public sealed class CertificateExpiry : DelegatingHandler
     private static bool IsSecure(HttpRequestMessage request) => request.RequestUri?.Scheme == Uri.UriSchemeHttps;
 
     /// <summary>Called for each new connection, after the handshake.</summary>
-    private ValueTask<Stream> Keep(SocketsHttpPlaintextStreamFilterContext context, CancellationToken ct)
+    private ValueTask<Stream> RecordExpiry(SocketsHttpPlaintextStreamFilterContext context, CancellationToken ct)
     {
         var request = context.InitialRequestMessage;
         if (
@@ -46,7 +46,7 @@ public sealed class CertificateExpiry : DelegatingHandler
             && context.PlaintextStream is SslStream { RemoteCertificate: X509Certificate2 certificate }
         )
         {
-            _known[request.RequestUri!.Authority] = certificate.NotAfter; // implicitly converted from local time
+            _expiryByServer[request.RequestUri!.Authority] = certificate.NotAfter; // implicitly converted from local time
         }
         return new(context.PlaintextStream);
     }

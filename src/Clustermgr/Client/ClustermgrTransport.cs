@@ -23,7 +23,7 @@ public static class ClustermgrTransport
     /// <param name="proxy">Null to connect directly, even if the environment sets a proxy.</param>
     public static SocketsHttpHandler Create(TlsOptions? tls, NameResolver names, HttpProxy? proxy = null)
     {
-        var race = new HappyEyeballsConnector();
+        var connector = new HappyEyeballsConnector();
         return new SocketsHttpHandler
         {
             // A redirect, or a proxy from the environment, would let another server respond in place of the member.
@@ -42,7 +42,7 @@ public static class ClustermgrTransport
             PooledConnectionLifetime = TimeSpan.FromMinutes(5),
             // Close the connection instead of reading the rest of an oversized body.
             MaxResponseDrainSize = 0,
-            ConnectCallback = (context, ct) => ConnectAsync(context, names, race, tls, proxy is null, ct),
+            ConnectCallback = (context, ct) => ConnectAsync(context, names, connector, tls, proxy is null, ct),
             SslOptions = SslOptions(tls),
         };
     }
@@ -50,7 +50,7 @@ public static class ClustermgrTransport
     /// <summary>Whether a new connection was opened for this request; it may still have been sent on an idle
     /// one.</summary>
     public static bool WasConnectedFor(HttpRequestMessage request) =>
-        request.Options.TryGetValue(ConnectedKey, out var made) && made;
+        request.Options.TryGetValue(ConnectedKey, out var connected) && connected;
 
     [SuppressMessage("Security", "CA5359", Justification = "insecure_skip_verify: the operator asked for it by name.")]
     private static SslClientAuthenticationOptions SslOptions(TlsOptions? tls)
@@ -101,7 +101,7 @@ public static class ClustermgrTransport
     private static async ValueTask<Stream> ConnectAsync(
         SocketsHttpConnectionContext context,
         NameResolver names,
-        HappyEyeballsConnector race,
+        HappyEyeballsConnector connector,
         TlsOptions? tls,
         bool isDirect,
         CancellationToken ct
@@ -115,7 +115,7 @@ public static class ClustermgrTransport
             context.InitialRequestMessage.Options.TryGetValue(OnConnectingKey, out notify);
         }
         notify?.Invoke(false);
-        var stream = await race.ConnectAsync(context.DnsEndPoint.Host, addresses, context.DnsEndPoint.Port, ct);
+        var stream = await connector.ConnectAsync(context.DnsEndPoint.Host, addresses, context.DnsEndPoint.Port, ct);
         notify?.Invoke(true);
         try
         {

@@ -12,7 +12,7 @@ public sealed class HappyEyeballsConnector(TimeProvider time, Func<IPEndPoint, C
     /// <summary>RFC 8305: Connection Attempt Delay.</summary>
     public static readonly TimeSpan AttemptDelay = TimeSpan.FromMilliseconds(250);
 
-    private readonly ConcurrentDictionary<string, IPAddress> _worked = new(StringComparer.OrdinalIgnoreCase);
+    private readonly ConcurrentDictionary<string, IPAddress> _lastWorking = new(StringComparer.OrdinalIgnoreCase);
 
     public HappyEyeballsConnector()
         : this(TimeProvider.System, ConnectAsync) { }
@@ -25,23 +25,23 @@ public sealed class HappyEyeballsConnector(TimeProvider time, Func<IPEndPoint, C
         CancellationToken ct
     )
     {
-        using var over = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        var left = new Queue<IPAddress>(InOrder(addresses, _worked.GetValueOrDefault(host)));
+        using var race = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        var untried = new Queue<IPAddress>(SortAddresses(addresses, _lastWorking.GetValueOrDefault(host)));
         var running = new Dictionary<Task<Stream>, IPAddress>();
         Task<Stream>? failed = null;
         try
         {
             while (true)
             {
-                if (left.TryDequeue(out var address))
+                if (untried.TryDequeue(out var address))
                 {
-                    running.Add(connect(new IPEndPoint(address, port), over.Token), address);
+                    running.Add(connect(new IPEndPoint(address, port), race.Token), address);
                 }
                 else if (running.Count == 0)
                 {
                     return await failed!; // rethrows the first failure
                 }
-                Task[] delay = left.Count > 0 ? [Task.Delay(AttemptDelay, time, over.Token)] : [];
+                Task[] delay = untried.Count > 0 ? [Task.Delay(AttemptDelay, time, race.Token)] : [];
                 if (
                     await Task.WhenAny([.. running.Keys, .. delay]) is not Task<Stream> ended
                     || !running.Remove(ended, out var tried)
@@ -51,7 +51,7 @@ public sealed class HappyEyeballsConnector(TimeProvider time, Func<IPEndPoint, C
                 }
                 if (ended.IsCompletedSuccessfully)
                 {
-                    _worked[host] = tried;
+                    _lastWorking[host] = tried;
                     return await ended;
                 }
                 ct.ThrowIfCancellationRequested();
@@ -61,7 +61,7 @@ public sealed class HappyEyeballsConnector(TimeProvider time, Func<IPEndPoint, C
         }
         finally
         {
-            await over.CancelAsync();
+            await race.CancelAsync();
             foreach (var loser in running.Keys)
             {
                 _ = DisposeAsync(loser);
@@ -70,13 +70,13 @@ public sealed class HappyEyeballsConnector(TimeProvider time, Func<IPEndPoint, C
     }
 
     /// <summary>Puts the address that last worked first, then alternates between IPv4 and IPv6 in DNS order.</summary>
-    private static IEnumerable<IPAddress> InOrder(IReadOnlyList<IPAddress> addresses, IPAddress? worked) =>
+    private static IEnumerable<IPAddress> SortAddresses(IReadOnlyList<IPAddress> addresses, IPAddress? lastWorking) =>
         addresses
             .GroupBy(address => address.AddressFamily)
             .SelectMany(family => family.Index())
-            .OrderBy(one => !one.Item.Equals(worked))
-            .ThenBy(one => one.Index)
-            .Select(one => one.Item);
+            .OrderBy(ranked => !ranked.Item.Equals(lastWorking))
+            .ThenBy(ranked => ranked.Index)
+            .Select(ranked => ranked.Item);
 
     private static async Task DisposeAsync(Task<Stream> loser)
     {

@@ -31,18 +31,18 @@ public sealed class LoginHandler(Login? login, HttpMessageHandler connections) :
         var first = request.RequestUri!;
         for (var followed = 0; ; followed++)
         {
-            var mayKnow = MayKnowLogin(first, request.RequestUri!);
-            request.Headers.Authorization = mayKnow ? login?.CreateHeader() : null;
+            var sendsCredentials = MaySendCredentials(first, request.RequestUri!);
+            request.Headers.Authorization = sendsCredentials ? login?.CreateHeader() : null;
             foreach (var header in Headers.GroupBy(header => header.Name, header => header.Value.Reveal()))
             {
                 request.Headers.Remove(header.Key);
-                if (mayKnow)
+                if (sendsCredentials)
                 {
                     request.Headers.TryAddWithoutValidation(header.Key, header);
                 }
             }
             var response = await base.SendAsync(request, cancellationToken);
-            if (followed == MaxRedirects || FindNext(request, response) is not { } next)
+            if (followed == MaxRedirects || FindRedirect(request, response) is not { } next)
             {
                 return response;
             }
@@ -52,10 +52,10 @@ public sealed class LoginHandler(Login? login, HttpMessageHandler connections) :
     }
 
     /// <summary>Credentials follow a redirect only to the same host, and never from HTTPS to HTTP.</summary>
-    private static bool MayKnowLogin(Uri first, Uri next) =>
+    private static bool MaySendCredentials(Uri first, Uri next) =>
         first.Host == next.Host && (first.Scheme == next.Scheme || next.Scheme == Uri.UriSchemeHttps);
 
-    private static Uri? FindNext(HttpRequestMessage request, HttpResponseMessage response)
+    private static Uri? FindRedirect(HttpRequestMessage request, HttpResponseMessage response)
     {
         var keepsMethod =
             response.StatusCode is HttpStatusCode.TemporaryRedirect or HttpStatusCode.PermanentRedirect
@@ -66,8 +66,8 @@ public sealed class LoginHandler(Login? login, HttpMessageHandler connections) :
                         or HttpStatusCode.SeeOther;
         return
             keepsMethod
-            && response.Headers.Location is { } place
-            && Uri.TryCreate(request.RequestUri!, place, out var next)
+            && response.Headers.Location is { } location
+            && Uri.TryCreate(request.RequestUri!, location, out var next)
             && (next.Scheme == Uri.UriSchemeHttp || next.Scheme == Uri.UriSchemeHttps)
             ? next
             : null;

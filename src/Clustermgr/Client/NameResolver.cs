@@ -12,13 +12,13 @@ public sealed class NameResolver(Func<string, Task<IPAddress[]>> lookup)
     public const int MaxLookups = 8;
 
     /// <summary>How long a lookup waits for a free slot before the cached addresses are used instead.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan SlotTimeout = TimeSpan.FromMilliseconds(500);
 
     /// <summary>Addresses from the configured DNS servers, which the system resolver may not know.</summary>
-    private static readonly ConcurrentDictionary<string, IPAddress[]> Known = new(StringComparer.OrdinalIgnoreCase);
+    private static readonly ConcurrentDictionary<string, IPAddress[]> Overrides = new(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>The result of the last successful lookup of each name.</summary>
-    private readonly ConcurrentDictionary<string, IPAddress[]> _known = new(StringComparer.OrdinalIgnoreCase);
+    private readonly ConcurrentDictionary<string, IPAddress[]> _cache = new(StringComparer.OrdinalIgnoreCase);
 
     private readonly SemaphoreSlim _slots = new(MaxLookups);
     private readonly Lock _gate = new();
@@ -28,10 +28,10 @@ public sealed class NameResolver(Func<string, Task<IPAddress[]>> lookup)
         : this(static host => Dns.GetHostAddressesAsync(host)) { }
 
     /// <summary>Overrides the system resolver for a host, process-wide.</summary>
-    public static void Tell(string host, IPAddress[] addresses) => Known[host] = addresses;
+    public static void Tell(string host, IPAddress[] addresses) => Overrides[host] = addresses;
 
     /// <summary>Removes the override, so that the system resolver is used for the host again.</summary>
-    public static void Forget(string host) => Known.TryRemove(host, out _);
+    public static void Forget(string host) => Overrides.TryRemove(host, out _);
 
     /// <exception cref="SocketException">The name does not resolve.</exception>
     public async Task<IPAddress[]> ResolveAsync(string host, CancellationToken ct)
@@ -40,31 +40,31 @@ public sealed class NameResolver(Func<string, Task<IPAddress[]>> lookup)
         {
             return [address];
         }
-        if (Known.TryGetValue(host, out var told))
+        if (Overrides.TryGetValue(host, out var overridden))
         {
-            return told;
+            return overridden;
         }
         // Names under .invalid never resolve (RFC 6761), so skip the lookup.
         if (host.TrimEnd('.').EndsWith(".invalid", StringComparison.OrdinalIgnoreCase))
         {
             throw new SocketException((int)SocketError.HostNotFound);
         }
-        if (!_known.TryGetValue(host, out var known))
+        if (!_cache.TryGetValue(host, out var cached))
         {
             await _slots.WaitAsync(ct);
         }
-        else if (!await _slots.WaitAsync(Patience, ct))
+        else if (!await _slots.WaitAsync(SlotTimeout, ct))
         {
-            return known; // hung lookups of other names must not delay this one
+            return cached; // hung lookups of other names must not delay this one
         }
-        var addresses = await Begin(host).WaitAsync(ct);
+        var addresses = await StartLookup(host).WaitAsync(ct);
         return addresses.Length > 0
-            ? _known[host] = addresses
+            ? _cache[host] = addresses
             : throw new SocketException((int)SocketError.HostNotFound);
     }
 
     /// <summary>Starts a lookup, or joins a running one. The caller must already hold a slot.</summary>
-    private Task<IPAddress[]> Begin(string host)
+    private Task<IPAddress[]> StartLookup(string host)
     {
         lock (_gate)
         {
@@ -73,13 +73,13 @@ public sealed class NameResolver(Func<string, Task<IPAddress[]>> lookup)
                 _slots.Release();
                 return running;
             }
-            var begun = LookUpAsync(host);
-            if (!begun.IsCompleted)
+            var started = LookUpAsync(host);
+            if (!started.IsCompleted)
             {
-                _running.Add(host, begun);
+                _running.Add(host, started);
             }
-            Deadline.Abandon(begun); // the caller may be cancelled before the lookup fails
-            return begun;
+            Deadline.Abandon(started); // the caller may be cancelled before the lookup fails
+            return started;
         }
     }
 

@@ -69,9 +69,9 @@ public static partial class PemFile
         string keyPath
     )
     {
-        if (TryPair(certificates[0], key) is { } own)
+        if (TryPair(certificates[0], key) is { } paired)
         {
-            return own;
+            return paired;
         }
         var algorithm = certificates[0].GetKeyAlgorithm();
         if (UnsupportedKeys.TryGetValue(algorithm, out var name))
@@ -81,11 +81,11 @@ public static partial class PemFile
                     + "ECDSA key"
             );
         }
-        var place = certificates.ToList().FindIndex(other => TryPair(other, key) is not null);
+        var index = certificates.ToList().FindIndex(other => TryPair(other, key) is not null);
         throw new InvalidDataException(
-            place < 0
+            index < 0
                 ? $"{Quoted.From(keyPath)} is not the key of {Quoted.From(certPath)}; name the two that belong together"
-                : $"{Quoted.From(keyPath)} is the key of certificate {place + 1} in {Quoted.From(certPath)}; put "
+                : $"{Quoted.From(keyPath)} is the key of certificate {index + 1} in {Quoted.From(certPath)}; put "
                     + "that one first, then the one that issued it, and so on"
         );
     }

@@ -73,8 +73,8 @@ internal static class ResponseReader
         // clustermgr encodes most empty lists as JSON null, but some as an empty body.
         if (utf8.IsEmpty)
         {
-            return format.WhenEmpty is { } nothing
-                ? new(Outcome.Ok, nothing, "")
+            return format.WhenEmpty is { } empty
+                ? new(Outcome.Ok, empty, "")
                 : new(Outcome.Invalid, null, "HTTP 200 with an empty body");
         }
         if (format.Parse(utf8, out var reason) is { } value)
@@ -96,17 +96,17 @@ internal static class ResponseReader
     {
         var status = (int)response.StatusCode;
         var error = ErrorBody.Parse(utf8);
-        var meant =
+        var mapped =
             error.IsJson ? format.ErrorMapper?.Invoke(status, error.Text)
             : status == 404 ? format.WhenUnknown
             : null;
-        if (meant is not null)
+        if (mapped is not null)
         {
-            return new(Outcome.Ok, meant, "");
+            return new(Outcome.Ok, mapped, "");
         }
-        if (status is >= 300 and < 400 && response.Headers.Location is { } elsewhere)
+        if (status is >= 300 and < 400 && response.Headers.Location is { } location)
         {
-            return new(Outcome.HttpError, null, $"HTTP {status} to {elsewhere}: redirects are not followed");
+            return new(Outcome.HttpError, null, $"HTTP {status} to {location}: redirects are not followed");
         }
         if (error.IsMarkup)
         {
@@ -117,10 +117,10 @@ internal static class ResponseReader
             return new(Outcome.HttpError, null, $"HTTP 404: {ErrorResponse.NoClustermgr}");
         }
         var (outcome, detail) = ErrorResponse.FromStatus(status, error);
-        var hasWords = error.Text.Length > 0 || error.Status is not null;
+        var quotesServer = error.Text.Length > 0 || error.Status is not null;
         return new(outcome, null, detail)
         {
-            Reason = outcome == Outcome.HttpError && hasWords ? $"HTTP {status}" : null,
+            Reason = outcome == Outcome.HttpError && quotesServer ? $"HTTP {status}" : null,
         };
     }
 }

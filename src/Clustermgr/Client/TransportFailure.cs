@@ -82,19 +82,19 @@ public static class TransportFailure
         (Outcome.Tls, $"TLS handshake failed: {DescribeTlsFailure(exception.GetBaseException().Message)}");
 
     // The cause is available only as an exception message, but the enum names in that message are stable API.
-    private static string DescribeTlsFailure(string said)
+    private static string DescribeTlsFailure(string message)
     {
-        bool Says(string flag) => said.Contains(flag, StringComparison.Ordinal);
-        var otherName = Says(nameof(SslPolicyErrors.RemoteCertificateNameMismatch));
-        return otherName && Says(nameof(SslPolicyErrors.RemoteCertificateChainErrors))
+        bool Mentions(string flag) => message.Contains(flag, StringComparison.Ordinal);
+        var otherName = Mentions(nameof(SslPolicyErrors.RemoteCertificateNameMismatch));
+        return otherName && Mentions(nameof(SslPolicyErrors.RemoteCertificateChainErrors))
                 ? "its certificate is for another name, and not trusted; set tls.server_name and tls.ca_file"
             : otherName ? "its certificate is for another name; set tls.server_name"
-            : Says(nameof(X509ChainStatusFlags.NotTimeValid))
+            : Mentions(nameof(X509ChainStatusFlags.NotTimeValid))
                 ? "its certificate has expired or is not valid yet; renew it, or compare the clocks"
-            : Says(nameof(X509ChainStatusFlags.UntrustedRoot)) || Says(nameof(X509ChainStatusFlags.PartialChain))
+            : Mentions(nameof(X509ChainStatusFlags.UntrustedRoot)) || Mentions(nameof(X509ChainStatusFlags.PartialChain))
                 ? "its certificate is not from a trusted authority; set tls.ca_file"
             // .NET's message mentions a "frame" if the server's reply is not TLS.
-            : Says("frame") ? "the port does not speak TLS; write http://"
-            : said;
+            : Mentions("frame") ? "the port does not speak TLS; write http://"
+            : message;
     }
 }

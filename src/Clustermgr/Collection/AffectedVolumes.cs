@@ -6,7 +6,7 @@ namespace Clustermgr.Collection;
 public sealed class AffectedVolumes
 {
     /// <summary>The allowance of extra requests for fetching volumes if the cluster has several code modes.</summary>
-    private const int FewBatches = 15;
+    private const int ExtraRequests = 15;
 
     /// <summary>The largest gap between volume IDs in one request. Each volume in the gap costs database
     /// reads.</summary>
@@ -49,7 +49,7 @@ public sealed class AffectedVolumes
 
         var affected = new AffectedVolumes(analysis, normal, leaving);
         var batches = analysis.Figures?.Volumes?.Total / ClustermgrClient.BatchSize;
-        return affected._hosts.Count + (snapshot.CodeModes.Only is null ? FewBatches : 0) < batches ? affected : null;
+        return affected._hosts.Count + (snapshot.CodeModes.Only is null ? ExtraRequests : 0) < batches ? affected : null;
     }
 
     /// <param name="onBatch">Receives each volume with a unit on a removed or unwritable disk. A volume that was not
@@ -65,7 +65,7 @@ public sealed class AffectedVolumes
         var volumes = _hosts
             .Keys.SelectMany(disk => cluster.Units.Lists[disk], (disk, unit) => (Disk: disk, unit.Volume))
             .GroupBy(unit => unit.Volume, unit => unit.Disk)
-            .ToLookup(MayBeHarmed);
+            .ToLookup(MayBeAtRisk);
         onBatch(new([.. volumes[false].Select(CreateRow)], 0, 0));
         return await cluster.Units.ReadVolumesAsync(
             [.. volumes[true].Select(volume => volume.Key).Order()],
@@ -78,7 +78,7 @@ public sealed class AffectedVolumes
 
     /// <summary>Whether a volume must be fetched. If some unavailable disks cannot be identified, only the volume's
     /// health score shows how many units it has lost.</summary>
-    private bool MayBeHarmed(IGrouping<uint, ulong> disks) =>
+    private bool MayBeAtRisk(IGrouping<uint, ulong> disks) =>
         disks.Any(_leaving.Contains)
         && (
             _map.Doubt is not null

@@ -89,20 +89,20 @@ public sealed class ClusterCollector(
     internal async Task<Answer<T>?> AskAsync<T>(
         Endpoint endpoint,
         ReadRound round,
-        Func<ClustermgrClient, Task<Answer<T>>> ask,
+        Func<ClustermgrClient, Task<Answer<T>>> send,
         Func<ClusterSnapshot, T, DateTimeOffset, ClusterSnapshot>? apply = null
     )
         where T : class
     {
         Answer<T>? last = null;
-        var asked = new HashSet<int>();
+        var queried = new HashSet<int>();
         while (
-            MemberSelector.SelectNext(state.Analysis, member => asked.Contains(member) || round.IsExcluded(member))
+            MemberSelector.SelectNext(state.Analysis, member => queried.Contains(member) || round.IsExcluded(member))
                 is { } member
         )
         {
-            asked.Add(member);
-            var answer = await AskAsync(member, endpoint, ask, apply);
+            queried.Add(member);
+            var answer = await AskAsync(member, endpoint, send, apply);
             round.Count(member, answer.Outcome);
             last = answer;
             if (MemberSelector.IsFinal(state.Analysis, member, answer.Outcome))
@@ -116,12 +116,12 @@ public sealed class ClusterCollector(
     internal async Task<Answer<T>> AskAsync<T>(
         int member,
         Endpoint endpoint,
-        Func<ClustermgrClient, Task<Answer<T>>> ask,
+        Func<ClustermgrClient, Task<Answer<T>>> send,
         Func<ClusterSnapshot, T, DateTimeOffset, ClusterSnapshot>? apply
     )
         where T : class
     {
-        var answer = WithSteadyTime(await ask(clients[member]));
+        var answer = WithSteadyTime(await send(clients[member]));
         NotifyCompleted(member, endpoint, answer);
         state.Apply(before =>
         {

@@ -175,7 +175,7 @@ public sealed class DiskCollector(ClusterCollector cluster)
         [
             .. all.Disks.Select(disk => new ListedDisk(
                 disk,
-                dropped.Disks.Any(one => one.Id == disk.Id) ? DiskState.Dropping
+                dropped.Disks.Any(droppingDisk => droppingDisk.Id == disk.Id) ? DiskState.Dropping
                     : disk.Readonly ? DiskState.Readonly
                     : DiskState.Normal,
                 IsExpired: false

@@ -16,7 +16,7 @@ public sealed class DiskIoCollector(
 
     private DiskIoRecords Records => state.Snapshot.DiskIo;
 
-    private IEnumerable<string> Answering =>
+    private IEnumerable<string> RespondingHosts =>
         from host in state.Snapshot.Hosts.All
         where host is { IsBlobnode: true, Probes.Verdict: ProbeOutcome.Answers }
         select host.Url;
@@ -30,7 +30,7 @@ public sealed class DiskIoCollector(
         );
         var due = clock.Now - interval + (config.PollInterval / 2);
         await ReadAsync(
-            [.. Answering.Where(host => _attempts.GetValueOrDefault(host).At <= due || IsUndecided(host, samples: 2))],
+            [.. RespondingHosts.Where(host => _attempts.GetValueOrDefault(host).At <= due || IsUndecided(host, samples: 2))],
             ct
         );
         return true;
@@ -42,7 +42,7 @@ public sealed class DiskIoCollector(
     /// <param name="say">Prints a notice, once, if the check has to wait.</param>
     public async Task MeasureAsync(TimeSpan duration, Action<string>? say, CancellationToken ct)
     {
-        var (began, hosts) = (clock.Now, Answering.ToList());
+        var (began, hosts) = (clock.Now, RespondingHosts.ToList());
         await ReadAsync(hosts, ct);
         while (clock.Now - began < duration)
         {
@@ -88,9 +88,9 @@ public sealed class DiskIoCollector(
             records = failures == 0 || failures >= config.StaleAfter ? records.Add(host, counters, at) : records;
         }
 
-        if (records.ByHost.Keys.Except(Answering).ToList() is [_, ..] silent)
+        if (records.ByHost.Keys.Except(RespondingHosts).ToList() is [_, ..] unresponsive)
         {
-            records = records with { ByHost = records.ByHost.RemoveRange(silent) };
+            records = records with { ByHost = records.ByHost.RemoveRange(unresponsive) };
         }
         if (records != Records)
         {

@@ -5,7 +5,7 @@ namespace Clustermgr.Collection;
 /// identity is therefore verified before its responses are used or a write is sent to it.</summary>
 public static class LeaderLocator
 {
-    private const string AskLeaderHint =
+    private const string LeaderAddressHint =
         "ask the leader by its own address: --clustermgr.url=http://HOST:9998, or list it in the file";
 
     /// <summary>Verifies a discovered leader again after a new poll, since leadership may have changed. Returns true if
@@ -36,7 +36,7 @@ public static class LeaderLocator
         foreach (var (config, follower) in analysis.Leader is null ? FindFollowers(cluster, analysis.Snapshot) : [])
         {
             // Try every follower: a removed member keeps reporting its last leader, and fails verification.
-            var next = await AskAsync(analysis, config, follower, createClient, ct);
+            var next = await VerifyAsync(analysis, config, follower, createClient, ct);
             if (next.Leader is not null)
             {
                 return next;
@@ -46,7 +46,7 @@ public static class LeaderLocator
         return first;
     }
 
-    private static async Task<LeaderLocation> AskAsync(
+    private static async Task<LeaderLocation> VerifyAsync(
         ClusterAnalysis analysis,
         MemberConfig config,
         MemberRecord follower,
@@ -60,7 +60,7 @@ public static class LeaderLocator
             return refusal.Length > 0
                 ? new()
                 {
-                    WriteRefusal = $"the leader (node {named.Raft.Leader}) is not asked: {refusal}; {AskLeaderHint}",
+                    WriteRefusal = $"the leader (node {named.Raft.Leader}) is not asked: {refusal}; {LeaderAddressHint}",
                 }
                 : LeaderLocation.Nothing;
         }
@@ -74,8 +74,8 @@ public static class LeaderLocator
                     + $"({answer.Detail}): what only it knows is missing",
             };
         }
-        return DescribeMismatch(follower.Name, named.Raft, leader, reading.Raft) is { } why
-            ? new() { WriteRefusal = $"{why}; {AskLeaderHint}" }
+        return DescribeMismatch(follower.Name, named.Raft, leader, reading.Raft) is { } mismatch
+            ? new() { WriteRefusal = $"{mismatch}; {LeaderAddressHint}" }
             : new() { Leader = leader, Raft = reading.Raft };
     }
 

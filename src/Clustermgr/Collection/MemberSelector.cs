@@ -11,7 +11,7 @@ public static class MemberSelector
     private const int Following = 1;
 
     /// <summary>The rank of a member that does not report the current leader.</summary>
-    private const int CutOff = 2;
+    private const int Partitioned = 2;
 
     /// <summary>Returns member indexes: the leader (where reads are cheapest), its followers, then the rest.</summary>
     public static IEnumerable<int> LeaderFirst(ClusterAnalysis analysis) =>
@@ -25,20 +25,20 @@ public static class MemberSelector
         LeaderFirst(analysis).OrderBy(i => Rank(analysis, i) == Leader);
 
     /// <summary>Returns the index of the best member not queried yet; null if none is left.</summary>
-    public static int? SelectNext(ClusterAnalysis analysis, Func<int, bool> asked) =>
-        LeaderFirst(analysis).Where(i => !asked(i)).Select(i => (int?)i).FirstOrDefault();
+    public static int? SelectNext(ClusterAnalysis analysis, Func<int, bool> wasQueried) =>
+        LeaderFirst(analysis).Where(i => !wasQueried(i)).Select(i => (int?)i).FirstOrDefault();
 
     /// <summary>Whether trying another member is pointless. Errors 907 (no leader) and 908 (no quorum) are final unless
     /// they come from a partitioned member.</summary>
     public static bool IsFinal(ClusterAnalysis analysis, int member, Outcome outcome) =>
-        outcome == Outcome.Ok || (outcome is Outcome.ReadIndex or Outcome.NoLeader && Rank(analysis, member) < CutOff);
+        outcome == Outcome.Ok || (outcome is Outcome.ReadIndex or Outcome.NoLeader && Rank(analysis, member) < Partitioned);
 
     private static int Rank(ClusterAnalysis analysis, int member)
     {
         var record = analysis.Snapshot.Members[member];
         return ReferenceEquals(record, analysis.Leader) ? Leader
             : Leadership.NamesCurrentLeader(analysis.Snapshot, record) ? Following
-            : CutOff;
+            : Partitioned;
     }
 }
 

@@ -18,23 +18,23 @@ public static class PeerLocator
     )
     {
         var clusterId = new Lazy<Task<ulong?>>(() => ReadClusterIdAsync(createClient(named), ct));
-        var asked = await Task.WhenAll(
+        var results = await Task.WhenAll(
             leader
                 .Peers.Where(peer => !isKnown(peer.Id))
-                .Select(peer => AskAsync(peer, leader, GetAddress(cluster, named, peer), createClient, clusterId, ct))
+                .Select(peer => VerifyAsync(peer, leader, GetAddress(cluster, named, peer), createClient, clusterId, ct))
         );
         return new(
-            [.. asked.Where(one => one.Found is not null).Select(one => (one.Peer.Id, one.Found!))],
+            [.. results.Where(result => result.Found is not null).Select(result => (result.Peer.Id, result.Found!))],
             [
-                .. asked
-                    .Where(one => one.Found is null)
-                    .Select(one => $"node {one.Peer.Id} (raft {one.Peer.Host}) was not polled: {one.Why}"),
+                .. results
+                    .Where(result => result.Found is null)
+                    .Select(result => $"node {result.Peer.Id} (raft {result.Peer.Host}) was not polled: {result.Error}"),
             ],
-            [.. asked.Select(one => one.NotResponding).OfType<MemberConfig>()]
+            [.. results.Select(result => result.NotResponding).OfType<MemberConfig>()]
         );
     }
 
-    private static async Task<AskedPeer> AskAsync(
+    private static async Task<PeerResult> VerifyAsync(
         PeerReading peer,
         RaftReading leader,
         MemberConfig? address,
@@ -101,7 +101,7 @@ public static class PeerLocator
             : null;
     }
 
-    private sealed record AskedPeer(PeerReading Peer, MemberConfig? Found, string Why)
+    private sealed record PeerResult(PeerReading Peer, MemberConfig? Found, string Error)
     {
         public MemberConfig? NotResponding { get; init; }
     }

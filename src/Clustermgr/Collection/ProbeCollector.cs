@@ -33,7 +33,7 @@ public sealed class ProbeCollector(
     private readonly ConcurrentDictionary<string, DateTimeOffset> _probedAt = new(StringComparer.Ordinal);
     private DateTimeOffset? _lastRound;
     private DateTimeOffset _sweptAt;
-    private (bool Clients, bool Members) _trouble;
+    private (bool Clients, bool Members) _failures;
     private double _credit;
     private int _blobnodes;
     private bool _isCounted;
@@ -47,9 +47,9 @@ public sealed class ProbeCollector(
         if (!_isCounted)
         {
             _isCounted = true;
-            ct.Register(() => Count(0));
+            ct.Register(() => SetBlobnodeCount(0));
         }
-        Count(ct.IsCancellationRequested ? 0 : hosts.Count(host => host.IsBlobnode));
+        SetBlobnodeCount(ct.IsCancellationRequested ? 0 : hosts.Count(host => host.IsBlobnode));
         // Clear the probe history of hosts that are no longer probed.
         if (hosts.Count < state.Snapshot.Hosts.All.Length)
         {
@@ -90,7 +90,7 @@ public sealed class ProbeCollector(
         }
     }
 
-    private void Count(int blobnodes) => budget.Add(blobnodes - Interlocked.Exchange(ref _blobnodes, blobnodes));
+    private void SetBlobnodeCount(int blobnodes) => budget.Add(blobnodes - Interlocked.Exchange(ref _blobnodes, blobnodes));
 
     private IEnumerable<HostRecord> GetProbed()
     {
@@ -99,7 +99,7 @@ public sealed class ProbeCollector(
             .Concat(
                 all.Where(host => !host.IsBlobnode && config.SchedulerInterval > TimeSpan.Zero)
                     .GroupBy(host => (host.Service, host.Idc))
-                    .SelectMany(idc => idc.Take(Thresholds.MaxAskedHosts))
+                    .SelectMany(idc => idc.Take(Thresholds.MaxPolledHosts))
             );
     }
 
@@ -147,18 +147,18 @@ public sealed class ProbeCollector(
     private bool IsSweepDue(DateTimeOffset now)
     {
         var analysis = state.Analysis;
-        var trouble = (
+        var failures = (
             Clients: analysis.Writes?.Obstacle is not null
                 || analysis.Snapshot.Canaries.Any(canary => canary.Tries.Any(tries => tries.Put.IsInDoubt)),
             Members: analysis.AreHeartbeatsDistorted(now)
                 || analysis.Snapshot.Members.Any(member => member is { Outcome: not null, Up: false })
         );
-        var hasBegun = (trouble.Clients && !_trouble.Clients) || (trouble.Members && !_trouble.Members);
+        var hasBegun = (failures.Clients && !_failures.Clients) || (failures.Members && !_failures.Members);
         if (hasBegun && now - _sweptAt < MinSweepInterval)
         {
             return false;
         }
-        (_trouble, _sweptAt) = (trouble, hasBegun ? now : _sweptAt);
+        (_failures, _sweptAt) = (failures, hasBegun ? now : _sweptAt);
         return hasBegun;
     }
 

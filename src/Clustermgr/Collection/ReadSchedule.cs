@@ -35,7 +35,7 @@ public sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig config
         yield return new(
             config.TaskInterval,
             cluster.Switches.CollectAsync,
-            (isAsked, _) => IsQuorumInDoubt || !isAsked || cluster.Switches.HasUnconfirmed
+            (wasRead, _) => IsQuorumInDoubt || !wasRead || cluster.Switches.HasUnconfirmed
         );
         yield return new(
             config.DiskInterval,
@@ -174,16 +174,16 @@ public sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig config
     /// left.</summary>
     private bool IsStockDue()
     {
-        var (snapshot, figures) = (Snapshot, Snapshot.RecentFigures);
-        if (!VolumeStock.Matters(snapshot) || snapshot.CodeModes.Known.IsEmpty)
+        var (snapshot, statistics) = (Snapshot, Snapshot.RecentFigures);
+        if (!VolumeStock.IsNeeded(snapshot) || snapshot.CodeModes.Known.IsEmpty)
         {
             return false;
         }
 
         return snapshot.VolumeStock is not { } stock
-            || stock.IsOutdated(figures)
+            || stock.IsOutdated(statistics)
             || (
-                (VolumeStock.IsNoneLeft(figures) || stock.Allocatable.IsEmpty)
+                (VolumeStock.IsNoneLeft(statistics) || stock.Allocatable.IsEmpty)
                 && snapshot.At - stock.At >= EmptyStockInterval
             );
     }

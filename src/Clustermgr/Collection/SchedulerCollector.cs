@@ -68,7 +68,7 @@ public sealed class SchedulerCollector(
         {
             return true;
         }
-        if (await AskAsync(hosts, ct) is { } failure)
+        if (await PollAsync(hosts, ct) is { } failure)
         {
             state.Apply(before => before.ApplySchedulerFailure(failure.Outcome, failure.Detail, failure.At));
             // Back off only after StaleAfter failures, so that a single failure does not make the data stale.
@@ -84,7 +84,7 @@ public sealed class SchedulerCollector(
     }
 
     /// <summary>Returns a failure if no scheduler responds, and null otherwise.</summary>
-    private async Task<Answer<SchedulerReading>?> AskAsync(ImmutableArray<Uri> hosts, CancellationToken ct)
+    private async Task<Answer<SchedulerReading>?> PollAsync(ImmutableArray<Uri> hosts, CancellationToken ct)
     {
         Answer<SchedulerReading>? failure = null;
         SchedulerClient? follower = null;
@@ -122,9 +122,9 @@ public sealed class SchedulerCollector(
         }
         // The leader may be neither registered nor configured, so query it through a follower.
         var forwarded = Complete(follower, await follower.GetLeaderStatsAsync(ct));
-        if (forwarded.Value is { } leaders)
+        if (forwarded.Value is { } leaderReading)
         {
-            Apply(follower, WithAllErrors(leaders), isForwarded: true, forwarded.At);
+            Apply(follower, WithAllErrors(leaderReading), isForwarded: true, forwarded.At);
         }
         else
         {
@@ -197,8 +197,8 @@ public sealed class SchedulerCollector(
             return [];
         }
         var hosts = ImmutableArray.CreateBuilder<Uri>();
-        var asked = registered.Hosts.GroupBy(host => host.Idc).SelectMany(idc => idc.Take(Thresholds.MaxAskedHosts));
-        foreach (var host in registered.Hosts.Intersect(asked))
+        var selected = registered.Hosts.GroupBy(host => host.Idc).SelectMany(idc => idc.Take(Thresholds.MaxPolledHosts));
+        foreach (var host in registered.Hosts.Intersect(selected))
         {
             if (MemberUrl.ParseAddress(host.Host, out _) is not { } address)
             {

@@ -30,13 +30,13 @@ public sealed class SharedTransports(NameResolver names, TimeSpan? shortIdle = n
         var idle = GetIdleTimeout(cluster, config);
         lock (_gate)
         {
-            var kind = new PoolKey(cluster.Tls, cluster.Proxy, idle);
-            if (!_shared.TryGetValue(kind, out var shared))
+            var key = new PoolKey(cluster.Tls, cluster.Proxy, idle);
+            if (!_shared.TryGetValue(key, out var shared))
             {
-                _shared.Add(kind, shared = new SharedPool(CollectorFactory.CreateTransport(cluster, names, idle)));
+                _shared.Add(key, shared = new SharedPool(CollectorFactory.CreateTransport(cluster, names, idle)));
             }
             shared.Users++;
-            return new Lease(this, kind, shared);
+            return new Lease(this, key, shared);
         }
     }
 
@@ -47,7 +47,7 @@ public sealed class SharedTransports(NameResolver names, TimeSpan? shortIdle = n
             ? _shortIdle
             : null;
 
-    private void Release(PoolKey kind, SharedPool shared)
+    private void Release(PoolKey key, SharedPool shared)
     {
         lock (_gate)
         {
@@ -55,7 +55,7 @@ public sealed class SharedTransports(NameResolver names, TimeSpan? shortIdle = n
             {
                 return;
             }
-            _shared.Remove(kind);
+            _shared.Remove(key);
         }
         shared.Connections.Dispose();
     }
@@ -69,7 +69,7 @@ public sealed class SharedTransports(NameResolver names, TimeSpan? shortIdle = n
         public int Users { get; set; }
     }
 
-    private sealed class Lease(SharedTransports all, PoolKey kind, SharedPool shared) : HttpMessageHandler
+    private sealed class Lease(SharedTransports all, PoolKey key, SharedPool shared) : HttpMessageHandler
     {
         private int _released;
 
@@ -82,7 +82,7 @@ public sealed class SharedTransports(NameResolver names, TimeSpan? shortIdle = n
         {
             if (disposing && Interlocked.Exchange(ref _released, 1) == 0)
             {
-                all.Release(kind, shared);
+                all.Release(key, shared);
             }
             base.Dispose(disposing);
         }

@@ -39,21 +39,21 @@ public sealed class SwitchCollector(ClusterCollector cluster)
     {
         _skipped = IsHealthy ? [.. cluster.State.Snapshot.Switches.Where(CanSkip).Select(entry => entry.Key)] : [];
         var outcomes = new ConcurrentDictionary<string, Outcome>(StringComparer.Ordinal);
-        var asked = new HashSet<int>();
+        var queried = new HashSet<int>();
         var snapshot = cluster.State.Snapshot;
         var unset = snapshot
             .Switches.Where(entry =>
                 TaskSwitches.IsKnownUnset(entry, snapshot.Scheduler, cluster.Clock.Now)
-                && !cluster.State.Analysis.Holding.Any(one => one.Subject.Task == entry.Key)
+                && !cluster.State.Analysis.Holding.Any(condition => condition.Subject.Task == entry.Key)
             )
             .Select(entry => entry.Key);
-        IReadOnlyCollection<string> left = [.. TaskSwitches.Keys.Except(_skipped).Except(unset)];
+        IReadOnlyCollection<string> remaining = [.. TaskSwitches.Keys.Except(_skipped).Except(unset)];
         // Always read at least one key, to check the quorum.
-        left = left.Count > 0 ? left : [_skipped.FirstOrDefault(TaskSwitches.Keys[0])];
-        while (left.Count > 0 && MemberSelector.SelectNext(cluster.State.Analysis, asked.Contains) is { } member)
+        remaining = remaining.Count > 0 ? remaining : [_skipped.FirstOrDefault(TaskSwitches.Keys[0])];
+        while (remaining.Count > 0 && MemberSelector.SelectNext(cluster.State.Analysis, queried.Contains) is { } member)
         {
-            asked.Add(member);
-            left = await CollectAsync(member, left, outcomes, ct);
+            queried.Add(member);
+            remaining = await CollectAsync(member, remaining, outcomes, ct);
         }
         cluster.State.Apply(before => before.ApplyQuorum(ReachedQuorum(outcomes.Values)));
         return !outcomes.IsEmpty;
@@ -70,7 +70,7 @@ public sealed class SwitchCollector(ClusterCollector cluster)
         CancellationToken ct
     )
     {
-        var left = new ConcurrentQueue<string>(keys);
+        var remaining = new ConcurrentQueue<string>(keys);
         var failed = new ConcurrentQueue<string>();
         var first = ReadAsync();
         if (!first.IsCompleted && cluster.State.Snapshot.LinearizableReadUp is not false)
@@ -78,12 +78,12 @@ public sealed class SwitchCollector(ClusterCollector cluster)
             await Task.WhenAny(first, cluster.Clock.DelayAsync(SecondReadDelay, ct));
         }
         await Task.WhenAll([first, .. Enumerable.Range(1, MemberSelector.ParallelReads - 1).Select(_ => ReadAsync())]);
-        return [.. left, .. failed];
+        return [.. remaining, .. failed];
 
         async Task ReadAsync()
         {
-            var late = false;
-            while (!late && left.TryDequeue(out var key))
+            var timedOut = false;
+            while (!timedOut && remaining.TryDequeue(out var key))
             {
                 var answer = await cluster.AskAsync(
                     member,
@@ -92,7 +92,7 @@ public sealed class SwitchCollector(ClusterCollector cluster)
                     (before, reading, at) => before.Apply(key, reading, at)
                 );
                 outcomes[key] = answer.Outcome;
-                late = answer.Outcome == Outcome.Timeout;
+                timedOut = answer.Outcome == Outcome.Timeout;
                 if (!MemberSelector.IsFinal(cluster.State.Analysis, member, answer.Outcome))
                 {
                     failed.Enqueue(key);

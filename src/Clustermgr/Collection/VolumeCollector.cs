@@ -23,7 +23,7 @@ public sealed class VolumeCollector(ClusterCollector cluster)
     public async Task<bool> CollectStockAsync(CancellationToken ct)
     {
         var modes = cluster.State.Snapshot.CodeModes.Known;
-        if (!VolumeStock.Matters(cluster.State.Snapshot) || modes.IsEmpty)
+        if (!VolumeStock.IsNeeded(cluster.State.Snapshot) || modes.IsEmpty)
         {
             if (cluster.State.Snapshot.VolumeStock is not null)
             {
@@ -31,11 +31,11 @@ public sealed class VolumeCollector(ClusterCollector cluster)
             }
             return true;
         }
-        var figures = cluster.State.Snapshot.RecentFigures;
-        var stock = VolumeStock.Create(cluster.Clock.Now) with { WasNoneLeft = VolumeStock.IsNoneLeft(figures) };
+        var statistics = cluster.State.Snapshot.RecentFigures;
+        var stock = VolumeStock.Create(cluster.Clock.Now) with { WasNoneLeft = VolumeStock.IsNoneLeft(statistics) };
         var round = new ReadRound();
         // Volume IDs start at 1 and volumes are never deleted, so the total is also the highest ID.
-        var last = (ulong)Math.Max(0, figures?.Volumes?.Total ?? 0);
+        var last = (ulong)Math.Max(0, statistics?.Volumes?.Total ?? 0);
         for (var batches = 1; ; batches++)
         {
             var from = last - Math.Min(last, ClustermgrClient.BatchSize);
@@ -73,7 +73,7 @@ public sealed class VolumeCollector(ClusterCollector cluster)
         bool IsStillNeeded() =>
             stock.IsUndecided(cluster.State.Snapshot.CodeModes)
             && cluster.State.Snapshot.RecentFigures is var now
-            && now?.Volumes?.Total == figures?.Volumes?.Total
+            && now?.Volumes?.Total == statistics?.Volumes?.Total
             && !stock.IsOutdated(now);
     }
 

@@ -98,7 +98,7 @@ public sealed record ClusterSnapshot
     public DateTimeOffset LastFiguresAt { get; init; }
 
     /// <summary>The leader's last statistics, which stay available during an election; null once stale.</summary>
-    public StatReading? RecentFigures => At - LastFiguresAt < Thresholds.FiguresLast ? LastFigures : null;
+    public StatReading? RecentFigures => At - LastFiguresAt < Thresholds.StatisticsStaleAfter ? LastFigures : null;
 
     /// <summary>The voters in the last leader's peer list. Still valid without a leader, since only a leader can change
     /// the membership.</summary>

@@ -103,7 +103,7 @@ public static class SnapshotUpdates
     )
     {
         var stayed = initial.Members.Count(member =>
-            before.Members.Any(one => (one.Name, one.Address) == (member.Name, member.Address))
+            before.Members.Any(previous => (previous.Name, previous.Address) == (member.Name, member.Address))
         );
         isSameCluster |=
             initial.Settings.Sidecar == before.Settings.Sidecar

@@ -20,7 +20,7 @@ public static class Thresholds
     public static readonly TimeSpan ElectionEndsWithin = TimeSpan.FromMinutes(1);
 
     /// <summary>How long the leader's last disk statistics stay valid, so that they survive an election.</summary>
-    public static readonly TimeSpan FiguresLast = TimeSpan.FromMinutes(5);
+    public static readonly TimeSpan StatisticsStaleAfter = TimeSpan.FromMinutes(5);
 
     /// <summary>Members recompute their disk statistics every five minutes; this adds a margin.</summary>
     public static readonly TimeSpan RefreshesWithin = TimeSpan.FromMinutes(6);
@@ -58,7 +58,7 @@ public static class Thresholds
     public const int MaxServices = 32;
 
     /// <summary>Maximum number of schedulers, and of proxies, that are queried in each IDC.</summary>
-    public const int MaxAskedHosts = 8;
+    public const int MaxPolledHosts = 8;
 
     /// <summary>A repair or drop is shown as stalled after this long without progress. The alert waits
     /// longer.</summary>

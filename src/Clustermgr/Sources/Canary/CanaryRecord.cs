@@ -47,12 +47,12 @@ public sealed record CanaryHistory
     /// <summary>The times of the most recent successes since the last failure.</summary>
     public ImmutableArray<DateTimeOffset> Successes { get; private init; } = [];
 
-    /// <param name="isTelling">False if a failure has a cause with its own alert: no quorum, or no reachable member.
+    /// <param name="countsAsFailure">False if a failure has a cause with its own alert: no quorum, or no reachable member.
     /// Such a failure resets the window instead of counting.</param>
-    public CanaryHistory Add(CanaryAttempt attempt, bool isTelling = true)
+    public CanaryHistory Add(CanaryAttempt attempt, bool countsAsFailure = true)
     {
-        var works = attempt.Error.Length == 0;
-        if (!works && !isTelling)
+        var isSuccess = attempt.Error.Length == 0;
+        if (!isSuccess && !countsAsFailure)
         {
             return new()
             {
@@ -62,23 +62,23 @@ public sealed record CanaryHistory
                 Error = Error,
             };
         }
-        ImmutableArray<bool> recent = [.. Recent.TakeLast(Window - 1), works];
+        ImmutableArray<bool> recent = [.. Recent.TakeLast(Window - 1), isSuccess];
         bool? isFailing =
-            recent.Count(one => !one) >= MaxFailures ? true
-            : recent.Length == Window && recent.All(one => one) ? false
+            recent.Count(succeeded => !succeeded) >= MaxFailures ? true
+            : recent.Length == Window && recent.All(succeeded => succeeded) ? false
             : IsFailing;
         return new()
         {
             Recent = recent,
-            Latency = works ? Latency.Add(attempt.Took, attempt.WasLate) : Latency,
+            Latency = isSuccess ? Latency.Add(attempt.Took, attempt.WasLate) : Latency,
             Last = attempt,
-            LastSuccess = works ? attempt.At : LastSuccess,
+            LastSuccess = isSuccess ? attempt.At : LastSuccess,
             IsFailing = isFailing,
             Error =
                 isFailing is not true ? ""
                 : Error.Length > 0 ? Error
                 : attempt.Error,
-            Successes = works ? [.. Successes.TakeLast(MaxSuccesses - 1), attempt.At] : [],
+            Successes = isSuccess ? [.. Successes.TakeLast(MaxSuccesses - 1), attempt.At] : [],
         };
     }
 

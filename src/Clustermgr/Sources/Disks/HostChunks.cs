@@ -163,7 +163,7 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
     public bool? HasReplaced(DiskReading disk) =>
         Unknown.ContainsKey(disk.Host)
             ? null
-            : Hosts.GetValueOrDefault(disk.Host)?.Listed.Any(one => one.Path == disk.Path && one.Id > disk.Id) is true;
+            : Hosts.GetValueOrDefault(disk.Host)?.Listed.Any(listed => listed.Path == disk.Path && listed.Id > disk.Id) is true;
 
     /// <summary>Returns the repair capacity of each IDC whose chunk counts are all known.</summary>
     /// <param name="offline">The URLs of hosts to exclude because they are not responding.</param>

@@ -6,15 +6,15 @@ public static class HostUpdates
     internal static ClusterSnapshot ApplyListing(this ClusterSnapshot before, ServiceRecord service)
     {
         var known = before.Hosts.All.Where(host => host.Service == service.Service).ToDictionary(host => host.Url);
-        var listed = service.Hosts.Select(one =>
+        var listed = service.Hosts.Select(instance =>
         {
-            var host = known.GetValueOrDefault(one.Host) ?? new(service.Service, one.Host, one.Idc);
+            var host = known.GetValueOrDefault(instance.Host) ?? new(service.Service, instance.Host, instance.Idc);
             return
                 host with
                 {
-                    Idc = one.Idc,
-                    ExpiredSince = one.IsLive ? null : host.ExpiredSince ?? service.ReadAt,
-                    WasLive = host.WasLive || one.IsLive,
+                    Idc = instance.Idc,
+                    ExpiredSince = instance.IsLive ? null : host.ExpiredSince ?? service.ReadAt,
+                    WasLive = host.WasLive || instance.IsLive,
                 }
                     is var next
                 && next == host

@@ -74,8 +74,8 @@ public sealed record ServiceRecord(
             {
                 Offline =
                 [
-                    .. Offline.Select(one =>
-                        before.Offline.FirstOrDefault(old => (old.Host, old.Idc) == (one.Host, one.Idc)) ?? one
+                    .. Offline.Select(instance =>
+                        before.Offline.FirstOrDefault(old => (old.Host, old.Idc) == (instance.Host, instance.Idc)) ?? instance
                     ),
                 ],
                 Returned = before
@@ -133,11 +133,11 @@ public sealed record ServiceRecord(
                         .GroupBy(instance => instance.Idc, StringComparer.Ordinal)
                         .Take(Thresholds.MaxIdcs)
                         .SelectMany(idc =>
-                            idc.Select(one => new ServiceHost(one.Host, one.Idc, hosts.Contains(one.Host)))
+                            idc.Select(instance => new ServiceHost(instance.Host, instance.Idc, hosts.Contains(instance.Host)))
                         )
                         .Take(Thresholds.MaxHosts)
-                        .OrderBy(one => !one.IsLive)
-                        .ThenBy(one => one.Host, StringComparer.Ordinal),
+                        .OrderBy(host => !host.IsLive)
+                        .ThenBy(host => host.Host, StringComparer.Ordinal),
                 ],
             OfflineHosts = [.. offline.Select(instance => instance.Host)],
             Cuts =

@@ -21,11 +21,11 @@ public static class ForeignMembers
             {
                 continue;
             }
-            if (Divide(snapshot, other, member, member) is { IsLeaderForeign: false } follows)
+            if (Partition(snapshot, other, member, member) is { IsLeaderForeign: false } follows)
             {
                 return follows.Sentence;
             }
-            if (Divide(snapshot, member, other, member) is { IsLeaderForeign: true } leads)
+            if (Partition(snapshot, member, other, member) is { IsLeaderForeign: true } leads)
             {
                 return leads.Sentence;
             }
@@ -38,14 +38,14 @@ public static class ForeignMembers
     {
         for (var i = 0; i < snapshot.Members.Length; i++)
         {
-            if (snapshot.Members[i] is { Up: true, Reading: not null } member && Describe(snapshot, member) is { } why)
+            if (snapshot.Members[i] is { Up: true, Reading: not null } member && Describe(snapshot, member) is { } reason)
             {
                 var tally = member.Tallies[(int)Endpoint.Stat] with { Outcome = Outcome.OtherCluster };
                 var foreign = member with
                 {
                     Tallies = member.Tallies.SetItem((int)Endpoint.Stat, tally),
                     Outcome = Outcome.OtherCluster,
-                    Detail = why,
+                    Detail = reason,
                     ConsecutiveOutcomes = 1,
                     Since = snapshot.At,
                 };
@@ -117,14 +117,14 @@ public static class ForeignMembers
     /// may be in one cluster. A follower can stand in for an unpolled leader, but then only being outnumbered counts as
     /// proof.</summary>
     /// <param name="answered">The member that just responded; overrides its record in the snapshot.</param>
-    private static (bool IsLeaderForeign, string Sentence)? Divide(
+    private static (bool IsLeaderForeign, string Sentence)? Partition(
         ClusterSnapshot snapshot,
         MemberRecord leader,
         MemberRecord member,
         MemberRecord answered
     )
     {
-        if (leader.Reading!.Raft is not { Leader: not 0 } leads || !IsProven(snapshot, leader, member))
+        if (leader.Reading!.Raft is not { Leader: not 0 } leads || !AreInDifferentClusters(snapshot, leader, member))
         {
             return null;
         }
@@ -134,17 +134,17 @@ public static class ForeignMembers
         foreach (var record in snapshot.Members)
         {
             var polled = record.Name == answered.Name ? answered : record;
-            if (polled.Reading?.Raft is not { } said || !(polled.Up || polled == answered))
+            if (polled.Reading?.Raft is not { } reported || !(polled.Up || polled == answered))
             {
                 continue;
             }
             var isDoubted =
                 snapshot.Commits.GetValueOrDefault((leader.Name, polled.Name))?.ContradictsSince is not null;
-            if (polled.Name == leader.Name || ((said.Term, said.Leader) == (leads.Term, leads.Leader) && !isDoubted))
+            if (polled.Name == leader.Name || ((reported.Term, reported.Leader) == (leads.Term, leads.Leader) && !isDoubted))
             {
                 own.Add(polled.Name);
             }
-            else if ((said.Term, said.Leader) == (raft.Term, raft.Leader))
+            else if ((reported.Term, reported.Leader) == (raft.Term, raft.Leader))
             {
                 others.Add(polled.Name);
             }
@@ -162,19 +162,19 @@ public static class ForeignMembers
     }
 
     /// <summary>Whether it is proven that the leader and the member belong to different clusters.</summary>
-    private static bool IsProven(ClusterSnapshot snapshot, MemberRecord leader, MemberRecord member)
+    private static bool AreInDifferentClusters(ClusterSnapshot snapshot, MemberRecord leader, MemberRecord member)
     {
         var term = leader.Reading!.Raft.Term;
         return term < member.Reading!.Raft.Term
-                ? leader.Reading.Raft.State == RaftState.Leader && LeadsDespite(snapshot, leader, member)
-            : term > member.Reading.Raft.Term ? IsInOtherTerm(leader, member)
+                ? leader.Reading.Raft.State == RaftState.Leader && LeadsDespiteHigherTerm(snapshot, leader, member)
+            : term > member.Reading.Raft.Term ? StaysInOlderTerm(leader, member)
             : snapshot.Commits.GetValueOrDefault((leader.Name, member.Name)) is { IsProof: true } commits
                 && commits.Term == term;
     }
 
     /// <summary>Whether the leader kept leading, or kept a majority, after the member had reached a higher
     /// term.</summary>
-    private static bool LeadsDespite(ClusterSnapshot snapshot, MemberRecord leader, MemberRecord member)
+    private static bool LeadsDespiteHigherTerm(ClusterSnapshot snapshot, MemberRecord leader, MemberRecord member)
     {
         // The leader must also have been responding all along: a paused leader repeats its old claim on resuming.
         if (
@@ -200,7 +200,7 @@ public static class ForeignMembers
 
     /// <summary>Whether a voter keeps reporting the leader of an older term. Learners and removed members are excluded,
     /// because they can do so forever.</summary>
-    private static bool IsInOtherTerm(MemberRecord leader, MemberRecord member) =>
+    private static bool StaysInOlderTerm(MemberRecord leader, MemberRecord member) =>
         member.Reading!.Raft is { Leader: not 0 } raft
         && IsLasting(leader, member.RequestedAt - (leader.TermSince ?? leader.Since))
         && IsLasting(member, member.RequestedAt - member.Since)

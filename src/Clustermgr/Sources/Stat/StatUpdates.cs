@@ -15,9 +15,9 @@ public static class StatUpdates
             }
             var answered = member with { Reading = answer.Value, RequestedAt = answer.At - answer.Took };
             before = before.CompareCommits(answered, answer.At);
-            if (ForeignMembers.Describe(before, answered) is { } why)
+            if (ForeignMembers.Describe(before, answered) is { } reason)
             {
-                answer = answer with { Outcome = Outcome.OtherCluster, Value = null, Detail = why };
+                answer = answer with { Outcome = Outcome.OtherCluster, Value = null, Detail = reason };
             }
         }
         if (answer.Value is { } reading && MemberIdentity.ForwardedFrom(before, index, reading) is { } other)
@@ -30,8 +30,8 @@ public static class StatUpdates
                 Detail = $"answered with the body of {other} (node_id {reading.Raft.NodeId})",
             };
         }
-        var alike = member.Outcome == answer.Outcome ? member.ConsecutiveOutcomes + 1 : 1;
-        var turned = member.Outcome is null || member.Up != (answer.Outcome == Outcome.Ok);
+        var sameOutcomes = member.Outcome == answer.Outcome ? member.ConsecutiveOutcomes + 1 : 1;
+        var hasUpChanged = member.Outcome is null || member.Up != (answer.Outcome == Outcome.Ok);
         var now = (
             answer.Value is { } own
                 ? ApplyAnswer(member, own, answer.At - answer.Took)
@@ -56,9 +56,9 @@ public static class StatUpdates
             Outcome = answer.Outcome,
             Detail = answer.Detail,
             Reason = answer.Reason ?? "",
-            ConsecutiveOutcomes = alike,
-            ReportedOutcome = turned || alike >= Thresholds.ReportAfterPolls ? answer.Outcome : member.ReportedOutcome,
-            Since = turned ? answer.At : member.Since,
+            ConsecutiveOutcomes = sameOutcomes,
+            ReportedOutcome = hasUpChanged || sameOutcomes >= Thresholds.ReportAfterPolls ? answer.Outcome : member.ReportedOutcome,
+            Since = hasUpChanged ? answer.At : member.Since,
             RanAt = answer.Outcome is Outcome.Refused or Outcome.Timeout or Outcome.Dns ? member.RanAt : answer.At,
         };
         var next =

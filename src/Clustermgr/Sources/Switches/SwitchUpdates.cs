@@ -55,21 +55,21 @@ public static class SwitchUpdates
     internal static ClusterSnapshot RefreshConfirmedSwitches(this ClusterSnapshot snapshot)
     {
         var scheduler = snapshot.Scheduler;
-        var said = snapshot.Scheduler.ReadAt;
+        var confirmedAt = snapshot.Scheduler.ReadAt;
         var answeredFrom =
-            said - TaskSwitches.RereadAfter - (snapshot.Settings.StaleAfter * snapshot.Settings.TaskInterval);
+            confirmedAt - TaskSwitches.RereadAfter - (snapshot.Settings.StaleAfter * snapshot.Settings.TaskInterval);
         return snapshot with
         {
             Switches =
             [
                 .. snapshot.Switches.Select(entry =>
                     snapshot.LinearizableReadUp is true
-                    && entry.ReadAt < said
+                    && entry.ReadAt < confirmedAt
                     && entry.AnsweredAt >= answeredFrom
                     && TaskSwitches.IsConfirmedBy(entry, scheduler)
                         ? entry with
                         {
-                            ReadAt = said,
+                            ReadAt = confirmedAt,
                         }
                         : entry
                 ),

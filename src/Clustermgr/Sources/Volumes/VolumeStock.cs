@@ -29,14 +29,14 @@ public sealed record VolumeStock(
 
     public static VolumeStock Create(DateTimeOffset at) => new(at, [], [], [], false);
 
-    public bool IsOutdated(StatReading? figures) => WasNoneLeft && !IsNoneLeft(figures);
+    public bool IsOutdated(StatReading? statistics) => WasNoneLeft && !IsNoneLeft(statistics);
 
     /// <summary>Whether the volume list must be searched: /stat reports no allocatable volume, or its count includes a
     /// disabled code mode.</summary>
-    public static bool Matters(ClusterSnapshot snapshot) =>
+    public static bool IsNeeded(ClusterSnapshot snapshot) =>
         IsNoneLeft(snapshot.RecentFigures) || snapshot.CodeModes.HasDisabled;
 
-    public static bool IsNoneLeft(StatReading? figures) => figures?.Volumes is { Allocatable: 0, Total: > 0 };
+    public static bool IsNoneLeft(StatReading? statistics) => statistics?.Volumes is { Allocatable: 0, Total: > 0 };
 
     public VolumeStock Add(VolumeBatch batch, DateTimeOffset at)
     {
