@@ -66,7 +66,7 @@ public sealed class Canary(
         _failedProbe = failure;
         if (isUnresponsive != IsUnresponsive)
         {
-            state.Apply(before => before.ApplyCanaryProcess(access.Name, isUnresponsive));
+            Update(canary => canary with { IsUnresponsive = isUnresponsive, UnresponsiveAt = state.Snapshot.At });
         }
     }
 
@@ -93,8 +93,13 @@ public sealed class Canary(
         var others = first is null || !Writer.CanChooseMode ? [] : modes.Known.Where(mode => mode != first);
         List<CodeMode?> all = [first, .. others];
         var next = all[_turn++ % all.Count];
-        var tries = state.Snapshot.Canaries.Where(canary => canary.Access == access.Name).SelectMany(canary => canary.Tries);
-        var failedModes = tries.Where(result => result.Put.IsInDoubt || result.Get.IsInDoubt).Select(result => result.CodeMode).ToList();
+        var tries = state
+            .Snapshot.Canaries.Where(canary => canary.Access == access.Name)
+            .SelectMany(canary => canary.Tries);
+        var failedModes = tries
+            .Where(result => result.Put.IsInDoubt || result.Get.IsInDoubt)
+            .Select(result => result.CodeMode)
+            .ToList();
         return all.FindAll(mode => mode == next || failedModes.Contains(mode));
     }
 
@@ -109,8 +114,13 @@ public sealed class Canary(
         }
 
         var write = await WriteAsync(mode, ct);
-        state.Apply(before =>
-            before.ApplyCanaryService(access.Name, write.Flaw, write.RefusedPath, _client.CertificateExpiresAt)
+        Update(canary =>
+            canary with
+            {
+                Flaw = write.Flaw,
+                RefusedPath = write.RefusedPath,
+                CertificateExpiresAt = _client.CertificateExpiresAt,
+            }
         );
         Report(CanaryStep.Put, mode, write.Answer);
         if ((write.Answer.Value ?? _blobs.FindKept(mode)) is { } blob)
@@ -124,7 +134,7 @@ public sealed class Canary(
         }
         if (await write.Reason is { Length: > 0 } reason)
         {
-            state.Apply(before => before.ApplyCanaryReason(access.Name, mode, reason));
+            Update(canary => canary.With(mode, tries => tries with { Put = tries.Put.WithReason(reason) }));
         }
     }
 
@@ -141,7 +151,7 @@ public sealed class Canary(
         if (write.Answer.Value is not null)
         {
             _worked[mode] = true;
-            state.Apply(before => before.ApplyCanarySubstitute(access.Name, mode, null));
+            Update(canary => canary.With(mode, tries => tries with { Substitute = null }));
         }
         else if (
             write.Answer.Outcome == Outcome.HttpError
@@ -150,7 +160,7 @@ public sealed class Canary(
             && chosen != mode
         )
         {
-            state.Apply(before => before.ApplyCanarySubstitute(access.Name, mode, chosen));
+            Update(canary => canary.With(mode, tries => tries with { Substitute = chosen }));
             return await Writer.WriteAsync(cluster, chosen, ct);
         }
         return write;
@@ -173,6 +183,9 @@ public sealed class Canary(
         );
         return answer.Value;
     }
+
+    private void Update(Func<CanaryRecord, CanaryRecord> update) =>
+        state.Apply(before => before.UpdateCanary(access.Name, update));
 
     private void Report<T>(CanaryStep step, CodeMode? mode, Answer<T> answer)
         where T : class

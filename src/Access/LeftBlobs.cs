@@ -74,7 +74,11 @@ internal sealed class LeftBlobs(TimeProvider time)
             _kept.Clear();
         }
         var now = time.GetUtcNow();
-        foreach (var group in _queue.Where(entry => isLast || entry.Due <= now).ToLookup(entry => entry.Pause == TimeSpan.Zero))
+        foreach (
+            var group in _queue
+                .Where(entry => isLast || entry.Due <= now)
+                .ToLookup(entry => entry.Pause == TimeSpan.Zero)
+        )
         {
             var tried = group.Take(MaxAtOnce).ToList();
             var failed = await delete([.. tried.Select(entry => entry.Blob)], ct);

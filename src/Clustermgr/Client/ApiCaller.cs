@@ -11,8 +11,7 @@ internal sealed class ApiCaller(ClientOptions options, TimeProvider time)
     {
         var started = time.GetTimestamp();
         var body = new PooledBody();
-        ReadResponse<T> read;
-        Unresponsiveness? unresponsiveness = null;
+        Answer<T> read;
         try
         {
             read = await Deadline.RunAsync(
@@ -37,15 +36,19 @@ internal sealed class ApiCaller(ClientOptions options, TimeProvider time)
                 e is TimeoutException
                     ? (Outcome.Timeout, DescribeTimeout(body.Length))
                     : TransportFailure.FromException(e, options.BaseUrl.Scheme);
-            read = new(outcome, null, detail);
-            unresponsiveness = TransportFailure.IsUnreachable(e) ? Unresponsiveness.Unreachable : null;
+            var isUnreachable = TransportFailure.IsUnreachable(e);
+            read = new(outcome, null, detail)
+            {
+                Unresponsiveness = isUnreachable ? Unresponsiveness.Unreachable : null,
+            };
         }
         var took = time.GetElapsedTime(started);
-        return new(read.Outcome, read.Value, options.Sanitize(read.Detail), time.GetUtcNow(), took)
+        return read with
         {
-            Unresponsiveness = unresponsiveness,
+            Detail = options.Sanitize(read.Detail),
+            At = time.GetUtcNow(),
+            Took = took,
             WasLate = WatchedTime.WasLate(time, took),
-            Reason = read.Reason,
         };
     }
 

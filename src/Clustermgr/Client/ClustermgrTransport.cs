@@ -109,11 +109,10 @@ public static class ClustermgrTransport
     {
         context.InitialRequestMessage.Options.Set(ConnectedKey, true);
         var addresses = await names.ResolveAsync(context.DnsEndPoint.Host, ct);
-        Action<bool>? notify = null;
-        if (isDirect)
-        {
-            context.InitialRequestMessage.Options.TryGetValue(OnConnectingKey, out notify);
-        }
+        var notify =
+            isDirect && context.InitialRequestMessage.Options.TryGetValue(OnConnectingKey, out var callback)
+                ? callback
+                : null;
         notify?.Invoke(false);
         var stream = await connector.ConnectAsync(context.DnsEndPoint.Host, addresses, context.DnsEndPoint.Port, ct);
         notify?.Invoke(true);

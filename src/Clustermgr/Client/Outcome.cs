@@ -77,11 +77,10 @@ public enum Endpoint
 public static class LabelNames
 {
     public static readonly Outcome[] Outcomes = Enum.GetValues<Outcome>();
-    public static readonly Endpoint[] Endpoints = Enum.GetValues<Endpoint>();
 
     public static readonly Endpoint[] MemberEndpoints =
     [
-        .. Endpoints.Where(endpoint => endpoint != Endpoint.Scheduler),
+        .. Enum.GetValues<Endpoint>().Where(endpoint => endpoint != Endpoint.Scheduler),
     ];
 
     public static string ToLabel<T>(T value)
@@ -108,6 +107,9 @@ public static class LabelNames
 public readonly record struct Answer<T>(Outcome Outcome, T? Value, string Detail, DateTimeOffset At, TimeSpan Took)
     where T : class
 {
+    internal Answer(Outcome outcome, T? value, string detail)
+        : this(outcome, value, detail, default, default) { }
+
     /// <summary>Why no response came. Null if the server responded or refused the connection, or if a reused connection
     /// or a proxy hides the cause.</summary>
     public Unresponsiveness? Unresponsiveness { get; init; }

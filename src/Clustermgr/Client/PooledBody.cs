@@ -41,10 +41,7 @@ public sealed class PooledBody : IDisposable
 
     public void Dispose()
     {
-        if (_buffer.Length > 0)
-        {
-            ArrayPool<byte>.Shared.Return(_buffer);
-        }
+        ArrayPool<byte>.Shared.Return(_buffer);
         _buffer = [];
     }
 
@@ -52,10 +49,7 @@ public sealed class PooledBody : IDisposable
     {
         var larger = ArrayPool<byte>.Shared.Rent(Math.Max(FirstBytes, 2 * _buffer.Length));
         _buffer.AsSpan(0, Length).CopyTo(larger);
-        if (_buffer.Length > 0)
-        {
-            ArrayPool<byte>.Shared.Return(_buffer);
-        }
+        ArrayPool<byte>.Shared.Return(_buffer);
         _buffer = larger;
     }
 }

@@ -3,8 +3,8 @@ namespace Clustermgr.Client;
 internal static class ResponseReader
 {
     /// <param name="body">Owned by the caller, which reports after a timeout how many bytes arrived.</param>
-    /// <returns>A result whose error text is not sanitized yet.</returns>
-    public static async Task<ReadResponse<T>> ReadAsync<T>(
+    /// <returns>A result without timing, whose error text is not sanitized yet.</returns>
+    public static async Task<Answer<T>> ReadAsync<T>(
         ResponseFormat<T> format,
         HttpResponseMessage response,
         PooledBody body,
@@ -67,7 +67,7 @@ internal static class ResponseReader
             : (Outcome.Invalid, $"the body is encoded ({encoding}), which was not requested");
     }
 
-    private static ReadResponse<T> ReadBody<T>(ResponseFormat<T> format, ReadOnlyMemory<byte> utf8)
+    private static Answer<T> ReadBody<T>(ResponseFormat<T> format, ReadOnlyMemory<byte> utf8)
         where T : class
     {
         // clustermgr encodes most empty lists as JSON null, but some as an empty body.
@@ -87,7 +87,7 @@ internal static class ResponseReader
             : new(Outcome.Invalid, null, error.IsJson ? $"HTTP 200 with an error: {error.Text}" : reason);
     }
 
-    private static ReadResponse<T> ReadError<T>(
+    private static Answer<T> ReadError<T>(
         ResponseFormat<T> format,
         HttpResponseMessage response,
         ReadOnlyMemory<byte> utf8
@@ -123,11 +123,4 @@ internal static class ResponseReader
             Reason = outcome == Outcome.HttpError && quotesServer ? $"HTTP {status}" : null,
         };
     }
-}
-
-internal readonly record struct ReadResponse<T>(Outcome Outcome, T? Value, string Detail)
-    where T : class
-{
-    /// <inheritdoc cref="Answer{T}.Reason"/>
-    public string? Reason { get; init; }
 }

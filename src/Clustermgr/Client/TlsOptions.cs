@@ -61,7 +61,9 @@ public static class CertificateTrust
             )
             // Compare the raw bytes, because Equals compares only the issuer and serial number.
             .Any(element =>
-                authorities.Any(authority => authority.RawDataMemory.Span.SequenceEqual(element.Certificate.RawDataMemory.Span))
+                authorities.Any(authority =>
+                    authority.RawDataMemory.Span.SequenceEqual(element.Certificate.RawDataMemory.Span)
+                )
             );
     }
 }

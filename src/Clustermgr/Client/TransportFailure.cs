@@ -91,7 +91,8 @@ public static class TransportFailure
             : otherName ? "its certificate is for another name; set tls.server_name"
             : Mentions(nameof(X509ChainStatusFlags.NotTimeValid))
                 ? "its certificate has expired or is not valid yet; renew it, or compare the clocks"
-            : Mentions(nameof(X509ChainStatusFlags.UntrustedRoot)) || Mentions(nameof(X509ChainStatusFlags.PartialChain))
+            : Mentions(nameof(X509ChainStatusFlags.UntrustedRoot))
+            || Mentions(nameof(X509ChainStatusFlags.PartialChain))
                 ? "its certificate is not from a trusted authority; set tls.ca_file"
             // .NET's message mentions a "frame" if the server's reply is not TLS.
             : Mentions("frame") ? "the port does not speak TLS; write http://"

@@ -49,7 +49,9 @@ public sealed class AffectedVolumes
 
         var affected = new AffectedVolumes(analysis, normal, leaving);
         var batches = analysis.Figures?.Volumes?.Total / ClustermgrClient.BatchSize;
-        return affected._hosts.Count + (snapshot.CodeModes.Only is null ? ExtraRequests : 0) < batches ? affected : null;
+        return affected._hosts.Count + (snapshot.CodeModes.Only is null ? ExtraRequests : 0) < batches
+            ? affected
+            : null;
     }
 
     /// <param name="onBatch">Receives each volume with a unit on a removed or unwritable disk. A volume that was not

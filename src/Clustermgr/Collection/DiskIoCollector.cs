@@ -30,7 +30,11 @@ public sealed class DiskIoCollector(
         );
         var due = clock.Now - interval + (config.PollInterval / 2);
         await ReadAsync(
-            [.. RespondingHosts.Where(host => _attempts.GetValueOrDefault(host).At <= due || IsUndecided(host, samples: 2))],
+            [
+                .. RespondingHosts.Where(host =>
+                    _attempts.GetValueOrDefault(host).At <= due || IsUndecided(host, samples: 2)
+                ),
+            ],
             ct
         );
         return true;

@@ -60,7 +60,8 @@ public static class LeaderLocator
             return refusal.Length > 0
                 ? new()
                 {
-                    WriteRefusal = $"the leader (node {named.Raft.Leader}) is not asked: {refusal}; {LeaderAddressHint}",
+                    WriteRefusal =
+                        $"the leader (node {named.Raft.Leader}) is not asked: {refusal}; {LeaderAddressHint}",
                 }
                 : LeaderLocation.Nothing;
         }

@@ -31,7 +31,8 @@ public static class MemberSelector
     /// <summary>Whether trying another member is pointless. Errors 907 (no leader) and 908 (no quorum) are final unless
     /// they come from a partitioned member.</summary>
     public static bool IsFinal(ClusterAnalysis analysis, int member, Outcome outcome) =>
-        outcome == Outcome.Ok || (outcome is Outcome.ReadIndex or Outcome.NoLeader && Rank(analysis, member) < Partitioned);
+        outcome == Outcome.Ok
+        || (outcome is Outcome.ReadIndex or Outcome.NoLeader && Rank(analysis, member) < Partitioned);
 
     private static int Rank(ClusterAnalysis analysis, int member)
     {

@@ -63,23 +63,15 @@ public sealed class NormalDiskCollector(ClusterCollector cluster)
             client => client.ListNormalDisksAsync(marker, ct),
             null
         );
+        if (answer.Value is not { } batch)
+        {
+            return answer;
+        }
         var dropping = cluster
             .State.Snapshot.Disks.All.Where(disk => disk.IsDropping)
             .Select(disk => disk.Disk.Id)
             .ToHashSet();
-        return answer.Value is not { } batch
-            ? answer
-            : answer with
-            {
-                Value = batch with
-                {
-                    Disks =
-                    [
-                        .. batch.Disks.Select(disk =>
-                            dropping.Contains(disk.Id) ? disk with { Readonly = true } : disk
-                        ),
-                    ],
-                },
-            };
+        var disks = batch.Disks.Select(disk => dropping.Contains(disk.Id) ? disk with { Readonly = true } : disk);
+        return answer with { Value = batch with { Disks = [.. disks] } };
     }
 }

@@ -21,14 +21,18 @@ public static class PeerLocator
         var results = await Task.WhenAll(
             leader
                 .Peers.Where(peer => !isKnown(peer.Id))
-                .Select(peer => VerifyAsync(peer, leader, GetAddress(cluster, named, peer), createClient, clusterId, ct))
+                .Select(peer =>
+                    VerifyAsync(peer, leader, GetAddress(cluster, named, peer), createClient, clusterId, ct)
+                )
         );
         return new(
             [.. results.Where(result => result.Found is not null).Select(result => (result.Peer.Id, result.Found!))],
             [
                 .. results
                     .Where(result => result.Found is null)
-                    .Select(result => $"node {result.Peer.Id} (raft {result.Peer.Host}) was not polled: {result.Error}"),
+                    .Select(result =>
+                        $"node {result.Peer.Id} (raft {result.Peer.Host}) was not polled: {result.Error}"
+                    ),
             ],
             [.. results.Select(result => result.NotResponding).OfType<MemberConfig>()]
         );
@@ -87,7 +91,7 @@ public static class PeerLocator
         (await client.ListServicesAsync(ct)).Value?.Instances.FirstOrDefault()?.ClusterId;
 
     /// <summary>Returns the peer's raft address without the port.</summary>
-    public static string GetHost(PeerReading peer) => peer.Host[..Math.Max(0, peer.Host.LastIndexOf(':'))];
+    public static string GetHost(PeerReading peer) => MemberIdentity.HostOf(peer.Host);
 
     /// <summary>Guesses a peer's HTTP address. Returns null if it is invalid, unreachable or already
     /// configured.</summary>

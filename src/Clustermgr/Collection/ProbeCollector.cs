@@ -90,7 +90,8 @@ public sealed class ProbeCollector(
         }
     }
 
-    private void SetBlobnodeCount(int blobnodes) => budget.Add(blobnodes - Interlocked.Exchange(ref _blobnodes, blobnodes));
+    private void SetBlobnodeCount(int blobnodes) =>
+        budget.Add(blobnodes - Interlocked.Exchange(ref _blobnodes, blobnodes));
 
     private IEnumerable<HostRecord> GetProbed()
     {

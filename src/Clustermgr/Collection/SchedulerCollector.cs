@@ -197,7 +197,9 @@ public sealed class SchedulerCollector(
             return [];
         }
         var hosts = ImmutableArray.CreateBuilder<Uri>();
-        var selected = registered.Hosts.GroupBy(host => host.Idc).SelectMany(idc => idc.Take(Thresholds.MaxPolledHosts));
+        var selected = registered
+            .Hosts.GroupBy(host => host.Idc)
+            .SelectMany(idc => idc.Take(Thresholds.MaxPolledHosts));
         foreach (var host in registered.Hosts.Intersect(selected))
         {
             if (MemberUrl.ParseAddress(host.Host, out _) is not { } address)

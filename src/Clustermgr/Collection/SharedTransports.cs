@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+
 namespace Clustermgr.Collection;
 
 /// <summary>Shares connection pools among clusters that have the same TLS and proxy settings.</summary>
@@ -9,19 +11,10 @@ public sealed class SharedTransports(NameResolver names, TimeSpan? shortIdle = n
 
     private readonly TimeSpan _shortIdle = shortIdle ?? MemberTransport.ShortIdleTimeout;
     private readonly Lock _gate = new();
-    private readonly Dictionary<PoolKey, SharedPool> _shared = [];
+    private readonly ConcurrentDictionary<PoolKey, SharedPool> _shared = [];
 
     /// <summary>The number of connection pools in use.</summary>
-    public int Count
-    {
-        get
-        {
-            lock (_gate)
-            {
-                return _shared.Count;
-            }
-        }
-    }
+    public int Count => _shared.Count;
 
     /// <summary>Returns a lease on a shared pool. Disposing the last lease closes the pool.</summary>
     /// <exception cref="InvalidDataException">A certificate cannot be read.</exception>
@@ -31,10 +24,7 @@ public sealed class SharedTransports(NameResolver names, TimeSpan? shortIdle = n
         lock (_gate)
         {
             var key = new PoolKey(cluster.Tls, cluster.Proxy, idle);
-            if (!_shared.TryGetValue(key, out var shared))
-            {
-                _shared.Add(key, shared = new SharedPool(CollectorFactory.CreateTransport(cluster, names, idle)));
-            }
+            var shared = _shared.GetOrAdd(key, _ => new(CollectorFactory.CreateTransport(cluster, names, idle)));
             shared.Users++;
             return new Lease(this, key, shared);
         }
@@ -55,7 +45,7 @@ public sealed class SharedTransports(NameResolver names, TimeSpan? shortIdle = n
             {
                 return;
             }
-            _shared.Remove(key);
+            _shared.TryRemove(key, out _);
         }
         shared.Connections.Dispose();
     }

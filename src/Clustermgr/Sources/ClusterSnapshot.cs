@@ -145,12 +145,10 @@ public sealed record ClusterSnapshot
         };
 
     /// <summary>Commit index comparisons that test whether a leader and a member belong to the same cluster.</summary>
-    public ImmutableDictionary<(string Leader, string Member), CommitComparison> Commits { get; init; } =
-        ImmutableDictionary<(string Leader, string Member), CommitComparison>.Empty;
+    public ImmutableDictionary<(string Leader, string Member), CommitComparison> Commits { get; init; } = [];
 
     /// <summary>The peers that the leader currently reports as inactive, by node ID.</summary>
-    public ImmutableDictionary<ulong, Inactivity> Inactive { get; init; } =
-        ImmutableDictionary<ulong, Inactivity>.Empty;
+    public ImmutableDictionary<ulong, Inactivity> Inactive { get; init; } = [];
 
     /// <summary>True if the last poll of every member failed. The exporter itself may be partitioned.</summary>
     public bool IsBlind => Members.All(member => member is { Outcome: not null, Up: false });

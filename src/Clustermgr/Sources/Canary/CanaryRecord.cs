@@ -178,7 +178,7 @@ public static class CanaryUpdates
         // Failures count only if the exporter reaches the cluster. A sidecar whose member is down cannot know whether
         // there is a quorum, so it ignores even error responses.
         var isReached = (attempt.IsAnswered && !before.Settings.Sidecar) || before.Members.Any(member => member.Up);
-        return (before with { At = attempt.At }).Update(
+        return (before with { At = attempt.At }).UpdateCanary(
             access,
             canary =>
                 step switch
@@ -196,52 +196,7 @@ public static class CanaryUpdates
         );
     }
 
-    public static ClusterSnapshot ApplyCanaryProcess(this ClusterSnapshot before, string access, bool isUnresponsive) =>
-        before.Update(
-            access,
-            canary =>
-                canary with
-                {
-                    IsUnresponsive = isUnresponsive,
-                    UnresponsiveAt = isUnresponsive || canary.IsUnresponsive ? before.At : canary.UnresponsiveAt,
-                }
-        );
-
-    /// <summary>Updates the error of the last failed write when a more specific one arrives later.</summary>
-    public static ClusterSnapshot ApplyCanaryReason(
-        this ClusterSnapshot before,
-        string access,
-        CodeMode? mode,
-        string error
-    ) => before.Update(access, canary => canary.With(mode, tries => tries with { Put = tries.Put.WithReason(error) }));
-
-    public static ClusterSnapshot ApplyCanarySubstitute(
-        this ClusterSnapshot before,
-        string access,
-        CodeMode mode,
-        CodeMode? substitute
-    ) => before.Update(access, canary => canary.With(mode, tries => tries with { Substitute = substitute }));
-
-    /// <param name="flaw">Why the canary's results are inconclusive; empty if they are valid.</param>
-    public static ClusterSnapshot ApplyCanaryService(
-        this ClusterSnapshot before,
-        string access,
-        string flaw,
-        string refusedPath,
-        DateTimeOffset? certificateExpiresAt
-    ) =>
-        before.Update(
-            access,
-            canary =>
-                canary with
-                {
-                    Flaw = flaw,
-                    RefusedPath = refusedPath,
-                    CertificateExpiresAt = certificateExpiresAt,
-                }
-        );
-
-    private static ClusterSnapshot Update(
+    public static ClusterSnapshot UpdateCanary(
         this ClusterSnapshot before,
         string access,
         Func<CanaryRecord, CanaryRecord> update

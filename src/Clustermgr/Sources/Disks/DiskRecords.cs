@@ -39,16 +39,14 @@ public sealed record DiskRecords
 
     /// <summary>When each disk was first seen in its state. Entries survive stale lists, so that an outage does not
     /// reset them, and are removed once a fresh list lacks the disk.</summary>
-    public ImmutableDictionary<(ulong Id, DiskState State), DateTimeOffset> FirstSeen { get; init; } =
-        ImmutableDictionary<(ulong Id, DiskState State), DateTimeOffset>.Empty;
+    public ImmutableDictionary<(ulong Id, DiskState State), DateTimeOffset> FirstSeen { get; init; } = [];
 
     /// <summary>For each repaired disk, by ID: whether a newer disk is registered at the same host and path. A disk has
     /// no entry while that is unknown.</summary>
-    public ImmutableDictionary<ulong, bool> Replaced { get; init; } = ImmutableDictionary<ulong, bool>.Empty;
+    public ImmutableDictionary<ulong, bool> Replaced { get; init; } = [];
 
     /// <summary>The progress of repairs and drops, by disk ID, for the disks whose units were counted.</summary>
-    public ImmutableDictionary<ulong, DiskProgress> Progress { get; init; } =
-        ImmutableDictionary<ulong, DiskProgress>.Empty;
+    public ImmutableDictionary<ulong, DiskProgress> Progress { get; init; } = [];
 
     /// <summary>When the newest list was read. Null unless both the broken and the repairing list are known, so that
     /// missing data does not look like a healthy cluster.</summary>

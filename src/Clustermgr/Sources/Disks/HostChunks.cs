@@ -54,13 +54,11 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
     public long Disks { get; init; }
 
     /// <summary>The blobnodes, by URL.</summary>
-    public ImmutableDictionary<string, HostSpace> Hosts { get; init; } =
-        ImmutableDictionary.Create<string, HostSpace>(StringComparer.Ordinal);
+    public ImmutableDictionary<string, HostSpace> Hosts { get; init; } = [];
 
     /// <summary>The IDC of each host that has a disk with unknown chunk counts. These hosts are excluded from all
     /// statistics.</summary>
-    private ImmutableDictionary<string, string> Unknown { get; init; } =
-        ImmutableDictionary.Create<string, string>(StringComparer.Ordinal);
+    private ImmutableDictionary<string, string> Unknown { get; init; } = [];
 
     /// <summary>The IDs of disks that are read-only or being dropped.</summary>
     public ImmutableHashSet<ulong> ReadOnlyDisks { get; private init; } = [];
@@ -134,7 +132,7 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
                 .. known
                     .Values.SelectMany(host => host.Listed, (host, disk) => (host.Idc, Share: disk.UsedShare))
                     .Where(disk => disk.Share is not null)
-                    .GroupBy(disk => disk.Idc, disk => disk.Share!.Value, StringComparer.Ordinal)
+                    .GroupBy(disk => disk.Idc, disk => disk.Share!.Value)
                     .OrderBy(idc => idc.Key, StringComparer.Ordinal)
                     .Select(GetBalance),
             ],
@@ -163,7 +161,8 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
     public bool? HasReplaced(DiskReading disk) =>
         Unknown.ContainsKey(disk.Host)
             ? null
-            : Hosts.GetValueOrDefault(disk.Host)?.Listed.Any(listed => listed.Path == disk.Path && listed.Id > disk.Id) is true;
+            : Hosts.GetValueOrDefault(disk.Host)?.Listed.Any(listed => listed.Path == disk.Path && listed.Id > disk.Id)
+                is true;
 
     /// <summary>Returns the repair capacity of each IDC whose chunk counts are all known.</summary>
     /// <param name="offline">The URLs of hosts to exclude because they are not responding.</param>

@@ -91,7 +91,7 @@ public record HostRecord(string Service, string Url, string Idc)
 /// read.</summary>
 public sealed class HostRecords(ImmutableArray<HostRecord> all, ImmutableDictionary<string, DateTimeOffset> listedAt)
 {
-    public static readonly HostRecords None = new([], ImmutableDictionary<string, DateTimeOffset>.Empty);
+    public static readonly HostRecords None = new([], []);
 
     /// <summary>Sorted by service, with live hosts first.</summary>
     public ImmutableArray<HostRecord> All => all;

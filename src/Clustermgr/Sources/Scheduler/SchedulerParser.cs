@@ -37,19 +37,11 @@ internal static class SchedulerParser
             : new SchedulerReading([.. tasks.OrderBy(task => TaskNames.IndexOf(task.Task))]);
     }
 
-    private static List<TaskReading> ReadTasks(JsonFields section)
-    {
-        var tasks = new List<TaskReading>();
-        foreach (var name in TaskNames)
-        {
-            var task = section.Object(Encoding.UTF8.GetBytes(name), fields => ReadTask(fields, name), Absent.Anywhere);
-            if (task is not null)
-            {
-                tasks.Add(task);
-            }
-        }
-        return tasks;
-    }
+    private static List<TaskReading> ReadTasks(JsonFields section) =>
+        TaskNames
+            .Select(name => section.Object(Encoding.UTF8.GetBytes(name), task => ReadTask(task, name), Absent.Anywhere))
+            .OfType<TaskReading>()
+            .ToList();
 
     private static TaskReading ReadTask(JsonFields task, string name) =>
         new(

@@ -23,10 +23,10 @@ public sealed record SchedulerRecord
     public bool? LeaderAnswers { get; init; }
 
     /// <summary>Whether the leading scheduler was down the last time that any scheduler responded.</summary>
-    public bool IsLeaderSilent { get; private init; }
+    public bool IsLeaderSilent { get; init; }
 
     /// <summary>When all schedulers stopped responding; null while any responds.</summary>
-    public DateTimeOffset? SilentSince { get; private init; }
+    public DateTimeOffset? SilentSince { get; init; }
 
     /// <summary>Null before the first response and once the response is stale.</summary>
     public SchedulerReading? Reading { get; init; }
@@ -42,22 +42,5 @@ public sealed record SchedulerRecord
                 Detail.Length > 0 ? Detail : LabelNames.ToLabel(outcome)
             ),
             null => Detail.Length > 0 ? Message.Verbatim(Detail) : Messages.NotPolledYet,
-        };
-
-    /// <summary>Records a failed round. Earlier values are kept until they are stale.</summary>
-    /// <param name="leaderAnswers">False if only followers respond; null if no scheduler does.</param>
-    public SchedulerRecord WithFailure(
-        Outcome? outcome,
-        string detail,
-        DateTimeOffset at,
-        bool? leaderAnswers = null
-    ) =>
-        this with
-        {
-            Outcome = outcome,
-            Detail = detail,
-            LeaderAnswers = leaderAnswers,
-            SilentSince = leaderAnswers is null ? SilentSince ?? at : null,
-            IsLeaderSilent = leaderAnswers is false || (leaderAnswers is null && IsLeaderSilent),
         };
 }

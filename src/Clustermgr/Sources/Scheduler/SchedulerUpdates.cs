@@ -25,6 +25,7 @@ public static class SchedulerUpdates
             }
         ).RefreshConfirmedSwitches().DropStale();
 
+    /// <summary>Records a failed round. Earlier values are kept until they are stale.</summary>
     /// <param name="outcome">Null if no scheduler is known.</param>
     /// <param name="leaderAnswers">False if only followers respond; null if no scheduler does.</param>
     public static ClusterSnapshot ApplySchedulerFailure(
@@ -33,12 +34,16 @@ public static class SchedulerUpdates
         string detail,
         DateTimeOffset at,
         bool? leaderAnswers = null
-    ) =>
-        (
-            before with
-            {
-                At = at,
-                Scheduler = before.Scheduler.WithFailure(outcome, detail, at, leaderAnswers),
-            }
-        ).DropStale();
+    )
+    {
+        var scheduler = before.Scheduler with
+        {
+            Outcome = outcome,
+            Detail = detail,
+            LeaderAnswers = leaderAnswers,
+            SilentSince = leaderAnswers is null ? before.Scheduler.SilentSince ?? at : null,
+            IsLeaderSilent = leaderAnswers is false || (leaderAnswers is null && before.Scheduler.IsLeaderSilent),
+        };
+        return (before with { At = at, Scheduler = scheduler }).DropStale();
+    }
 }

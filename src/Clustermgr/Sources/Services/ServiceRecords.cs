@@ -62,8 +62,7 @@ public sealed record ServiceRecord(
     public ImmutableHashSet<string> OfflineHosts { get; init; } = [];
 
     /// <summary>When each recently offline host became live again.</summary>
-    public ImmutableDictionary<string, DateTimeOffset> Returned { get; private init; } =
-        ImmutableDictionary.Create<string, DateTimeOffset>(StringComparer.Ordinal);
+    public ImmutableDictionary<string, DateTimeOffset> Returned { get; private init; } = [];
 
     /// <summary>Carries history over from the previous reading: which hosts recovered, and when the rest went
     /// offline.</summary>
@@ -75,7 +74,8 @@ public sealed record ServiceRecord(
                 Offline =
                 [
                     .. Offline.Select(instance =>
-                        before.Offline.FirstOrDefault(old => (old.Host, old.Idc) == (instance.Host, instance.Idc)) ?? instance
+                        before.Offline.FirstOrDefault(old => (old.Host, old.Idc) == (instance.Host, instance.Idc))
+                        ?? instance
                     ),
                 ],
                 Returned = before
@@ -107,9 +107,7 @@ public sealed record ServiceRecord(
         var counts = new List<ServiceCount>();
         var offline = new List<OfflineInstance>();
         foreach (
-            var idc in registered
-                .GroupBy(instance => instance.Idc, StringComparer.Ordinal)
-                .OrderBy(idc => idc.Key, StringComparer.Ordinal)
+            var idc in registered.GroupBy(instance => instance.Idc).OrderBy(idc => idc.Key, StringComparer.Ordinal)
         )
         {
             var all = idc.Select(instance => instance.Host).Distinct(StringComparer.Ordinal).ToList();
@@ -133,7 +131,11 @@ public sealed record ServiceRecord(
                         .GroupBy(instance => instance.Idc, StringComparer.Ordinal)
                         .Take(Thresholds.MaxIdcs)
                         .SelectMany(idc =>
-                            idc.Select(instance => new ServiceHost(instance.Host, instance.Idc, hosts.Contains(instance.Host)))
+                            idc.Select(instance => new ServiceHost(
+                                instance.Host,
+                                instance.Idc,
+                                hosts.Contains(instance.Host)
+                            ))
                         )
                         .Take(Thresholds.MaxHosts)
                         .OrderBy(host => !host.IsLive)

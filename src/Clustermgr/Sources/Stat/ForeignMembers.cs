@@ -38,7 +38,10 @@ public static class ForeignMembers
     {
         for (var i = 0; i < snapshot.Members.Length; i++)
         {
-            if (snapshot.Members[i] is { Up: true, Reading: not null } member && Describe(snapshot, member) is { } reason)
+            if (
+                snapshot.Members[i] is { Up: true, Reading: not null } member
+                && Describe(snapshot, member) is { } reason
+            )
             {
                 var tally = member.Tallies[(int)Endpoint.Stat] with { Outcome = Outcome.OtherCluster };
                 var foreign = member with
@@ -140,7 +143,10 @@ public static class ForeignMembers
             }
             var isDoubted =
                 snapshot.Commits.GetValueOrDefault((leader.Name, polled.Name))?.ContradictsSince is not null;
-            if (polled.Name == leader.Name || ((reported.Term, reported.Leader) == (leads.Term, leads.Leader) && !isDoubted))
+            if (
+                polled.Name == leader.Name
+                || ((reported.Term, reported.Leader) == (leads.Term, leads.Leader) && !isDoubted)
+            )
             {
                 own.Add(polled.Name);
             }

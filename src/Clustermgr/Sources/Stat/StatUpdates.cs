@@ -57,7 +57,8 @@ public static class StatUpdates
             Detail = answer.Detail,
             Reason = answer.Reason ?? "",
             ConsecutiveOutcomes = sameOutcomes,
-            ReportedOutcome = hasUpChanged || sameOutcomes >= Thresholds.ReportAfterPolls ? answer.Outcome : member.ReportedOutcome,
+            ReportedOutcome =
+                hasUpChanged || sameOutcomes >= Thresholds.ReportAfterPolls ? answer.Outcome : member.ReportedOutcome,
             Since = hasUpChanged ? answer.At : member.Since,
             RanAt = answer.Outcome is Outcome.Refused or Outcome.Timeout or Outcome.Dns ? member.RanAt : answer.At,
         };
@@ -131,7 +132,7 @@ public static class StatUpdates
         }
         // A new leader reports every peer as inactive for one election timeout, so restart the inactivity runs.
         var newLeader = snapshot.LastVoters?.Term != leader.Raft.Term;
-        var inactive = isContinued ? snapshot.Inactive : ImmutableDictionary<ulong, Inactivity>.Empty;
+        var inactive = isContinued ? snapshot.Inactive : [];
         foreach (var peer in leader.Raft.Peers)
         {
             if (peer.Active is not false || peer.Id == leader.Raft.NodeId)
