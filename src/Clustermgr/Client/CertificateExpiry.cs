@@ -46,7 +46,7 @@ public sealed class CertificateExpiry : DelegatingHandler
             && context.PlaintextStream is SslStream { RemoteCertificate: X509Certificate2 certificate }
         )
         {
-            _expiryByServer[request.RequestUri!.Authority] = certificate.NotAfter; // implicitly converted from local time
+            _expiryByServer[request.RequestUri!.Authority] = certificate.NotAfter; // converted from local time
         }
         return new(context.PlaintextStream);
     }

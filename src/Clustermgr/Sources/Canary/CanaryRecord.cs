@@ -47,8 +47,8 @@ public sealed record CanaryHistory
     /// <summary>The times of the most recent successes since the last failure.</summary>
     public ImmutableArray<DateTimeOffset> Successes { get; private init; } = [];
 
-    /// <param name="countsAsFailure">False if a failure has a cause with its own alert: no quorum, or no reachable member.
-    /// Such a failure resets the window instead of counting.</param>
+    /// <param name="countsAsFailure">False if a failure has a cause with its own alert: no quorum, or no reachable
+    /// member. Such a failure resets the window instead of counting.</param>
     public CanaryHistory Add(CanaryAttempt attempt, bool countsAsFailure = true)
     {
         var isSuccess = attempt.Error.Length == 0;
