@@ -2,74 +2,75 @@ using System.Security.Cryptography;
 
 namespace ClustermgrExporter.Access;
 
-/// <summary>What came of one write.</summary>
-/// <param name="Answer">After ten seconds at most.</param>
-/// <param name="Reason">The error, if more of it is learned later; "" for nothing.</param>
-/// <param name="Flaw">Why it proves nothing of the cluster; "" if it does.</param>
+/// <summary>The result of one canary write.</summary>
+/// <param name="Answer">The result as of the ten-second request timeout.</param>
+/// <param name="Reason">A more specific error that may arrive later; empty if there is none.</param>
+/// <param name="Flaw">Why the write is inconclusive for this cluster; empty if it is valid.</param>
 internal sealed record BlobWrite(Answer<StoredBlob> Answer, Task<string> Reason, string Flaw = "")
 {
-    /// <summary>The path that was refused, and that a client does not need; "" for none.</summary>
+    /// <summary>The rejected path (/alloc or /putat, which ordinary clients do not need); empty if there is
+    /// none.</summary>
     public string RefusedPath { get; init; } = "";
 }
 
 /// <summary>Writes blobs to one cluster through one access service, as clients do.</summary>
-/// <param name="size">As configured, in bytes.</param>
-/// <param name="left">Receives each blob before it is written: whatever happens, it can be deleted.</param>
+/// <param name="size">The configured blob size, in bytes.</param>
+/// <param name="left">Records each blob before it is written, so that it is deleted even after a failure.</param>
 internal sealed class BlobWriter(AccessClient client, int size, LeftBlobs left, TimeProvider time)
 {
-    /// <summary>Each unit of a blob takes as much at least. Smaller blobs leave data units empty, and those count as
-    /// read.</summary>
+    /// <summary>The minimum size of a unit. A smaller blob leaves some data units empty, and reads would not test
+    /// those.</summary>
     private const int MinUnitSize = 2 << 10;
 
-    private static readonly Task<string> Nothing = Task.FromResult("");
+    private static readonly Task<string> NoReason = Task.FromResult("");
 
-    /// <summary>Whether it ever wrote to the cluster.</summary>
+    /// <summary>Whether any write to the cluster has succeeded.</summary>
     private bool _hasWritten;
 
-    /// <summary>That of the last write that worked: a failure does not tell where the blob would have gone.</summary>
-    private string _flaw = "";
+    /// <summary>Why the last successful write was inconclusive. Reused for failed writes, which do not show the target
+    /// cluster.</summary>
+    private string _inconclusiveReason = "";
 
-    /// <summary>Whether a blob gets the code mode that it is written with; false where the access service chooses one
-    /// by its size.</summary>
+    /// <summary>False if the access service allows only /put, which picks the code mode by blob size.</summary>
     public bool CanChooseMode { get; private set; } = true;
 
-    /// <param name="cluster">0 while it is not known.</param>
-    /// <param name="mode">Null for the one that the access service chooses.</param>
+    /// <param name="cluster">The cluster ID; 0 if it is not known yet.</param>
+    /// <param name="mode">Null to let the access service choose the code mode.</param>
     public async Task<BlobWrite> WriteAsync(ulong cluster, CodeMode? mode, CancellationToken ct)
     {
         var write = await TryAsync(cluster, mode, ct);
-        _flaw = write is { Answer.Value: null, Flaw: "" } ? _flaw : write.Flaw;
-        return write with { Flaw = _flaw };
+        _inconclusiveReason = write is { Answer.Value: null, Flaw: "" } ? _inconclusiveReason : write.Flaw;
+        return write with { Flaw = _inconclusiveReason };
     }
 
     private async Task<BlobWrite> TryAsync(ulong cluster, CodeMode? mode, CancellationToken ct)
     {
         var data = RandomNumberGenerator.GetBytes(Math.Max(size, (mode?.Data ?? 0) * MinUnitSize));
-        var place = await client.AllocateAsync(data, 0, mode?.Number ?? 0, ct);
-        CanChooseMode = place.Value != StoredBlob.None && place.Value != StoredBlob.Refused;
+        var allocation = await client.AllocateAsync(data, 0, mode?.Number ?? 0, ct);
+        CanChooseMode = allocation.Value != StoredBlob.None && allocation.Value != StoredBlob.Refused;
         if (!CanChooseMode)
         {
-            return await WriteAtOnceAsync(cluster, place.Value == StoredBlob.None ? "" : "/alloc", ct);
+            return await WriteWithPutAsync(cluster, allocation.Value == StoredBlob.None ? "" : "/alloc", ct);
         }
-        if (place.Value is { } found && cluster != 0 && found.ClusterId != cluster)
+        if (allocation.Value is { } found && cluster != 0 && found.ClusterId != cluster)
         {
-            // Who names a cluster is not told whether clients may write there: that is in the status.
+            // Allocating in an explicit cluster skips the check that clients may write there, so check the status.
             var status = (await client.GetStatusAsync(ct)).Value;
             if (!_hasWritten && status?.Find(cluster) is null && status is not null)
             {
                 return new(
-                    Fail(place, "a blob went elsewhere"),
-                    Nothing,
+                    Fail(allocation, "a blob went elsewhere"),
+                    NoReason,
                     $"it serves cluster {found.ClusterId}, and not {cluster}"
                 );
             }
-            place = status?.Explain(cluster) is { Length: > 0 } why
-                ? Fail(place, why)
+            allocation = status?.Explain(cluster) is { Length: > 0 } reason
+                ? Fail(allocation, reason)
                 : await client.AllocateAsync(data, cluster, found.CodeMode, ct);
         }
-        return place.Value is { } blob
-            ? await WriteAsync(blob, place.Took, cluster, ct)
-            : new(place, ExplainAsync(place, cluster, ct));
+        return allocation.Value is { } blob
+            ? await WriteAsync(blob, allocation.Took, cluster, ct)
+            : new(allocation, ExplainAsync(allocation, cluster, ct));
     }
 
     private async Task<BlobWrite> WriteAsync(StoredBlob blob, TimeSpan spent, ulong cluster, CancellationToken ct)
@@ -82,21 +83,21 @@ internal sealed class BlobWriter(AccessClient client, int size, LeftBlobs left, 
         {
             ct.ThrowIfCancellationRequested();
             var late = $"no answer within {limit.TotalSeconds} s";
-            return new(new(Outcome.Timeout, null, late, time.GetUtcNow(), limit), LearnAsync(writing));
+            return new(new(Outcome.Timeout, null, late, time.GetUtcNow(), limit), AwaitErrorAsync(writing));
         }
         var answer = await writing;
         if (answer.Value == StoredBlob.Refused)
         {
             CanChooseMode = false;
-            return await WriteAtOnceAsync(cluster, "/putat", ct);
+            return await WriteWithPutAsync(cluster, "/putat", ct);
         }
         _hasWritten |= answer.Value is not null;
-        return new(answer with { Took = spent + answer.Took }, Nothing);
+        return new(answer with { Took = spent + answer.Took }, NoReason);
     }
 
-    /// <summary>An older access service tells only afterwards where the blob is.</summary>
-    /// <param name="refusedPath">Why it is done in this way; "" for an older access service.</param>
-    private async Task<BlobWrite> WriteAtOnceAsync(ulong cluster, string refusedPath, CancellationToken ct)
+    /// <summary>Writes with /put, the fallback that reveals the blob's location only after the write.</summary>
+    /// <param name="refusedPath">The rejected path that forced the fallback; empty if the service is too old.</param>
+    private async Task<BlobWrite> WriteWithPutAsync(ulong cluster, string refusedPath, CancellationToken ct)
     {
         var answer = await client.PutAsync(RandomNumberGenerator.GetBytes(size), ct);
         if (answer.Value is { } blob)
@@ -104,7 +105,7 @@ internal sealed class BlobWriter(AccessClient client, int size, LeftBlobs left, 
             left.Add(blob);
         }
         var status = (await client.GetStatusAsync(ct)).Value;
-        var clusters = status?.Clusters.Select(one => one.Id) ?? [];
+        var clusters = status?.Clusters.Select(known => known.Id) ?? [];
         var isElsewhere =
             clusters.Count() > 1
             || (
@@ -113,7 +114,7 @@ internal sealed class BlobWriter(AccessClient client, int size, LeftBlobs left, 
             );
         return new(
             answer,
-            answer.Value is null ? Task.FromResult(Explain(answer, status, cluster)) : Nothing,
+            answer.Value is null ? Task.FromResult(Explain(answer, status, cluster)) : NoReason,
             isElsewhere
                 ? "it serves several clusters, and "
                     + (refusedPath.Length > 0 ? $"refuses {refusedPath}" : "is too old to be told which")
@@ -124,23 +125,23 @@ internal sealed class BlobWriter(AccessClient client, int size, LeftBlobs left, 
         };
     }
 
-    private static Answer<StoredBlob> Fail(Answer<StoredBlob> place, string why) =>
-        place with
+    private static Answer<StoredBlob> Fail(Answer<StoredBlob> allocation, string reason) =>
+        allocation with
         {
             Outcome = Outcome.HttpError,
             Value = null,
-            Detail = why,
+            Detail = reason,
         };
 
-    private static async Task<string> LearnAsync(Task<Answer<StoredBlob>> writing) => (await writing).Detail;
+    private static async Task<string> AwaitErrorAsync(Task<Answer<StoredBlob>> writing) => (await writing).Detail;
 
-    /// <summary>"Unexpected Error" is all that clients are told where the access service offers them no cluster.
-    /// </summary>
+    /// <summary>Looks up the cause in the status: with no writable cluster, the access service returns only "Unexpected
+    /// Error".</summary>
     private async Task<string> ExplainAsync(Answer<StoredBlob> failed, ulong cluster, CancellationToken ct) =>
         Explain(failed, (await client.GetStatusAsync(ct)).Value, cluster);
 
     private static string Explain(Answer<StoredBlob> failed, AccessStatus? status, ulong cluster) =>
-        status?.Explain(cluster) is { Length: > 0 } why && !failed.Detail.Contains(why, StringComparison.Ordinal)
-            ? $"{failed.Detail}: {why}"
+        status?.Explain(cluster) is { Length: > 0 } reason && !failed.Detail.Contains(reason, StringComparison.Ordinal)
+            ? $"{failed.Detail}: {reason}"
             : "";
 }

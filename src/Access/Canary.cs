@@ -2,15 +2,9 @@ using System.Collections.Concurrent;
 
 namespace ClustermgrExporter.Access;
 
-/// <summary>
-/// Writes a small blob through an access service, reads it back and deletes it, as a client would: with one enabled
-/// code mode after the other, and at each try with those that failed. Of each the last good blob is kept until the next
-/// one is written and read: while writes fail, it shows whether reads work. Only blobs that it has written itself are
-/// deleted.
-/// </summary>
-/// <param name="access">The access service.</param>
-/// <param name="transport">The caller disposes it.</param>
-/// <param name="state">Receives what came of each request.</param>
+/// <summary>Writes a small blob through an access service, reads it back and deletes it, as a client would. Each run
+/// tests the next enabled code mode, plus any that failed. The last good blob of each mode is kept, so that reads can
+/// be tested while writes fail. The canary deletes only its own blobs. The caller disposes the transport.</summary>
 public sealed class Canary(
     CanaryAddress access,
     CanaryConfig config,
@@ -20,12 +14,12 @@ public sealed class Canary(
     TimeProvider time
 )
 {
-    private const int TriesInDoubt = 3;
+    private const int MaxAttemptsPerRun = 3;
 
     private static readonly TimeSpan CleanupTimeout = TimeSpan.FromSeconds(2);
 
     private readonly AccessClient _client = new(transport, access.Url, config.Secret?.Reveal(), config.Size, time);
-    private readonly LeftBlobs _left = new(time);
+    private readonly LeftBlobs _blobs = new(time);
     private readonly ConcurrentDictionary<CodeMode, bool> _worked = [];
     private int _turn;
     private Answer<AccessStatus>? _failedProbe;
@@ -33,7 +27,7 @@ public sealed class Canary(
     private bool IsUnresponsive =>
         state.Snapshot.Canaries.Any(canary => canary.Access == access.Name && canary.IsUnresponsive);
 
-    private BlobWriter Writer => field ??= new(_client, config.Size, _left, time);
+    private BlobWriter Writer => field ??= new(_client, config.Size, _blobs, time);
 
     private bool IsRecovering =>
         state
@@ -44,7 +38,8 @@ public sealed class Canary(
             is [_, ..] failing
         && failing.TrueForAll(history => history.Last?.Error.Length == 0);
 
-    /// <summary>While its heartbeat is live, some writes may fail: few tries can miss that for minutes.</summary>
+    /// <summary>True if a host is down but its heartbeat has not expired. Only some writes fail then, which occasional
+    /// canary runs could miss for minutes.</summary>
     private bool IsHostUnreachable =>
         state.Analysis.Hosts.Get(Liveness.HostDown).Any(host => host.ExpiredSince is null)
         && state.Snapshot.CanaryTries.All(tries => tries.Put.IsFailing is not true);
@@ -52,16 +47,17 @@ public sealed class Canary(
     public async Task TryAsync(CancellationToken ct)
     {
         await Task.WhenAll(ChooseModes().Select(mode => TryAsync(mode, ct)));
-        // More tries make the alert fire sooner, and resolve sooner.
-        for (var tries = 1; tries < TriesInDoubt && (IsRecovering || IsHostUnreachable); tries++)
+        // Extra attempts make the alert fire sooner, and resolve sooner.
+        for (var tries = 1; tries < MaxAttemptsPerRun && (IsRecovering || IsHostUnreachable); tries++)
         {
-            await Task.Delay(config.Interval / TriesInDoubt, time, ct);
+            await Task.Delay(config.Interval / MaxAttemptsPerRun, time, ct);
             await Task.WhenAll(ChooseModes().Select(mode => TryAsync(mode, ct)));
         }
-        await _left.DeleteAsync(DeleteAsync, isLast: false, ct);
+        await _blobs.DeleteAsync(DeleteAsync, isLast: false, ct);
     }
 
-    /// <summary>Between tries, checks that the access service responds. Two failures in a row decide.</summary>
+    /// <summary>Checks between runs that the access service responds. Two consecutive failures mark it as
+    /// unresponsive.</summary>
     public async Task ProbeAsync(CancellationToken ct)
     {
         var answer = await _client.ProbeAsync(ct);
@@ -70,26 +66,26 @@ public sealed class Canary(
         _failedProbe = failure;
         if (isUnresponsive != IsUnresponsive)
         {
-            state.Apply(before => before.ApplyCanaryProcess(access.Name, isUnresponsive));
+            Update(canary => canary with { IsUnresponsive = isUnresponsive, UnresponsiveAt = state.Snapshot.At });
         }
     }
 
-    /// <summary>Deletes what is left, at the end.</summary>
+    /// <summary>Deletes the canary's remaining blobs at shutdown.</summary>
     public async Task CleanUpAsync()
     {
         using var stop = new CancellationTokenSource(CleanupTimeout, time);
         try
         {
-            await _left.DeleteAsync(DeleteAsync, isLast: true, stop.Token);
+            await _blobs.DeleteAsync(DeleteAsync, isLast: true, stop.Token);
         }
         catch (OperationCanceledException)
         {
-            // The next process cannot know of them: some blobs stay.
+            // Cleanup at shutdown is best effort: blobs that are not deleted now are leaked.
         }
     }
 
-    /// <summary>One in turn, and those that failed. The first is the one that clients choose for the configured size;
-    /// null if the access service must choose it.</summary>
+    /// <summary>Returns the next code mode in the rotation, plus any that failed. The rotation starts with the mode for
+    /// the configured size; a null entry lets the access service choose.</summary>
     private List<CodeMode?> ChooseModes()
     {
         var modes = state.Snapshot.CodeModes;
@@ -97,14 +93,19 @@ public sealed class Canary(
         var others = first is null || !Writer.CanChooseMode ? [] : modes.Known.Where(mode => mode != first);
         List<CodeMode?> all = [first, .. others];
         var next = all[_turn++ % all.Count];
-        var tries = state.Snapshot.Canaries.Where(canary => canary.Access == access.Name).SelectMany(one => one.Tries);
-        var doubtful = tries.Where(one => one.Put.IsInDoubt || one.Get.IsInDoubt).Select(one => one.CodeMode).ToList();
-        return all.FindAll(mode => mode == next || doubtful.Contains(mode));
+        var tries = state
+            .Snapshot.Canaries.Where(canary => canary.Access == access.Name)
+            .SelectMany(canary => canary.Tries);
+        var failedModes = tries
+            .Where(result => result.Put.IsInDoubt || result.Get.IsInDoubt)
+            .Select(result => result.CodeMode)
+            .ToList();
+        return all.FindAll(mode => mode == next || failedModes.Contains(mode));
     }
 
     private async Task TryAsync(CodeMode? mode, CancellationToken ct)
     {
-        // Requests to a hung service would each wait for their timeout, and delay the page.
+        // Fail immediately if the service is hung: waiting for each timeout would delay the alert.
         if (IsUnresponsive && _failedProbe is { Outcome: Outcome.Timeout } hung)
         {
             Report(CanaryStep.Put, mode, hung);
@@ -113,27 +114,32 @@ public sealed class Canary(
         }
 
         var write = await WriteAsync(mode, ct);
-        state.Apply(before =>
-            before.ApplyCanaryService(access.Name, write.Flaw, write.RefusedPath, _client.CertificateExpiresAt)
+        Update(canary =>
+            canary with
+            {
+                Flaw = write.Flaw,
+                RefusedPath = write.RefusedPath,
+                CertificateExpiresAt = _client.CertificateExpiresAt,
+            }
         );
         Report(CanaryStep.Put, mode, write.Answer);
-        if ((write.Answer.Value ?? _left.FindKept(mode)) is { } blob)
+        if ((write.Answer.Value ?? _blobs.FindKept(mode)) is { } blob)
         {
             var read = await _client.GetAsync(blob, ct);
             Report(CanaryStep.Get, mode, read);
             if (read.Value is not null)
             {
-                _left.Keep(mode, blob);
+                _blobs.Keep(mode, blob);
             }
         }
         if (await write.Reason is { Length: > 0 } reason)
         {
-            state.Apply(before => before.ApplyCanaryReason(access.Name, mode, reason));
+            Update(canary => canary.With(mode, tries => tries with { Put = tries.Put.WithReason(reason) }));
         }
     }
 
-    /// <summary>Proxies and access services know only the code modes that were enabled when they started. If one has
-    /// never worked, the one counts that clients get for its sizes.</summary>
+    /// <summary>Proxies and access services know only the code modes that were enabled when they started. If a mode has
+    /// never worked, the write is retried with the mode that clients really get for its sizes.</summary>
     private async Task<BlobWrite> WriteAsync(CodeMode? mode, CancellationToken ct)
     {
         var cluster = state.Snapshot.ClusterId ?? 0;
@@ -145,16 +151,16 @@ public sealed class Canary(
         if (write.Answer.Value is not null)
         {
             _worked[mode] = true;
-            state.Apply(before => before.ApplyCanarySubstitute(access.Name, mode, null));
+            Update(canary => canary.With(mode, tries => tries with { Substitute = null }));
         }
         else if (
             write.Answer.Outcome == Outcome.HttpError
             && state.Snapshot.CodeModes.Enabled.FirstOrDefault(policy => policy.Mode == mode) is { } policy
-            && await _client.AskCodeModeAsync(Math.Max(1, policy.MinSize), ct) is { } chosen
+            && await _client.GetCodeModeAsync(Math.Max(1, policy.MinSize), ct) is { } chosen
             && chosen != mode
         )
         {
-            state.Apply(before => before.ApplyCanarySubstitute(access.Name, mode, chosen));
+            Update(canary => canary.With(mode, tries => tries with { Substitute = chosen }));
             return await Writer.WriteAsync(cluster, chosen, ct);
         }
         return write;
@@ -177,6 +183,9 @@ public sealed class Canary(
         );
         return answer.Value;
     }
+
+    private void Update(Func<CanaryRecord, CanaryRecord> update) =>
+        state.Apply(before => before.UpdateCanary(access.Name, update));
 
     private void Report<T>(CanaryStep step, CodeMode? mode, Answer<T> answer)
         where T : class

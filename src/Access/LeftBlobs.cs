@@ -1,22 +1,22 @@
 namespace ClustermgrExporter.Access;
 
-/// <summary>The blobs of a canary in a cluster: for each code mode one that it keeps, and those that are to be deleted.
-/// One that could not be deleted is tried again more and more rarely, and never holds up a new one.</summary>
+/// <summary>Tracks the canary's blobs: one kept per code mode, and the rest queued for deletion. Failed deletions are
+/// retried with backoff, and never delay new ones.</summary>
 internal sealed class LeftBlobs(TimeProvider time)
 {
-    /// <summary>While deletions fail, the oldest blobs beyond this number stay in the cluster: a day's worth.</summary>
+    /// <summary>A day's worth of blobs. If deletions fail for longer, the oldest blobs are leaked.</summary>
     private const int MaxCount = 2880;
 
-    /// <summary>The access service refuses more than 1,024.</summary>
+    /// <summary>The access service rejects a request to delete more than 1,024 blobs.</summary>
     private const int MaxAtOnce = 1000;
 
     private static readonly TimeSpan FirstPause = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan LongestPause = TimeSpan.FromHours(1);
 
     private readonly Lock _changing = new();
-    private readonly List<Entry> _left = [];
+    private readonly List<Entry> _queue = [];
 
-    /// <summary>By the number of the code mode; 0 for the one that the access service chose.</summary>
+    /// <summary>The last good blob by code mode number; key 0 is for a mode that the access service chose.</summary>
     private readonly Dictionary<int, StoredBlob> _kept = [];
 
     public StoredBlob? FindKept(CodeMode? mode)
@@ -31,16 +31,16 @@ internal sealed class LeftBlobs(TimeProvider time)
     {
         lock (_changing)
         {
-            // A deletion needs no data, and a day's worth would fill the memory.
-            _left.Add(new(blob with { Data = [] }));
-            if (_left.Count > MaxCount)
+            // Drop the payload: deleting needs only the location, and the queue can hold a day's worth of blobs.
+            _queue.Add(new(blob with { Data = [] }));
+            if (_queue.Count > MaxCount)
             {
-                _left.RemoveAt(0);
+                _queue.RemoveAt(0);
             }
         }
     }
 
-    /// <summary>Keeps a good blob, and leaves the one that was kept.</summary>
+    /// <summary>Keeps a verified blob for later reads, and queues the previously kept blob for deletion.</summary>
     public void Keep(CodeMode? mode, StoredBlob blob)
     {
         lock (_changing)
@@ -50,7 +50,7 @@ internal sealed class LeftBlobs(TimeProvider time)
             {
                 return;
             }
-            _left.RemoveAll(left => left.Blob.Id == blob.Id);
+            _queue.RemoveAll(queued => queued.Blob.Id == blob.Id);
             _kept[mode?.Number ?? 0] = blob;
             if (before is not null)
             {
@@ -59,10 +59,9 @@ internal sealed class LeftBlobs(TimeProvider time)
         }
     }
 
-    /// <summary>Deletes what is due: new ones in one request, those that could not be deleted before in
-    /// another.</summary>
-    /// <param name="delete">Returns those that could not be deleted; null if none could.</param>
-    /// <param name="isLast">Whether none is kept, and none waits.</param>
+    /// <summary>Deletes the blobs that are due: first attempts in one request, and retries in another.</summary>
+    /// <param name="delete">Returns the blobs that could not be deleted; null if the whole request failed.</param>
+    /// <param name="isLast">True at shutdown, to also delete kept blobs and ignore the backoff.</param>
     public async Task DeleteAsync(
         Func<IReadOnlyCollection<StoredBlob>, CancellationToken, Task<List<StoredBlob>?>> delete,
         bool isLast,
@@ -75,19 +74,23 @@ internal sealed class LeftBlobs(TimeProvider time)
             _kept.Clear();
         }
         var now = time.GetUtcNow();
-        foreach (var part in _left.Where(one => isLast || one.Due <= now).ToLookup(one => one.Pause == TimeSpan.Zero))
+        foreach (
+            var group in _queue
+                .Where(entry => isLast || entry.Due <= now)
+                .ToLookup(entry => entry.Pause == TimeSpan.Zero)
+        )
         {
-            var tried = part.Take(MaxAtOnce).ToList();
-            var failed = await delete([.. tried.Select(one => one.Blob)], ct);
-            foreach (var one in tried.Where(one => failed?.Contains(one.Blob) is not false))
+            var tried = group.Take(MaxAtOnce).ToList();
+            var failed = await delete([.. tried.Select(entry => entry.Blob)], ct);
+            foreach (var entry in tried.Where(entry => failed?.Contains(entry.Blob) is not false))
             {
-                one.Pause =
-                    one.Pause == TimeSpan.Zero ? FirstPause
-                    : one.Pause < LongestPause / 2 ? one.Pause * 2
+                entry.Pause =
+                    entry.Pause == TimeSpan.Zero ? FirstPause
+                    : entry.Pause < LongestPause / 2 ? entry.Pause * 2
                     : LongestPause;
-                one.Due = now + one.Pause;
+                entry.Due = now + entry.Pause;
             }
-            _left.RemoveAll(one => tried.Contains(one) && one.Due <= now);
+            _queue.RemoveAll(entry => tried.Contains(entry) && entry.Due <= now);
         }
     }
 

@@ -2,10 +2,9 @@ namespace Clustermgr.Client;
 
 internal static class ResponseReader
 {
-    /// <param name="body">Receives the body, so that the caller can report how much arrived.</param>
-    /// <returns>The detail is not sanitized yet.</returns>
-    /// <exception cref="OperationCanceledException">The caller gave up, or the deadline has passed.</exception>
-    public static async Task<ReadResponse<T>> ReadAsync<T>(
+    /// <param name="body">Owned by the caller, which reports after a timeout how many bytes arrived.</param>
+    /// <returns>A result without timing, whose error text is not sanitized yet.</returns>
+    public static async Task<Answer<T>> ReadAsync<T>(
         ResponseFormat<T> format,
         HttpResponseMessage response,
         PooledBody body,
@@ -29,7 +28,7 @@ internal static class ResponseReader
         {
             return new(Outcome.Auth, null, ErrorResponse.DescribeTokenRefusal(options));
         }
-        // An access service says with 226 that it has done a part.
+        // The access service returns 226 (IM Used) for a partial success.
         var ok = response.StatusCode is HttpStatusCode.OK or HttpStatusCode.IMUsed;
         if (ok && CheckHeaders(response, options.MaxBodyBytes) is { } reason)
         {
@@ -45,7 +44,7 @@ internal static class ResponseReader
                 return new(Outcome.TooLarge, null, $"the body is larger than {limit} bytes");
             }
         }
-        // A truncated error body does not change the outcome.
+        // If the body of an error response is truncated, the HTTP status still determines the outcome.
         catch (Exception e) when (e is IOException or HttpRequestException && !ct.IsCancellationRequested)
         {
             if (ok)
@@ -68,14 +67,14 @@ internal static class ResponseReader
             : (Outcome.Invalid, $"the body is encoded ({encoding}), which was not requested");
     }
 
-    private static ReadResponse<T> ReadBody<T>(ResponseFormat<T> format, ReadOnlyMemory<byte> utf8)
+    private static Answer<T> ReadBody<T>(ResponseFormat<T> format, ReadOnlyMemory<byte> utf8)
         where T : class
     {
-        // For most empty lists clustermgr answers null, for some with an empty body.
+        // clustermgr encodes most empty lists as JSON null, but some as an empty body.
         if (utf8.IsEmpty)
         {
-            return format.WhenEmpty is { } nothing
-                ? new(Outcome.Ok, nothing, "")
+            return format.WhenEmpty is { } empty
+                ? new(Outcome.Ok, empty, "")
                 : new(Outcome.Invalid, null, "HTTP 200 with an empty body");
         }
         if (format.Parse(utf8, out var reason) is { } value)
@@ -88,7 +87,7 @@ internal static class ResponseReader
             : new(Outcome.Invalid, null, error.IsJson ? $"HTTP 200 with an error: {error.Text}" : reason);
     }
 
-    private static ReadResponse<T> ReadError<T>(
+    private static Answer<T> ReadError<T>(
         ResponseFormat<T> format,
         HttpResponseMessage response,
         ReadOnlyMemory<byte> utf8
@@ -97,17 +96,17 @@ internal static class ResponseReader
     {
         var status = (int)response.StatusCode;
         var error = ErrorBody.Parse(utf8);
-        var meant =
+        var mapped =
             error.IsJson ? format.ErrorMapper?.Invoke(status, error.Text)
             : status == 404 ? format.WhenUnknown
             : null;
-        if (meant is not null)
+        if (mapped is not null)
         {
-            return new(Outcome.Ok, meant, "");
+            return new(Outcome.Ok, mapped, "");
         }
-        if (status is >= 300 and < 400 && response.Headers.Location is { } elsewhere)
+        if (status is >= 300 and < 400 && response.Headers.Location is { } location)
         {
-            return new(Outcome.HttpError, null, $"HTTP {status} to {elsewhere}: redirects are not followed");
+            return new(Outcome.HttpError, null, $"HTTP {status} to {location}: redirects are not followed");
         }
         if (error.IsMarkup)
         {
@@ -118,18 +117,10 @@ internal static class ResponseReader
             return new(Outcome.HttpError, null, $"HTTP 404: {ErrorResponse.NoClustermgr}");
         }
         var (outcome, detail) = ErrorResponse.FromStatus(status, error);
-        var hasWords = error.Text.Length > 0 || error.Status is not null;
+        var quotesServer = error.Text.Length > 0 || error.Status is not null;
         return new(outcome, null, detail)
         {
-            Reason = outcome == Outcome.HttpError && hasWords ? $"HTTP {status}" : null,
+            Reason = outcome == Outcome.HttpError && quotesServer ? $"HTTP {status}" : null,
         };
     }
-}
-
-/// <inheritdoc cref="Answer{T}"/>
-internal readonly record struct ReadResponse<T>(Outcome Outcome, T? Value, string Detail)
-    where T : class
-{
-    /// <inheritdoc cref="Answer{T}.Reason"/>
-    public string? Reason { get; init; }
 }

@@ -1,6 +1,6 @@
 namespace Clustermgr.Collection;
 
-/// <summary>Reads the disk counters of the blobnodes that answer their probes.</summary>
+/// <summary>Reads disk I/O counters from the blobnodes that respond to probes.</summary>
 public sealed class DiskIoCollector(
     PollSettings config,
     ProbeClient client,
@@ -16,7 +16,7 @@ public sealed class DiskIoCollector(
 
     private DiskIoRecords Records => state.Snapshot.DiskIo;
 
-    private IEnumerable<string> Answering =>
+    private IEnumerable<string> RespondingHosts =>
         from host in state.Snapshot.Hosts.All
         where host is { IsBlobnode: true, Probes.Verdict: ProbeOutcome.Answers }
         select host.Url;
@@ -30,19 +30,23 @@ public sealed class DiskIoCollector(
         );
         var due = clock.Now - interval + (config.PollInterval / 2);
         await ReadAsync(
-            [.. Answering.Where(host => _attempts.GetValueOrDefault(host).At <= due || IsUndecided(host, samples: 2))],
+            [
+                .. RespondingHosts.Where(host =>
+                    _attempts.GetValueOrDefault(host).At <= due || IsUndecided(host, samples: 2)
+                ),
+            ],
             ct
         );
         return true;
     }
 
-    /// <summary>Reads all blobnodes for a command, and then those with operations in flight until each disk has made
-    /// progress or is hung.</summary>
+    /// <summary>Samples all blobnodes for a one-off check. Blobnodes with operations in flight are sampled again until
+    /// each disk has made progress or is considered hung.</summary>
     /// <param name="duration">The minimum time for which all disks are observed.</param>
-    /// <param name="say">Called once if the command has to wait.</param>
+    /// <param name="say">Prints a notice, once, if the check has to wait.</param>
     public async Task MeasureAsync(TimeSpan duration, Action<string>? say, CancellationToken ct)
     {
-        var (began, hosts) = (clock.Now, Answering.ToList());
+        var (began, hosts) = (clock.Now, RespondingHosts.ToList());
         await ReadAsync(hosts, ct);
         while (clock.Now - began < duration)
         {
@@ -50,7 +54,7 @@ public sealed class DiskIoCollector(
             await ReadAsync(hosts, ct);
         }
 
-        // Only the stalls of this sample are followed: a busy disk has a new one in each.
+        // Follow only stalls that have already begun: a busy disk shows a new stall in every sample.
         began = clock.Now;
         for (var round = 0; (hosts = hosts.FindAll(host => IsUndecided(host, 1, began))).Count > 0; round++)
         {
@@ -88,9 +92,9 @@ public sealed class DiskIoCollector(
             records = failures == 0 || failures >= config.StaleAfter ? records.Add(host, counters, at) : records;
         }
 
-        if (records.ByHost.Keys.Except(Answering).ToList() is [_, ..] silent)
+        if (records.ByHost.Keys.Except(RespondingHosts).ToList() is [_, ..] unresponsive)
         {
-            records = records with { ByHost = records.ByHost.RemoveRange(silent) };
+            records = records with { ByHost = records.ByHost.RemoveRange(unresponsive) };
         }
         if (records != Records)
         {

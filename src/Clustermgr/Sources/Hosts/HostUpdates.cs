@@ -1,21 +1,20 @@
 namespace Clustermgr.Sources.Hosts;
 
-/// <summary>Folds heartbeats and probes into the snapshot.</summary>
 public static class HostUpdates
 {
-    /// <summary>Folds the registered instances of one service.</summary>
+    /// <summary>Replaces the hosts of one service with its current instances, and keeps their history.</summary>
     internal static ClusterSnapshot ApplyListing(this ClusterSnapshot before, ServiceRecord service)
     {
         var known = before.Hosts.All.Where(host => host.Service == service.Service).ToDictionary(host => host.Url);
-        var listed = service.Hosts.Select(one =>
+        var listed = service.Hosts.Select(instance =>
         {
-            var host = known.GetValueOrDefault(one.Host) ?? new(service.Service, one.Host, one.Idc);
+            var host = known.GetValueOrDefault(instance.Host) ?? new(service.Service, instance.Host, instance.Idc);
             return
                 host with
                 {
-                    Idc = one.Idc,
-                    ExpiredSince = one.IsLive ? null : host.ExpiredSince ?? service.ReadAt,
-                    WasLive = host.WasLive || one.IsLive,
+                    Idc = instance.Idc,
+                    ExpiredSince = instance.IsLive ? null : host.ExpiredSince ?? service.ReadAt,
+                    WasLive = host.WasLive || instance.IsLive,
                 }
                     is var next
                 && next == host
@@ -43,9 +42,9 @@ public static class HostUpdates
             ),
         };
 
-    /// <summary>Adds a probe to a host's history. After a stale DNS record, NAT or a reused address, the disks in the
-    /// response are those of another blobnode.</summary>
-    /// <param name="snapshot">As it was before the probe was sent.</param>
+    /// <summary>Adds a probe result to a host's history. A response that lists another blobnode's disks (stale DNS, NAT
+    /// or a reused address) counts as foreign.</summary>
+    /// <param name="snapshot">The snapshot from before the probe was sent.</param>
     public static ProbeHistory AddProbe(
         this ClusterSnapshot snapshot,
         HostRecord host,

@@ -1,6 +1,6 @@
 namespace Clustermgr.Sources.Stat;
 
-/// <summary>Folds one member's answer to /stat into the snapshot.</summary>
+/// <summary>Applies a member's /stat response to the snapshot.</summary>
 public static class StatUpdates
 {
     public static ClusterSnapshot Apply(this ClusterSnapshot before, int index, Answer<StatReading> answer)
@@ -15,9 +15,9 @@ public static class StatUpdates
             }
             var answered = member with { Reading = answer.Value, RequestedAt = answer.At - answer.Took };
             before = before.CompareCommits(answered, answer.At);
-            if (ForeignMembers.Describe(before, answered) is { } why)
+            if (ForeignMembers.Describe(before, answered) is { } reason)
             {
-                answer = answer with { Outcome = Outcome.OtherCluster, Value = null, Detail = why };
+                answer = answer with { Outcome = Outcome.OtherCluster, Value = null, Detail = reason };
             }
         }
         if (answer.Value is { } reading && MemberIdentity.ForwardedFrom(before, index, reading) is { } other)
@@ -30,8 +30,8 @@ public static class StatUpdates
                 Detail = $"answered with the body of {other} (node_id {reading.Raft.NodeId})",
             };
         }
-        var alike = member.Outcome == answer.Outcome ? member.ConsecutiveOutcomes + 1 : 1;
-        var turned = member.Outcome is null || member.Up != (answer.Outcome == Outcome.Ok);
+        var sameOutcomes = member.Outcome == answer.Outcome ? member.ConsecutiveOutcomes + 1 : 1;
+        var hasUpChanged = member.Outcome is null || member.Up != (answer.Outcome == Outcome.Ok);
         var now = (
             answer.Value is { } own
                 ? ApplyAnswer(member, own, answer.At - answer.Took)
@@ -41,7 +41,7 @@ public static class StatUpdates
             Forwarded = forwarded,
             Latency = answer.Outcome switch
             {
-                // A single timeout was a slow answer.
+                // A single timeout followed by a success counts as a slow response.
                 Outcome.Ok when member is { Outcome: Outcome.Timeout, ConsecutiveFailures: 1 } => member
                     .Latency.Add(TimeSpan.MaxValue)
                     .Add(answer.Took, answer.WasLate),
@@ -56,9 +56,10 @@ public static class StatUpdates
             Outcome = answer.Outcome,
             Detail = answer.Detail,
             Reason = answer.Reason ?? "",
-            ConsecutiveOutcomes = alike,
-            ReportedOutcome = turned || alike >= Thresholds.ReportAfterPolls ? answer.Outcome : member.ReportedOutcome,
-            Since = turned ? answer.At : member.Since,
+            ConsecutiveOutcomes = sameOutcomes,
+            ReportedOutcome =
+                hasUpChanged || sameOutcomes >= Thresholds.ReportAfterPolls ? answer.Outcome : member.ReportedOutcome,
+            Since = hasUpChanged ? answer.At : member.Since,
             RanAt = answer.Outcome is Outcome.Refused or Outcome.Timeout or Outcome.Dns ? member.RanAt : answer.At,
         };
         var next =
@@ -118,10 +119,10 @@ public static class StatUpdates
         };
     }
 
-    /// <summary>Remembers what only a leader's list contains and what must survive the loss of the leader.</summary>
+    /// <summary>Stores the data that only a leader reports, so that it survives the loss of the leader.</summary>
     private static ClusterSnapshot ApplyLeaderList(ClusterSnapshot snapshot, StatReading leader, DateTimeOffset at)
     {
-        // One that led before and leads again remembers nothing of the time between.
+        // After a long time without a leader, the recorded inactivity of peers is outdated.
         var isContinued =
             snapshot.LastVoters is not null && at - snapshot.LastFiguresAt < Thresholds.ElectionEndsWithin;
         snapshot = snapshot with { LastFigures = leader, LastFiguresAt = at };
@@ -129,9 +130,9 @@ public static class StatUpdates
         {
             return snapshot;
         }
-        // A new leader calls every peer inactive for an election timeout, so the runs begin anew.
+        // A new leader reports every peer as inactive for one election timeout, so restart the inactivity runs.
         var newLeader = snapshot.LastVoters?.Term != leader.Raft.Term;
-        var inactive = isContinued ? snapshot.Inactive : ImmutableDictionary<ulong, Inactivity>.Empty;
+        var inactive = isContinued ? snapshot.Inactive : [];
         foreach (var peer in leader.Raft.Peers)
         {
             if (peer.Active is not false || peer.Id == leader.Raft.NodeId)
