@@ -2,85 +2,80 @@ using ClustermgrExporter.Exposition.Families;
 
 namespace ClustermgrExporter.Alerting;
 
-/// <summary>Whether an alert wakes a person now or waits for the morning.</summary>
+/// <summary>Whether an alert pages the on-call engineer or only opens a ticket.</summary>
 internal enum Severity
 {
     Ticket,
     Page,
 }
 
-/// <summary>An alert of a cluster that is pending or firing, with the texts of its rule. The rules alone say what is
-/// wrong; see alerts/clustermgr.rules.yaml.</summary>
-/// <param name="Name">Without the common prefix: NoLeader, DiskBroken, …</param>
-/// <param name="Subject">The member, peer, disk, IDC or switch that it is about; "" for the cluster.</param>
-/// <param name="Sentence">What is wrong, with the values.</param>
+/// <summary>A pending or firing alert of a cluster, with its rendered texts. The rules that raise alerts are in
+/// alerts/clustermgr.rules.yaml.</summary>
+/// <param name="Name">The alert name without the prefix "Clustermgr", such as NoLeader.</param>
+/// <param name="Subject">The affected member, peer, disk, IDC or switch; empty for the whole cluster.</param>
+/// <param name="Sentence">A one-line description of the problem, with the current values.</param>
 internal sealed record Alert(string Name, Severity Severity, string Subject, string Sentence)
 {
     public static readonly TimeSpan Outlook = TimeSpan.FromHours(1);
 
-    /// <summary>The same in a few words.</summary>
+    /// <summary>The summary annotation: a short title for the alert.</summary>
     public string Summary { get; init; } = Sentence;
 
-    /// <summary>Identifies it within a cluster, with its name: the labels of its subject.</summary>
+    /// <summary>The labels that identify the subject. Name and key together are unique within a cluster.</summary>
     public string Key { get; init; } = "";
 
-    /// <summary>All of them, as Prometheus has them.</summary>
     public ImmutableSortedDictionary<string, string> Labels { get; init; } =
         ImmutableSortedDictionary.Create<string, string>(StringComparer.Ordinal);
 
-    /// <summary>The alert's label severity, by which a site routes it: page, critical, …</summary>
+    /// <summary>The raw value of the severity label, such as page or critical, which Alertmanager routes by.</summary>
     public string SeverityLabel { get; init; } = "";
 
-    /// <summary>The member that it is about; "" for none.</summary>
+    /// <summary>The name of the affected member; empty if the alert is not about a member.</summary>
     public string Member { get; init; } = "";
 
-    /// <inheritdoc cref="Rule.Kind"/>
     public ConditionKind? Kind { get; init; }
 
-    /// <summary>The next step, as a command of this program; "" to look at the cluster.</summary>
+    /// <summary>The CLI command that the rule suggests as the next step; empty if the rule suggests none.</summary>
     public string Command { get; init; } = "";
 
-    /// <summary>Whether the command changes what is wrong, and does not only show it.</summary>
+    /// <summary>Whether the suggested command fixes the problem instead of only showing details.</summary>
     public bool HasFix =>
         Command.Contains(" task enable ", StringComparison.Ordinal)
         || Command.Contains(" task disable ", StringComparison.Ordinal);
 
-    /// <summary>Since when its rule holds, as far as this program has polled; by the wall clock.</summary>
+    /// <summary>The wall-clock time at which the exporter first saw the alert's expression match.</summary>
     public DateTimeOffset? Since { get; init; }
 
-    /// <summary>Whether its rule held when this program began to look: it may have begun long before.</summary>
+    /// <summary>Whether the alert was already active at startup, so the problem may have begun earlier.</summary>
     public bool MayBeOlder { get; init; }
 
-    /// <summary>When it begins to fire if its rule goes on holding; null if it is firing, or if only one poll was
-    /// made.</summary>
+    /// <summary>When the pending alert will fire. Null if it is firing, or if a one-off check counts it as
+    /// firing.</summary>
     public DateTimeOffset? FiresAt { get; init; }
 
-    /// <summary>When it began to fire.</summary>
     public DateTimeOffset? FiredAt { get; init; }
 
-    /// <summary>Of its entry in the runbooks.</summary>
+    /// <summary>The HTML anchor of the alert's runbook.</summary>
     public string Anchor => $"clustermgr{Name.ToLowerInvariant()}";
 
-    /// <summary>The condition whose series has raised this alert. If a rule decides it, or it no longer holds, the
-    /// result stands for its kind in the whole cluster.</summary>
+    /// <summary>Finds the condition that raised this alert. If only a PromQL rule decides the condition, or it has
+    /// cleared, returns a cluster-wide placeholder of the same kind.</summary>
     public Condition? FindCondition(ClusterAnalysis analysis) =>
         analysis.Holding.FirstOrDefault(condition => ConditionFamilies.HasLabels(condition, Labels)) ?? Kind?.No;
 
-    /// <summary>Whether it can fire only after <see cref="Outlook"/>: a disk that was repaired may wait days for its
-    /// replacement, and the cluster is healthy meanwhile.</summary>
+    /// <summary>Whether the alert stays pending for longer than <see cref="Outlook"/>. For example, a repaired disk may
+    /// wait days for its replacement while the cluster is healthy.</summary>
     public bool IsDistant(DateTimeOffset now) => FiresAt - now > Outlook;
 }
 
 /// <summary>The result of evaluating the rules for one cluster.</summary>
-/// <param name="Alerts">Pages before tickets, each in the order of the rules: a cause stands before its
-/// consequences.</param>
-/// <param name="Failure">Why some rule could not be evaluated, so that the cluster cannot be judged; "" if all
-/// could.</param>
+/// <param name="Alerts">Pages before tickets, each in rule order, which puts causes before consequences.</param>
+/// <param name="Failure">Why a rule could not be evaluated; empty if all rules were evaluated.</param>
 internal sealed record AlertList(ImmutableArray<Alert> Alerts, string Failure)
 {
     public static readonly AlertList None = new([], "");
 
-    /// <summary>Whether all was looked at only once: then an alert that waits for days may be due at any
-    /// time.</summary>
+    /// <summary>Whether the result comes from a single poll, so it is unknown how long alerts have been
+    /// pending.</summary>
     public bool IsOneOffCheck { get; init; }
 }

@@ -4,9 +4,7 @@ using ClustermgrExporter.Alerting.Templates;
 namespace ClustermgrExporter.Alerting;
 
 /// <summary>A recording or alerting rule, as in Prometheus.</summary>
-/// <param name="Name">Name of the series, or of the alert with its prefix.</param>
-/// <param name="For">How long it must hold before it fires.</param>
-/// <param name="KeepFiringFor">How long it keeps firing after its expression no longer holds.</param>
+/// <param name="Name">The name of the recorded series, or the full alert name.</param>
 internal sealed record Rule(
     string Name,
     bool IsAlert,
@@ -17,19 +15,17 @@ internal sealed record Rule(
     ImmutableArray<KeyValuePair<string, AlertTemplate>> Annotations
 )
 {
-    /// <summary>The name without the prefix that all shipped alerts have.</summary>
+    /// <summary>The name without the prefix "Clustermgr".</summary>
     public string ShortName =>
         Name.StartsWith(DirectRules.Prefix, StringComparison.Ordinal) ? Name[DirectRules.Prefix.Length..] : Name;
 
-    /// <summary>Null unless the alert has the name of a condition.</summary>
+    /// <summary>The condition with the same name as this alert, or null if there is none.</summary>
     public ConditionKind? Kind { get; } =
         ConditionKind.Find(LabelNames.ToSnakeCase(Name.Replace(DirectRules.Prefix, "", StringComparison.Ordinal)));
 
-    /// <summary>page, ticket or none; "" for a recording rule. A template as it is written: see the label of the
-    /// alert.</summary>
+    /// <summary>The severity label as written in the rule, with templates unexpanded; empty if there is none.</summary>
     public string Severity => Labels.FirstOrDefault(label => label.Key == "severity").Value ?? "";
 
-    /// <summary>Those of its labels that are templates.</summary>
     public ImmutableArray<KeyValuePair<string, AlertTemplate>> LabelTemplates { get; } =
     [
         .. Labels
@@ -37,13 +33,14 @@ internal sealed record Rule(
             .Select(label => KeyValuePair.Create(label.Key, AlertTemplate.ParseOrReport(label.Value))),
     ];
 
-    /// <summary>Whether an alert may be of this rule, and not of another one of the same name.</summary>
+    /// <summary>Whether an alert's name and labels match this rule. Several rules can share a name.</summary>
     public bool Fits(string name, Func<string, string?> label) =>
         IsAlert && Name == name && Labels.All(mine => IsTemplate(mine.Value) || (label(mine.Key) ?? "") == mine.Value);
 
     public static bool IsTemplate(string value) => value.Contains("{{", StringComparison.Ordinal);
 
-    /// <summary>What it reads, how far back in seconds, and whether it needs more than the newest sample.</summary>
+    /// <summary>The metrics that the expression reads, each with its lookback and whether older samples
+    /// matter.</summary>
     public ImmutableArray<(string Metric, double LookbackSeconds, bool NeedsPast)> Reads { get; } =
     [
         .. Expression
@@ -66,11 +63,10 @@ internal sealed record Rule(
 
 internal sealed class AlertRules
 {
-    /// <summary>Shortest lookback in seconds: an instant selector needs only the newest sample, with room for a late
-    /// one.</summary>
+    /// <summary>An instant selector needs only the newest sample; this lookback allows for a late sample.</summary>
     private const double MinLookbackSeconds = 60;
 
-    /// <summary>Lookback in seconds for metrics that annotations query.</summary>
+    /// <summary>The lookback for metrics that annotation templates query.</summary>
     private const double AnnotationLookbackSeconds = 300;
 
     private readonly Dictionary<string, double> _lookbackSeconds;
@@ -96,11 +92,11 @@ internal sealed class AlertRules
 
     private ImmutableArray<string> PageSeverities { get; }
 
-    /// <summary>Why shipped alerts of the file are missing here; "" if none are.</summary>
+    /// <summary>Why built-in alerts of the rules file had to be skipped; empty if none were skipped.</summary>
     public string Failure { get; private init; } = "";
 
-    /// <summary>Version of the file: the number with which its alert RulesOutdated compares that of the exporter. Null
-    /// without that alert.</summary>
+    /// <summary>The version of the rules file: the constant in its RulesOutdated alert. Null without that
+    /// alert.</summary>
     public double? Version =>
         All.FirstOrDefault(rule => rule.ShortName == "RulesOutdated")
             ?.Expression.All()
@@ -108,22 +104,22 @@ internal sealed class AlertRules
             .FirstOrDefault()
             ?.Value;
 
-    /// <summary>Recording rules that read their own previous values, which nothing else knows.</summary>
+    /// <summary>The names of recording rules that read their own previous value, and thus carry state.</summary>
     public IEnumerable<string> SelfReferencing =>
         All.Where(rule => !rule.IsAlert && rule.Metrics.Contains(rule.Name)).Select(rule => rule.Name);
 
     public bool UsesMetric(string metric) => _lookbackSeconds.ContainsKey(metric);
 
-    /// <summary>Whether any rule reads a series of it with these labels.</summary>
+    /// <summary>Whether any rule or annotation reads the series with this metric name and these labels.</summary>
     public bool UsesSeries(string metric, LabelSet labels) =>
         _annotationMetrics.Contains(metric) || _selectors[metric].Any(selector => selector.Matches(labels));
 
-    /// <summary>Metrics at which a rule looks back for longer than a few failed scrapes.</summary>
+    /// <summary>The metrics that some rule reads with a lookback of more than five minutes.</summary>
     public IEnumerable<string> LongRead =>
         _lookbackSeconds.Where(one => one.Value > AnnotationLookbackSeconds).Select(one => one.Key);
 
-    /// <summary>A rule, and the recording rules that it depends on.</summary>
-    /// <param name="condition">The label of its alert: recording rules of other conditions are left out.</param>
+    /// <summary>Returns a rule and all recording rules that it depends on, directly or indirectly.</summary>
+    /// <param name="condition">If not empty, recording rules with a different condition label are skipped.</param>
     public IReadOnlyCollection<Rule> GetChain(Rule rule, string condition = "")
     {
         var chain = new List<Rule> { rule };
@@ -156,23 +152,21 @@ internal sealed class AlertRules
 
     public AlertRules WithFailure(string failure) => new(All, PageSeverities) { Failure = failure };
 
-    /// <param name="severities">Values of the label severity that wake somebody.</param>
+    /// <summary>Sets the values of the severity label that count as pages rather than tickets.</summary>
     public AlertRules WithPageSeverities(ImmutableArray<string> severities) =>
         new(All, severities) { Failure = Failure };
 
-    /// <param name="severity">The label of an alert.</param>
     public Severity GetSeverity(string severity) => PageSeverities.Contains(severity) ? Severity.Page : Severity.Ticket;
 
-    /// <summary>The rule of an alert from before a restart or a change of the rules. Several may have its name; then
-    /// the labels tell.</summary>
+    /// <summary>Finds the rule of an alert that was raised before a restart or a reload of the rules. If several rules
+    /// have the alert's name, the labels decide.</summary>
     public Rule? Find(string name, Func<string, string?> label) =>
         All.FirstOrDefault(rule => rule.Fits(name, label))
         ?? All.FirstOrDefault(rule => rule.IsAlert && rule.Name == name);
 
     public static AlertRules Create(IEnumerable<Rule> rules) => new([.. rules], ["page"]);
 
-    /// <exception cref="FormatException">It is not a file of rules, or uses something that is not supported; the
-    /// message says what.</exception>
+    /// <exception cref="FormatException">The text is not a rules file, or uses an unsupported feature.</exception>
     public static AlertRules Parse(string text, string name)
     {
         var root = ShippedYaml.Parse(text, name);
@@ -195,9 +189,10 @@ internal sealed class AlertRules
         }
     }
 
-    /// <param name="group">Its labels are those of each rule that does not have its own.</param>
-    /// <exception cref="FormatException">It is no rule, or uses something that is not supported. In an annotation that
-    /// costs only the text; a wrong label would take another route.</exception>
+    /// <summary>Reads one rule. An invalid annotation template only spoils that text, but an invalid label template is
+    /// an error, because the alert would be misrouted.</summary>
+    /// <param name="group">The rule's group, whose labels are defaults for the rule.</param>
+    /// <exception cref="FormatException">The rule is invalid, or uses an unsupported feature.</exception>
     public static Rule Read(YamlNode rule, YamlNode group)
     {
         foreach (var (_, template) in Pairs(rule, "labels").Where(label => Rule.IsTemplate(label.Value)))

@@ -3,16 +3,15 @@ using ClustermgrExporter.Alerting.Templates;
 
 namespace ClustermgrExporter.Alerting;
 
-/// <summary>What the texts of all alerts of a site may name.</summary>
-/// <param name="ExternalLabels">With docs_url, if the exporter has pages.</param>
-/// <param name="Page">URL of this exporter, as others reach it; null for none.</param>
+/// <summary>The deployment-wide values that alert templates can use.</summary>
+/// <param name="ExternalLabels">The configured external labels, plus docs_url if the exporter serves pages.</param>
+/// <param name="Page">The external URL of this exporter; null if it serves no pages.</param>
 internal sealed record AlertSite(ImmutableSortedDictionary<string, string> ExternalLabels, Uri? Page)
 {
     private const string DocsUrl = "docs_url";
 
     public static readonly AlertSite None = new(ImmutableSortedDictionary.Create<string, string>(), null);
 
-    /// <param name="config">Null without alerting.</param>
     public static AlertSite Create(AlertingConfig? config, Uri? page)
     {
         var labels = config?.ExternalLabels ?? None.ExternalLabels;
@@ -23,28 +22,26 @@ internal sealed record AlertSite(ImmutableSortedDictionary<string, string> Exter
     }
 }
 
-/// <summary>The texts of an alert: the same on pages, on the command line and in what Alertmanager is sent.</summary>
-/// <param name="Annotations">As the rule has them.</param>
+/// <summary>The rendered annotations of an alert, shared by the web pages, the CLI and Alertmanager.</summary>
 internal sealed record AlertTexts(ImmutableArray<KeyValuePair<string, string>> Annotations)
 {
-    /// <summary>The description of an alert that goes on although its rule no longer holds: nobody must act on
-    /// it.</summary>
+    /// <summary>The description of an alert that has recovered but still fires because of keep_firing_for.</summary>
     public const string Ending = "Recovered. The alert resolves within minutes unless the fault returns.";
 
     private const string CommandAnnotation = "command";
     private const string DescriptionAnnotation = "description";
 
-    /// <summary>The annotation command, with labels quoted for a shell; "" if the rule has none.</summary>
+    /// <summary>The command annotation, with label values shell-quoted; empty if the rule has none.</summary>
     public string Command { get; private init; } = "";
 
-    /// <summary>Why a text could not be rendered; null if all could.</summary>
+    /// <summary>The error from rendering a template; null if all templates rendered.</summary>
     public string? Failure { get; private init; }
 
     public string Summary => Find("summary") ?? Sentence;
 
     private bool IsOver { get; init; }
 
-    /// <summary>The description in one line; without one, the summary.</summary>
+    /// <summary>The description on a single line, or the summary if there is no description.</summary>
     public string Sentence =>
         IsOver
             ? Ending
@@ -73,7 +70,7 @@ internal sealed record AlertTexts(ImmutableArray<KeyValuePair<string, string>> A
             .. alert.Rule.Annotations.Select(text =>
                 KeyValuePair.Create(
                     text.Key,
-                    // A link to the label instance of a series, which only Prometheus adds.
+                    // Links built from the instance label have no host here, because only Prometheus adds that label.
                     Render(text.Value, context)
                         .Replace("http:///", site.Page?.AbsoluteUri ?? "http:///", StringComparison.Ordinal)
                 )
@@ -85,7 +82,7 @@ internal sealed record AlertTexts(ImmutableArray<KeyValuePair<string, string>> A
         };
     }
 
-    /// <summary>Any exception costs this text alone: an alert with half a text is better than none.</summary>
+    /// <summary>Renders a template. On any exception the error becomes the text, so the alert is still sent.</summary>
     public static string Render(AlertTemplate template, TemplateContext context)
     {
         try
@@ -106,7 +103,7 @@ internal sealed record AlertTexts(ImmutableArray<KeyValuePair<string, string>> A
         IReadOnlyDictionary<string, string> externalLabels
     ) => new(labels, externalLabels, value, text => RuleEvaluator.Query(text, at));
 
-    /// <summary>The texts while the alert goes on although its rule no longer holds.</summary>
+    /// <summary>Returns the texts for an alert that has recovered but still fires because of keep_firing_for.</summary>
     public AlertTexts End() =>
         this with
         {

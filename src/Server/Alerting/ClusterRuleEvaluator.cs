@@ -2,10 +2,10 @@ using ClustermgrExporter.Alerting.PromQl;
 
 namespace ClustermgrExporter.Alerting;
 
-/// <summary>The alerts of one cluster, or of the exporter itself, evaluated from its samples over time.</summary>
+/// <summary>Stores the samples of one cluster, or of the exporter itself, and evaluates the rules on them.</summary>
 internal sealed class ClusterRuleEvaluator
 {
-    /// <summary>Labels that every alert has, or that name no subject.</summary>
+    /// <summary>Labels that do not identify the subject of an alert.</summary>
     private static readonly ImmutableArray<string> CommonLabels =
     [
         "alertname",
@@ -15,28 +15,27 @@ internal sealed class ClusterRuleEvaluator
         "severity",
     ];
 
-    /// <summary>Of a series that no active alert needs, more are not saved: an index of the log changes all the time.
-    /// </summary>
+    /// <summary>A series with more value changes than this, such as a raft index, is saved with its latest value only,
+    /// unless an active alert needs its history.</summary>
     private const int MaxPastRuns = 100;
 
-    /// <summary>For how long one look is taken to have been so.</summary>
+    /// <summary>A one-off check assumes that the polled state has lasted this long.</summary>
     private const double OneOffCheckSeconds = 40;
 
-    /// <summary>By then the rules know all that was there at the start, in seconds.</summary>
+    /// <summary>Alerts that become active within this many seconds of startup may predate the exporter.</summary>
     private const double FirstEvaluation = 15;
 
-    /// <summary>When the rules were first evaluated, in steady seconds.</summary>
+    /// <summary>The time of the first evaluation, in monotonic seconds.</summary>
     private double? _began;
 
-    /// <summary>Names of members by node id.</summary>
+    /// <summary>Member names by raft node ID.</summary>
     private readonly Dictionary<string, string> _nodes = new(StringComparer.Ordinal);
     private AlertRules _readers;
     private RuleEvaluator _evaluator;
 
-    /// <param name="exporter">The exporter's own instance, whose series can be read here too; null if this is that
-    /// instance.</param>
-    /// <param name="readers">All rules that read the series of this instance; null for <paramref
-    /// name="rules"/>.</param>
+    /// <param name="exporter">The evaluator of the exporter's own series, which these rules may also read; null when
+    /// creating that evaluator.</param>
+    /// <param name="readers">All rules that read this evaluator's series. Default: <paramref name="rules"/>.</param>
     public ClusterRuleEvaluator(
         AlertRules rules,
         SampleTimes times,
@@ -52,7 +51,6 @@ internal sealed class ClusterRuleEvaluator
 
     public SeriesStore Store { get; }
 
-    /// <summary>What texts may name besides the alert.</summary>
     public AlertSite Site { get; set; } = AlertSite.None;
 
     public AlertRules Rules { get; private set; }
@@ -61,7 +59,7 @@ internal sealed class ClusterRuleEvaluator
 
     public IReadOnlyDictionary<string, string> Failures => _evaluator.Failures;
 
-    /// <summary>Whether a shipped alert cannot be evaluated, so that an incident may go unnoticed.</summary>
+    /// <summary>Whether a built-in alert cannot be evaluated, so an incident may go unnoticed.</summary>
     public bool IsImpaired =>
         Rules.Failure.Length > 0
         || (
@@ -72,7 +70,7 @@ internal sealed class ClusterRuleEvaluator
                 .Any(rule => Failures.ContainsKey(rule.Name))
         );
 
-    /// <summary>Replaces the rules; samples stay, and alerts whose rule is still there.</summary>
+    /// <summary>Replaces the rules. Keeps all samples, and the active alerts whose rule still exists.</summary>
     public void UseRules(AlertRules rules, AlertRules? readers = null)
     {
         var active = _evaluator.Active;
@@ -82,22 +80,24 @@ internal sealed class ClusterRuleEvaluator
         _evaluator.TakeOver(active);
     }
 
-    /// <summary>Evaluates the rules from one poll, as if it had been so for a while: a rule may ask for half a minute.
-    /// Those that compare with another state do not hold.</summary>
-    /// <param name="all">Of a file.</param>
+    /// <summary>Evaluates the rules on a single poll, as if the polled state had lasted 40 s, because some rules need
+    /// half a minute of samples. Rules that detect a change over time cannot match.</summary>
+    /// <param name="all">All rules of the rules file.</param>
     public static AlertList EvaluateOnce(AlertRules all, ClusterAnalysis analysis)
     {
         var rules = DirectRules.SelectClusterRules(all);
         var times = new SampleTimes();
         var evaluator = new ClusterRuleEvaluator(rules, times, null);
         var wall = analysis.Snapshot.WallClockAt;
-        // Beside one member the first look would be told without its reason.
+        // A sidecar gets no earlier sample: with only one member polled, that evaluation would raise alerts without
+        // their cause.
         if (!analysis.Snapshot.Settings.Sidecar)
         {
             evaluator.Evaluate(analysis, times.Add(0, rules.MaxLookbackSeconds), wall.AddSeconds(-OneOffCheckSeconds));
         }
         var alerts = evaluator.Evaluate(analysis, times.Add(OneOffCheckSeconds, rules.MaxLookbackSeconds), wall);
-        // For how long a rule has held is unknown: only one that must hold for long is said to fire later.
+        // One poll cannot show how long an alert has been pending. Only alerts with a `for` of more than an hour are
+        // reported as pending; the others count as firing.
         return alerts with
         {
             IsOneOffCheck = true,
@@ -132,14 +132,12 @@ internal sealed class ClusterRuleEvaluator
         {
             if (Rules.UsesMetric(family.Family.Name))
             {
-                // A fault costs one family, as on the page, which reports it.
+                // Ignore rendering errors: only this metric family is lost, and /metrics reports the same error.
                 samples.Render(family, analysis, static (_, _) => { });
             }
         }
     }
 
-    /// <summary>Adds the current samples of the exporter itself.</summary>
-    /// <param name="reading">With the URL to which links in alerts lead.</param>
     public void AddSamples(ExporterReading reading, int sample)
     {
         var samples = new LineWriter(null, (metric, labels, value) => Add(metric, labels, sample, value));
@@ -158,10 +156,10 @@ internal sealed class ClusterRuleEvaluator
         _evaluator.Evaluate(at, isComplete);
     }
 
-    /// <summary>Evaluates the rules at an instant, and returns the alerts with their texts. Whoever shows or sends
-    /// alerts asks here: serve, status and rehearse.</summary>
-    /// <param name="sample">Number of the instant.</param>
-    /// <param name="isComplete">False until everything was read once.</param>
+    /// <summary>Adds the cluster's current samples, evaluates the rules and returns the alerts with their texts. The
+    /// commands serve, status and rehearse all use this method.</summary>
+    /// <param name="sample">The index of the sample time in <see cref="SampleTimes"/>.</param>
+    /// <param name="isComplete">False until every data source of the cluster has been polled once.</param>
     public AlertList Evaluate(ClusterAnalysis analysis, int sample, DateTimeOffset wall, bool isComplete = true)
     {
         AddSamples(analysis, sample);
@@ -170,9 +168,8 @@ internal sealed class ClusterRuleEvaluator
         return GetResult(Active, at, wall);
     }
 
-    /// <summary>What the rules say now of a cluster that was evaluated before. It changes no alert, and keeps no
-    /// sample.</summary>
-    /// <param name="sample">A new sample, which the caller removes.</param>
+    /// <summary>Evaluates the rules without changing any alert state or keeping any sample.</summary>
+    /// <param name="sample">The index of a temporary sample time, which the caller removes afterwards.</param>
     public AlertList Preview(ClusterAnalysis analysis, int sample, DateTimeOffset wall)
     {
         AddSamples(analysis, sample);
@@ -182,15 +179,14 @@ internal sealed class ClusterRuleEvaluator
         return result;
     }
 
-    /// <summary>The alerts of a cluster, as its page shows them.</summary>
     public AlertList GetResult(IEnumerable<ActiveAlert> alerts, Instant at, DateTimeOffset wall) =>
         new(
-            // A site may have two rules of one name, a ticket and a page: the worse one counts.
+            // A custom rules file may define a ticket and a page with the same name; keep the more severe alert.
             [.. GetAlerts(alerts, at, wall).DistinctBy(alert => (alert.Name, alert.Key))],
             Failures.Select(failure => $"{failure.Key}: {failure.Value}").FirstOrDefault(Rules.Failure)
         );
 
-    /// <summary>Pending and firing, with their texts, worst first.</summary>
+    /// <summary>Returns the pending and firing alerts with their texts, most severe first.</summary>
     public IEnumerable<Alert> GetAlerts(IEnumerable<ActiveAlert> alerts, Instant at, DateTimeOffset wall) =>
         alerts
             .Where(alert => !DirectRules.IsWatchdog(alert.Rule))
@@ -199,13 +195,13 @@ internal sealed class ClusterRuleEvaluator
             .ThenBy(alert => $"{alert.Labels}", StringComparer.Ordinal)
             .Select(alert => CreateAlert(alert, at, wall));
 
-    /// <summary>Drops samples that no rule looks back at.</summary>
+    /// <summary>Drops samples that are older than the lookback of every rule.</summary>
     public void Prune() => Store.Forget(_readers.GetLookbackSeconds, Active.Select(alert => alert.Labels));
 
-    /// <inheritdoc cref="RuleEvaluator.Restore"/>
     public void Restore(IEnumerable<ActiveAlert> alerts) => _evaluator.Restore(alerts);
 
-    /// <summary>Values of recording rules that a restart would lose; only while an alert is active.</summary>
+    /// <summary>Returns the values of stateful recording rules for the state file; empty if no alert is
+    /// active.</summary>
     public IEnumerable<SavedSample> GetSavedSamples() =>
         Active.Count == 0
             ? []
@@ -213,8 +209,8 @@ internal sealed class ClusterRuleEvaluator
                 Store.Newest(metric).Select(one => new SavedSample(metric, one.Labels.Pairs.ToDictionary(), one.Value))
             );
 
-    /// <summary>Samples that a restart would lose; only while an alert is active. With them the rules go on as if some
-    /// scrapes had failed.</summary>
+    /// <summary>Returns the sample history for the state file; empty if no alert is active. With this history, a
+    /// restart looks to the rules like a few failed scrapes.</summary>
     public IEnumerable<SavedSeries> GetSavedSeries()
     {
         var active = Active
@@ -250,8 +246,7 @@ internal sealed class ClusterRuleEvaluator
             );
     }
 
-    /// <summary>Restores past samples.</summary>
-    /// <param name="end">The instant to which their ages refer, in steady seconds.</param>
+    /// <param name="end">The monotonic time in seconds from which the ages of the saved samples count back.</param>
     public void RestorePast(SavedSeries saved, double end) =>
         Store.AddPast(
             saved.Metric,
@@ -268,8 +263,8 @@ internal sealed class ClusterRuleEvaluator
         }
     }
 
-    /// <summary>The label set of labels, for <see cref="Restore"/>.</summary>
-    /// <param name="labels">Kept, and sorted.</param>
+    /// <summary>Returns the shared label set for these labels, ignoring those with empty values.</summary>
+    /// <param name="labels">The array is sorted in place and may be retained.</param>
     public LabelSet InternLabels(KeyValuePair<string, string>[] labels)
     {
         if (Array.Exists(labels, static label => label.Value.Length == 0))
@@ -289,7 +284,7 @@ internal sealed class ClusterRuleEvaluator
         }
     }
 
-    /// <summary>What an alert is about, as the API has always named it.</summary>
+    /// <summary>Builds the subject of an alert from its labels. The format is part of the JSON API.</summary>
     private string GetSubject(Dictionary<string, string> labels) =>
         labels switch
         {
@@ -300,7 +295,7 @@ internal sealed class ClusterRuleEvaluator
             _ when labels.TryGetValue("service", out var service) => $"{service} {labels.GetValueOrDefault("idc")}",
             _ when labels.TryGetValue("member", out var member) && labels.ContainsKey("endpoint") => member,
             _ when labels.TryGetValue("endpoint", out var endpoint) => endpoint == "config" ? "switches" : endpoint,
-            // Disks are those of blobnodes unless it says otherwise.
+            // Omit the node type "blobnode", which is the default for disks.
             _ => string.Join(' ', labels.Values.Where(value => value != "blobnode")),
         };
 

@@ -2,7 +2,7 @@ using ClustermgrExporter.Web;
 
 namespace ClustermgrExporter.Alerting;
 
-/// <summary>Selects the shipped rules that the exporter evaluates itself.</summary>
+/// <summary>Loads the alert rules and selects those that the exporter evaluates without Prometheus.</summary>
 internal static class DirectRules
 {
     public static readonly HashSet<string> ExporterMetrics = new(
@@ -10,15 +10,15 @@ internal static class DirectRules
         StringComparer.Ordinal
     );
 
-    /// <summary>Prefix of the names of all alerts.</summary>
+    /// <summary>The common prefix of all built-in alert names.</summary>
     public const string Prefix = "Clustermgr";
 
     private const string Watchdog = "ClustermgrWatchdog";
 
-    /// <summary>Value of the label cluster for alerts that are about no single cluster.</summary>
+    /// <summary>The value of the cluster label on alerts that are not about a single cluster.</summary>
     public const string AllClusters = "all clusters";
 
-    /// <summary>Alerts that only Prometheus can raise: that the exporter is gone, and how it is scraped.</summary>
+    /// <summary>Alerts that only Prometheus can raise, because they are about scraping the exporter.</summary>
     public static readonly ImmutableArray<string> NotSent =
     [
         "ClustermgrExporterAbsent",
@@ -31,11 +31,11 @@ internal static class DirectRules
 
     private static readonly Lazy<AlertRules> Shipped = new(() => AlertRules.Parse(ReadShippedText(), ShippedFile));
 
-    /// <summary>The rules of the file that is built into this program.</summary>
+    /// <summary>Returns the built-in rules.</summary>
     public static AlertRules LoadShipped() => Shipped.Value;
 
-    /// <summary>The rules of a valid configuration.</summary>
-    /// <param name="skipped">How many rules of a site's file cannot be evaluated here.</param>
+    /// <summary>Loads the rules file of a validated configuration, or the built-in rules if it names no file.</summary>
+    /// <param name="skipped">The number of custom rules that the exporter cannot evaluate.</param>
     public static AlertRules Load(ExporterConfig config, out int skipped)
     {
         var problems = new ConfigProblems(config.Rules?.Path ?? "");
@@ -46,25 +46,25 @@ internal static class DirectRules
 
     public static string ReadShippedText() => Assets.ReadText(ShippedFile);
 
-    /// <summary>The rules that are evaluated for each cluster, with its own series.</summary>
+    /// <summary>Selects the rules that are evaluated separately for each cluster.</summary>
     public static AlertRules SelectClusterRules(AlertRules rules) =>
         rules.Where(rule => IsSent(rule) && !IsExporterRule(rule, rules.All) && !CountsSidecars(rule));
 
-    /// <summary>Only Prometheus knows whether every voter has a sidecar.</summary>
+    /// <summary>Whether the rule compares voters with sidecars; only Prometheus sees all sidecars.</summary>
     private static bool CountsSidecars(Rule rule) =>
         !rule.IsAlert && rule.Labels.Contains(new("condition", ConditionKind.VoterMismatch.Name));
 
-    /// <summary>The rules that are evaluated once, with the exporter's own series.</summary>
+    /// <summary>Selects the rules that are evaluated once, on the exporter's own series.</summary>
     public static AlertRules SelectExporterRules(AlertRules rules) =>
         rules.Where(rule => IsSent(rule) && IsExporterRule(rule, rules.All));
 
-    /// <summary>Whether it is the name of a built-in alert that the exporter evaluates.</summary>
+    /// <summary>Whether the name belongs to a built-in alert that the exporter evaluates itself.</summary>
     public static bool IsShippedAlert(string name) =>
         !NotSent.Contains(name) && LoadShipped().All.Any(rule => rule.IsAlert && rule.Name == name);
 
     public static bool IsWatchdog(Rule rule) => rule.Name == Watchdog;
 
-    /// <summary>The cluster of a saved alert; "" for the exporter's own.</summary>
+    /// <summary>Returns the cluster of a saved alert, or an empty string for an alert about the exporter.</summary>
     public static string GetCluster(SavedAlert alert) =>
         alert.Labels.GetValueOrDefault("cluster", "") is var cluster && cluster == AllClusters
         || IsOnExporterSeries(alert.Labels.GetValueOrDefault("alertname", ""))
@@ -73,8 +73,8 @@ internal static class DirectRules
 
     private static bool IsSent(Rule rule) => !NotSent.Contains(rule.Name);
 
-    /// <summary>Whether its result comes from the exporter's own series, itself or through recording rules. A rule
-    /// about a cluster may read them too.</summary>
+    /// <summary>Whether the rule is about the exporter: its first metric, followed through recording rules, is one of
+    /// the exporter's own. Later metrics do not count, because rules about a cluster may read those too.</summary>
     public static bool IsExporterRule(Rule rule, IReadOnlyCollection<Rule> all)
     {
         var seen = new HashSet<Rule>();
@@ -92,8 +92,9 @@ internal static class DirectRules
                 || rule.Metrics[0].StartsWith("clustermgr_exporter_", StringComparison.Ordinal);
     }
 
-    /// <summary>Whether it reads series of clusters although it is evaluated without them.</summary>
-    /// <param name="missing">Series that are empty everywhere.</param>
+    /// <summary>Whether a rule about the exporter also reads cluster series, which its evaluator does not
+    /// have.</summary>
+    /// <param name="missing">Metrics to ignore because the exporter does not have them at all.</param>
     public static bool MixesSeries(Rule rule, IReadOnlyCollection<Rule> all, ImmutableArray<string> missing) =>
         IsExporterRule(rule, all)
         && !IsOnExporterSeries(rule.Name)

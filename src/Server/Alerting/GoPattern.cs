@@ -1,15 +1,16 @@
 namespace ClustermgrExporter.Alerting;
 
-/// <summary>A pattern for a whole value, as Prometheus has it, of those that .NET reads in the same way.</summary>
+/// <summary>A fully anchored regular expression, as in Prometheus. Only syntax that means the same in Go and .NET is
+/// accepted.</summary>
 internal sealed partial class GoPattern
 {
     private readonly Lazy<Regex> _pattern;
 
-    /// <summary>The values of a pattern that only lists them, as nearly all do; else null. A pattern that takes linear
-    /// time holds a quarter of a megabyte.</summary>
+    /// <summary>The alternatives of a plain "a|b|c" pattern; null for other patterns. Most patterns are plain, and
+    /// skipping the non-backtracking regex saves about 250 KB for each.</summary>
     private readonly string[]? _values;
 
-    /// <exception cref="FormatException">It is none, or may mean something else here.</exception>
+    /// <exception cref="FormatException">The pattern is invalid, or may mean something else in .NET.</exception>
     public GoPattern(string pattern)
     {
         if (!CommonPattern().IsMatch(pattern))
@@ -34,16 +35,15 @@ internal sealed partial class GoPattern
 
     public bool IsMatch(string value) => _values?.Contains(value) ?? _pattern.Value.IsMatch(value);
 
-    /// <summary>The replacement, with the groups of the value for $1 or ${1}; null if the value does not
-    /// match.</summary>
+    /// <summary>Expands $1 and ${1} in the replacement; returns null if the value does not match.</summary>
     public string? Replace(string value, string replacement) =>
         _pattern.Value.Match(value) is { Success: true } match
             ? Reference()
                 .Replace(replacement, name => name.Value == "$$" ? "$" : match.Groups[name.Groups["name"].Value].Value)
             : null;
 
-    /// <summary>Letters, digits, punctuation, groups, simple classes and repetitions; no other escapes than those of
-    /// punctuation, since \d and its like also match other scripts in .NET.</summary>
+    /// <summary>The accepted syntax: letters, digits, punctuation, groups, simple classes and repetitions. Escapes such
+    /// as \d are rejected, because in .NET they also match non-ASCII characters.</summary>
     [GeneratedRegex(
         @"\A(?:[A-Za-z0-9_ /:,;@%&=~#""'<>!.*+|)-]|\((?:\?:)?|(?<!\()\?|\\[.*+?|()\[\]{}\\^$/-]"
             + @"|\[\^?[A-Za-z0-9_ ./:-]+\]|\{[0-9]+(?:,[0-9]*)?\})*\z"

@@ -8,54 +8,55 @@ internal enum AlertState
     Pending,
     Firing,
 
-    /// <summary>Only in state files of builds before 1.1.</summary>
+    /// <summary>Occurs only in state files written before version 1.1.</summary>
     Resolved,
 }
 
-/// <summary>An alert, from the moment at which its rule first held. Instants are steady seconds, as those of the
-/// samples.</summary>
+/// <summary>The state of a pending or firing alert. Times of type double are monotonic seconds.</summary>
 internal sealed class ActiveAlert(Rule rule, LabelSet labels, double activeAt)
 {
     public Rule Rule { get; set; } = rule;
 
-    /// <summary>With alertname and those of the rule.</summary>
+    /// <summary>All labels of the alert, including alertname and the labels that the rule adds.</summary>
     public LabelSet Labels { get; set; } = labels;
 
     public AlertState State { get; set; }
 
-    /// <summary>Value of the expression at the last instant at which it held.</summary>
+    /// <summary>The value of the rule's expression when it last matched.</summary>
     public double Value { get; set; }
 
-    /// <summary>Since when the rule holds.</summary>
+    /// <summary>When the rule's expression began to match.</summary>
     public double ActiveAt { get; set; } = activeAt;
 
     public double? FiredAt { get; set; }
 
-    /// <summary>Since when it keeps firing although its rule no longer holds (keep_firing_for).</summary>
+    /// <summary>When the expression stopped matching, while keep_firing_for keeps the alert firing; otherwise
+    /// null.</summary>
     public double? KeepFiringSince { get; set; }
 
-    /// <summary>Its rule held at the last instant.</summary>
+    /// <summary>Whether the rule's expression matched in the latest evaluation.</summary>
     public bool IsActiveNow { get; set; }
 
-    /// <summary>Whether it is from before a restart of this program, and its rule was not judged since.</summary>
+    /// <summary>Whether the alert was restored after a restart and has not yet been evaluated on complete
+    /// data.</summary>
     public bool Restored { get; set; }
 
-    /// <summary>When it began to fire, in wall-clock time. It does not change once it was sent.</summary>
+    /// <summary>The wall-clock time at which the alert began to fire. Fixed once the alert has been sent.</summary>
     public DateTimeOffset? StartsAt { get; set; }
 
-    /// <summary><see cref="ActiveAt"/> in wall-clock time, as it was saved.</summary>
+    /// <summary><see cref="ActiveAt"/> as wall-clock time, computed once or restored from the state file.</summary>
     public DateTimeOffset? ActiveAtWall { get; set; }
 
-    /// <summary>From the last instant at which it held: rendered later they would describe a healthy state, and after a
-    /// restart, before the first polls, nothing at all. Null before the first.</summary>
+    /// <summary>The annotations as rendered when the expression last matched; null until first rendered. Rendering them
+    /// later would describe a healthy cluster or, just after a restart, missing data.</summary>
     public AlertTexts? Texts { get; set; }
 
     private double _renderedAt = double.NaN;
 
-    /// <summary>Whether this program has sent it.</summary>
+    /// <summary>Whether this exporter has sent the alert to Alertmanager.</summary>
     public bool WasSent { get; set; }
 
-    /// <summary>Its texts at this instant, for which its rule was evaluated.</summary>
+    /// <summary>Returns the alert's texts, and renders them again if the expression currently matches.</summary>
     public AlertTexts GetTexts(Instant at, AlertSite site)
     {
         if (Texts is null || (IsActiveNow && _renderedAt != at.SteadySeconds))
@@ -68,28 +69,27 @@ internal sealed class ActiveAlert(Rule rule, LabelSet labels, double activeAt)
 
     public ActiveAlert Clone() => (ActiveAlert)MemberwiseClone();
 
-    /// <param name="now">Steady seconds, at the same moment as <paramref name="wall"/>.</param>
+    /// <param name="now">The monotonic time in seconds that corresponds to <paramref name="wall"/>.</param>
     public DateTimeOffset GetSince(double now, DateTimeOffset wall) =>
         ActiveAtWall ??= wall - TimeSpan.FromSeconds(now - ActiveAt);
 }
 
-/// <summary>Evaluates rules over one store of series, at one instant after the other, with Prometheus'
-/// semantics.</summary>
+/// <summary>Evaluates recording and alerting rules on a series store, with the semantics of Prometheus.</summary>
 internal sealed class RuleEvaluator(AlertRules rules, SeriesStore store)
 {
-    /// <summary>Series with the pending and firing alerts.</summary>
+    /// <summary>The name of the metric that lists pending and firing alerts, as in Prometheus.</summary>
     public const string Alerts = "ALERTS";
 
     private Dictionary<(Rule, LabelSet), ActiveAlert> _active = [];
 
-    /// <summary>Pending and firing.</summary>
+    /// <summary>The pending and firing alerts.</summary>
     public IReadOnlyCollection<ActiveAlert> Active => _active.Values;
 
-    /// <summary>Rules that could not be evaluated at the last instant, with the reason.</summary>
+    /// <summary>The error message of each rule that failed in the latest evaluation, by rule name.</summary>
     public Dictionary<string, string> Failures { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>Restores alerts that were pending or firing before a restart. They stay until <see cref="Evaluate"/> is
-    /// told that the series are back.</summary>
+    /// <summary>Restores the alerts that were pending or firing before a restart. They stay active at least until the
+    /// first evaluation on complete data.</summary>
     public void Restore(IEnumerable<ActiveAlert> alerts)
     {
         foreach (var alert in alerts)
@@ -98,8 +98,7 @@ internal sealed class RuleEvaluator(AlertRules rules, SeriesStore store)
         }
     }
 
-    /// <summary>The alerts as they are at this instant. None changes its state, and the instant counts for no other
-    /// evaluation.</summary>
+    /// <summary>Evaluates the rules on copies of the active alerts, so the real alerts do not change state.</summary>
     public IReadOnlyCollection<ActiveAlert> Preview(Instant at)
     {
         var kept = _active;
@@ -109,7 +108,7 @@ internal sealed class RuleEvaluator(AlertRules rules, SeriesStore store)
         return seen.Values;
     }
 
-    /// <summary>Takes over alerts from before a change of the rules.</summary>
+    /// <summary>Adopts the active alerts of the previous rule set after a reload, if their rules still exist.</summary>
     public void TakeOver(IEnumerable<ActiveAlert> alerts)
     {
         foreach (var alert in alerts)
@@ -122,9 +121,8 @@ internal sealed class RuleEvaluator(AlertRules rules, SeriesStore store)
         }
     }
 
-    /// <summary>Evaluates all rules, after the samples of the instant were added.</summary>
-    /// <param name="isComplete">Whether all series are there. If not, restored alerts are kept: their rules cannot hold
-    /// yet.</param>
+    /// <summary>Evaluates all rules. The caller must have added the samples for this instant.</summary>
+    /// <param name="isComplete">False while some data has not been polled yet; restored alerts are then kept.</param>
     public void Evaluate(Instant at, bool isComplete = true)
     {
         Failures.Clear();
@@ -145,7 +143,7 @@ internal sealed class RuleEvaluator(AlertRules rules, SeriesStore store)
             }
             catch (Exception e)
             {
-                // It costs this rule alone. Its alerts stay as they are, as Prometheus has it.
+                // Only this rule fails. Its alerts keep their state, as in Prometheus.
                 Failures[rule.Name] = e.Message;
             }
         }
@@ -157,7 +155,7 @@ internal sealed class RuleEvaluator(AlertRules rules, SeriesStore store)
                 .Select(element => new QueryRow(element.Labels.Pairs.ToDictionary(), element.Value)),
         ];
 
-    /// <summary>A number is an element without labels.</summary>
+    /// <summary>Evaluates an expression as a vector; a scalar becomes one element without labels.</summary>
     private static List<Element> Evaluate(Expression expression, Instant at) =>
         expression.IsScalar
             ? [new Element(at.Store.Labels.Empty, expression.EvaluateScalar(at))]
@@ -219,7 +217,6 @@ internal sealed class RuleEvaluator(AlertRules rules, SeriesStore store)
         }
     }
 
-    /// <summary>The labels of an alert.</summary>
     private static LabelSet GetLabels(Rule rule, Element element, Instant at)
     {
         var labels = rule
@@ -241,7 +238,8 @@ internal sealed class RuleEvaluator(AlertRules rules, SeriesStore store)
         );
     }
 
-    /// <summary>The alert as a build before 1.0 saved it: without its condition.</summary>
+    /// <summary>Adopts an alert restored from a state file older than version 1.0, which had no condition
+    /// label.</summary>
     private ActiveAlert? TakeSaved(Rule rule, LabelSet labels)
     {
         var before = labels.With("condition", "");

@@ -2,8 +2,7 @@ using ClustermgrExporter.Alerting.PromQl;
 
 namespace ClustermgrExporter.Alerting;
 
-/// <summary>The dependencies of the rules, besides the configuration.</summary>
-/// <param name="ExporterMetrics">The exporter's own series.</param>
+/// <summary>The services that rule evaluation and alert delivery depend on.</summary>
 internal sealed record AlertingServices(
     ClusterRegistry Registry,
     ExporterMetrics ExporterMetrics,
@@ -13,26 +12,27 @@ internal sealed record AlertingServices(
     ILogger Log
 )
 {
-    /// <summary>Connects to an Alertmanager; null to connect as configured.</summary>
+    /// <summary>Overrides the HTTP transport to Alertmanager; null to use the configured connection.</summary>
     public Func<HttpMessageHandler>? Connect { get; init; }
 }
 
-/// <summary>Evaluates the rules for every cluster, every ten seconds, and publishes what they say. With alerting it
-/// sends firing alerts to each Alertmanager: always, or while nobody scrapes.</summary>
+/// <summary>Evaluates the rules for every cluster every ten seconds and publishes the alerts. If alerting is
+/// configured, also sends firing alerts to Alertmanager, either always or only while the exporter is not being
+/// scraped.</summary>
 internal sealed class RuleMonitor : IAsyncDisposable
 {
-    /// <summary>Evaluation interval of all rules, as in the group of pages.</summary>
+    /// <summary>The evaluation interval of all rules; it equals that of the paging group in the rules file.</summary>
     public static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 
-    /// <summary>How soon a change of a cluster is shown, before the next evaluation.</summary>
+    /// <summary>How often changed clusters get a preview of their alerts between regular evaluations.</summary>
     private static readonly TimeSpan PreviewInterval = TimeSpan.FromSeconds(1);
 
     private static readonly TimeSpan ProgressInterval = TimeSpan.FromMinutes(1);
 
     private const int MaxChecks = 3;
 
-    /// <summary>Evaluations after which the old samples of a cluster are dropped: each time, it would cost more than
-    /// the rules.</summary>
+    /// <summary>A cluster's old samples are pruned once per this many evaluations: pruning costs more than
+    /// evaluating.</summary>
     private const int PruneInterval = 30;
 
     private readonly AlertingServices _services;
@@ -48,14 +48,14 @@ internal sealed class RuleMonitor : IAsyncDisposable
     private ITimer? _progress;
     private long _checkedAt;
 
-    /// <summary>How often progress was checked since the last evaluation.</summary>
+    /// <summary>The number of progress checks since the last completed evaluation.</summary>
     private int _checks;
 
     private AlertSite _site;
     private RuleSelection _rules;
     private string _failures = "";
 
-    /// <param name="file">Keeps pending and firing alerts over restarts; null for none.</param>
+    /// <param name="file">Persists active alerts across restarts; null to disable persistence.</param>
     public RuleMonitor(ExporterConfig config, AlertingServices services, AlertStateFile? file)
     {
         _services = services;
@@ -67,7 +67,7 @@ internal sealed class RuleMonitor : IAsyncDisposable
         _site = AlertSite.Create(null, Page);
     }
 
-    /// <summary>URL of this exporter, as others reach it; links in alerts lead there.</summary>
+    /// <summary>The external URL of this exporter, used for links in alerts.</summary>
     public Uri Page
     {
         get;
@@ -78,7 +78,7 @@ internal sealed class RuleMonitor : IAsyncDisposable
         }
     } = new($"http://{Environment.MachineName}/");
 
-    /// <summary>Begins to evaluate, once the saved alerts are restored: later they would be out of date.</summary>
+    /// <summary>Starts the evaluation loop. Restore the saved alerts first: they are ignored once it has run.</summary>
     public void Start()
     {
         _running = RunAsync(_stop.Token);
@@ -86,11 +86,10 @@ internal sealed class RuleMonitor : IAsyncDisposable
         _progress = _services.Time.CreateTimer(_ => CheckProgress(), null, ProgressInterval, ProgressInterval);
     }
 
-    /// <summary>Prepares a configuration. The result applies it, and cannot fail; pending and firing alerts
-    /// stay.</summary>
-    /// <param name="exporter">Names the rules.</param>
-    /// <param name="config">Null to stop sending.</param>
-    /// <exception cref="InvalidDataException">A certificate cannot be read, or the rules are cut off.</exception>
+    /// <summary>Prepares a new configuration and returns a function that applies it and cannot fail. Active alerts are
+    /// kept.</summary>
+    /// <param name="config">The alerting section; null to stop sending alerts.</param>
+    /// <exception cref="InvalidDataException">A certificate is unreadable, or the rules file is truncated.</exception>
     public Func<Task> Prepare(ExporterConfig exporter, AlertingConfig? config)
     {
         var rules = _rules.Update(exporter);
@@ -129,7 +128,7 @@ internal sealed class RuleMonitor : IAsyncDisposable
         }
     }
 
-    /// <summary>Completes when nothing is being sent.</summary>
+    /// <summary>Completes when no request to Alertmanager is in flight.</summary>
     public Task Idle => _outbox.Idle;
 
     public async ValueTask DisposeAsync()
@@ -162,7 +161,8 @@ internal sealed class RuleMonitor : IAsyncDisposable
                         }
                         continue;
                     }
-                    // The nominal time: by the clock's, a `for` of three intervals would sometimes take four.
+                    // Round down to the scheduled time. With timer jitter, a `for` of three intervals would sometimes
+                    // take four.
                     var now = Math.Floor(ElapsedSeconds / Interval.TotalSeconds) * Interval.TotalSeconds;
                     next = now + Interval.TotalSeconds;
                     EvaluateOnce(now);
@@ -171,7 +171,7 @@ internal sealed class RuleMonitor : IAsyncDisposable
                 }
                 catch (Exception e) when (e is not OperationCanceledException)
                 {
-                    // Neither heartbeat nor watchdog is sent, so that somebody notices.
+                    // A failed evaluation sends no heartbeat and no watchdog alert, so external monitoring notices.
                     if (ReportFailure(TextSanitizer.Clean(e.Message)))
                     {
                         _services.Log.Error(e, "a bug in this program while it evaluated alerts; please report it");
@@ -185,12 +185,12 @@ internal sealed class RuleMonitor : IAsyncDisposable
         }
         catch (OperationCanceledException) when (ct.IsCancellationRequested)
         {
-            // The end.
+            // Shutting down.
         }
     }
 
-    /// <summary>Called every minute. An evaluation that hangs cannot report itself. After the whole machine stood
-    /// still, this is called several times at once: that says nothing.</summary>
+    /// <summary>Runs every minute to detect a hung evaluation loop. Calls at irregular intervals are ignored: they
+    /// occur in a burst after the whole machine was suspended.</summary>
     private void CheckProgress()
     {
         var sinceLast = _services.Time.GetElapsedTime(_checkedAt);
@@ -206,13 +206,13 @@ internal sealed class RuleMonitor : IAsyncDisposable
         }
     }
 
-    /// <param name="reason">"" for none.</param>
-    /// <returns>Whether this is new.</returns>
+    /// <summary>Records why evaluation failed, or success if the reason is empty. Returns whether the reason
+    /// changed.</summary>
     private bool ReportFailure(string reason)
     {
         var isNew = _services.Telemetry.Alerting.Failure != reason;
         _services.Telemetry.Alerting.Failure = reason;
-        // Old results must not say that a cluster is healthy.
+        // Mark the published results as failed, so that stale results do not show a cluster as healthy.
         foreach (
             var cluster in reason.Length > 0 ? _services.Registry.Clusters.Select(poller => poller.Publication) : []
         )
@@ -222,7 +222,8 @@ internal sealed class RuleMonitor : IAsyncDisposable
         return isNew;
     }
 
-    /// <summary>Shows at once what a change means, without waiting for the next evaluation.</summary>
+    /// <summary>Publishes a preview of the alerts of each changed cluster, ahead of the next regular
+    /// evaluation.</summary>
     private void PreviewChanged()
     {
         var wall = _services.Time.GetUtcNow();
@@ -240,8 +241,8 @@ internal sealed class RuleMonitor : IAsyncDisposable
         _times.RemoveLast();
     }
 
-    /// <summary>Samples, evaluates and sends once.</summary>
-    /// <param name="now">Steady seconds.</param>
+    /// <summary>Takes samples, evaluates the rules and sends the alerts.</summary>
+    /// <param name="now">The monotonic time in seconds.</param>
     private void EvaluateOnce(double now)
     {
         var wall = _services.Time.GetUtcNow();
@@ -266,7 +267,7 @@ internal sealed class RuleMonitor : IAsyncDisposable
                 cluster.Prune();
             }
         }
-        // Where nobody looks any more, no alert goes on; ClusterUnwatched says so.
+        // Drop the alerts of clusters that are no longer configured; the ClusterUnwatched alert reports this.
         foreach (var gone in _clusters.Keys.Except(watched).ToList())
         {
             _clusters.Remove(gone);
@@ -304,7 +305,7 @@ internal sealed class RuleMonitor : IAsyncDisposable
     {
         var now = ElapsedSeconds;
         var wall = _services.Time.GetUtcNow();
-        // If the section was added by a reload, what was evaluated meanwhile is newer.
+        // If a reload enabled alerting, clusters have already been evaluated, and that state is newer than the file.
         if (_clusters.Count > 0 || _file?.Load(wall) is not { } saved)
         {
             return;
@@ -313,7 +314,7 @@ internal sealed class RuleMonitor : IAsyncDisposable
         {
             _services.ExporterMetrics.AssumeNeverScraped();
         }
-        // Those of clusters that are not configured any more have ended.
+        // Saved alerts of clusters that are no longer configured are not restored, so they resolve.
         var names = _services.Registry.Clusters.Select(poller => poller.Cluster.Name).ToHashSet();
         try
         {
@@ -335,13 +336,13 @@ internal sealed class RuleMonitor : IAsyncDisposable
         }
         catch (Exception e)
         {
-            // Somebody has changed the file: its parts do not fit together.
+            // The state file is valid JSON but inconsistent, probably because it was edited by hand.
             _file.ReportUnusable(e);
             _clusters.Clear();
         }
     }
 
-    /// <summary>Logs each change of the failures once.</summary>
+    /// <summary>Logs rule and template failures when they change.</summary>
     private void LogFailures()
     {
         var failures = string.Join(

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Alerting;
 
-/// <summary>The rules of one configuration, by what they are evaluated for.</summary>
+/// <summary>The rules of one configuration, split into rules about clusters and rules about the exporter.</summary>
 internal sealed class RuleSelection
 {
     private readonly (RulesFile? File, string Severities) _source;
@@ -20,13 +20,13 @@ internal sealed class RuleSelection
 
     public AlertRules OfClusters { get; }
 
-    /// <summary>Rules of the site's file that are not evaluated.</summary>
+    /// <summary>The number of custom rules that the exporter cannot evaluate.</summary>
     public int Skipped { get; }
 
     public bool HasWatchdog => All.All.Any(DirectRules.IsWatchdog);
 
-    /// <summary>These rules, if the configuration names the same.</summary>
-    /// <exception cref="InvalidDataException">The new rules are cut off.</exception>
+    /// <summary>Returns the rules of a new configuration, or this instance if they are unchanged.</summary>
+    /// <exception cref="InvalidDataException">The new rules file appears to be truncated.</exception>
     public RuleSelection Update(ExporterConfig config)
     {
         if (_source == GetSource(config))

@@ -1,16 +1,16 @@
 namespace ClustermgrExporter.Alerting;
 
-/// <summary>The rules of a site: those of this program, changed, and others beside them.</summary>
+/// <summary>Parses and validates a user's rules file: the built-in rules, possibly edited, plus custom rules.</summary>
 internal static partial class SiteRules
 {
-    /// <summary>Begins the comment with the labels that the rules select by, and that only the series of Prometheus
-    /// have.</summary>
+    /// <summary>The prefix of a comment in the rules file that lists the selector labels. Those labels exist only in
+    /// Prometheus, so the exporter ignores matchers on them.</summary>
     public const string SelectorComment = "# The series are selected by these labels: ";
 
-    /// <summary>Labels that Prometheus adds to each series.</summary>
+    /// <summary>Labels that Prometheus adds to every scraped series.</summary>
     private static readonly ImmutableArray<string> TargetLabels = ["job", "instance"];
 
-    /// <summary>Adds what is wrong with the rules that a configuration names.</summary>
+    /// <summary>Validates the configured rules file and adds its errors and warnings to the result.</summary>
     public static ConfigResult Check(ConfigResult loaded)
     {
         if (loaded.Config?.Rules is not { } file)
@@ -31,8 +31,7 @@ internal static partial class SiteRules
         };
     }
 
-    /// <summary>Rules that cannot be evaluated here are left out, each with a warning.</summary>
-    /// <returns>Without any rule after an error.</returns>
+    /// <summary>Parses a rules file. Rules that the exporter cannot evaluate are skipped with a warning.</summary>
     public static AlertRules Parse(string text, ConfigProblems problems)
     {
         var read = new List<(YamlNode Node, Rule Rule)>();
@@ -99,7 +98,7 @@ internal static partial class SiteRules
         return rules;
     }
 
-    /// <summary>Removes the matchers of labels that the series have in Prometheus and not here.</summary>
+    /// <summary>Removes matchers on labels that only Prometheus adds, which the exporter's series lack.</summary>
     private static string WithoutTargetLabels(string text)
     {
         var comment = text.Split('\n')
@@ -117,8 +116,8 @@ internal static partial class SiteRules
     )]
     private static partial Regex Matcher();
 
-    /// <summary>Names of the shipped alerts that are evaluated here, and of all that they read in this file.</summary>
-    /// <param name="invalid">Names of the rules that could not be parsed.</param>
+    /// <summary>Returns the names of the file's built-in alerts, and of all rules and metrics they depend on.</summary>
+    /// <param name="invalid">The names of the rules that could not be parsed.</param>
     private static HashSet<string> FindShipped(List<Rule> read, IEnumerable<string> invalid)
     {
         var rules = AlertRules.Create(read);
@@ -130,9 +129,9 @@ internal static partial class SiteRules
         ];
     }
 
-    /// <summary>Removes the rules that mean something else here than in Prometheus, and those that read them. Shipped
-    /// alerts stay if a series is missing: most of what they detect does not depend on it.</summary>
-    /// <returns>These series.</returns>
+    /// <summary>Skips the rules that would give other results than in Prometheus, and the rules that depend on them.
+    /// Built-in alerts are kept even if a metric is missing, because most of their checks still work.</summary>
+    /// <returns>The missing metrics that built-in alerts read.</returns>
     private static SortedSet<string> SkipUnknown(
         List<(YamlNode Node, Rule Rule)> read,
         SortedDictionary<int, (string Name, string Reason)> skipped,
@@ -177,7 +176,7 @@ internal static partial class SiteRules
         return empty;
     }
 
-    /// <summary>Warns of what the rules leave out: nobody else would say it.</summary>
+    /// <summary>Warns about unknown severities, and about a truncated or outdated rules file.</summary>
     private static void CheckUse(AlertRules rules, ExporterConfig config, ConfigProblems problems)
     {
         var odd = rules
@@ -215,7 +214,7 @@ internal static partial class SiteRules
 
     private static readonly string[] IgnoredGroupKeys = ["query_offset", "limit"];
 
-    /// <summary>Severities that wake nobody, whatever their case.</summary>
+    /// <summary>Severities that are known not to page.</summary>
     private static readonly HashSet<string> Harmless = new(StringComparer.OrdinalIgnoreCase)
     {
         "",
@@ -225,15 +224,14 @@ internal static partial class SiteRules
         "none",
     };
 
-    /// <summary>The rules of a file for Prometheus, or of a PrometheusRule for its operator, with their
-    /// groups.</summary>
+    /// <summary>Returns each rule with its group, from a Prometheus rules file or a PrometheusRule resource.</summary>
     private static IEnumerable<(YamlNode Rule, YamlNode Group)> FindRules(YamlNode? root) =>
         ((root?.Find("spec") ?? root)?.Find("groups")?.Items ?? []).SelectMany(group =>
             (group.Find("rules")?.Items ?? []).Select(rule => (rule, group))
         );
 
-    /// <summary>Null for a rule that can be evaluated for each cluster by itself. Rules about the exporter are
-    /// evaluated once.</summary>
+    /// <summary>Returns why the rule cannot be evaluated per cluster or on the exporter's series; null if it
+    /// can.</summary>
     private static string? FindProblem(Rule rule, List<Rule> all, ImmutableArray<string> missing) =>
         DirectRules.MixesSeries(rule, all, missing) ? "it filters series of the exporter by those of clusters"
         : !rule.Expression.KeepsCluster && !DirectRules.IsExporterRule(rule, all)

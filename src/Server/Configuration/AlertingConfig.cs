@@ -2,32 +2,32 @@ using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>The alerting section: alerts without Prometheus.</summary>
+/// <summary>The alerting section, which lets the exporter send alerts to Alertmanager without Prometheus.</summary>
 internal sealed record AlertingConfig
 {
     public required ImmutableArray<AlertmanagerConfig> Alertmanagers { get; init; }
 
-    /// <summary>when: always. Otherwise alerts are sent only while nobody scrapes.</summary>
+    /// <summary>True for "when: always". Otherwise alerts are sent only while the exporter is not being
+    /// scraped.</summary>
     public bool SendAlways { get; init; }
 
-    /// <summary>Time without a scrape after which alerts are sent.</summary>
+    /// <summary>The exporter starts sending alerts after this long without a scrape.</summary>
     public TimeSpan UnscrapedAfter { get; init; } = TimeSpan.FromMinutes(2);
 
-    /// <summary>Added to every alert. Use those of your Prometheus, so that Alertmanager sees one alert. Templates read
-    /// them as $externalLabels.</summary>
+    /// <summary>Labels added to every alert, and available to templates as $externalLabels. They should equal those of
+    /// Prometheus, so that Alertmanager deduplicates the alerts from both.</summary>
     public ImmutableSortedDictionary<string, string> ExternalLabels { get; init; } =
         ImmutableSortedDictionary.Create<string, string>(StringComparer.Ordinal);
 
-    /// <summary>Applied to the labels of each alert, in this order, after the external ones were added.</summary>
+    /// <summary>Relabeling rules, applied in order after the external labels have been added.</summary>
     public ImmutableArray<AlertRelabeling> Relabelings { get; init; } = [];
 
-    /// <summary>Requested every minute; null for none.</summary>
+    /// <summary>The URL of a dead man's switch that is requested every minute; null to disable it.</summary>
     public Uri? HeartbeatUrl { get; init; }
 
-    /// <summary>Null for a direct connection.</summary>
     public HttpProxy? HeartbeatProxy { get; init; }
 
-    /// <summary>Files of passwords, tokens and certificates.</summary>
+    /// <summary>Returns the paths of all password, token and certificate files that this section refers to.</summary>
     public IEnumerable<string> Files() =>
         Alertmanagers
             .SelectMany(one =>
@@ -45,26 +45,23 @@ internal sealed record AlertingConfig
             .OfType<string>();
 }
 
-/// <summary>An Alertmanager that alerts are sent to.</summary>
-/// <param name="Url">Base URL of the API.</param>
 internal sealed record AlertmanagerConfig(Uri Url)
 {
     public string Name { get; } = Url.GetLeftPart(UriPartial.Path).TrimEnd('/');
 
-    /// <summary>basic_auth or authorization; null for none.</summary>
+    /// <summary>The credentials from basic_auth or authorization; null if neither is set.</summary>
     public Login? Login { get; init; }
 
-    /// <summary>http_headers; a name may have several values.</summary>
+    /// <summary>The headers from http_headers. A name may occur more than once.</summary>
     public ImmutableArray<(string Name, Secret Value)> Headers { get; init; } = [];
 
     public TlsConfig? Tls { get; init; }
 
-    /// <summary>Null for a direct connection.</summary>
     public HttpProxy? Proxy { get; init; }
 
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>Equal in every setting, secrets by their contents.</summary>
+    /// <summary>Whether all settings are equal. Secrets are compared by value.</summary>
     public bool Matches(AlertmanagerConfig other) =>
         Url == other.Url
         && (Login?.Matches(other.Login) ?? other.Login is null)

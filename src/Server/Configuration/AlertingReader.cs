@@ -6,7 +6,7 @@ internal sealed partial class AlertingReader(ConfigContext place)
 
     private static readonly Uri Unread = new("https://unread");
 
-    /// <summary>Returns null if there is no such section, or after an error.</summary>
+    /// <summary>Reads the alerting section. Returns null if it is absent or is not a mapping.</summary>
     public AlertingConfig? Read(ConfigSection top)
     {
         if (top.Section("alerting") is not { } section)
@@ -26,7 +26,7 @@ internal sealed partial class AlertingReader(ConfigContext place)
         };
     }
 
-    /// <summary>Variables of the environment are filled in, as by Prometheus.</summary>
+    /// <summary>Reads external_labels and expands environment variables in the values, as Prometheus does.</summary>
     private ImmutableSortedDictionary<string, string> ReadExternalLabels(ConfigSection section)
     {
         var labels = section.Map("external_labels", static (name, _) => LabelsReader.ValidateName(name));

@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>Reads the auth section, which says where the cluster's secret is. The configuration file never holds the
-/// secret itself: it is shown to people, kept in version control and quoted in errors.</summary>
+/// <summary>Reads an auth section, which names the file or environment variable that holds a secret. Inline secrets are
+/// rejected, because configuration files are shared, kept in version control and quoted in errors.</summary>
 internal static class AuthReader
 {
     private const string NotHere =
@@ -46,8 +46,8 @@ internal static class AuthReader
         return hasFile ? ReadFile(auth, "secret_file", place.Folder) : ReadVariable(auth, "secret_env", place);
     }
 
-    /// <summary>The secret in the file that a key names.</summary>
-    /// <param name="what">What it is, for messages.</param>
+    /// <summary>Reads a secret from the file whose path is the value of <paramref name="key"/>.</summary>
+    /// <param name="what">The word for the secret in error messages, such as "password".</param>
     public static Secret? ReadFile(ConfigSection section, string key, string folder, string what = "secret")
     {
         if (section.Text(key) is not { } path)

@@ -1,6 +1,5 @@
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>Reads the canary section of a cluster.</summary>
 internal static class CanaryReader
 {
     private const string Example = "http://access.example.com:9500";
@@ -12,7 +11,7 @@ internal static class CanaryReader
 
     private static readonly TimeSpan MinInterval = TimeSpan.FromSeconds(5);
 
-    /// <summary>Returns null if there is no such section.</summary>
+    /// <summary>Reads a cluster's canary section. Returns null if there is none.</summary>
     public static CanaryConfig? Read(ConfigSection cluster, ConfigContext place)
     {
         if (cluster.Section("canary") is not { } section)

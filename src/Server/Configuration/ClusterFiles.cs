@@ -1,13 +1,13 @@
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>Reads cluster_files: files that hold clusters, given by path or by a pattern in the last part of a
-/// path.</summary>
+/// <summary>Reads the files listed in cluster_files, which define more clusters. File names may have
+/// wildcards.</summary>
 internal static class ClusterFiles
 {
     private const int MaxBytes = 16 << 20;
 
-    /// <summary>The files that match a pattern, sorted by name; the path itself if it is not a pattern.</summary>
-    /// <param name="pattern">Absolute.</param>
+    /// <summary>Returns the files that match an absolute pattern, sorted by name, or the path itself if it has no
+    /// wildcard.</summary>
     public static IEnumerable<string> Expand(string pattern)
     {
         if (!IsPattern(pattern))
@@ -16,7 +16,7 @@ internal static class ClusterFiles
         }
         try
         {
-            // As in a shell, a pattern matches no dotfile: editors and macOS put some beside every file.
+            // As in a shell, wildcards do not match dotfiles, which editors and macOS create next to real files.
             return Directory
                 .EnumerateFiles(Path.GetDirectoryName(pattern)!, Path.GetFileName(pattern))
                 .Where(file => Path.GetFileName(file)[0] != '.' || Path.GetFileName(pattern)[0] == '.')
@@ -25,13 +25,13 @@ internal static class ClusterFiles
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            return []; // missing or unreadable folder: an error when the configuration is read
+            return []; // ReadPatterns reports a missing or unreadable directory
         }
     }
 
     public static bool IsPattern(string path) => Path.GetFileName(path).AsSpan().ContainsAny('*', '?');
 
-    /// <summary>The patterns, as absolute paths.</summary>
+    /// <summary>Reads and validates the entries of cluster_files, and returns them as absolute paths.</summary>
     public static ImmutableArray<string> ReadPatterns(ConfigSection top, ConfigContext place)
     {
         var patterns = ImmutableArray.CreateBuilder<string>();
@@ -72,21 +72,21 @@ internal static class ClusterFiles
         return patterns.ToImmutable();
     }
 
-    /// <summary>Why a pattern finds nothing, or perhaps not all that was meant. A folder that cannot be read must not
-    /// look like one without files.</summary>
+    /// <summary>Checks why a pattern may miss files. An unreadable directory is an error, so that it is not mistaken
+    /// for an empty one.</summary>
     private static (string Error, string Warning) Examine(string pattern)
     {
         var name = Path.GetFileName(pattern);
         try
         {
-            // Not those of editors and of macOS.
+            // Look for a dotfile that the user probably meant to match, ignoring editor and macOS files (.#, ._, ..).
             var hidden = Directory
                 .EnumerateFiles(Path.GetDirectoryName(pattern)!, name)
                 .Select(file => Path.GetFileName(file))
                 .FirstOrDefault(file => name[0] != '.' && file is ['.', not ('_' or '#' or '.'), ..]);
             if (hidden is null)
             {
-                // An empty folder is no mistake; one with files of the other ending may be.
+                // An empty directory is fine, but warn if nothing matches while other .yml or .yaml files exist.
                 var other = Expand(pattern).Any()
                     ? null
                     : Expand(Path.Combine(Path.GetDirectoryName(pattern)!, "*.y*ml")).FirstOrDefault();
@@ -109,7 +109,7 @@ internal static class ClusterFiles
         }
     }
 
-    /// <summary>The clusters of all files. A file that several patterns match is read once.</summary>
+    /// <summary>Reads the clusters of all matching files. A file that several patterns match is read once.</summary>
     public static IEnumerable<ClusterConfig> Read(
         ImmutableArray<string> patterns,
         ConfigContext place,
@@ -127,7 +127,7 @@ internal static class ClusterFiles
                 continue;
             }
             var here = place with { Folder = Path.GetDirectoryName(file) ?? "/", Problems = problems };
-            // An empty file is an error: it may be half written, and its clusters must stay watched.
+            // An empty file is an error: it may be partly written, and its clusters must not be dropped.
             if (
                 YamlTree.Parse(text, problems) is { } root
                 && root.Find("clusters") is not { IsNull: true }

@@ -1,12 +1,13 @@
 namespace ClustermgrExporter.Configuration;
 
 /// <summary>Reads the clusters of one file.</summary>
-/// <param name="taken">Names and members of the files that were read so far.</param>
+/// <param name="taken">The cluster names and member addresses seen so far, to detect duplicates.</param>
 internal sealed class ClusterReader(ConfigContext place, NameRegistry taken)
 {
     private const int MaxNameCharacters = 200;
 
-    /// <summary>Returns null if the name cannot be read. The result is complete only if there are no errors.</summary>
+    /// <summary>Reads one cluster. Returns null if its name is invalid; after other errors the result is
+    /// incomplete.</summary>
     public ClusterConfig? Read(ConfigSection section)
     {
         var name = ReadName(section);
@@ -43,8 +44,7 @@ internal sealed class ClusterReader(ConfigContext place, NameRegistry taken)
         return name is null ? null : cluster;
     }
 
-    /// <summary>Returns "" or why the text cannot be a label value. The reason follows the name of the
-    /// setting.</summary>
+    /// <summary>Returns why a name cannot be a label value, or an empty string if it can.</summary>
     public static string ValidateName(string name)
     {
         if (string.IsNullOrWhiteSpace(name))
@@ -62,7 +62,7 @@ internal sealed class ClusterReader(ConfigContext place, NameRegistry taken)
         return IsPrintable(name) ? "" : $"{Quoted.From(name)} holds a character that does not print; remove it";
     }
 
-    /// <summary>Joiners do not print, but shape the letters around them, as in Hindi, Persian and emoji.</summary>
+    /// <summary>Also accepts zero-width joiners and non-joiners, which Hindi, Persian and emoji need.</summary>
     public static bool IsPrintable(string text) =>
         text.EnumerateRunes().All(rune => Quoted.IsPrintable(rune) || rune.Value is 0x200C or 0x200D);
 

@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>The context of a configuration: the base folder of relative paths, and the environment for
-/// secret_env.</summary>
+/// <summary>Shared state for reading a configuration file.</summary>
+/// <param name="Folder">The base directory for relative paths.</param>
 internal sealed record ConfigContext(
     string Folder,
     IReadOnlyDictionary<string, string> Environment,
@@ -11,14 +11,12 @@ internal sealed record ConfigContext(
     public string MachineName { get; init; } = System.Environment.MachineName;
 }
 
-/// <summary>Reads a configuration file. Problems with the file or its content are errors in the result, never
-/// exceptions.</summary>
+/// <summary>Reads a configuration file. All problems are returned as errors in the result, never thrown.</summary>
 internal static class ConfigLoader
 {
     private const int MaxBytes = 16 << 20;
 
-    /// <param name="path">As the user named it: messages begin with it.</param>
-    /// <param name="environment">For secret_env.</param>
+    /// <param name="path">The path as the user gave it; error messages start with it.</param>
     public static ConfigResult Load(string path, IReadOnlyDictionary<string, string> environment)
     {
         var file = FileText.Read(path, MaxBytes);
@@ -48,7 +46,8 @@ internal static class ConfigLoader
         var problems = new ConfigProblems(path);
         var advice =
             file.Problem == FileText.Denied
-                // systemd sets it for a service, whose group is to read the file.
+                // systemd sets INVOCATION_ID for a service, which should get access through its group, not through
+                // sudo.
                 ? environment.ContainsKey("INVOCATION_ID")
                     ? $"let the group of the service read it: sudo chgrp {ShellText.Quote(Environment.UserName)} "
                         + $"{ShellText.Quote(path)} && sudo chmod g+r {ShellText.Quote(path)}"
@@ -58,10 +57,8 @@ internal static class ConfigLoader
         return problems.ToResult(null);
     }
 
-    /// <param name="text">The whole file.</param>
-    /// <param name="name">What messages begin with.</param>
-    /// <param name="folder">What relative paths in the file start from.</param>
-    /// <param name="environment">For secret_env.</param>
+    /// <param name="name">The file name that error messages start with.</param>
+    /// <param name="folder">The base directory for relative paths in the file.</param>
     public static ConfigResult Parse(
         string text,
         string name,

@@ -1,37 +1,38 @@
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>The result of reading a configuration. Errors and warnings are complete lines, sorted by
-/// position.</summary>
-/// <param name="Config">Null when there are errors.</param>
+/// <summary>The result of reading a configuration. Errors and warnings are ready to print, in file order.</summary>
+/// <param name="Config">The configuration; null if there are errors.</param>
 internal sealed record ConfigResult(
     ExporterConfig? Config,
     ImmutableArray<string> Errors,
     ImmutableArray<string> Warnings
 )
 {
-    /// <summary>Those of <see cref="Warnings"/> that matter only to who polls again and again.</summary>
+    /// <summary>The subset of <see cref="Warnings"/> that applies only to continuous polling, not to one-off
+    /// commands.</summary>
     public ImmutableArray<string> PollingWarnings { get; init; } = [];
 
-    /// <summary>Why shipped alerts of the rules file cannot be evaluated; "" if all can. The exporter runs all the
-    /// same: Prometheus needs its series.</summary>
+    /// <summary>Why built-in alerts of the rules file cannot be evaluated; empty if they can. The exporter still
+    /// starts, because Prometheus needs its metrics.</summary>
     public string RulesFailure { get; init; } = "";
 
-    /// <summary>Null if alerting is off.</summary>
+    /// <summary>The alerting section; null if alerting is disabled.</summary>
     public AlertingConfig? Alerting { get; init; }
 
-    /// <summary>The configuration with all clusters, which shows the owner of a member. Null if
-    /// <paramref name="Config"/> has all clusters.</summary>
+    /// <summary>The configuration before it was narrowed to some clusters, used to find which cluster a member belongs
+    /// to. Null if <paramref name="Config"/> has all clusters.</summary>
     public ExporterConfig? AllClusters { get; init; }
 
-    /// <summary>Where the addresses come from: the file, and the flag or variable that names it.</summary>
+    /// <summary>Where the member addresses came from, for messages: the file, and the flag or variable that named
+    /// it.</summary>
     public string Origin { get; init; } = "";
 
-    /// <summary>Loads the same settings again, with the then current secrets and certificates.</summary>
+    /// <summary>Loads the same settings again, rereading secret and certificate files.</summary>
     public Func<ConfigResult>? Reload { get; init; }
 }
 
-/// <summary>Gathers every problem of one source, so that one run of the program shows them all.</summary>
-/// <param name="source">The file as the user named it; "" for flags, whose messages name the flag themselves.</param>
+/// <summary>Collects all errors and warnings of one configuration source, so they can be shown together.</summary>
+/// <param name="source">The file name as the user gave it; empty for command-line flags.</param>
 internal sealed class ConfigProblems(string source)
 {
     private readonly List<(int Line, string Text)> _errors = [];
@@ -40,12 +41,11 @@ internal sealed class ConfigProblems(string source)
     private readonly List<ConfigProblems> _others = [];
     private readonly List<Action> _checks = [];
 
-    /// <summary>As the user named it.</summary>
     public string Source => source;
 
     public bool HasErrors => _errors.Count > 0 || _others.Exists(other => other.HasErrors);
 
-    /// <summary>Collects the problems of a file that this one names; they are listed after those of this one.</summary>
+    /// <summary>Creates a collector for an included file. Its problems are listed after those of this file.</summary>
     public ConfigProblems ForFile(string file)
     {
         var other = new ConfigProblems(file);
@@ -53,17 +53,16 @@ internal sealed class ConfigProblems(string source)
         return other;
     }
 
-    /// <summary>Checks something once all is read.</summary>
+    /// <summary>Registers a check that runs after the whole configuration has been read.</summary>
     public void CheckAtEnd(Action check) => _checks.Add(check);
 
-    /// <param name="line">From 1; 0 for the source as a whole.</param>
-    /// <param name="message">What is wrong and what to do about it. Never holds a secret.</param>
+    /// <param name="line">The 1-based line number, or 0 for the file as a whole.</param>
+    /// <param name="message">The problem and how to fix it. Must never contain a secret.</param>
     public void Error(int line, string message) => _errors.Add((line, message));
 
-    /// <inheritdoc cref="Error"/>
     public void Warning(int line, string message) => _warnings.Add((line, message));
 
-    /// <inheritdoc cref="ConfigResult.PollingWarnings"/>
+    /// <summary>Adds a warning that applies only to continuous polling, not to one-off commands.</summary>
     public void PollingWarning(int line, string message)
     {
         Warning(line, message);

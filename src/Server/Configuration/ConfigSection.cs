@@ -1,15 +1,15 @@
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>Parses a value.</summary>
-/// <param name="error">"" or why it is refused, which follows the name of the setting.</param>
+/// <summary>Parses the text of a setting.</summary>
+/// <param name="error">Why the text is invalid, worded to follow the setting's name; empty on success.</param>
 internal delegate T? SettingParser<T>(string text, out string error);
 
-/// <summary>One mapping of the file, with its path for messages ("" at the top, then clusters[0].auth). Flags are read
-/// as if they were in a file; messages then name the flag. <see cref="Open"/> makes it. A key that no reader asked for
-/// is unknown: a reader asks for all, also after an error.</summary>
+/// <summary>One YAML mapping of the configuration, with its path for messages, such as clusters[0].auth. Command-line
+/// flags are read through this class too; messages then name the flag. Keys that no reader queries are reported as
+/// unknown, so readers must query all their keys, even after an error.</summary>
 internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems problems)
 {
-    /// <summary>Longer keys are shortened in messages.</summary>
+    /// <summary>Longer keys are truncated in messages.</summary>
     private const int MaxPlainKey = 60;
 
     private readonly Dictionary<string, (YamlNode Key, YamlNode Value)> _values = [];
@@ -21,10 +21,9 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
 
     public ConfigProblems Problems => problems;
 
-    /// <summary>Whether it is written as {}.</summary>
     public bool IsEmpty => map.Entries.IsEmpty;
 
-    /// <summary>The keys that are set, where the user chooses them.</summary>
+    /// <summary>Returns all keys and marks them as known, for mappings whose keys the user chooses.</summary>
     public IEnumerable<string> TakeKeys()
     {
         foreach (var key in _values.Keys)
@@ -34,11 +33,11 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
         return _values.Keys;
     }
 
-    /// <summary>Reports duplicate keys, and in the end unknown ones. Returns null, with an error, if the node is not a
-    /// mapping.</summary>
-    /// <param name="refused">Keys that are refused, with the reason. Their values are never shown.</param>
-    /// <param name="secretive">Do not quote a key that resembles no known one: in auth: { hunter2 } the key is the
-    /// secret.</param>
+    /// <summary>Opens a mapping, and reports duplicate and (later) unknown keys. Returns null and reports an error if
+    /// the node is not a mapping.</summary>
+    /// <param name="refused">Forbidden keys, each with its error message. Their values are never shown.</param>
+    /// <param name="secretive">Hides unknown keys in messages unless they look like typos, because in <c>auth: {
+    /// hunter2 }</c> the key is the secret.</param>
     public static ConfigSection? Open(
         YamlNode node,
         string path,
@@ -65,28 +64,26 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
         return section;
     }
 
-    /// <summary>The mapping under a key; null if there is none, or after an error.</summary>
-    /// <inheritdoc cref="Open"/>
+    /// <summary>Opens the mapping under a key; returns null if it is absent or invalid. See
+    /// <see cref="Open"/>.</summary>
     public ConfigSection? Section(
         string key,
         IReadOnlyDictionary<string, string>? refused = null,
         bool secretive = false
     ) => Node(key) is { } node ? Open(node, GetPath(key), problems, refused, secretive) : null;
 
-    /// <summary>The mappings of a list.</summary>
-    /// <inheritdoc cref="Open"/>
+    /// <summary>Opens each mapping in the list under a key. See <see cref="Open"/>.</summary>
     public IEnumerable<ConfigSection> Sections(string key, IReadOnlyDictionary<string, string>? refused = null) =>
         (List(key) ?? [])
             .Select((node, i) => Open(node, $"{GetPath(key)}[{i}]", problems, refused))
             .OfType<ConfigSection>();
 
-    /// <param name="reason">Follows the path of the key.</param>
+    /// <summary>Reports an error at a key. The message is the key's path followed by the reason.</summary>
     public void Error(string key, string reason) => problems.Error(GetLine(key), $"{GetPath(key)} {reason}");
 
-    /// <inheritdoc cref="Error"/>
     public void Warning(string key, string reason) => problems.Warning(GetLine(key), $"{GetPath(key)} {reason}");
 
-    /// <summary>Reports a key that is missing.</summary>
+    /// <summary>Reports an error if the key is missing.</summary>
     public void Require(string key, string advice)
     {
         if (!Has(key))
@@ -95,8 +92,7 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
         }
     }
 
-    /// <summary>The path of a key, for messages. A key that the user chose is quoted if it could break the
-    /// line.</summary>
+    /// <summary>Returns the path of a key for messages. Keys with unusual characters are quoted.</summary>
     public string GetPath(string key)
     {
         if (_values.TryGetValue(key, out var entry) && entry.Value.Origin is { } origin)
@@ -113,18 +109,19 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
         return _values.ContainsKey(key);
     }
 
-    /// <summary>Line to report for a key: that of its value, or of the key if the value is empty.</summary>
+    /// <summary>Returns the line to report for a key: the line of its value, or of the key if the value is
+    /// empty.</summary>
     public int GetLine(string key) =>
         !_values.TryGetValue(key, out var entry) ? Line
         : entry.Value.IsNull ? entry.Key.Line
         : entry.Value.Line;
 
-    /// <summary>Parses a value; null if there is none, or after an error.</summary>
+    /// <summary>Parses the value of a key and reports any error. Returns the default if the key is absent.</summary>
     public T? Parse<T>(string key, SettingParser<T> parse) =>
         Node(key) is { } node ? Parse(node, GetPath(key), parse) : default;
 
-    /// <summary>Parses each value of a list; [] when there is none, to which other empty arrays are not
-    /// equal.</summary>
+    /// <summary>Parses each value of a list. An empty result is always the shared empty array, because ImmutableArray
+    /// compares by reference.</summary>
     public ImmutableArray<T> ParseEach<T>(string key, SettingParser<T> parse)
         where T : class
     {
@@ -146,9 +143,9 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
         return value;
     }
 
-    /// <summary>Reads an http or https URL. Returns null if there is none, or after an error.</summary>
-    /// <param name="example">A valid URL, for the message.</param>
-    /// <param name="secret">Do not quote the value: its path may be a password.</param>
+    /// <summary>Reads an http or https URL. Returns null if the key is absent or the URL is invalid.</summary>
+    /// <param name="example">A valid URL to show in the error message.</param>
+    /// <param name="secret">Hides the value in messages, for URLs whose path may be a password.</param>
     public Uri? HttpUrl(string key, string example, bool secret = false) =>
         Parse(
             key,
@@ -164,7 +161,8 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
             }
         );
 
-    /// <param name="advice">Follows a value that is not a number from the least to the most.</param>
+    /// <summary>Reads an integer within inclusive bounds.</summary>
+    /// <param name="advice">The error text that follows an invalid value.</param>
     public int? Number(string key, int least, int most, string advice) =>
         Parse<int?>(
             key,
@@ -181,10 +179,10 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
 
     public TimeSpan? Duration(string key) => Parse<TimeSpan?>(key, DurationText.Parse);
 
-    /// <summary>A duration, or 0 for never.</summary>
+    /// <summary>Reads a duration that may also be 0, which disables the feature.</summary>
     public TimeSpan? DurationOrOff(string key) => Text(key) is { } text && IsZero(text) ? TimeSpan.Zero : Duration(key);
 
-    /// <summary>Whether the text is 0, with or without a unit.</summary>
+    /// <summary>Whether the text is a zero duration, such as "0" or "0s".</summary>
     public static bool IsZero(string text) => text == "0" || DurationText.ParseUnbounded(text) == TimeSpan.Zero;
 
     public bool? Flag(string key) =>
@@ -192,13 +190,13 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
             key,
             static (string text, out string error) =>
             {
-                // YAML's own spellings, and those of the environment: true, True and TRUE.
+                // bool.TryParse ignores case, so it accepts YAML's true, True and TRUE.
                 error = bool.TryParse(text, out var flag) ? "" : $"is {Quoted.From(text)}; write true or false";
                 return flag;
             }
         );
 
-    /// <summary>A text that can be a label value.</summary>
+    /// <summary>Reads a name, which must be usable as a label value.</summary>
     public string? Name(string key)
     {
         if (Text(key) is not { } name)
@@ -217,8 +215,8 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
         return name;
     }
 
-    /// <summary>A mapping of names that the user chooses; empty when the key is absent.</summary>
-    /// <param name="validate">Returns "" or what is wrong with a name or its value.</param>
+    /// <summary>Reads a string mapping whose keys the user chooses. The result is empty if the key is absent.</summary>
+    /// <param name="validate">Returns the error for a name and its value, or an empty string if both are valid.</param>
     public ImmutableSortedDictionary<string, string> Map(string key, Func<string, string, string> validate)
     {
         var map = ImmutableSortedDictionary.CreateBuilder<string, string>(StringComparer.Ordinal);
@@ -240,7 +238,7 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
         return map.ToImmutable();
     }
 
-    /// <summary>Returns null if the key is absent, or, with an error, if it has no value.</summary>
+    /// <summary>Returns the value of a key, or null if the key is absent. A key without a value is an error.</summary>
     public YamlNode? Node(string key)
     {
         _asked[key] = true;
@@ -258,7 +256,8 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
 
     public string? Text(string key) => Node(key) is { } node ? ReadText(node, GetPath(key)) : null;
 
-    /// <summary>Returns null, with an error, if the node is not a list.</summary>
+    /// <summary>Returns the items of a list, or null if the key is absent. Any other kind of value is an
+    /// error.</summary>
     public IReadOnlyList<YamlNode>? List(string key)
     {
         if (Node(key) is not { } node)
@@ -273,11 +272,12 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
         return null;
     }
 
-    /// <summary>A list of single values; empty when the key is absent.</summary>
+    /// <summary>Reads a list of strings. The result is empty if the key is absent.</summary>
     public ImmutableArray<string> Texts(string key) =>
         [.. (List(key) ?? []).Select((node, i) => ReadText(node, $"{GetPath(key)}[{i}]")).OfType<string>()];
 
-    /// <param name="name">What messages call the node.</param>
+    /// <summary>Returns the text of a scalar node; reports an error under <paramref name="name"/> for other
+    /// nodes.</summary>
     public string? ReadText(YamlNode node, string name)
     {
         if (node.IsNull)

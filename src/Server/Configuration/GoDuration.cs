@@ -1,9 +1,9 @@
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>Durations as Go and Prometheus write them, such as 1.5s or 1h30m.</summary>
+/// <summary>Parses durations in the format of Go and Prometheus, such as 1.5s or 1h30m.</summary>
 internal static partial class GoDuration
 {
-    /// <summary>Null if it is none.</summary>
+    /// <summary>Returns null if the text is not a duration.</summary>
     public static double? ParseSeconds(string text)
     {
         var match = Pattern.Match(text);

@@ -5,7 +5,8 @@ internal static class LabelsReader
     private const int MaxLabels = 20,
         MaxCharacters = 200;
 
-    /// <summary>Reserved names: the labels that Prometheus sets, and every label of a cluster's series.</summary>
+    /// <summary>Names that custom labels may not use: those that Prometheus sets, and those on cluster
+    /// metrics.</summary>
     public static readonly ImmutableArray<string> Reserved =
     [
         "exported_cluster",
@@ -38,7 +39,8 @@ internal static class LabelsReader
         "task",
     ];
 
-    /// <summary>Further labels of series, which configurations may have used before those existed.</summary>
+    /// <summary>Label names that metrics gained later. They only cause a warning, so older configurations still
+    /// load.</summary>
     public static readonly ImmutableArray<string> Discouraged =
     [
         "condition",
@@ -65,8 +67,7 @@ internal static class LabelsReader
         return labels;
     }
 
-    /// <summary>Returns "" or why the name is not a valid label name. The reason follows the name of the
-    /// setting.</summary>
+    /// <summary>Returns an error message if the name is not a valid label name, or else an empty string.</summary>
     public static string ValidateName(string name) =>
         name.Length > 0
         && (char.IsAsciiLetter(name[0]) || name[0] == '_')

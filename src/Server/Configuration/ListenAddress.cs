@@ -1,21 +1,21 @@
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>Where to listen: at addresses of the machine, or at a unix socket.</summary>
-/// <param name="EndPoints">Empty: on every address of the machine, both families.</param>
-/// <param name="Port">0: any free one.</param>
+/// <summary>An address to listen on: TCP endpoints, a Unix socket, or an inherited socket.</summary>
+/// <param name="EndPoints">The TCP endpoints; empty for all IPv4 and IPv6 addresses.</param>
+/// <param name="Port">The TCP port; 0 for any free port.</param>
 internal sealed record ListenAddress(ImmutableArray<IPEndPoint> EndPoints, int Port)
 {
     public const string Default = ":19998";
 
     private const string Unix = "unix:";
 
-    /// <summary>Limit of the kernel.</summary>
+    /// <summary>The Linux limit on the length of a Unix socket path.</summary>
     private const int MaxSocketPathBytes = 107;
 
-    /// <summary>Path of a Unix socket; null for an address of the machine.</summary>
+    /// <summary>The path of the Unix socket; null for other kinds of address.</summary>
     public string? SocketPath { get; init; }
 
-    /// <summary>Descriptor of a listening socket that was passed to this process; null for an address.</summary>
+    /// <summary>The file descriptor of a socket passed in by systemd; null for other kinds of address.</summary>
     public int? Descriptor { get; init; }
 
     public bool Any => EndPoints.IsEmpty && SocketPath is null && Descriptor is null;
@@ -28,9 +28,9 @@ internal sealed record ListenAddress(ImmutableArray<IPEndPoint> EndPoints, int P
         : Any ? $":{Port}"
         : string.Join(" and ", EndPoints);
 
-    /// <summary>:19998, 127.0.0.1:0, [::1]:19998, host:19998 or unix:/run/exporter.sock. Returns null with the reason,
-    /// which follows the name of the setting.</summary>
-    /// <param name="resolve">Addresses of a host name; throws <see cref="SocketException"/>, as Dns does.</param>
+    /// <summary>Parses :19998, 127.0.0.1:0, [::1]:19998, host:19998 or unix:/run/exporter.sock. Returns null and sets
+    /// the error if the text is invalid.</summary>
+    /// <param name="resolve">Resolves a host name; throws <see cref="SocketException"/> on failure.</param>
     public static ListenAddress? Parse(string text, Func<string, IPAddress[]> resolve, out string error)
     {
         if (text.StartsWith(Unix, StringComparison.Ordinal))
@@ -81,7 +81,7 @@ internal sealed record ListenAddress(ImmutableArray<IPEndPoint> EndPoints, int P
             try
             {
                 var addresses = resolve(host).Distinct().Select(address => new IPEndPoint(address, port)).ToArray();
-                // Port 0 on two addresses would be two ports: nobody could say which one is meant.
+                // With port 0, use only the first address, because each address would get a different port.
                 if (addresses.Length > 0)
                 {
                     return new ListenAddress(port == 0 ? [addresses[0]] : [.. addresses], port);
@@ -89,7 +89,7 @@ internal sealed record ListenAddress(ImmutableArray<IPEndPoint> EndPoints, int P
             }
             catch (SocketException)
             {
-                // Falls through to the error.
+                // An unresolvable host is reported below.
             }
         }
 
@@ -97,7 +97,7 @@ internal sealed record ListenAddress(ImmutableArray<IPEndPoint> EndPoints, int P
         return null;
     }
 
-    // TryParse also takes 1 for 0.0.0.1 and 010 for 8: only what reads back the same is what was meant.
+    // Require the canonical IPv4 form, because IPAddress.TryParse also accepts "1" as 0.0.0.1 and "010" as octal.
     private static bool IsAddress(string host, [NotNullWhen(true)] out IPAddress? ip) =>
         host[0] == '['
             ? IPAddress.TryParse(host[1..^1], out ip) && ip.AddressFamily == AddressFamily.InterNetworkV6

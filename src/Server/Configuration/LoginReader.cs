@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>Reads what lets a request in, at a server or at a proxy, with the keys of Prometheus. Secrets are named by
-/// their files.</summary>
+/// <summary>Reads credentials, headers and proxy settings for outgoing requests, with the same keys as Prometheus.
+/// Secrets must be in separate files.</summary>
 internal static partial class LoginReader
 {
     private static readonly Dictionary<string, string> RefusedKeys = new()
@@ -12,7 +12,7 @@ internal static partial class LoginReader
         ["secrets"] = "is refused: a secret does not belong in this file; name one that holds it by files",
     };
 
-    /// <summary>basic_auth or authorization; null for none.</summary>
+    /// <summary>Reads basic_auth or authorization. Returns null if neither is set.</summary>
     public static Login? ReadLogin(ConfigSection server, ConfigContext place)
     {
         var authorization = server.Section("authorization", RefusedKeys, secretive: true);
@@ -31,8 +31,8 @@ internal static partial class LoginReader
         return ReadBasic(server, place, "basic_auth");
     }
 
-    /// <param name="tls">Settings for what is asked through it; null for none.</param>
-    /// <param name="prefix">Of the keys proxy_url and proxy_auth.</param>
+    /// <summary>Reads the keys proxy_url and proxy_auth, each preceded by <paramref name="prefix"/>.</summary>
+    /// <param name="tls">The TLS settings of the requests that go through the proxy, if any.</param>
     public static HttpProxy? ReadProxy(ConfigSection section, ConfigContext place, TlsConfig? tls, string prefix = "")
     {
         var (key, loginKey) = ($"{prefix}proxy_url", $"{prefix}proxy_auth");

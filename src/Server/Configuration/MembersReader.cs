@@ -1,8 +1,8 @@
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>Reads the members of a cluster. A member belongs to one cluster: polled for two, its figures would count
+/// <summary>Reads the members of a cluster. A member may belong to only one cluster, or its statistics would be counted
 /// twice.</summary>
-/// <param name="machineName">Distinguishes members that are given by a loopback address.</param>
+/// <param name="machineName">The host name, used to name a sidecar's member that has a loopback address.</param>
 internal sealed class MembersReader(ConfigSection cluster, NameRegistry taken, string machineName)
 {
     private const string Beside = "beside";
@@ -12,10 +12,11 @@ internal sealed class MembersReader(ConfigSection cluster, NameRegistry taken, s
     private readonly ImmutableArray<MemberConfig>.Builder _members = ImmutableArray.CreateBuilder<MemberConfig>();
     private readonly ImmutableArray<MemberSource>.Builder _sources = ImmutableArray.CreateBuilder<MemberSource>();
 
-    /// <summary>Whether only one member is given, and the exporter finds the others.</summary>
+    /// <summary>Whether the cluster is configured in sidecar mode: one member is given, and the others are
+    /// discovered.</summary>
     public bool IsSidecar => cluster.Has(Beside);
 
-    /// <summary>The members that are given by URL, and the DNS names that resolve to further ones.</summary>
+    /// <summary>Returns the members given by URL, and the DNS names that resolve to more members.</summary>
     public (ImmutableArray<MemberConfig> Members, ImmutableArray<MemberSource> Sources) Read()
     {
         var nodes = cluster.List("members");
@@ -97,13 +98,14 @@ internal sealed class MembersReader(ConfigSection cluster, NameRegistry taken, s
         }
     }
 
-    /// <summary>Every exporter beside a member polls 127.0.0.1: the machine's name distinguishes them.</summary>
+    /// <summary>Every sidecar polls 127.0.0.1, so a loopback member is named after the machine instead.</summary>
     private string GetLabel(MemberUrl url) =>
         IsSidecar && url.IsLoopback && ClusterReader.ValidateName(machineName).Length == 0
             ? $"{machineName}:{url.Url.Port}"
             : url.Label;
 
-    /// <summary>Returns "" or where the address was used first.</summary>
+    /// <summary>Registers a member address. Returns an error message for a duplicate, or else an empty
+    /// string.</summary>
     private string Claim(string address, ConfigPosition spot) =>
         taken.TryClaim("member", address, spot) is { } first
             ? $"{address} is already {first}; remove one of the two"

@@ -1,12 +1,12 @@
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>Where the cluster names and member addresses of all files of one configuration were used first.</summary>
+/// <summary>Detects duplicate cluster names and member addresses across all files of a configuration.</summary>
 internal sealed class NameRegistry
 {
     private readonly Dictionary<(string Kind, string Name), ConfigPosition> _first = [];
 
-    /// <summary>Claims a name. Returns null if it was free, or else where it was used first.</summary>
-    /// <param name="kind">Names of another kind do not count.</param>
+    /// <summary>Registers a name. Returns null if the name is new, or else the position of its first use.</summary>
+    /// <param name="kind">The namespace of the name, such as "cluster" or "member".</param>
     public string? TryClaim(string kind, string name, ConfigPosition spot)
     {
         if (_first.TryAdd((kind, name), spot))
@@ -20,6 +20,5 @@ internal sealed class NameRegistry
     }
 }
 
-/// <summary>A position in the configuration.</summary>
-/// <param name="Path">Such as clusters[0].members[1].</param>
+/// <summary>A position in the configuration, with a key path such as clusters[0].members[1].</summary>
 internal sealed record ConfigPosition(string File, string Path, int Line);

@@ -2,7 +2,7 @@ using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>Reads alert_relabel_configs, as they stand in the configuration of Prometheus.</summary>
+/// <summary>Reads alert_relabel_configs, which has the same format as in Prometheus.</summary>
 internal static class RelabelReader
 {
     private static readonly Dictionary<string, string> RefusedKeys = new()

@@ -6,8 +6,7 @@ internal static class RootReader
 
     private const int DnsPort = 53;
 
-    /// <summary>The result is complete only if there are no errors.</summary>
-    /// <param name="alerting">Null if there is no such section.</param>
+    /// <summary>Reads the top level of the configuration. The result is incomplete if errors were reported.</summary>
     public static ExporterConfig? Read(YamlNode root, ConfigContext place, out AlertingConfig? alerting)
     {
         alerting = null;
@@ -72,7 +71,7 @@ internal static class RootReader
             place.Problems.Error(0, DescribeTooMany(config.Clusters.Length));
         }
         var line = top.GetLine(top.Has("timeout") ? "timeout" : "poll_interval");
-        // A duration that could not be read has its default value here, which must not be compared.
+        // Skip this check after errors: an invalid duration has been replaced by its default.
         if (!place.Problems.HasErrors && FindTimeoutWarning(config) is { } warning)
         {
             place.Problems.PollingWarning(line, warning);
@@ -80,7 +79,7 @@ internal static class RootReader
         return config;
     }
 
-    /// <summary>Null when the timeout fits into the interval.</summary>
+    /// <summary>Returns a warning if the timeout is longer than the poll interval, or else null.</summary>
     private static string? FindTimeoutWarning(ExporterConfig config) =>
         config.Timeout <= config.PollInterval
             ? null
@@ -115,7 +114,7 @@ internal static class RootReader
             }
             : new PageLinks();
 
-    /// <summary>Reads a URL to which paths are appended.</summary>
+    /// <summary>Reads a base URL, which may have no query or fragment because paths are appended to it.</summary>
     private static Uri? ReadLink(ConfigSection links, string key)
     {
         var example = $"https://{key}.example.com";
@@ -128,8 +127,8 @@ internal static class RootReader
         return null;
     }
 
-    /// <summary>The clusters of one file.</summary>
-    /// <param name="mayBeEmpty">Other files may have clusters.</param>
+    /// <summary>Reads the clusters of one file.</summary>
+    /// <param name="mayBeEmpty">True if other files can supply the clusters.</param>
     public static ImmutableArray<ClusterConfig> ReadClusters(
         ConfigSection top,
         ConfigContext place,

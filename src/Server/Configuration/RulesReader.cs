@@ -1,12 +1,12 @@
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>Reads the rules that a site gives its Prometheus.</summary>
+/// <summary>Reads the text of the user's Prometheus rules file.</summary>
 internal static class RulesReader
 {
     private const int MaxBytes = 4 << 20;
 
-    /// <param name="folder">What a relative path starts from.</param>
-    /// <param name="error">Why the file cannot be read; continues the name of the setting.</param>
+    /// <param name="folder">The base directory for a relative path.</param>
+    /// <param name="error">Why the file cannot be read; empty on success.</param>
     public static RulesFile? Read(string path, string folder, out string error)
     {
         var full = Path.GetFullPath(Path.Combine(folder, path));
@@ -18,7 +18,7 @@ internal static class RulesReader
         return file.Text is { } text ? new(full, text) : null;
     }
 
-    /// <summary>The rules that a flag names apply instead of those of the configuration.</summary>
+    /// <summary>Replaces the configured rules file with the file given on the command line.</summary>
     public static ConfigResult Override(ConfigResult loaded, FlagValue path)
     {
         var rules = Read(path.Text, "", out var error);

@@ -2,20 +2,20 @@ using System.Collections;
 
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>Reads the secret of a cluster's tokens from a file or an environment variable, never from the configuration
-/// file or a flag, which other users of the machine can read.</summary>
+/// <summary>Reads a secret from a file or an environment variable. Secrets never come from the configuration file or
+/// from flags, which other users of the machine can read.</summary>
 internal static partial class SecretSource
 {
     private const int MaxBytes = 16 << 10;
 
-    /// <summary>Follows a value.</summary>
+    /// <summary>The warning for a value that has literal quotes around it.</summary>
     public const string QuotesAreKept =
         "has quotes around it, and they are part of it; remove them unless they are meant: docker's --env-file keeps "
         + "quotes";
 
-    /// <summary>Returns null with the reason, which follows the name of the setting.</summary>
-    /// <param name="warning">"" or a warning about the file.</param>
-    /// <param name="what">What it is, for messages.</param>
+    /// <summary>Reads a secret from a file; returns null on error. The error and warning are empty if there is
+    /// none.</summary>
+    /// <param name="what">The word for the secret in error messages, such as "password".</param>
     public static Secret? FromFile(
         string path,
         string baseFolder,
@@ -40,7 +40,6 @@ internal static partial class SecretSource
         return secret;
     }
 
-    /// <inheritdoc cref="FromFile"/>
     public static Secret? FromEnvironment(
         string name,
         IReadOnlyDictionary<string, string> environment,
@@ -48,7 +47,7 @@ internal static partial class SecretSource
         out string warning
     )
     {
-        // The secret itself, written here by mistake, must not appear in a log. Only names in capitals are quoted.
+        // The user may have written the secret instead of a variable name, so show only upper-case names in messages.
         var shown = VariableName.IsMatch(name)
             ? $"the environment variable {name}"
             : "the environment variable it names";
@@ -61,10 +60,11 @@ internal static partial class SecretSource
         return null;
     }
 
-    /// <summary>Whether a value has quotes around it that a shell would have removed.</summary>
+    /// <summary>Whether a value is enclosed in quotes that a shell would have removed.</summary>
     public static bool IsQuoted(string value) => value is ['"', _, .., '"'] or ['\'', _, .., '\''];
 
-    /// <summary>Why a name is perhaps not what was meant; "" if nothing is unusual.</summary>
+    /// <summary>Returns a warning if a name contains quotes or an unexpanded variable, or else an empty
+    /// string.</summary>
     public static string DescribeLiteral(string name) =>
         IsQuoted(name) ? QuotesAreKept
         : TypographicQuotes.IsMatch(name) ? "has typographic quotes, which are part of it; write \" or none"
@@ -77,8 +77,8 @@ internal static partial class SecretSource
     [GeneratedRegex("[“”„‘’«»]", RegexOptions.CultureInvariant)]
     private static partial Regex TypographicQuotes { get; }
 
-    /// <param name="source">Where the text is from, for messages.</param>
-    /// <param name="warning">"" or why members may refuse the secret.</param>
+    /// <param name="source">The file or variable that the text came from, for messages.</param>
+    /// <param name="warning">Why the secret may be mistyped; empty if it looks fine.</param>
     private static Secret? Validate(
         string text,
         string source,
@@ -88,7 +88,7 @@ internal static partial class SecretSource
         out string warning
     )
     {
-        // clustermgr's secret is one line of its JSON configuration; an editor adds the newline.
+        // A clustermgr secret is a single line, so drop the trailing newline that editors add.
         var secret = text.TrimEnd();
         error =
             secret.Length == 0 ? $"{source} is empty; put the {what} there"

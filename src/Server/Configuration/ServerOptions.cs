@@ -1,9 +1,9 @@
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>Where the exporter serves.</summary>
-/// <param name="TelemetryPath">Begins with a slash.</param>
-/// <param name="WebConfigFile">Null for plain HTTP without passwords.</param>
-/// <param name="HealthWithoutAuth">/-/healthy and /-/ready are answered without a password.</param>
+/// <summary>The options of the exporter's HTTP server.</summary>
+/// <param name="TelemetryPath">The path of the metrics endpoint, with a leading slash.</param>
+/// <param name="WebConfigFile">The TLS and authentication file; null for plain HTTP without passwords.</param>
+/// <param name="HealthWithoutAuth">Whether /-/healthy and /-/ready are exempt from authentication.</param>
 internal sealed record ServerOptions(
     ImmutableArray<ListenAddress> Listen,
     string TelemetryPath,
@@ -11,28 +11,28 @@ internal sealed record ServerOptions(
     bool HealthWithoutAuth = false
 )
 {
-    /// <summary>URL by which others reach the pages, with its path; null if unset.</summary>
+    /// <summary>The URL at which users reach the exporter, including any path; null if not set.</summary>
     public Uri? ExternalUrl { get; init; }
 
-    /// <summary>Prefix of all paths: "" or a path that begins with a slash and does not end with one.</summary>
+    /// <summary>The prefix of all routes: empty, or a path with a leading slash and no trailing slash.</summary>
     public string RoutePrefix { get; init; } = "";
 
-    /// <summary>Path of the metrics, with the prefix.</summary>
     public string MetricsPath => RoutePrefix + TelemetryPath;
 
-    /// <summary>Folder that keeps pending and firing alerts over restarts; null for none.</summary>
+    /// <summary>The directory for state that survives restarts; null to disable persistence.</summary>
     public string? StoragePath { get; init; }
 
-    /// <summary>The pages of exporters that poll other clusters.</summary>
+    /// <summary>The URLs of other exporters, which poll other clusters.</summary>
     public ImmutableArray<Uri> PeerUrls { get; init; } = [];
 
-    /// <summary>POST /-/reload is answered.</summary>
+    /// <summary>Whether POST /-/reload is enabled.</summary>
     public bool EnableLifecycle { get; init; }
 
-    /// <summary>Limit of open connections; null for as many as the file descriptors allow.</summary>
+    /// <summary>The maximum number of open connections; null to derive it from the file descriptor limit.</summary>
     public int? MaxConnections { get; init; }
 
-    /// <summary>URL of the pages for links: <see cref="ExternalUrl"/>, or else this machine's name.</summary>
+    /// <summary>Returns the base URL for links: <see cref="ExternalUrl"/>, or else the listen URL with a loopback or
+    /// wildcard host replaced by the machine name.</summary>
     public Uri GetPageUrl(Uri served) =>
         ExternalUrl
         ?? new UriBuilder(served)

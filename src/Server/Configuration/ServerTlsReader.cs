@@ -6,7 +6,7 @@ using System.Security.Cryptography.X509Certificates;
 namespace ClustermgrExporter.Configuration;
 
 /// <summary>Reads tls_server_config of the web configuration.</summary>
-/// <param name="folder">Base folder of relative paths.</param>
+/// <param name="folder">The base directory for relative paths.</param>
 internal sealed class ServerTlsReader(string folder, DateTimeOffset now)
 {
     private const string Inline =
@@ -21,7 +21,8 @@ internal sealed class ServerTlsReader(string folder, DateTimeOffset now)
             "is refused: .NET cannot choose curves; remove it, and OpenSSL offers X25519, P-256, P-384 and P-521",
     };
 
-    /// <summary>Tls is null for plain HTTP, or after an error.</summary>
+    /// <summary>Returns the TLS settings (null for plain HTTP or after an error) and the files that they refer
+    /// to.</summary>
     public (ServerTls? Tls, ImmutableArray<string> Files) Read(ConfigSection top)
     {
         if (top.Section("tls_server_config", RefusedKeys) is not { } tls)
@@ -41,10 +42,10 @@ internal sealed class ServerTlsReader(string folder, DateTimeOffset now)
         }
         if (cert is null || key is null)
         {
-            // An empty mapping asks for nothing, as in the exporter-toolkit.
+            // An empty mapping means plain HTTP, as in Prometheus' exporter-toolkit.
             if (!tls.IsEmpty)
             {
-                var missing = cert is null ? "cert_file" : "key_file"; // or empty
+                var missing = cert is null ? "cert_file" : "key_file";
                 tls.Problems.Error(tls.Line, $"{tls.Path} has no {missing}; TLS needs both");
             }
             return (null, []);
@@ -78,7 +79,7 @@ internal sealed class ServerTlsReader(string folder, DateTimeOffset now)
         }
         try
         {
-            // A file may change between the check and this: then it is as if the check had failed.
+            // These reads can still fail if a file has changed since the check above.
             var all = PemFile.ReadCertificates(cert);
             var own = PemFile.Pair(all, PemFile.ReadKey(key).Key, cert, key);
             if (own.NotAfter.ToUniversalTime() < now.UtcDateTime)
@@ -94,7 +95,7 @@ internal sealed class ServerTlsReader(string folder, DateTimeOffset now)
         }
     }
 
-    /// <summary>Empty after an error.</summary>
+    /// <summary>Reads the CA certificates for client authentication. The result is empty after an error.</summary>
     private static X509Certificate2Collection ReadAuthorities(ConfigSection tls, string path)
     {
         try
@@ -115,7 +116,7 @@ internal sealed class ServerTlsReader(string folder, DateTimeOffset now)
         {
             return ClientCertificates.NoClientCert;
         }
-        if (text == "RequireClientCert") // the toolkit's old name
+        if (text == "RequireClientCert") // the exporter-toolkit's former name for this mode
         {
             return ClientCertificates.RequireAnyClientCert;
         }

@@ -1,11 +1,10 @@
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>Reads YAML whose form is known, such as the files that are built into this program. What is wrong with it
-/// is an exception.</summary>
+/// <summary>Reads YAML that is expected to be valid, such as the built-in files. Any problem throws a
+/// <see cref="FormatException"/>.</summary>
 internal static class ShippedYaml
 {
-    /// <param name="name">Of the file, for messages.</param>
-    /// <exception cref="FormatException">It is not YAML.</exception>
+    /// <param name="name">The file name, for error messages.</param>
     public static YamlNode Parse(string text, string name)
     {
         var problems = new ConfigProblems(name);
@@ -15,15 +14,13 @@ internal static class ShippedYaml
             : root;
     }
 
-    /// <summary>The value of a key; null if the mapping does not have it.</summary>
+    /// <summary>Returns the value of a key, or null if the mapping does not have the key.</summary>
     public static YamlNode? Find(this YamlNode map, string key) =>
         map.Entries.FirstOrDefault(entry => entry.Key.Text == key).Value;
 
-    /// <exception cref="FormatException">The mapping does not have the key.</exception>
     public static YamlNode Get(this YamlNode map, string key) =>
         map.Find(key) ?? throw new FormatException($"line {map.Line}: {key} is missing");
 
-    /// <exception cref="FormatException">It is not a duration.</exception>
     public static TimeSpan ToDuration(this YamlNode text) =>
         DurationText.ParseUnbounded(text.Text)
         ?? throw new FormatException($"line {text.Line}: {text.Text} is not a duration");

@@ -6,10 +6,10 @@ internal static class TelemetryPath
 {
     public const string Default = "/metrics";
 
-    /// <summary>Returns "" or why the path cannot be used. The reason follows the name of the setting.</summary>
+    /// <summary>Returns why a path cannot be used for the metrics endpoint, or an empty string if it can.</summary>
     public static string Validate(string path)
     {
-        // Characters that a route would read as a pattern, or that a proxy would rewrite, are not allowed.
+        // Reject characters that have a meaning in route patterns, or that a proxy would rewrite.
         var good =
             path.StartsWith('/')
             && !path.Contains("//", StringComparison.Ordinal)

@@ -3,19 +3,18 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>Checks the PEM files when the configuration is read, so that a wrong one is an error with its line instead
-/// of a failed handshake later.</summary>
+/// <summary>Checks PEM files while the configuration is read, so that a bad file is reported with its line instead of
+/// failing a handshake later.</summary>
 internal static class TlsFiles
 {
     private const int MaxBytes = 1 << 20;
 
-    /// <summary>Reports what is wrong with the files of a section.</summary>
-    /// <returns>Whether they can be used.</returns>
+    /// <summary>Reports problems with the certificate and key files, and returns whether they are usable.</summary>
     public static bool Check(ConfigSection section, TlsConfig tls)
     {
         if (OpenSsl.IsMissing)
         {
-            return true; // reported for each https URL
+            return true; // the missing OpenSSL library is reported for each https URL
         }
         var isValid = true;
         X509Certificate2Collection? certificates = null;
@@ -72,7 +71,7 @@ internal static class TlsFiles
         }
     }
 
-    /// <summary>A digest of the contents of all files; an unreadable file counts as empty.</summary>
+    /// <summary>Hashes the contents of the CA, certificate and key files. An unreadable file counts as empty.</summary>
     public static string ComputeDigest(TlsConfig tls)
     {
         if (OpenSsl.IsMissing)
@@ -83,7 +82,7 @@ internal static class TlsFiles
         foreach (var path in new[] { tls.CaFile, tls.CertFile, tls.KeyFile })
         {
             var text = path is null ? "" : FileText.Read(path, MaxBytes, latin1: true).Text ?? "";
-            // Each file has its own digest, so that bytes moved from the end of one file to the next are noticed.
+            // Hash each file separately, so that moving bytes from one file to the next changes the digest.
             digest.AppendData(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
         }
         return Convert.ToHexString(digest.GetHashAndReset());

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>Reads the tls section, which has the keys of Prometheus' tls_config.</summary>
+/// <summary>Reads a tls section, which has the same keys as Prometheus' tls_config.</summary>
 internal static class TlsReader
 {
     public static TlsConfig? Read(ConfigSection cluster, ConfigContext place)

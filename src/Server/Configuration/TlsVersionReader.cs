@@ -3,13 +3,13 @@ using System.Security.Authentication;
 
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>min_version and max_version of tls_server_config.</summary>
+/// <summary>Reads min_version and max_version of tls_server_config.</summary>
 internal static class TlsVersionReader
 {
-    /// <summary>In rising order.</summary>
+    /// <summary>The TLS version names, oldest first.</summary>
     private static readonly string[] Names = ["TLS10", "TLS11", "TLS12", "TLS13"];
 
-    /// <summary>None after an error.</summary>
+    /// <summary>Returns the allowed TLS versions; SslProtocols.None if the settings are invalid.</summary>
     public static SslProtocols Read(ConfigSection tls)
     {
         var least = ReadVersion(tls, "min_version", "TLS12");
@@ -48,10 +48,10 @@ internal static class TlsVersionReader
     }
 }
 
-/// <summary>cipher_suites of tls_server_config.</summary>
+/// <summary>Reads cipher_suites of tls_server_config.</summary>
 internal static class TlsCipherSuiteReader
 {
-    /// <summary>The suites up to TLS 1.2 that Go considers secure.</summary>
+    /// <summary>The cipher suites for TLS 1.2 and earlier that Go considers secure.</summary>
     private static readonly ImmutableArray<TlsCipherSuite> SecureSuites =
     [
         TlsCipherSuite.TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA,
@@ -66,7 +66,7 @@ internal static class TlsCipherSuiteReader
         TlsCipherSuite.TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256,
     ];
 
-    /// <summary>The suites of TLS 1.3, which cannot be configured, as in Go.</summary>
+    /// <summary>The TLS 1.3 cipher suites, which are always enabled, as in Go.</summary>
     private static readonly ImmutableArray<TlsCipherSuite> Tls13Suites =
     [
         TlsCipherSuite.TLS_AES_128_GCM_SHA256,
@@ -74,8 +74,8 @@ internal static class TlsCipherSuiteReader
         TlsCipherSuite.TLS_CHACHA20_POLY1305_SHA256,
     ];
 
-    /// <summary>The chosen suites and those of TLS 1.3; empty for the system's default. With only suites of TLS 1.3, no
-    /// client of TLS 1.2 is served, as in Go.</summary>
+    /// <summary>Returns the configured suites plus the TLS 1.3 suites, or an empty array for the system default. If
+    /// only TLS 1.3 suites are listed, TLS 1.2 clients cannot connect, as in Go.</summary>
     public static ImmutableArray<TlsCipherSuite> Read(ConfigSection tls)
     {
         var chosen = new List<TlsCipherSuite>();

@@ -1,18 +1,18 @@
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>One setting from outside the file.</summary>
-/// <param name="Origin">The flag or environment variable that gave it, for messages.</param>
-/// <param name="ByFlag">False: by environment.</param>
+/// <summary>A setting given by a command-line flag or an environment variable.</summary>
+/// <param name="Origin">The name of the flag or variable, for messages.</param>
+/// <param name="ByFlag">True for a flag, false for an environment variable.</param>
 internal sealed record FlagValue(string Text, string Origin, bool ByFlag);
 
-/// <summary>One cluster given by flags alone: a single URL makes a sidecar, several are all members of one cluster.
-/// </summary>
+/// <summary>A cluster configured by flags instead of a file. A single URL selects sidecar mode; several URLs are the
+/// members of one cluster.</summary>
 internal sealed record UrlSource(ImmutableArray<FlagValue> Urls, string MachineName)
 {
     public const string DefaultCluster = "clustermgr";
 
-    /// <summary>All settings besides the URLs, in the order of the help, by the key of the file, such as poll_interval
-    /// or tls.ca_file. The names of the cluster and its only member have the keys cluster and member.</summary>
+    /// <summary>All settings except the URLs, in the order of --help, by configuration key (such as tls.ca_file). The
+    /// keys "cluster" and "member" hold the names of the cluster and of its only member.</summary>
     public OrderedDictionary<string, FlagValue> Settings { get; init; } = [];
 
     public ConfigResult Load(IReadOnlyDictionary<string, string> environment)
@@ -33,7 +33,8 @@ internal sealed record UrlSource(ImmutableArray<FlagValue> Urls, string MachineN
         };
     }
 
-    /// <summary>The settings as a file would have them, so that one reader reads both.</summary>
+    /// <summary>Converts the flags to the YAML tree of an equivalent file, so that the same reader handles
+    /// both.</summary>
     private YamlNode CreateRoot(ConfigProblems problems)
     {
         var name = ReadMemberName(problems);
@@ -74,7 +75,7 @@ internal sealed record UrlSource(ImmutableArray<FlagValue> Urls, string MachineN
         return null;
     }
 
-    /// <returns>Null if the section has no setting.</returns>
+    /// <summary>Builds a mapping from the settings with this key prefix; returns null if there are none.</summary>
     private YamlNode? CreateSection(string prefix)
     {
         var given = Settings.Where(setting => setting.Key.StartsWith(prefix, StringComparison.Ordinal)).ToList();
@@ -104,7 +105,7 @@ internal sealed record UrlSource(ImmutableArray<FlagValue> Urls, string MachineN
     private static YamlNode? CreateText(FlagValue? value) =>
         value is null ? null : CreateText(value.Text) with { Origin = value.Origin };
 
-    /// <summary>The same source for another verb.</summary>
+    /// <summary>Formats the flags that select this cluster, for the commands that the exporter suggests.</summary>
     private string FormatFlags() =>
         string.Join(
             ' ',

@@ -4,56 +4,55 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>How the exporter's own pages are served: what --web.config.file says.</summary>
+/// <summary>The TLS, authentication and HTTP settings from --web.config.file.</summary>
 internal sealed record WebConfig
 {
-    /// <summary>Plain HTTP without passwords.</summary>
+    /// <summary>The default: plain HTTP without authentication.</summary>
     public static WebConfig None { get; } = new();
 
-    /// <summary>True for a file without any setting.</summary>
+    /// <summary>Whether the file exists but contains no settings.</summary>
     public bool IsBlank { get; init; }
 
-    /// <summary>Null for plain HTTP.</summary>
+    /// <summary>The TLS settings; null for plain HTTP.</summary>
     public ServerTls? Tls { get; init; }
 
-    /// <summary>Offered through TLS only.</summary>
+    /// <summary>Whether HTTP/2 is enabled. It is offered only over TLS.</summary>
     public bool Http2 { get; init; } = true;
 
-    /// <summary>Put on every answer.</summary>
+    /// <summary>Headers that are added to every response.</summary>
     public ImmutableArray<KeyValuePair<string, string>> Headers { get; init; } = [];
 
-    /// <summary>Null for no limit.</summary>
     public RateLimit? RateLimit { get; init; }
 
-    /// <summary>bcrypt hashes by user name; empty where no password is asked for.</summary>
+    /// <summary>The bcrypt password hashes by user name; empty if authentication is disabled.</summary>
     public ImmutableDictionary<string, string> Users { get; init; } =
         ImmutableDictionary.Create<string, string>(StringComparer.Ordinal);
 
-    /// <summary>All files that it was read from; a change of one triggers a reload.</summary>
+    /// <summary>The files that these settings were read from. A change to any of them triggers a reload.</summary>
     public ImmutableArray<string> Files { get; init; } = [];
 }
 
-/// <summary>The server's side of TLS, with its certificates as they were read.</summary>
+/// <summary>The server's TLS settings, with the certificates already loaded.</summary>
 internal sealed record ServerTls
 {
-    /// <summary>The certificate with its key and its intermediate certificates.</summary>
+    /// <summary>The server certificate with its private key and intermediate certificates.</summary>
     public required SslStreamCertificateContext Certificate { get; init; }
 
     public ClientCertificates Clients { get; init; }
 
-    /// <summary>Authorities of clients; empty for those of the system.</summary>
+    /// <summary>The CAs that client certificates are verified against; empty to use the system's CAs.</summary>
     public X509Certificate2Collection ClientAuthorities { get; init; } = [];
 
-    /// <summary>A client's certificate must have one of these names; empty for any.</summary>
+    /// <summary>A client certificate must have one of these subject alternative names; empty allows any name.</summary>
     public ImmutableArray<string> AllowedNames { get; init; } = [];
 
     public SslProtocols Protocols { get; init; } = SslProtocols.Tls12 | SslProtocols.Tls13;
 
-    /// <summary>Empty for those of the system.</summary>
+    /// <summary>The allowed cipher suites; empty to use the system default.</summary>
     public ImmutableArray<TlsCipherSuite> CipherSuites { get; init; } = [];
 }
 
-/// <summary>What is required of a client's certificate, with Go's names.</summary>
+/// <summary>The policy for client certificates. The names are those of Go's tls.ClientAuthType.</summary>
 internal enum ClientCertificates
 {
     NoClientCert,
@@ -63,13 +62,11 @@ internal enum ClientCertificates
     RequireAndVerifyClientCert,
 }
 
-/// <summary>A token bucket: one request per interval, and up to <paramref name="Burst"/> at once after a
-/// pause.</summary>
+/// <summary>A token bucket that allows one request per interval, with bursts of up to
+/// <paramref name="Burst"/>.</summary>
 internal sealed record RateLimit(TimeSpan Interval, int Burst);
 
-/// <param name="Config">Null when there are errors.</param>
-/// <param name="Errors">Whole lines.</param>
-/// <param name="Warnings">Whole lines.</param>
+/// <summary>The result of reading the web configuration. Config is null if there are errors.</summary>
 internal sealed record WebConfigResult(
     WebConfig? Config,
     ImmutableArray<string> Errors,

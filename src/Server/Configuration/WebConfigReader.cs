@@ -1,18 +1,19 @@
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>Reads the web configuration, in the format of Prometheus' exporter-toolkit. Options that the toolkit has
-/// and this server does not support are errors with their line; they are never ignored.</summary>
+/// <summary>Reads the web configuration, in the format of Prometheus' exporter-toolkit. Toolkit options that this
+/// server does not support are reported as errors, never ignored.</summary>
 internal static class WebConfigReader
 {
     private const int MaxBytes = 1 << 20;
 
-    /// <summary>bcrypt cost from which there is a warning: one check takes more than two seconds, longer than many
-    /// scrapes wait.</summary>
+    /// <summary>The bcrypt cost that triggers a warning: one check then takes over 2 s, longer than many scrape
+    /// timeouts.</summary>
     private const int SlowCost = 15;
 
     private const string OpenToAll = "no password is asked for; name users under basic_auth_users unless that is meant";
 
-    /// <summary>Headers that the toolkit allows, with their allowed values; empty for any value.</summary>
+    /// <summary>The headers that the exporter-toolkit allows, with their allowed values. An empty list allows any
+    /// value.</summary>
     private static readonly Dictionary<string, string[]> AllowedHeaders = new(StringComparer.Ordinal)
     {
         ["Content-Security-Policy"] = [],
@@ -22,7 +23,7 @@ internal static class WebConfigReader
         ["X-XSS-Protection"] = [],
     };
 
-    /// <param name="path">As the user named it: messages begin with it.</param>
+    /// <param name="path">The path as the user gave it; error messages start with it.</param>
     public static WebConfigResult Load(string path, TimeProvider time)
     {
         var problems = new ConfigProblems(path);
@@ -47,7 +48,7 @@ internal static class WebConfigReader
         if (root.IsNull)
         {
             problems.Warning(1, $"is empty: {OpenToAll}");
-            return WebConfig.None with { IsBlank = true }; // as the toolkit takes it: plain HTTP
+            return WebConfig.None with { IsBlank = true }; // plain HTTP, as in the exporter-toolkit
         }
         if (OpenSsl.IsMissing)
         {
@@ -82,7 +83,7 @@ internal static class WebConfigReader
         {
             if (section.Text(name) is not { Length: > 0 } value)
             {
-                continue; // unset if blank
+                continue; // an empty value leaves the header unset
             }
             if (allowed.Length > 0 && !allowed.Contains(value))
             {
@@ -106,7 +107,7 @@ internal static class WebConfigReader
         var interval = section.Parse<TimeSpan?>("interval", ParseInterval) ?? TimeSpan.Zero;
         if (interval == TimeSpan.Zero)
         {
-            // Without a limit a burst means nothing, so that any value stands.
+            // Without a rate limit, burst is ignored. Query the key so that it is not reported as unknown.
             _ = section.Has("burst");
             return null;
         }
@@ -114,7 +115,7 @@ internal static class WebConfigReader
         return new(interval, section.Number("burst", 1, 1_000_000, Hint) ?? 1);
     }
 
-    /// <summary>Parses 0, or a duration in the format of Go, such as 1.5s or 1m30s.</summary>
+    /// <summary>Parses 0, or a Go duration such as 1.5s or 1m30s.</summary>
     private static TimeSpan? ParseInterval(string text, out string error)
     {
         var seconds = text == "0" ? 0 : GoDuration.ParseSeconds(text) ?? -1;
@@ -143,7 +144,7 @@ internal static class WebConfigReader
             {
                 top.Problems.Warning(section.GetLine(name), $"the user {Quoted.From(name)} {literal}");
             }
-            // The hash is never shown: a weak password could be recovered from it.
+            // Never show the hash in a message: a weak password could be recovered from it.
             if (section.Text(name) is not { } hash)
             {
                 continue;
@@ -180,12 +181,12 @@ internal static class WebConfigReader
     }
 }
 
-/// <summary>Parses bcrypt hashes: $2y$10$ and 53 characters.</summary>
+/// <summary>Parses bcrypt hashes, which consist of a prefix such as $2y$10$ and 53 characters.</summary>
 internal static class BcryptHash
 {
     private const int Letters = 53;
 
-    /// <summary>The cost, for 2^cost rounds; null if it is not a bcrypt hash.</summary>
+    /// <summary>Returns the cost factor (2^cost rounds), or null if the text is not a bcrypt hash.</summary>
     public static int? ParseCost(string hash)
     {
         var parts = hash.Split('$');
@@ -198,7 +199,8 @@ internal static class BcryptHash
             : null;
     }
 
-    /// <summary>A hash that no password matches, and that takes as long to check as any of that cost.</summary>
+    /// <summary>Creates a hash that no password matches, but that takes as long to check as a real hash of this
+    /// cost.</summary>
     public static string CreateUnmatchable(int cost) =>
         string.Create(CultureInfo.InvariantCulture, $"$2y${cost:00}${new string('.', Letters)}");
 }

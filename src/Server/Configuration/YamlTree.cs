@@ -9,47 +9,46 @@ internal enum YamlKind
     List,
     Map,
 
-    /// <summary>Already reported: readers report nothing more.</summary>
+    /// <summary>An unsupported node. Its error has already been reported, so readers skip it silently.</summary>
     Refused,
 }
 
 /// <summary>One node of a YAML document.</summary>
-/// <param name="Line">From 1.</param>
-/// <param name="Text">Value of a scalar.</param>
-/// <param name="Plain">The scalar has no quotes; null and ~ are then null.</param>
+/// <param name="Line">The 1-based line number.</param>
+/// <param name="Text">The value of a scalar.</param>
+/// <param name="Plain">Whether the scalar is unquoted, in which case "null" and "~" mean null.</param>
 internal sealed record YamlNode(YamlKind Kind, int Line, string Text = "", bool Plain = false)
 {
     public ImmutableArray<YamlNode> Items { get; init; } = [];
 
-    /// <summary>As written, duplicates included.</summary>
+    /// <summary>The entries of a mapping in file order, including duplicate keys.</summary>
     public ImmutableArray<KeyValuePair<YamlNode, YamlNode>> Entries { get; init; } = [];
 
-    /// <summary>The flag or variable that gave it, for messages; null for a node of a file.</summary>
+    /// <summary>The flag or environment variable that supplied the value, for messages; null for a node from a
+    /// file.</summary>
     public string? Origin { get; init; }
 
     public bool IsNull => Kind == YamlKind.Text && Plain && Text is "" or "~" or "null" or "Null" or "NULL";
 }
 
-/// <summary>
-/// Builds the tree from the parser's events. The ready-made YamlStream would stop at the first duplicate key, follow
-/// aliases into bombs and overflow the stack on deep nesting.
-/// </summary>
+/// <summary>Builds a YAML tree from parser events. YamlDotNet's YamlStream is not used, because it stops at the first
+/// duplicate key, expands alias bombs and overflows the stack on deep nesting.</summary>
 internal sealed class YamlTree(string text, ConfigProblems problems, bool hasAliases)
 {
     private const int MaxLevels = 16;
 
     private readonly Parser _parser = new(new StringReader(text));
 
-    /// <summary>The nodes with an anchor; null where anchors are refused.</summary>
+    /// <summary>The nodes by anchor name; null if anchors are not allowed in this file.</summary>
     private readonly Dictionary<AnchorName, YamlNode>? _anchored = hasAliases ? [] : null;
 
-    /// <summary>The root; null when there is none, with the reason among the problems.</summary>
-    /// <param name="mayBeEmpty">A text without any node is null in YAML, and no error.</param>
-    /// <param name="isRules">A file for Prometheus: any blank may stand in its sentences, and anchors, aliases and
-    /// merge keys work.</param>
+    /// <summary>Parses a document and returns its root, or reports an error and returns null.</summary>
+    /// <param name="mayBeEmpty">Whether an empty document yields a null node instead of an error.</param>
+    /// <param name="isRules">True for a Prometheus rules file, which may use anchors, aliases, merge keys and Unicode
+    /// spaces.</param>
     public static YamlNode? Parse(string text, ConfigProblems problems, bool mayBeEmpty = false, bool isRules = false)
     {
-        text = text.Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n'); // the line ends of YAML
+        text = text.Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n'); // normalize line endings
         if (YamlSyntax.ControlCharacter.Match(text) is { Success: true } control)
         {
             problems.Error(YamlSyntax.GetLine(control, text), "holds a control character; the file must be plain text");
@@ -71,15 +70,15 @@ internal sealed class YamlTree(string text, ConfigProblems problems, bool hasAli
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {
-            // On some invalid input the parser throws other exceptions, such as index out of range; for the user it is
-            // bad YAML.
+            // On some invalid input, YamlDotNet throws other exceptions, such as IndexOutOfRangeException.
             problems.Error(1, $"not YAML ({e.GetType().Name} while parsing); compare it with exporter.example.yaml");
         }
 
         return null;
     }
 
-    /// <summary>Reports the first blank that YAML does not take for one; false if there is none.</summary>
+    /// <summary>Reports the first Unicode space where YAML needs an ASCII space. Returns whether there was
+    /// one.</summary>
     public static bool ReportOddBlank(string text, ConfigProblems problems)
     {
         if (YamlSyntax.OddBlank.Match(text) is not { Success: true } match)
@@ -174,7 +173,7 @@ internal sealed class YamlTree(string text, ConfigProblems problems, bool hasAli
         return _anchored is not null && entries.Any(IsMerge) ? Merge(entries) : entries.ToImmutable();
     }
 
-    /// <summary>Adds the entries of the mappings under the merge key, unless there is one with the same key.</summary>
+    /// <summary>Applies YAML merge keys. Explicit entries take precedence over merged entries.</summary>
     private static ImmutableArray<KeyValuePair<YamlNode, YamlNode>> Merge(
         IReadOnlyList<KeyValuePair<YamlNode, YamlNode>> entries
     )
@@ -204,7 +203,7 @@ internal sealed class YamlTree(string text, ConfigProblems problems, bool hasAli
     private static int GetLine(ParsingEvent parsed) => (int)parsed.Start.Line;
 }
 
-/// <summary>Turns errors of the parser into messages with advice.</summary>
+/// <summary>Turns YAML parser errors into messages that explain how to fix them.</summary>
 internal static partial class YamlSyntax
 {
     public const string TooDeep = "nested too deeply; no setting is deeper than four levels";
@@ -216,7 +215,7 @@ internal static partial class YamlSyntax
         {
             return (line, TooDeep);
         }
-        // The parser may notice a tab only from the line before it.
+        // The parser may report a tab on an earlier line, so search forward from the reported line.
         if (
             e.Message.Contains("tab", StringComparison.Ordinal)
             && text.Split('\n').Index().Skip(line - 1).FirstOrDefault(one => TabIndentation.IsMatch(one.Item))
@@ -239,24 +238,24 @@ internal static partial class YamlSyntax
         return (line, $"not YAML: {complaint}; check indentation, colons and quotes here and on the line before");
     }
 
-    /// <summary>The line of a match, from 1.</summary>
+    /// <summary>Returns the 1-based line number of a match.</summary>
     public static int GetLine(Match match, string text) => 1 + text.AsSpan(0, match.Index).Count('\n');
 
-    /// <summary>YamlDotNet reads U+0000 as the end of the file and would drop the rest in silence; other control
-    /// characters come from binary files.</summary>
+    /// <summary>Matches control characters. YamlDotNet treats U+0000 as end of file and would silently drop the rest;
+    /// other control characters indicate a binary file.</summary>
     [GeneratedRegex(@"[^\P{Cc}\t\n]|[\u2028\u2029]")]
     public static partial Regex ControlCharacter { get; }
 
-    /// <summary>A character that looks like a blank in the indentation or after the colon or hyphen of a line, where it
-    /// would change the meaning of the line.</summary>
+    /// <summary>Matches a Unicode space, such as U+00A0, in the indentation or after a colon or hyphen, where it would
+    /// change the meaning of the line.</summary>
     [GeneratedRegex(
         @"^(?:[ -]*|[ -]*[A-Za-z_]+:)([\u00A0\u1680\u2000-\u200B\u202F\u205F\u3000])",
         RegexOptions.Multiline
     )]
     public static partial Regex OddBlank { get; }
 
-    /// <summary>Marks around code that was copied with them, and the colons and quotes of word processors and of East
-    /// Asian keyboards.</summary>
+    /// <summary>Matches copy-and-paste artifacts: Markdown fences, full-width colons and commas, and curly
+    /// quotes.</summary>
     [GeneratedRegex(@"^```|[\uFF1A\uFF0C\u201C\u201D\u2018\u2019]", RegexOptions.Multiline)]
     private static partial Regex OddMark { get; }
 

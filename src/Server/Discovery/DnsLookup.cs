@@ -3,31 +3,31 @@ using DnsClient.Protocol;
 
 namespace ClustermgrExporter.Discovery;
 
-/// <summary>The DNS answer for one source.</summary>
-/// <param name="Members">Sorted by address, whatever order the server sent; empty after a failure.</param>
-/// <param name="Failure">Empty if there is an answer. A missing answer never means "no members".</param>
+/// <summary>The result of resolving one DNS name to members.</summary>
+/// <param name="Members">The members, sorted by address; empty after a failure.</param>
+/// <param name="Failure">Why the lookup failed; empty on success. A failure never means "no members".</param>
 internal sealed record DnsAnswer(ImmutableArray<MemberConfig> Members, string Failure = "")
 {
-    /// <summary>The fully qualified name that was resolved. Later lookups use this name only, and never try another
-    /// search domain.</summary>
+    /// <summary>The fully qualified name that resolved. Later lookups use only this name, and try no other search
+    /// domain.</summary>
     public string Name { get; init; } = "";
 
     public static DnsAnswer FromFailure(string why) => new([], why);
 }
 
-/// <summary>Resolves a source to its members by DNS. The system's resolver knows no SRV records.</summary>
+/// <summary>Resolves DNS names to members with a DNS client, because the system resolver cannot query SRV
+/// records.</summary>
 /// <param name="settings">Reads the system's resolver settings; called before each lookup.</param>
-/// <param name="system">The system's own resolver, which also reads /etc/hosts; used for names that DNS does not
-/// know.</param>
+/// <param name="system">The system resolver, which also reads /etc/hosts; the fallback if DNS has no record.</param>
 internal sealed class DnsLookup(
     Func<ResolverSettings> settings,
     Func<string, CancellationToken, Task<IPAddress[]>> system
 )
 {
-    /// <summary>Limit of members per source; a raft cluster has few.</summary>
+    /// <summary>The maximum number of members per DNS name. Real raft clusters are much smaller.</summary>
     public const int MaxMembers = 64;
 
-    /// <summary>Marks an answer of the system's resolver instead of a DNS server.</summary>
+    /// <summary>The value of <see cref="DnsAnswer.Name"/> for a result from the system resolver.</summary>
     private const string Hosts = "/etc/hosts";
 
     private static readonly TimeSpan QueryTimeout = TimeSpan.FromSeconds(2);
@@ -35,9 +35,9 @@ internal sealed class DnsLookup(
     private readonly Lock _gate = new();
     private (ImmutableArray<IPEndPoint> Servers, LookupClient Client)? _client;
 
-    /// <summary>Throws only if <paramref name="ct"/> is cancelled.</summary>
-    /// <param name="servers">DNS servers to use instead of the system's; empty for the system's.</param>
-    /// <param name="known">The <see cref="DnsAnswer.Name"/> of the last answer; null before the first.</param>
+    /// <summary>Resolves a name. Failures are returned in the result; only cancellation throws.</summary>
+    /// <param name="servers">The DNS servers to query; empty to use the system's servers.</param>
+    /// <param name="known">The <see cref="DnsAnswer.Name"/> of the previous result; null for the first lookup.</param>
     public async Task<DnsAnswer> ResolveAsync(
         MemberSource source,
         ImmutableArray<IPEndPoint> servers,
@@ -67,16 +67,16 @@ internal sealed class DnsLookup(
                 var why = code == DnsHeaderResponseCode.NotExistentDomain ? "no such name" : "none of that kind";
                 nobody = DnsAnswer.FromFailure($"{Printable(name)} has no {kind} ({why})");
             }
-            // If servers are configured, no other resolver is used.
+            // Fall back to the system resolver only if no DNS servers are configured.
             return source.Port is { } fixedPort && servers.IsEmpty && known is null or Hosts
                 ? await ResolveBySystemAsync(source, fixedPort, ct) ?? nobody
                 : nobody;
         }
         catch (Exception e)
         {
-            ct.ThrowIfCancellationRequested(); // the library reports a cancellation as a timeout
-            // A malformed answer may throw anything. The other search domains are not tried then: the name could belong
-            // to another cluster there.
+            ct.ThrowIfCancellationRequested(); // DnsClient reports a cancellation as a timeout
+            // A malformed response can cause any exception. Do not try the remaining search domains: there the name
+            // could belong to another cluster.
             return DnsAnswer.FromFailure(Describe(e));
         }
     }
@@ -90,7 +90,7 @@ internal sealed class DnsLookup(
     {
         var queries = await QueryAddressesAsync(client, name, ct);
         ThrowIfServerFailed(queries[0]);
-        // Old servers do not support AAAA; their error says nothing about the A records.
+        // Old servers reject AAAA queries, which does not invalidate the A records.
         if (
             queries[1].Header.ResponseCode
             is not (DnsHeaderResponseCode.NotImplemented or DnsHeaderResponseCode.Refused)
@@ -119,7 +119,8 @@ internal sealed class DnsLookup(
             .OrderBy(address => address.AddressFamily)
             .ThenBy(GetSortKey, StringComparer.Ordinal);
 
-    /// <summary>Without an answer the system's resolver is asked, when the member is.</summary>
+    /// <summary>Resolves an SRV target with the configured DNS servers and registers its addresses for connections. If
+    /// none are registered, connections use the system resolver.</summary>
     private static async Task ResolveTargetAsync(LookupClient client, string host, CancellationToken ct)
     {
         try
@@ -131,11 +132,11 @@ internal sealed class DnsLookup(
         }
         catch (DnsResponseException)
         {
-            // What was told before stays.
+            // Keep the previously registered addresses.
         }
     }
 
-    /// <param name="isOwn">The configuration names the servers, which then resolve the targets too.</param>
+    /// <param name="isOwn">True if DNS servers are configured; they then also resolve the SRV targets.</param>
     private static async Task<(List<(string Host, int Port)> Hosts, DnsHeaderResponseCode Code)> FindServicesAsync(
         LookupClient client,
         string name,
@@ -148,7 +149,7 @@ internal sealed class DnsLookup(
         var services = query
             .Answers.SrvRecords()
             .Select(record => (Host: record.Target.Value.TrimEnd('.'), Port: (int)record.Port))
-            .Where(service => service.Host.Length > 0) // a target "." says: not here (RFC 2782)
+            .Where(service => service.Host.Length > 0) // the target "." means no service (RFC 2782)
             .Distinct()
             .OrderBy(service => service.Host, StringComparer.Ordinal)
             .ThenBy(service => service.Port)
@@ -176,7 +177,7 @@ internal sealed class DnsLookup(
         return new([.. members.Select(member => member!)]);
     }
 
-    /// <summary>Returns null if it does not know the name either.</summary>
+    /// <summary>Resolves a name with the system resolver. Returns null if that fails too.</summary>
     private async Task<DnsAnswer?> ResolveBySystemAsync(MemberSource source, int port, CancellationToken ct)
     {
         try
@@ -193,8 +194,7 @@ internal sealed class DnsLookup(
         }
     }
 
-    /// <exception cref="DnsResponseException">The server failed: it sent neither records nor a statement that there are
-    /// none.</exception>
+    /// <summary>Throws unless the response code is NOERROR or NXDOMAIN.</summary>
     private static void ThrowIfServerFailed(IDnsQueryResponse query)
     {
         if (query.Header.ResponseCode is not (DnsHeaderResponseCode.NoError or DnsHeaderResponseCode.NotExistentDomain))
@@ -227,8 +227,8 @@ internal sealed class DnsLookup(
             }
             var options = new LookupClientOptions([.. servers.Select(server => new NameServer(server))])
             {
-                UseCache = false, // the caller keeps the answers
-                UseRandomNameServer = false, // the first is preferred, the others are fallbacks
+                UseCache = false, // the caller caches the results
+                UseRandomNameServer = false, // try the servers in the configured order
                 Timeout = QueryTimeout,
                 Retries = 1,
                 ContinueOnEmptyResponse = false,

@@ -8,18 +8,18 @@ internal delegate Task<DnsAnswer> ResolveMembers(
     CancellationToken ct
 );
 
-/// <summary>Keeps the members behind DNS names up to date: all names are resolved again every 30 s, side by side, and
-/// what has answered is applied. A name that fails keeps its members.</summary>
-/// <param name="onChanged">Applies the configuration again, with <see cref="ExpandAsync"/>.</param>
+/// <summary>Keeps the members behind DNS names up to date by resolving all names in parallel every 30 s. If a lookup
+/// fails, the name keeps its previous members.</summary>
+/// <param name="onChanged">Reapplies the configuration, which calls <see cref="ExpandAsync"/>.</param>
 internal sealed class MemberDiscovery(ResolveMembers resolve, Func<Task> onChanged, TimeProvider time, ILogger log)
     : IAsyncDisposable
 {
     public static readonly TimeSpan Interval = TimeSpan.FromSeconds(30);
 
-    /// <summary>How long a start, a reload or a round waits for names that hang.</summary>
+    /// <summary>How long startup, a reload or a periodic refresh waits for slow lookups.</summary>
     public static readonly TimeSpan ResolveTimeout = TimeSpan.FromSeconds(5);
 
-    /// <summary>Limit of concurrent lookups, of two sockets each.</summary>
+    /// <summary>The maximum number of concurrent lookups. Each lookup uses two sockets.</summary>
     private const int MaxLookups = 16;
 
     private readonly SemaphoreSlim _lookups = new(MaxLookups);
@@ -29,10 +29,10 @@ internal sealed class MemberDiscovery(ResolveMembers resolve, Func<Task> onChang
     private List<MemberConflict> _loggedConflicts = [];
     private Task? _running;
 
-    /// <summary>Whether an answer has come that <see cref="ExpandKnown"/> has not seen.</summary>
+    /// <summary>Whether DNS results have changed since <see cref="ExpandKnown"/> last ran.</summary>
     private bool _changed;
 
-    /// <summary>Number of names whose last lookup failed; null if there are no names.</summary>
+    /// <summary>The number of names whose last lookup failed; null if no DNS names are configured.</summary>
     public int? Failing
     {
         get
@@ -44,8 +44,8 @@ internal sealed class MemberDiscovery(ResolveMembers resolve, Func<Task> onChang
         }
     }
 
-    /// <summary>The configuration with every DNS name replaced by its known members. Waits for new names, for
-    /// <see cref="ResolveTimeout"/> in total.</summary>
+    /// <summary>Returns the configuration with every DNS name replaced by its known members. Waits up to
+    /// <see cref="ResolveTimeout"/> for names that were not resolved before.</summary>
     public async Task<ExporterConfig> ExpandAsync(ExporterConfig config)
     {
         var sources = Sources(config);
@@ -66,13 +66,14 @@ internal sealed class MemberDiscovery(ResolveMembers resolve, Func<Task> onChang
         return ExpandKnown(config);
     }
 
-    /// <summary>Resolves the names of the current configuration, with its servers, and no others.</summary>
+    /// <summary>Stops tracking names that are not in the configuration, and starts lookups for new names or
+    /// servers.</summary>
     public void RetainOnly(ExporterConfig config)
     {
         var kept = Sources(config);
         lock (_gate)
         {
-            // Nobody would renew what their servers have told of these hosts.
+            // Remove the addresses that configured DNS servers supplied for these hosts: nothing would refresh them.
             foreach (
                 var member in _names
                     .Where(name => config.DnsServers.IsEmpty || !kept.Contains(name.Key))
@@ -98,7 +99,7 @@ internal sealed class MemberDiscovery(ResolveMembers resolve, Func<Task> onChang
         await (_running ?? Task.CompletedTask);
     }
 
-    /// <summary>Stops all lookups, and all waiting for them.</summary>
+    /// <summary>Cancels all lookups and releases their waiters.</summary>
     public Task StopAsync() => _stop.CancelAsync();
 
     private static HashSet<MemberSource> Sources(ExporterConfig config) =>
@@ -128,11 +129,11 @@ internal sealed class MemberDiscovery(ResolveMembers resolve, Func<Task> onChang
         }
         catch (OperationCanceledException) when (ct.IsCancellationRequested)
         {
-            // The end.
+            // Shutting down.
         }
     }
 
-    /// <summary>Later answers are applied in the next round.</summary>
+    /// <summary>Waits for lookups until the timeout. Results that arrive later are applied in the next round.</summary>
     private async Task WaitAsync(Task[] lookups)
     {
         try
@@ -141,11 +142,11 @@ internal sealed class MemberDiscovery(ResolveMembers resolve, Func<Task> onChang
         }
         catch (Exception e) when (e is TimeoutException or OperationCanceledException)
         {
-            // What is known stays.
+            // Continue with the members that are already known.
         }
     }
 
-    /// <summary>Starts a lookup, unless one runs.</summary>
+    /// <summary>Starts a lookup, unless one is already running for the same name and servers.</summary>
     private Task LookUp(MemberSource source, ImmutableArray<IPEndPoint> servers)
     {
         var before = _names.GetValueOrDefault(source);
@@ -153,7 +154,7 @@ internal sealed class MemberDiscovery(ResolveMembers resolve, Func<Task> onChang
         {
             return before.Lookup;
         }
-        // The answer of other servers stays until these have answered.
+        // If the DNS servers have changed, keep the previous members until the new servers respond.
         var name = before?.Servers.SequenceEqual(servers) is true ? before : new(servers, before?.Members ?? []);
         _names[source] = name;
         return name.Lookup = LookUpAsync(source, name);
@@ -161,7 +162,7 @@ internal sealed class MemberDiscovery(ResolveMembers resolve, Func<Task> onChang
 
     private async Task LookUpAsync(MemberSource source, KnownName name)
     {
-        await Task.Yield(); // nothing is looked up under the lock
+        await Task.Yield(); // run the lookup outside the caller's lock
         DnsAnswer answer;
         await _lookups.WaitAsync(_stop.Token);
         try
@@ -174,7 +175,7 @@ internal sealed class MemberDiscovery(ResolveMembers resolve, Func<Task> onChang
         }
         lock (_gate)
         {
-            // Who owns an address depends on which answers are current.
+            // When clusters compete for an address, a lookup that starts or stops failing can change its owner.
             _changed |= (answer.Failure.Length > 0) != (name.Failure.Length > 0) && _loggedConflicts.Count > 0;
             Apply(source, name, answer);
         }
@@ -242,13 +243,13 @@ internal sealed class MemberDiscovery(ResolveMembers resolve, Func<Task> onChang
     {
         public ImmutableArray<IPEndPoint> Servers => servers;
 
-        /// <summary>Those of the last answer; empty before the first.</summary>
+        /// <summary>The members from the last successful lookup; empty before the first.</summary>
         public ImmutableArray<MemberConfig> Members { get; set; } = members;
 
-        /// <summary>The fully qualified name that was resolved; null before the first answer.</summary>
+        /// <summary>The fully qualified name that resolved; null before the first successful lookup.</summary>
         public string? Resolved { get; set; }
 
-        /// <summary>Failure of the last lookup; empty if it succeeded.</summary>
+        /// <summary>The error of the last lookup; empty if it succeeded.</summary>
         public string Failure { get; set; } = "";
 
         public Task Lookup { get; set; } = Task.CompletedTask;

@@ -1,27 +1,26 @@
 namespace ClustermgrExporter.Discovery;
 
 /// <summary>The known members behind a DNS name.</summary>
-/// <param name="Fresh">Whether they are from the last lookup. False if that failed, and they are from an older
-/// one.</param>
+/// <param name="Fresh">False if the latest lookup failed, so the members are from an earlier lookup.</param>
 internal readonly record struct KnownMembers(ImmutableArray<MemberConfig> Members, bool Fresh);
 
-/// <summary>A member that is left out, and why.</summary>
+/// <summary>A warning about a member that was skipped because it belongs to another cluster.</summary>
 internal sealed record MemberConflict(string Cluster, string Sentence);
 
 /// <summary>Replaces DNS names with the members that they resolve to.</summary>
 internal static class MemberExpansion
 {
-    /// <param name="known">The members of a name; none if it was never resolved.</param>
-    /// <param name="conflicts">Receives a sentence for each member that is left out because it belongs to another
-    /// cluster: polled for both, its figures would count twice.</param>
+    /// <param name="known">Returns the members of a DNS name; none if the name has never resolved.</param>
+    /// <param name="conflicts">Receives a warning for each member that is skipped because it belongs to another
+    /// cluster; polling it for both would count its statistics twice.</param>
     public static ExporterConfig Expand(
         ExporterConfig config,
         Func<MemberSource, KnownMembers> known,
         List<MemberConflict> conflicts
     )
     {
-        // An address belongs first to the cluster that lists its URL, then to one with a current DNS answer for it,
-        // then to one with an outdated answer: the address of a deleted pod may belong to another cluster by now.
+        // If clusters compete for an address, an explicit URL wins over a fresh DNS result, and that wins over a stale
+        // result: the address of a deleted pod may have been reused by another cluster.
         var owners = config
             .Clusters.SelectMany(cluster =>
                 cluster
@@ -45,7 +44,7 @@ internal static class MemberExpansion
     }
 
     /// <summary>Resolves all names once, within <see cref="MemberDiscovery.ResolveTimeout"/> in total.</summary>
-    /// <param name="failures">Receives a sentence for each name that did not resolve.</param>
+    /// <param name="failures">Receives a message for each name that did not resolve.</param>
     public static async Task<ExporterConfig> ResolveAsync(
         ExporterConfig config,
         DnsLookup lookup,
@@ -119,7 +118,7 @@ internal static class MemberExpansion
         return cluster with { Members = members.ToImmutable(), Resolved = true, Tls = Tls(cluster) };
     }
 
-    /// <summary>Makes the name unique: two members of one name would share their series.</summary>
+    /// <summary>Makes a member name unique, because two members with the same name would share their series.</summary>
     private static string FreeName(string name, string other, IEnumerable<MemberConfig> members)
     {
         var taken = members.Select(member => member.Name).ToHashSet(StringComparer.Ordinal);
@@ -131,7 +130,8 @@ internal static class MemberExpansion
         return free;
     }
 
-    /// <summary>Members found by address present the certificate of the DNS name.</summary>
+    /// <summary>If all members come from the address records of one DNS name, uses that name as the TLS server
+    /// name.</summary>
     private static TlsConfig? Tls(ClusterConfig cluster)
     {
         var whole = cluster is { Members.IsEmpty: true, Sources: [{ Port: not null } only], Proxy: null };

@@ -4,21 +4,22 @@ using System.Text.Json.Nodes;
 
 namespace ClustermgrExporter.Discovery;
 
-/// <summary>Asks the exporter beside a member for the member's name, so that all exporters of a cluster use the same
-/// one: the exporter that polls 127.0.0.1 names its member after the machine.</summary>
+/// <summary>Queries another sidecar for the name of its member, so that all sidecars of a cluster use the same member
+/// names. A sidecar that polls 127.0.0.1 names its member after its machine.</summary>
 internal sealed class NeighbourNames
 {
     private const int MaxBytes = 4 << 20;
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
 
-    /// <summary>Those that need a login or a certificate. They are not asked again: each try fills their log.</summary>
+    /// <summary>Sidecars that require a login or a certificate. They are not queried again, to keep their logs
+    /// clean.</summary>
     private readonly ConcurrentDictionary<Uri, bool> _refusing = [];
 
     public bool WasRefused => !_refusing.IsEmpty;
 
-    /// <param name="exporter">URL of its pages.</param>
-    /// <returns>Null if it does not answer, or does not know the member.</returns>
+    /// <param name="exporter">The base URL of the other sidecar.</param>
+    /// <returns>The member's name, or null if the request fails or the sidecar does not know the member.</returns>
     public async Task<string?> FindAsync(
         Uri exporter,
         string cluster,

@@ -1,8 +1,8 @@
 namespace ClustermgrExporter.Discovery;
 
-/// <summary>Finds the other members of a cluster of which one is configured, and follows the leader's list.</summary>
-/// <param name="onChanged">Applies the configuration again, with <see cref="Expand"/>.</param>
-/// <param name="file">Null to keep nothing over a restart.</param>
+/// <summary>In sidecar mode, discovers the other members of the cluster from the leader's peer list.</summary>
+/// <param name="onChanged">Reapplies the configuration, which calls <see cref="Expand"/>.</param>
+/// <param name="file">Persists the members across restarts; null to disable persistence.</param>
 internal sealed class PeerDiscovery(
     ClusterRegistry registry,
     Func<Task> onChanged,
@@ -11,7 +11,7 @@ internal sealed class PeerDiscovery(
     ILogger log
 ) : IAsyncDisposable
 {
-    /// <summary>Until a leader has been asked for its list.</summary>
+    /// <summary>The retry interval until the leader's peer list has been read for the first time.</summary>
     private static readonly TimeSpan FirstInterval = TimeSpan.FromSeconds(5);
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(30);
@@ -26,11 +26,11 @@ internal sealed class PeerDiscovery(
     private long? _askedAt;
     private string _unfound = "";
 
-    /// <summary>URL of this exporter's pages; those of the exporters beside other members have the same port and path.
-    /// Null if it serves none.</summary>
+    /// <summary>This exporter's base URL, or null if it serves no pages. Other sidecars are assumed to use the same
+    /// port and path.</summary>
     public Uri? OwnPages { get; set; }
 
-    /// <summary>Adds the members that were found.</summary>
+    /// <summary>Returns the configuration with the discovered members added to the sidecar's cluster.</summary>
     public ExporterConfig Expand(ExporterConfig config)
     {
         _config = config;
@@ -46,7 +46,7 @@ internal sealed class PeerDiscovery(
         var others = GetKnown(own);
         var expanded = sidecar with
         {
-            // All exporters use the same order, so that their texts are equal.
+            // Sort by name, so that all sidecars of the cluster produce identical alert texts.
             Members =
             [
                 .. others
@@ -115,7 +115,7 @@ internal sealed class PeerDiscovery(
         var leader = analysis.Leader is { Up: true, Reading.Raft: var polled }
             ? polled
             : (await LeaderLocator.FindAsync(poller.Cluster, analysis, createClient, ct)).Raft;
-        // A member that was removed keeps the list that it had.
+        // Ignore a peer list without the local member: a removed member keeps the members it already knew.
         if (leader is null || leader.Peers.All(peer => peer.Id != member.NodeId))
         {
             if (

@@ -4,8 +4,8 @@ using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Discovery;
 
-/// <param name="Version">Version of the file format.</param>
-/// <param name="Own">URL of the configured member.</param>
+/// <summary>The content of members.json.</summary>
+/// <param name="Own">The URL of the sidecar's own member.</param>
 internal sealed record FoundPeers(int Version, string Own, ImmutableArray<FoundPeer> Others);
 
 internal sealed record FoundPeer(ulong Node, string Name, string Url)
@@ -17,7 +17,7 @@ internal sealed record FoundPeer(ulong Node, string Name, string Url)
 [JsonSerializable(typeof(FoundPeers))]
 internal sealed partial class FoundPeersJson : JsonSerializerContext;
 
-/// <summary>Keeps the other members over a restart: without a leader, no member lists them.</summary>
+/// <summary>Persists the discovered members across restarts, because only a leader can list them.</summary>
 internal sealed class PeerFile(StorageDirectory storage)
 {
     public const int Version = 1;
@@ -25,7 +25,8 @@ internal sealed class PeerFile(StorageDirectory storage)
     private const string Name = "members.json";
     private const int MaxBytes = 1 << 20;
 
-    /// <returns>Null if there is no usable list for this member.</returns>
+    /// <summary>Returns the saved members, or null if the file is missing, invalid or was written for another
+    /// member.</summary>
     public FoundPeers? Load(MemberConfig own)
     {
         try

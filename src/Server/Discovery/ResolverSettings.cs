@@ -1,20 +1,20 @@
 namespace ClustermgrExporter.Discovery;
 
 /// <summary>DNS servers and search domains, as in resolv.conf(5).</summary>
-/// <param name="Search">Search domains, without trailing dots.</param>
-/// <param name="Dots">A name with at least this many dots is first tried as it is (ndots).</param>
+/// <param name="Search">The search domains, without trailing dots.</param>
+/// <param name="Dots">The ndots option: a name with at least this many dots is first tried as an absolute name.</param>
 internal sealed record ResolverSettings(ImmutableArray<IPEndPoint> Servers, ImmutableArray<string> Search, int Dots = 1)
 {
     public const int Port = 53;
 
     private const string SystemFile = "/etc/resolv.conf";
 
-    // Limits of the C library.
+    // These limits match the resolver of the C library.
     private const int MaxServers = 3;
     private const int MaxDots = 15;
     private const int MaxDomains = 32;
 
-    /// <summary>Reads the system's current settings; a new DHCP lease may bring other servers.</summary>
+    /// <summary>Reads /etc/resolv.conf. The result is not cached, because DHCP may change the servers.</summary>
     public static ResolverSettings ReadSystem()
     {
         try
@@ -23,11 +23,11 @@ internal sealed record ResolverSettings(ImmutableArray<IPEndPoint> Servers, Immu
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            return Parse(""); // as the C library does
+            return Parse(""); // use the defaults, as the C library does
         }
     }
 
-    /// <param name="text">Content of resolv.conf. Unknown lines are ignored, as in the C library.</param>
+    /// <summary>Parses the content of resolv.conf. Unknown lines are ignored, as in the C library.</summary>
     public static ResolverSettings Parse(string text)
     {
         var servers = new List<IPEndPoint>();
@@ -59,7 +59,7 @@ internal sealed record ResolverSettings(ImmutableArray<IPEndPoint> Servers, Immu
         return new([.. servers.Take(MaxServers)], search, dots);
     }
 
-    /// <summary>The fully qualified names that a name may stand for, in the order in which they are tried.</summary>
+    /// <summary>Returns the fully qualified names to try for a name, in lookup order.</summary>
     public IEnumerable<string> Candidates(string name)
     {
         if (name.EndsWith('.'))

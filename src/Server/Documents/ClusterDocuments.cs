@@ -2,10 +2,10 @@ using System.Text.Json.Serialization;
 
 namespace ClustermgrExporter.Documents;
 
-/// <summary>The fields that the cluster list and the cluster detail share. <see cref="JsonPropertyOrderAttribute"/>
-/// puts the fields of derived documents after these.</summary>
-/// <param name="maxFindings">Limit; the worst alerts are kept.</param>
-/// <param name="runbooks">How the reader of the document gets to an entry of the runbooks; its anchor follows.</param>
+/// <summary>The JSON fields that the cluster list and the cluster detail share. Derived documents use
+/// <see cref="JsonPropertyOrderAttribute"/> to put their fields after these.</summary>
+/// <param name="maxFindings">The maximum number of alerts to include; the most severe are kept.</param>
+/// <param name="runbooks">The prefix of runbook links, to which each alert's anchor is appended.</param>
 internal class ClusterSummary(ClusterPage page, int maxFindings, string runbooks)
 {
     protected ClusterAnalysis Analysis => page.Analysis;
@@ -19,22 +19,23 @@ internal class ClusterSummary(ClusterPage page, int maxFindings, string runbooks
     public bool PolledOnce => Analysis.Snapshot.PolledOnce;
     public bool Sidecar => Analysis.Snapshot.Settings.Sidecar;
 
-    /// <summary>Name of a sidecar's own member; null for another exporter.</summary>
+    /// <summary>The name of the sidecar's own member; null if the exporter is not a sidecar.</summary>
     public string? Beside => Sidecar ? Analysis.Snapshot.Members[0].Name : Analysis.Snapshot.Settings.Beside;
 
-    /// <summary>healthy, alerts or unknown. An alert that is due in days is a alert too.</summary>
+    /// <summary>The overall health: healthy, findings or unknown. Any alert counts as a finding, even if it stays
+    /// pending for days.</summary>
     public string Verdict => LabelNames.ToLabel(Judge());
 
-    /// <summary>The verdict for people.</summary>
+    /// <summary>The verdict as human-readable text.</summary>
     public string Words => page.VerdictText;
 
     public int Pages => page.Pages;
     public int Tickets => page.Alerts.Length - Pages;
 
-    /// <summary>Null when unknown.</summary>
+    /// <summary>Whether clients can write; null if unknown.</summary>
     public ClientAnswerDocument? ClientWrites => Describe(Analysis.Writes);
 
-    /// <summary>Null when unknown.</summary>
+    /// <summary>Whether clients can read; null if unknown.</summary>
     public ClientAnswerDocument? ClientReads => Describe(Analysis.Reads);
 
     private ClientAnswerDocument? Describe(ClientAnswer? answer) =>
@@ -66,12 +67,13 @@ internal class ClusterSummary(ClusterPage page, int maxFindings, string runbooks
     public long? BrokenDisks => DiskFacts.CountBroken(Analysis);
     public long? ExpiredDisks => DiskFacts.Sum(Analysis, (_, idc) => idc.Expired);
 
-    /// <summary>Counts blobnodes only, as does <see cref="WritableBytes"/>.</summary>
+    /// <summary>The total capacity of blobnodes. Like <see cref="WritableBytes"/>, it excludes other node
+    /// types.</summary>
     public long? TotalBytes => Analysis.Leader?.Reading?.Blobnodes?.Total;
 
     public long? WritableBytes => Analysis.Leader?.Reading?.Blobnodes?.Writable;
 
-    /// <summary>What is broken, worst first.</summary>
+    /// <summary>The current incidents, most severe first.</summary>
     public IEnumerable<IncidentDocument> Incidents =>
         Analysis.Incidents.Select(incident => new IncidentDocument(incident, Analysis));
 
@@ -91,12 +93,13 @@ internal class ClusterSummary(ClusterPage page, int maxFindings, string runbooks
             ));
 }
 
-/// <param name="Answer">yes, sometimes or no.</param>
-/// <param name="Reason">As in clustermgr_client_write_obstacle_info; null if clients can write.</param>
-/// <param name="Where">Members, IDCs or code modes; empty if it is all of them.</param>
-/// <param name="Words">All of it, for people.</param>
-/// <param name="TriedAt">When a canary last tried; null without one.</param>
-/// <param name="WorkedAt">When a canary last could; null without one, and if it never could.</param>
+/// <summary>Whether clients can write, or read, as reported in the JSON API.</summary>
+/// <param name="Answer">One of yes, sometimes and no.</param>
+/// <param name="Reason">The obstacle, as in clustermgr_client_write_obstacle_info; null if there is none.</param>
+/// <param name="Where">The affected members, IDCs or code modes; empty if all are affected.</param>
+/// <param name="Words">The whole answer as human-readable text.</param>
+/// <param name="TriedAt">The time of the last canary request; null without a canary.</param>
+/// <param name="WorkedAt">The time of the last successful canary request; null if there was none.</param>
 internal sealed record ClientAnswerDocument(
     string Answer,
     string? Reason,
@@ -107,21 +110,21 @@ internal sealed record ClientAnswerDocument(
     string? WorkedAt
 );
 
-/// <summary>One thing that is broken, with all that follows from it.</summary>
+/// <summary>An incident in the JSON API: one root cause with its impact and remediation.</summary>
 internal sealed class IncidentDocument(Incident incident, ClusterAnalysis analysis)
 {
     public string Cause => incident.Cause;
     public ImmutableArray<string> Subjects => incident.Subjects;
 
-    /// <summary>The impact.</summary>
+    /// <summary>The incident's impact. The released JSON API calls this field "harm".</summary>
     public string Harm => LabelNames.ToLabel(incident.Impact);
 
     public string Title => incident.Title;
 
-    /// <summary>"" unless it is about hosts or disks.</summary>
+    /// <summary>The risk of data loss as text; empty unless the incident is about hosts or disks.</summary>
     public string Risk => $"{incident.Risk}";
 
-    /// <summary>What to do, one after the other.</summary>
+    /// <summary>The remediation steps, in the order in which to perform them.</summary>
     public IEnumerable<RemediationDocument> Advice =>
         incident.Remediation.Select(remedy => new RemediationDocument(
             LabelNames.ToLabel(remedy.Action),
@@ -134,7 +137,7 @@ internal sealed class IncidentDocument(Incident incident, ClusterAnalysis analys
     public string FixedWhen => $"{incident.FixedWhen}";
     public string Since => JsonText.FormatTime(analysis.Snapshot.ToWallClock(incident.Since));
 
-    /// <summary>Names of the conditions that follow from it.</summary>
+    /// <summary>The names of the conditions that this incident causes.</summary>
     public IEnumerable<string> Explains =>
         analysis
             .Holding.Where(one => one.Text.Length > 0 && incident.Explains(one))
@@ -142,9 +145,10 @@ internal sealed class IncidentDocument(Incident incident, ClusterAnalysis analys
             .Distinct();
 }
 
-/// <param name="Deed">stop_member, start_member, …</param>
-/// <param name="Text">As a sentence.</param>
-/// <param name="Command">A command of this program that does it; "" for none.</param>
+/// <summary>One remediation step in the JSON API.</summary>
+/// <param name="Deed">The action, such as stop_member or start_member.</param>
+/// <param name="Text">The step as a human-readable sentence.</param>
+/// <param name="Command">The CLI command that performs the step; empty if there is none.</param>
 internal sealed record RemediationDocument(string Deed, ImmutableArray<string> Targets, string Text, string Command);
 
 internal sealed record LeaderDocument(string? Member, string NodeId, string Term, bool? Answers);
@@ -161,7 +165,7 @@ internal sealed record FindingDocument(
     string Runbook
 );
 
-/// <summary>A cluster in the list, with at most 20 alerts; the detail has all.</summary>
+/// <summary>An entry of the cluster list. It has at most 20 alerts, while the cluster detail has all.</summary>
 internal sealed class ClusterListEntry(ClusterPage page, string runbooks)
     : ClusterSummary(page, maxFindings: 20, runbooks)
 {
@@ -170,7 +174,7 @@ internal sealed class ClusterListEntry(ClusterPage page, string runbooks)
         Analysis.Snapshot.Members.Select(member => member.Name).OrderBy(name => name != Beside);
 }
 
-/// <summary>Everything that is currently known about one cluster.</summary>
+/// <summary>The full JSON document for one cluster.</summary>
 internal class ClusterDetail(ClusterPage page, string runbooks) : ClusterSummary(page, int.MaxValue, runbooks)
 {
     private ClusterSnapshot Snapshot => Analysis.Snapshot;

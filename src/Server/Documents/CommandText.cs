@@ -2,14 +2,14 @@ using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Documents;
 
-/// <summary>Commands of this program, completed so that a person can paste them.</summary>
+/// <summary>Builds complete clustermgr-exporter command lines that an operator can copy and paste.</summary>
 internal static partial class CommandText
 {
     private const string Program = "clustermgr-exporter";
 
     private static readonly string Call = GetCall(Environment.GetEnvironmentVariable, Environment.MachineName);
 
-    /// <summary>The next step for an alert; for one without a step of its own, to look at the cluster.</summary>
+    /// <summary>Returns the alert's suggested command, or the status command if the alert has none.</summary>
     public static string GetNextStep(Alert alert, ClusterSnapshot snapshot)
     {
         var cluster = $"--cluster={ShellText.Quote(snapshot.Cluster)}";
@@ -18,7 +18,7 @@ internal static partial class CommandText
         return AddCall(flags.Length > 0 ? command.Replace(cluster, flags, StringComparison.Ordinal) : command);
     }
 
-    /// <summary>The command that carries out a step; "" if there is none.</summary>
+    /// <summary>Returns the command that performs a remediation step, or an empty string if there is none.</summary>
     public static string GetCommand(RemediationStep remedy, HostAnalysis analysis)
     {
         var snapshot = analysis.Snapshot;
@@ -29,9 +29,9 @@ internal static partial class CommandText
         return GetVerb(remedy, analysis) is { } verb ? AddCall($"{Program} {verb} {cluster}") : "";
     }
 
-    /// <summary>The same without the program and the cluster; null if there is none. What cannot be undone is a dry
-    /// run.</summary>
-    /// <param name="idc">Where its target should be; "" for anywhere.</param>
+    /// <summary>Returns the subcommand and arguments for a remediation step, or null if there is no command.
+    /// Irreversible actions get --dry-run.</summary>
+    /// <param name="idc">The IDC in which to prefer a target host; empty for no preference.</param>
     public static string? GetVerb(RemediationStep remedy, HostAnalysis analysis, string idc = "")
     {
         return remedy.Action switch
@@ -54,24 +54,26 @@ internal static partial class CommandText
             analysis.Hosts.GetOut(ServiceRecord.Blobnode).Any(one => one.Idc == idc && one.Name == host);
     }
 
-    /// <summary>Whether an alert's command is worth a line: it mends something, and no advice has it.</summary>
+    /// <summary>Whether the alert's command fixes the problem and is not already among the remediation steps.</summary>
     public static bool HasOwnFix(Alert alert, ClusterPage page) =>
         alert.HasFix
         && !page
             .Incidents.SelectMany(incident => incident.Remediation)
             .Any(remedy => GetCommand(remedy, page.Analysis) == GetNextStep(alert, page.Snapshot));
 
-    /// <summary>Calls the program as it is reached from outside, at the start of each line.</summary>
+    /// <summary>Replaces the program name at the start of each line with the way to invoke it, such as kubectl
+    /// exec.</summary>
     public static string AddCall(string commands) => ProgramAtStart().Replace(commands, _ => Call);
 
-    /// <summary>In a pod the program is reached through kubectl.</summary>
+    /// <summary>Returns how to invoke this program: through kubectl exec in Kubernetes, and by name
+    /// elsewhere.</summary>
     public static string GetCall(Func<string, string?> environment, string machineName)
     {
         if (environment("KUBERNETES_SERVICE_HOST") is null)
         {
             return Program;
         }
-        // With hostNetwork, the machine's name is that of the node.
+        // Prefer POD_NAME: with hostNetwork, the machine name is the node's name, not the pod's.
         var pod = environment("POD_NAME") is { Length: > 0 } name ? name : machineName;
         return $"kubectl exec -it {Flag("-n", "POD_NAMESPACE")}{Flag("-c", "CONTAINER_NAME")}{pod} -- {Program}";
 

@@ -1,9 +1,9 @@
 namespace ClustermgrExporter.Documents;
 
-/// <summary>An incident for a post-mortem.</summary>
+/// <summary>Formats an incident as Markdown for a post-mortem.</summary>
 internal static partial class IncidentMarkdown
 {
-    /// <summary>The rules are evaluated every 10 s.</summary>
+    /// <summary>The precision of an incident's end time: the 10 s evaluation interval plus a margin.</summary>
     private static readonly TimeSpan Resolution = TimeSpan.FromSeconds(15);
 
     public static string Format(IncidentRecord incident)
@@ -49,7 +49,7 @@ internal static partial class IncidentMarkdown
     public static string FormatTime(DateTimeOffset time) =>
         time.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture);
 
-    /// <summary>With a plus if it goes beyond what was observed.</summary>
+    /// <summary>Formats the duration, with a trailing "+" if the incident may be longer than observed.</summary>
     public static string DescribeDuration(IncidentRecord incident) =>
         DurationText.FormatRough(incident.End - incident.Begin)
         + (incident.Ongoing || IsBeginUnknown(incident) || IsEndUnknown(incident) ? "+" : "");
@@ -99,7 +99,7 @@ internal static partial class IncidentMarkdown
     private static TimelineEntry[] ListEnds(TimeRange range, string requests) =>
         [new(range.From, $"Start of failing client {requests}"), new(range.To, $"Last failing client {requests}")];
 
-    /// <summary>Names and errors come from a cluster, and stay plain text.</summary>
+    /// <summary>Escapes Markdown syntax, because names and error messages from a cluster are untrusted.</summary>
     private static string Escape(string text) => Syntax().Replace(Printable.From(text), @"\$0");
 
     [GeneratedRegex(@"[\\|<>\[\]*`&~]")]

@@ -1,18 +1,16 @@
 namespace ClustermgrExporter.Documents;
 
-/// <summary>
-/// Formats values that are strings in JSON. The documents hold these strings directly, without converters: the source
-/// generator then needs no metadata, which would add a tenth to the program and to its memory.
-/// </summary>
+/// <summary>Formats values that are strings in JSON. Documents hold these strings directly, because JSON converters
+/// would need source-generated metadata that adds a tenth to the binary size and memory use.</summary>
 internal static class JsonText
 {
     private const string Milliseconds = "yyyy-MM-dd'T'HH:mm:ss.fff'Z'";
 
-    /// <summary>IDs are strings, since JavaScript numbers lose digits beyond 2^53.</summary>
+    /// <summary>Formats an ID as a string, because JavaScript numbers lose precision above 2^53.</summary>
     [return: NotNullIfNotNull(nameof(id))]
     public static string? FormatId(ulong? id) => id?.ToString(CultureInfo.InvariantCulture);
 
-    /// <summary>2026-11-24T21:30:05.123Z.</summary>
+    /// <summary>Formats a time in UTC, such as 2026-11-24T21:30:05.123Z.</summary>
     public static string FormatTime(DateTimeOffset time) =>
         time.UtcDateTime.ToString(Milliseconds, CultureInfo.InvariantCulture);
 

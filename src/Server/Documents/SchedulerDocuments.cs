@@ -1,17 +1,17 @@
 namespace ClustermgrExporter.Documents;
 
-/// <summary>What the cluster's scheduler says.</summary>
+/// <summary>The status of the cluster's CubeFS scheduler in the JSON API.</summary>
 internal sealed class SchedulerDocument(ClusterAnalysis analysis)
 {
     private ClusterSnapshot Snapshot => analysis.Snapshot;
 
-    /// <summary>Scheduler that answered last; null before the first answer.</summary>
+    /// <summary>The scheduler host that responded last; null before the first response.</summary>
     public string? Host => NullIfEmpty(Snapshot.Scheduler.Host);
 
-    /// <summary>Null before the first answer, and once it is stale.</summary>
+    /// <summary>When the scheduler was last read; null before the first response, or if the data is stale.</summary>
     public string? ReadAt => JsonText.FormatTime(Snapshot.ToWallClock(Snapshot.Scheduler.ReadAt));
 
-    /// <summary>Why the last round failed; null if it succeeded.</summary>
+    /// <summary>Why the last poll of the scheduler failed; null if it succeeded.</summary>
     public string? Failure => NullIfEmpty(Snapshot.Scheduler.Detail);
 
     public IEnumerable<TaskDocument> Tasks =>
@@ -33,7 +33,7 @@ internal sealed class TaskDocument(ClusterAnalysis analysis, TaskReading task)
     public long? Working => task.Working;
     public long? Finishing => task.Finishing;
 
-    /// <summary>Jobs of all disks that are being repaired or dropped.</summary>
+    /// <summary>The total number of jobs for all disks that are being repaired or dropped.</summary>
     public long? Total => _jobs.Total;
 
     public long? Done => _jobs.Done;
@@ -47,17 +47,17 @@ internal sealed class DiskProgressDocument(ClusterAnalysis analysis, DiskProgres
     public long Total => disk.Total;
     public long Done => disk.Done;
 
-    /// <summary>Observed rate; null while there is too little data.</summary>
+    /// <summary>The observed job completion rate; null until there is enough data.</summary>
     public double? JobsPerMinute =>
         ProgressFacts.GetJobsPerMinute(analysis, disk) is { } rate ? Math.Round(rate, 3) : null;
 
-    /// <summary>Estimate from that rate; null if unknown.</summary>
+    /// <summary>The estimated time to completion at the observed rate; null if unknown.</summary>
     public long? SecondsLeft =>
         ProgressFacts.EstimateRemaining(analysis, disk) is { } left ? (long)Math.Ceiling(left.TotalSeconds) : null;
 
-    /// <summary>When a job was last seen to finish; before that, when the disk was first seen.</summary>
+    /// <summary>When a job was last seen to finish or, if none has finished, when the disk was first seen.</summary>
     public string AdvancedAt => JsonText.FormatTime(analysis.Snapshot.ToWallClock(disk.AdvancedAt));
 
-    /// <summary>The estimate in a few words.</summary>
+    /// <summary>The estimated time to completion as short human-readable text.</summary>
     public string Outlook => $"{ProgressFacts.DescribeOutlook(analysis, disk)}";
 }

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Documents;
 
-/// <summary>Space and disks of one node type, as the leader reports them.</summary>
+/// <summary>The capacity and disk counts of one node type, as reported by the leader.</summary>
 internal sealed class NodeTypeDocument(DiskAnalysis analysis, string nodeType, SpaceReading space)
 {
     public string NodeType => nodeType;
@@ -19,7 +19,7 @@ internal sealed class NodeTypeDocument(DiskAnalysis analysis, string nodeType, S
         ));
 }
 
-/// <summary>Disks of one IDC. The states overlap.</summary>
+/// <summary>The disk counts of one IDC. A disk can be counted in more than one state.</summary>
 internal sealed class IdcDocument(IdcReading idc, IdcReserve? reserve)
 {
     public string Idc => idc.Idc;
@@ -38,7 +38,7 @@ internal sealed class IdcDocument(IdcReading idc, IdcReserve? reserve)
     public long? ChunksUsable => reserve?.Usable;
 }
 
-/// <summary>The disks that are not normal.</summary>
+/// <summary>The disks whose state is not normal, such as broken or repairing disks.</summary>
 internal sealed class AbnormalDisksDocument(ClusterSnapshot snapshot)
 {
     public string? ReadAt => JsonText.FormatTime(snapshot.ToWallClock(snapshot.Disks.ReadAt));
@@ -57,6 +57,6 @@ internal sealed class DiskDocument(ClusterSnapshot snapshot, DiskRecord record)
     public string? Since => JsonText.FormatTime(snapshot.ToWallClock(record.Since));
     public bool? Replaced => snapshot.Disks.Replaced.TryGetValue(record.Disk.Id, out var replaced) ? replaced : null;
 
-    /// <summary>Units of volumes that are still on it; null if they were not read.</summary>
+    /// <summary>The number of volume units still on the disk; null if it has not been read.</summary>
     public long? Units => snapshot.Disks.Progress.GetValueOrDefault(record.Disk.Id)?.Left;
 }

@@ -1,21 +1,22 @@
 namespace ClustermgrExporter.Documents;
 
-/// <summary>How close unavailable disks have brought volumes to data loss.</summary>
+/// <summary>How close volumes are to data loss because of unavailable disks.</summary>
 internal sealed class RiskDocument(VolumeRisk risk)
 {
-    /// <summary>Why the risk is unknown; "" if it is known.</summary>
+    /// <summary>Why the risk cannot be determined; empty if it is known.</summary>
     public string Unknown => $"{risk.Doubt}";
 
     public int UnavailableDisks => risk.Disks.Count;
 
-    /// <summary>Null while no volume is known to have lost a unit.</summary>
+    /// <summary>How many more units the worst volume can lose; null if no volume is known to have lost a
+    /// unit.</summary>
     public int? UnitsLeft => risk.Worst?.Left;
 
     public long Volumes => risk.Worst?.Volumes ?? 0;
     public bool Bound => risk.Worst?.IsBound is true;
 }
 
-/// <summary>The last complete scan of the volumes.</summary>
+/// <summary>The result of the last complete volume scan.</summary>
 internal sealed class VolumeScanDocument(ClusterSnapshot snapshot, VolumeScan scan)
 {
     public string At => JsonText.FormatTime(snapshot.ToWallClock(scan.At));
@@ -27,7 +28,7 @@ internal sealed class VolumeScanDocument(ClusterSnapshot snapshot, VolumeScan sc
     public long NothingLeft => scan.CountWithDataLeft(left => left <= 0);
     public long OneLeft => scan.CountWithDataLeft(left => left == 1);
 
-    /// <summary>Volumes whose code mode this program does not know.</summary>
+    /// <summary>The number of volumes with a code mode that the exporter does not know.</summary>
     public long Unknown => scan.Unknown;
 
     public IEnumerable<VolumeCountDocument> Counts =>
@@ -41,14 +42,15 @@ internal sealed class VolumeScanDocument(ClusterSnapshot snapshot, VolumeScan sc
             damage.WritesLeft
         );
 
-    /// <summary>The volumes that can lose the fewest further units, at most 20.</summary>
+    /// <summary>The volumes that are closest to data loss, at most 20.</summary>
     public IEnumerable<WorstVolumeDocument> Worst => scan.Worst.Select(WorstVolumeDocument.Create);
 }
 
-/// <param name="Missing">Units that cannot be read.</param>
-/// <param name="DataLeft">Units that may still be lost without data loss; −1 if data may already be lost; null for an
-/// unknown code mode.</param>
-/// <param name="WritesLeft">The same, before writes stop.</param>
+/// <summary>The number of volumes with a given code mode and number of missing units.</summary>
+/// <param name="Missing">The number of unreadable units per volume.</param>
+/// <param name="DataLeft">How many more units can be lost without data loss; −1 if data may already be lost; null for
+/// an unknown code mode.</param>
+/// <param name="WritesLeft">How many more units can be lost before writes fail.</param>
 internal sealed record VolumeCountDocument(string CodeMode, int Missing, long Volumes, int? DataLeft, int? WritesLeft);
 
 internal sealed record WorstVolumeDocument(string Id, string CodeMode, int Missing)
@@ -57,26 +59,25 @@ internal sealed record WorstVolumeDocument(string Id, string CodeMode, int Missi
         new(JsonText.FormatId(volume.Id), volume.Damage.ModeName, volume.Damage.Missing);
 }
 
-/// <summary>Free chunks by host, from the last listing of the normal disks.</summary>
+/// <summary>Free chunks by host, from the last listing of the disks in normal state.</summary>
 internal sealed class HostChunksDocument(ClusterSnapshot snapshot, HostChunks chunks, long median)
 {
     public string At => JsonText.FormatTime(snapshot.ToWallClock(chunks.At));
 
-    /// <summary>Number of hosts with writable disks.</summary>
+    /// <summary>The number of hosts with writable disks.</summary>
     public int Hosts => chunks.Hosts.Values.Count(host => host.Disks > 0);
 
     public long MedianFree => median;
 
-    /// <summary>Hosts with less than a tenth of the median.</summary>
+    /// <summary>The number of hosts with less than a tenth of the median number of free chunks.</summary>
     public int Sparse => chunks.Sparse.Length;
 
-    /// <summary>The sparse hosts with the fewest free chunks, at most 64.</summary>
+    /// <summary>The hosts counted in <see cref="Sparse"/>, fewest free chunks first, at most 64.</summary>
     public IEnumerable<HostSpaceDocument> Fullest =>
         chunks
             .Sparse.Take(Thresholds.MaxSparseHosts)
             .Select(host => new HostSpaceDocument(host.Host, host.Idc, host.Disks, host.Free));
 }
 
-/// <param name="Disks">Number of writable disks.</param>
-/// <param name="Free">Free chunks.</param>
+/// <summary>A host with its number of writable disks and of free chunks.</summary>
 internal sealed record HostSpaceDocument(string Host, string Idc, int Disks, long Free);

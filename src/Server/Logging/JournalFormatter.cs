@@ -3,14 +3,14 @@ using Serilog.Formatting;
 
 namespace ClustermgrExporter.Logging;
 
-/// <summary>Puts the priority before each line, as sd-daemon(3) has it: then <c>journalctl -p err</c> finds
-/// errors.</summary>
+/// <summary>Prefixes each line with its syslog priority (see sd-daemon(3)), so <c>journalctl -p err</c>
+/// works.</summary>
 internal sealed class JournalFormatter(ITextFormatter lines) : ITextFormatter
 {
-    /// <summary>Whether stderr leads to the journal. systemd names its socket, which a pipe or a terminal may have
-    /// replaced since.</summary>
-    /// <param name="stream">JOURNAL_STREAM: device and inode.</param>
-    /// <param name="stderr">Where /proc/self/fd/2 leads.</param>
+    /// <summary>Whether stderr is connected to the systemd journal. JOURNAL_STREAM alone is not enough, because stderr
+    /// may have been redirected since systemd set it.</summary>
+    /// <param name="stream">The value of JOURNAL_STREAM, as device:inode.</param>
+    /// <param name="stderr">The link target of /proc/self/fd/2.</param>
     public static bool IsJournal(string? stream, string? stderr) =>
         stream?.Split(':') is [_, { Length: > 0 } inode]
         && stderr?.EndsWith($"socket:[{inode}]", StringComparison.Ordinal) is true;

@@ -4,15 +4,15 @@ using Serilog.Parsing;
 
 namespace ClustermgrExporter.Logging;
 
-/// <summary>What both formats share: an event as keys and values, in the order in which they are written.</summary>
+/// <summary>Converts a log event to the ordered key-value pairs that the logfmt and JSON formats both write.</summary>
 internal static partial class LogLine
 {
-    /// <summary>Without the quotes that Serilog puts round every string in a sentence.</summary>
+    /// <summary>The :l format omits the quotes that Serilog would put around strings in a message.</summary>
     private static readonly MessageTemplateTextFormatter Message = new("{Message:l}", CultureInfo.InvariantCulture);
 
-    /// <summary>ts, level, msg, then the event's properties, then err and stack.</summary>
-    /// <param name="withStack">Errors show their stack in any case: an exception there is a bug in this
-    /// program.</param>
+    /// <summary>Returns the fields in output order: ts, level, msg, the event's properties, err, stack.</summary>
+    /// <param name="withStack">Whether to include stack traces below error level. Errors always include them, because
+    /// an exception at that level is a bug.</param>
     public static IEnumerable<KeyValuePair<string, LogEventPropertyValue>> GetFields(LogEvent logEvent, bool withStack)
     {
         yield return Text(
@@ -21,7 +21,7 @@ internal static partial class LogLine
         );
         yield return Text("level", FormatLevel(logEvent.Level));
         yield return Text("msg", RenderMessage(logEvent));
-        // EventId is an id of ASP.NET Core's own events, a structure that would only be noise.
+        // Skip properties that would repeat the whole message, and ASP.NET Core's EventId, which is only noise.
         var said = GetWholeMessage(logEvent.MessageTemplate);
         var fields = logEvent
             .Properties.Where(property => property.Key != "EventId" && !said.Contains(property.Key))
@@ -41,8 +41,8 @@ internal static partial class LogLine
         }
     }
 
-    /// <summary>The properties of which a message consists, if it has no words of its own ("{Sentence}{More}"): as
-    /// fields they would say it twice.</summary>
+    /// <summary>Returns the properties of a message template that has no words of its own, such as "{Sentence}{More}".
+    /// Logging those as fields would repeat the message.</summary>
     private static HashSet<string> GetWholeMessage(MessageTemplate template) =>
         template.Tokens.OfType<TextToken>().Any(token => token.Text.Any(char.IsLetter))
             ? []
@@ -68,7 +68,8 @@ internal static partial class LogLine
         return message.ToString();
     }
 
-    /// <summary>Snake case of letters, digits, _ and dots; never one of the line's own keys.</summary>
+    /// <summary>Converts a property name to a snake_case key that does not collide with built-in keys such as
+    /// ts.</summary>
     private static string FormatKey(string name)
     {
         if (name == "SourceContext")

@@ -4,7 +4,7 @@ using Serilog.Formatting.Json;
 
 namespace ClustermgrExporter.Logging;
 
-/// <summary>ts=2026-01-01T00:00:00.000Z level=info msg="polling starts" cluster=prod-z0</summary>
+/// <summary>Writes log events as logfmt, such as <c>ts=… level=info msg="polling starts" cluster=prod-z0</c>.</summary>
 internal sealed partial class LogfmtFormatter(bool withStacks) : ITextFormatter
 {
     private static readonly JsonValueFormatter Values = new(typeTagName: null);
@@ -17,7 +17,7 @@ internal sealed partial class LogfmtFormatter(bool withStacks) : ITextFormatter
         output.Write($"{string.Join(' ', fields)}\n");
     }
 
-    /// <summary>The value unchanged if it cannot be misread, or else in double quotes with JSON's escapes.</summary>
+    /// <summary>Returns the value unchanged if it needs no quoting, or else as a quoted JSON string.</summary>
     public static string Escape(string value)
     {
         if (Bare().IsMatch(value))
@@ -45,7 +45,8 @@ internal sealed partial class LogfmtFormatter(bool withStacks) : ITextFormatter
     [GeneratedRegex("""\A[!#-<>-\[\]-~]+\z""")]
     private static partial Regex Bare();
 
-    /// <summary>Other controls and ends of lines, and half a surrogate pair, which is not valid UTF-8.</summary>
+    /// <summary>Matches characters that JSON quoting leaves unescaped: controls, Unicode line breaks, lone
+    /// surrogates.</summary>
     [GeneratedRegex(
         @"[\u007F-\u009F\u2028\u2029\uFEFF]|[\uD800-\uDBFF](?![\uDC00-\uDFFF])|(?<![\uD800-\uDBFF])[\uDC00-\uDFFF]"
     )]

@@ -10,7 +10,7 @@ internal enum LogFormat
     Json,
 }
 
-/// <summary>Logs one line per event to stderr; stdout is for the output of verbs.</summary>
+/// <summary>Sets up logging to stderr, one line per event. Stdout is reserved for command output.</summary>
 internal static class LoggingSetup
 {
     private const int MaxWaiting = 10_000;
@@ -20,20 +20,19 @@ internal static class LoggingSetup
         var lines = CreateFormatter(level, format);
         var formatter = JournalFormatter.IsStandardError() ? new JournalFormatter(lines) : lines;
         return Configure(level)
-            // On a thread of its own, and dropping rather than waiting: a stuck reader of stderr must not stop the
-            // polls.
+            // Write from a background thread and drop events on overflow, so a blocked stderr cannot stall polling.
             .WriteTo.Async(sinks => sinks.Console(formatter, standardErrorFromLevel: LevelAlias.Minimum), MaxWaiting)
             .CreateLogger();
     }
 
     public static ITextFormatter CreateFormatter(LogEventLevel level, LogFormat format)
     {
-        // Debug level is for finding causes, for which stacks are worth their length.
+        // Include stack traces for all exceptions only at debug level, because they are long.
         var withStacks = level <= LogEventLevel.Debug;
         return format == LogFormat.Json ? new JsonLineFormatter(withStacks) : new LogfmtFormatter(withStacks);
     }
 
-    /// <param name="level">Events below it are not written; ASP.NET Core's own not below warning either.</param>
+    /// <param name="level">The minimum level. Most framework logs are also limited to warnings and above.</param>
     public static LoggerConfiguration Configure(LogEventLevel level)
     {
         var frameworks = level > LogEventLevel.Warning ? level : LogEventLevel.Warning;
@@ -43,18 +42,17 @@ internal static class LoggingSetup
             .MinimumLevel.Override("Microsoft", frameworks)
             .MinimumLevel.Override("System", frameworks)
             .MinimumLevel.Override("Microsoft.AspNetCore.Server.Kestrel.Https", level)
-            // It also throws whatever it logs as an error: an address in use is one line of our own, without a stack.
+            // The host also throws every error that it logs; the exporter reports those itself, without a stack trace.
             .MinimumLevel.Override("Microsoft.Extensions.Hosting.Internal.Host", LogEventLevel.Fatal)
-            // For this log ASP.NET Core starts a trace of each request, which nobody sees; requests are logged by our
-            // own.
+            // If this category is enabled, ASP.NET Core creates an unused trace activity for every request.
             .MinimumLevel.Override("Microsoft.AspNetCore.Hosting.Diagnostics", LevelAlias.Off);
     }
 }
 
-/// <summary>Logs every request to a member at debug level. At other levels only changes are logged.</summary>
+/// <summary>Logs every request to a member at debug level. Other levels log only state changes.</summary>
 internal static class RequestLog
 {
-    /// <summary>Null if debug level is off.</summary>
+    /// <summary>Returns null if debug logging is disabled.</summary>
     public static RequestObserver? CreateObserver(ILogger log) =>
         !log.IsEnabled(LogEventLevel.Debug)
             ? null

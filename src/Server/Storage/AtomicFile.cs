@@ -2,10 +2,10 @@ namespace ClustermgrExporter.Storage;
 
 internal static class AtomicFile
 {
-    /// <summary>Writes a file or replaces it, as a whole: a killed process leaves either the old or the new one. Where
-    /// a link leads there, the link stays.</summary>
-    /// <exception cref="IOException">It cannot be written, or is a device; nothing is left beside it.</exception>
-    /// <exception cref="UnauthorizedAccessException">Likewise.</exception>
+    /// <summary>Creates or replaces a file atomically: a crash leaves either the old or the new content. If the path is
+    /// a symbolic link, its target is replaced. The temporary file is removed on failure.</summary>
+    /// <exception cref="IOException">The file cannot be written, or is a device.</exception>
+    /// <exception cref="UnauthorizedAccessException">Access to the file or its directory is denied.</exception>
     public static void Write(string path, ReadOnlySpan<byte> content)
     {
         path = File.Exists(path) ? File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName ?? path : path;

@@ -2,8 +2,8 @@ using System.Collections.Concurrent;
 
 namespace ClustermgrExporter.Storage;
 
-/// <summary>The directory of --storage.path. A file that cannot be read is never overwritten, and every problem is
-/// logged once and exported until it is gone.</summary>
+/// <summary>The directory given by --storage.path. An unreadable file is never overwritten. Each problem is logged
+/// once, and exported as a metric until it is fixed.</summary>
 internal sealed class StorageDirectory(string directory, ILogger log) : IDisposable
 {
     private const string LockFile = "alerts.lock";
@@ -13,11 +13,11 @@ internal sealed class StorageDirectory(string directory, ILogger log) : IDisposa
     private FileStream? _lock;
     private bool _isDisposed;
 
-    /// <summary>By file name, what is wrong and what to do.</summary>
+    /// <summary>The current error message for each file that has a problem, by file name.</summary>
     public IReadOnlyDictionary<string, string> Problems => _problems;
 
-    /// <summary>Takes the lock if it is free. During a rolling update the previous exporter still holds it, and two
-    /// writers would resolve each other's alerts.</summary>
+    /// <summary>Takes the directory lock if it is free, and returns whether this process holds it. During a rolling
+    /// update the previous exporter still holds the lock; two writers would resolve each other's alerts.</summary>
     public bool TryLock()
     {
         lock (_locking)
@@ -34,8 +34,8 @@ internal sealed class StorageDirectory(string directory, ILogger log) : IDisposa
         }
     }
 
-    /// <summary>Reads a whole file. A file above the limit is set aside.</summary>
-    /// <returns>No bytes if there is no file; null if it cannot be read.</returns>
+    /// <summary>Reads a whole file. A file above the size limit is renamed and treated as missing.</summary>
+    /// <returns>An empty array if the file is missing; null if it cannot be read.</returns>
     public byte[]? Read(string name, int maxBytes)
     {
         byte[] content = [];
@@ -64,7 +64,7 @@ internal sealed class StorageDirectory(string directory, ILogger log) : IDisposa
             path => AtomicFile.Write(path, content)
         );
 
-    /// <summary>Renames a file that is not understood, so that a new one can take its place.</summary>
+    /// <summary>Renames an unusable file, so that it is preserved and a new file can take its place.</summary>
     public void SetAside(string name, string reason) => Try(name, "cannot be renamed", path => MoveAside(path, reason));
 
     public void Dispose()

@@ -3,13 +3,13 @@ using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Telemetry;
 
-/// <summary>The alerts that this exporter evaluates, and what became of those that it sent.</summary>
+/// <summary>The state of rule evaluation and the delivery counters, for the exporter's own metrics and pages.</summary>
 internal sealed class AlertingTelemetry
 {
-    /// <summary>The last evaluation; null before the first.</summary>
+    /// <summary>The result of the latest evaluation; null before the first.</summary>
     public AlertingView? Current { get; set; }
 
-    /// <summary>Why the rules are not evaluated; "" while they are.</summary>
+    /// <summary>Why rule evaluation is failing; empty while it works.</summary>
     public string Failure { get; set; } = "";
 
     public ConcurrentDictionary<(string Alertmanager, string Outcome), long> Sent { get; } = new();
@@ -18,25 +18,25 @@ internal sealed class AlertingTelemetry
 
     public ConcurrentDictionary<string, long> Waiting { get; } = new();
 
-    /// <summary>By Alertmanager, what is wrong because its clock differs from ours.</summary>
+    /// <summary>The clock skew warning for each Alertmanager whose clock differs from the local clock.</summary>
     public ConcurrentDictionary<string, string> ClockWarnings { get; } = new();
 
-    /// <param name="outcome">An outcome, as of a poll: ok, refused, timeout, …</param>
+    /// <param name="outcome">The outcome label, with the same values as for polls: ok, refused, timeout, …</param>
     public void CountSent(string alertmanager, string outcome, int alerts) =>
         Sent.AddOrUpdate((alertmanager, outcome), alerts, (_, before) => before + alerts);
 
     public void CountDropped(string alertmanager, int alerts) =>
         Dropped.AddOrUpdate(alertmanager, alerts, (_, before) => before + alerts);
 
-    /// <summary>The Alertmanager is no longer notified.</summary>
+    /// <summary>Removes the queue length and clock warning of an Alertmanager that is no longer used.</summary>
     public void Remove(string alertmanager)
     {
         Waiting.TryRemove(alertmanager, out _);
         ClockWarnings.TryRemove(alertmanager, out _);
     }
 
-    /// <param name="warning">"" if the clocks agree.</param>
-    /// <returns>Whether they agreed before and do not now, or the other way round.</returns>
+    /// <summary>Sets the clock skew warning, or clears it if empty. Returns whether a warning appeared or
+    /// disappeared.</summary>
     public bool SetClockWarning(string alertmanager, string warning)
     {
         if (warning.Length == 0)
@@ -51,12 +51,13 @@ internal sealed class AlertingTelemetry
     public void SetQueueLength(string alertmanager, int alerts) => Waiting[alertmanager] = alerts;
 }
 
-/// <summary>The alerts that this exporter evaluates itself, without the watchdog.</summary>
-/// <param name="Sends">False while it stands by because somebody scrapes; null if alerting is off.</param>
-/// <param name="At">Time of the evaluation.</param>
+/// <summary>The result of one evaluation: all pending and firing alerts except the watchdog.</summary>
+/// <param name="Sends">Whether the exporter sends alerts: false while it stands by because it is being scraped, and
+/// null if alerting is disabled.</param>
+/// <param name="At">The time of the evaluation.</param>
 internal sealed record AlertingView(bool? Sends, DateTimeOffset At, ImmutableArray<Alert> Alerts)
 {
-    /// <summary>Rules of the site's file that this program cannot evaluate.</summary>
+    /// <summary>The number of custom rules that the exporter cannot evaluate.</summary>
     public int SkippedRules { get; init; }
 
     public int Firing => Alerts.Count(alert => alert.FiresAt is null);

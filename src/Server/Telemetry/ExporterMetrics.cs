@@ -1,10 +1,7 @@
 namespace ClustermgrExporter.Telemetry;
 
-/// <summary>
-/// The exporter's own series, collected at most once a second: reading /proc takes a good part of a scrape, and must
-/// not be repeated for every scrape.
-/// </summary>
-/// <param name="clock">Measures the age of the collected lines.</param>
+/// <summary>Caches the exporter's own rendered metrics for one second, because reading /proc is a large part of the
+/// cost of a scrape. Also tracks the time of the last scrape.</summary>
 internal sealed class ExporterMetrics(ExporterTelemetry telemetry, TimeProvider clock)
 {
     private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(1);
@@ -17,7 +14,7 @@ internal sealed class ExporterMetrics(ExporterTelemetry telemetry, TimeProvider 
 
     public ExporterTelemetry Telemetry => telemetry;
 
-    /// <summary>The newest lines, at most a second old.</summary>
+    /// <summary>Returns the rendered metrics, which are at most one second old.</summary>
     public ExporterLines GetCurrent()
     {
         lock (_gate)
@@ -31,11 +28,10 @@ internal sealed class ExporterMetrics(ExporterTelemetry telemetry, TimeProvider 
         }
     }
 
-    /// <summary>Discards the collected lines.</summary>
     public void Invalidate() => _collected = null;
 
-    /// <summary>Records a scrape. The next lines show its time.</summary>
-    /// <param name="whole">Whether the page had all clusters.</param>
+    /// <summary>Records a scrape. Its timestamp appears in the metrics from the next collection on.</summary>
+    /// <param name="whole">Whether the scrape covered all clusters.</param>
     public void RecordScrape(bool whole)
     {
         if (whole)
@@ -46,10 +42,11 @@ internal sealed class ExporterMetrics(ExporterTelemetry telemetry, TimeProvider 
         telemetry.RecordScrape(clock.GetUtcNow());
     }
 
-    /// <summary>Time since the last scrape of all clusters, or since the start.</summary>
+    /// <summary>The time since the last scrape of all clusters, or since startup if there was none.</summary>
     public TimeSpan TimeSinceScrape =>
         _assumedNeverScraped ? TimeSpan.MaxValue : clock.GetElapsedTime(Volatile.Read(ref _scraped));
 
-    /// <summary>Assumes that nobody scraped before the start either.</summary>
+    /// <summary>Treats the exporter as unscraped until the next full scrape, so it resumes sending alerts at
+    /// once.</summary>
     public void AssumeNeverScraped() => _assumedNeverScraped = true;
 }

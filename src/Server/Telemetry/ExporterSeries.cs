@@ -1,8 +1,8 @@
 namespace ClustermgrExporter.Telemetry;
 
-/// <summary>What the exporter knows of itself at one moment.</summary>
-/// <param name="Process">Null where there is no /proc.</param>
-/// <param name="LastScrape">Null before the first.</param>
+/// <summary>A snapshot of the exporter's own state, from which its metrics are rendered.</summary>
+/// <param name="Process">The process statistics; null if /proc is unavailable.</param>
+/// <param name="LastScrape">The time of the last scrape; null before the first.</param>
 internal sealed record ExporterReading(
     ConfigState Config,
     ProcessReading? Process,
@@ -16,7 +16,7 @@ internal sealed record ExporterReading(
     public ImmutableArray<(string Problem, string Reason)> Problems { get; init; } = [];
 }
 
-/// <summary>Every series of the exporter itself, in the order of the page.</summary>
+/// <summary>Defines the exporter's own metrics, in the order in which they appear on /metrics.</summary>
 internal static class ExporterSeries
 {
     public const string UrlInfo = "clustermgr_exporter_url_info";
@@ -332,7 +332,7 @@ internal static class ExporterSeries
         Action<LineWriter, ExporterReading> write
     )
     {
-        // Unlike those of clusters, infos were released as gauges.
+        // These _info metrics were released as gauges, unlike the cluster _info metrics, and must stay gauges.
         MetricType? type = name.EndsWith("_info", StringComparison.Ordinal) ? MetricType.Gauge : null;
         return new(new Family(name, labels, help, notes, type), write);
     }

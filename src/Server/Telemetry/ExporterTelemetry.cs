@@ -3,14 +3,13 @@ using PrometheusGauge = Prometheus.Gauge;
 
 namespace ClustermgrExporter.Telemetry;
 
-/// <summary>The configuration in force.</summary>
-/// <param name="LastReloadSuccessful">Whether the last attempt to load it succeeded. The load at the start
-/// counts.</param>
-/// <param name="LastReloadSuccess">Time of the last successful load.</param>
-/// <param name="Clusters">How many clusters it names.</param>
+/// <summary>The status of the active configuration.</summary>
+/// <param name="LastReloadSuccessful">Whether the last load succeeded, including the load at startup.</param>
+/// <param name="LastReloadSuccess">The time of the last successful load.</param>
+/// <param name="Clusters">The number of clusters that this exporter polls.</param>
 internal sealed record ConfigState(bool LastReloadSuccessful, DateTimeOffset LastReloadSuccess, int Clusters)
 {
-    /// <summary>How long a cluster that is no longer watched is reported.</summary>
+    /// <summary>How long a removed cluster stays in <see cref="Unwatched"/>.</summary>
     private static readonly TimeSpan UnwatchedRetention = TimeSpan.FromDays(1);
 
     /// <summary>Clusters that a reload removed while they had alerts, with the time of removal.</summary>
@@ -20,9 +19,8 @@ internal sealed record ConfigState(bool LastReloadSuccessful, DateTimeOffset Las
     /// <inheritdoc cref="ExporterConfig.RetiredClusters"/>
     public ImmutableArray<string> Retired { get; init; } = [];
 
-    /// <summary>The state after a successful load.</summary>
-    /// <param name="before">The previous state.</param>
-    /// <param name="unwatched">Removed clusters that had alerts.</param>
+    /// <summary>Updates the lists of retired and unwatched clusters after a successful reload.</summary>
+    /// <param name="unwatched">The clusters that this reload removed while they had alerts.</param>
     public ConfigState WithRemoved(ConfigState before, IEnumerable<string> unwatched, ExporterConfig config) =>
         this with
         {
@@ -32,13 +30,13 @@ internal sealed record ConfigState(bool LastReloadSuccessful, DateTimeOffset Las
                 .RemoveRange(config.Clusters.Select(cluster => cluster.Name).Concat(config.RetiredClusters)),
         };
 
-    /// <summary>This exporter's share of all clusters; null if it polls all of them.</summary>
+    /// <summary>The shard of this exporter; null if sharding is disabled.</summary>
     public ClusterShare? Share { get; init; }
 
-    /// <summary>Number of DNS names whose last lookup failed; null if no DNS names are configured.</summary>
+    /// <summary>The number of DNS names whose last lookup failed; null if no DNS names are configured.</summary>
     public int? NamesFailing { get; init; }
 
-    /// <summary>The state without entries that are no longer reported.</summary>
+    /// <summary>Returns the state without the unwatched clusters whose retention time has passed.</summary>
     public ConfigState WithoutExpired(DateTimeOffset now) =>
         this with
         {
@@ -48,10 +46,8 @@ internal sealed record ConfigState(bool LastReloadSuccessful, DateTimeOffset Las
         };
 }
 
-/// <summary>
-/// The exporter's own metrics, in their own registry. The series of clusters are rendered elsewhere: a scrape between
-/// two gauge updates would see half of a poll.
-/// </summary>
+/// <summary>The exporter's own metrics, in a separate prometheus-net registry. Cluster metrics do not use the registry,
+/// because a scrape between two gauge updates would see half of a poll.</summary>
 internal sealed class ExporterTelemetry
 {
     private readonly Lock _counting = new();
@@ -61,11 +57,10 @@ internal sealed class ExporterTelemetry
     private readonly Func<ProcessReading?> _process;
     private DateTimeOffset? _lastScrape;
 
-    /// <summary>The configuration in force.</summary>
     public ConfigState Config => _config();
 
-    /// <param name="config">The configuration in force.</param>
-    /// <param name="process">Reads this process; null if it cannot be read.</param>
+    /// <param name="config">Returns the status of the active configuration.</param>
+    /// <param name="process">Returns the process statistics, or null if they cannot be read.</param>
     public ExporterTelemetry(Func<ConfigState> config, Func<ProcessReading?> process)
     {
         _config = config;
@@ -83,14 +78,13 @@ internal sealed class ExporterTelemetry
 
     public AlertingTelemetry Alerting { get; } = new();
 
-    /// <summary>For the middleware that measures this exporter's own server.</summary>
+    /// <summary>The duration of requests to the exporter's own HTTP server.</summary>
     public Histogram HttpDuration { get; }
 
-    /// <inheritdoc cref="HttpDuration"/>
     public PrometheusGauge HttpInProgress { get; }
 
-    /// <summary>Records a request to a member that has ended; not during a collection: the library reads the buckets
-    /// and the count of a histogram one after the other, and they would differ.</summary>
+    /// <summary>Records a completed request to a member. The lock excludes a concurrent collection: prometheus-net
+    /// reads a histogram's buckets and count separately, so they could disagree.</summary>
     public void RecordRequest(in CompletedRequest request)
     {
         lock (_counting)
@@ -101,13 +95,13 @@ internal sealed class ExporterTelemetry
         }
     }
 
-    /// <summary>URL of the pages, as others reach them, without a slash at its end; null while it is unknown.</summary>
+    /// <summary>The external URL of the exporter, without a trailing slash; null while it is unknown.</summary>
     public string? Url { get; set; }
 
-    /// <summary>Version of the rules that this program ships.</summary>
+    /// <summary>The version of the built-in alert rules.</summary>
     public double? RulesVersion { get; set; }
 
-    /// <summary>Reads when the certificate of the pages expires; null without TLS.</summary>
+    /// <summary>Returns when the exporter's own TLS certificate expires, or null without TLS.</summary>
     public Func<DateTimeOffset?> CertificateExpiry { get; set; } = () => null;
 
     public Func<IEnumerable<(string Problem, string Reason)>> FindProblems { get; set; } = () => [];
@@ -126,7 +120,8 @@ internal sealed class ExporterTelemetry
         return new(Render(reading, MetricsFormat.Text004), Render(reading, MetricsFormat.OpenMetrics1));
     }
 
-    /// <summary>All series in one format; OpenMetrics includes its EOF marker.</summary>
+    /// <summary>Renders all of the exporter's own metrics in one format. OpenMetrics output includes the EOF
+    /// marker.</summary>
     private byte[] Render(ExporterReading reading, MetricsFormat format)
     {
         using var target = new MemoryStream(16 << 10);
@@ -142,7 +137,7 @@ internal sealed class ExporterTelemetry
         }
         lock (_counting)
         {
-            // Into memory, so that it does not wait.
+            // Blocking on the task is safe here, because it writes to a MemoryStream.
             _registry
                 .CollectAndExportAsTextAsync(
                     target,

@@ -3,8 +3,8 @@ using System.Diagnostics;
 
 namespace ClustermgrExporter.Telemetry;
 
-/// <summary>This process as Linux sees it.</summary>
-/// <param name="MaxFds">The soft limit; null when there is none.</param>
+/// <summary>The resource usage of this process, read from /proc.</summary>
+/// <param name="MaxFds">The soft limit on open files; null if unlimited.</param>
 internal sealed record ProcessReading(
     double CpuSeconds,
     long ResidentBytes,
@@ -15,12 +15,12 @@ internal sealed record ProcessReading(
     long? MaxFds
 )
 {
-    /// <summary>Null where there is no /proc, or it cannot be read.</summary>
+    /// <summary>Returns null if /proc is missing or unreadable.</summary>
     public static ProcessReading? Read()
     {
         try
         {
-            // The listing itself holds one descriptor open.
+            // Subtract the descriptor that the directory listing itself has open.
             var descriptors = Directory.GetFileSystemEntries("/proc/self/fd").Length - 1;
             using var process = Process.GetCurrentProcess();
             return new(

@@ -1,8 +1,8 @@
 namespace ClustermgrExporter.Alerting.PromQl;
 
-/// <summary>max by (cluster) (…)</summary>
-/// <param name="k">Parameter of topk and bottomk.</param>
-/// <param name="label">Parameter of count_values.</param>
+/// <summary>A PromQL aggregation, such as <c>max by (cluster) (…)</c>.</summary>
+/// <param name="k">The parameter of topk and bottomk.</param>
+/// <param name="label">The parameter of count_values.</param>
 internal sealed class Aggregation(string operation, Grouping by, Expression of, Expression? k, string label)
     : Expression
 {

@@ -1,15 +1,15 @@
 namespace ClustermgrExporter.Alerting.PromQl;
 
-/// <summary>How the elements of two vectors are matched.</summary>
-/// <param name="By">on (…) or ignoring (…); without either, all labels.</param>
-/// <param name="IsGroupLeft">group_left (): several on the left may have one partner.</param>
+/// <summary>The PromQL vector matching of a binary operator.</summary>
+/// <param name="By">The on (…) or ignoring (…) clause.</param>
+/// <param name="IsGroupLeft">Whether many-to-one matching (group_left) is allowed.</param>
 internal sealed record Matching(Grouping By, bool IsGroupLeft)
 {
     public static readonly Matching AllLabels = new(new Grouping([], keeps: false), false);
 }
 
-/// <summary>Arithmetic and comparisons.</summary>
-/// <param name="returnsBool">bool: a comparison gives 0 or 1, and filters nothing.</param>
+/// <summary>A PromQL arithmetic or comparison operator.</summary>
+/// <param name="returnsBool">The bool modifier: a comparison returns 0 or 1 instead of filtering.</param>
 internal sealed class BinaryExpression(
     string operation,
     Expression left,
@@ -42,9 +42,8 @@ internal sealed class BinaryExpression(
         return Pairs(left.EvaluateVector(at), right.EvaluateVector(at));
     }
 
-    /// <summary>Applies the operation to each element and a number. An element that a comparison keeps has its original
-    /// value.</summary>
-    /// <param name="isRight">Whether the number is the right operand.</param>
+    /// <summary>Applies the operator between each element and a scalar. Filtered elements keep their value.</summary>
+    /// <param name="isRight">Whether the scalar is the right operand.</param>
     private List<Element> Each(List<Element> elements, double number, bool isRight)
     {
         var found = new List<Element>(elements.Count);
@@ -116,7 +115,7 @@ internal sealed class BinaryExpression(
         };
 }
 
-/// <summary>and, or, unless.</summary>
+/// <summary>The PromQL set operators: and, or, unless.</summary>
 internal sealed class SetExpression(string operation, Expression left, Expression right, Grouping by) : Expression
 {
     public override bool KeepsCluster => base.KeepsCluster && by.Keeps("cluster");
@@ -136,7 +135,7 @@ internal sealed class SetExpression(string operation, Expression left, Expressio
             : Select(kept, others, areThere: operation == "and");
     }
 
-    /// <summary>The elements whose labels are, or are not, among those of others.</summary>
+    /// <summary>Returns the elements that have a match in <paramref name="others"/>, or those that have none.</summary>
     private List<Element> Select(List<Element> elements, List<Element> others, bool areThere)
     {
         var there = others.Select(other => other.Labels.Project(by)).ToHashSet();

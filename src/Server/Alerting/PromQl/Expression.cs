@@ -1,28 +1,28 @@
 namespace ClustermgrExporter.Alerting.PromQl;
 
-/// <summary>One element of an instant vector. Metric names are not kept: no rule reads them.</summary>
+/// <summary>One element of an instant vector. The metric name is dropped, because no rule reads it.</summary>
 internal readonly record struct Element(LabelSet Labels, double Value);
 
 /// <summary>An expression cannot be evaluated, for example because two series match where one is required.</summary>
 internal sealed class EvaluationException(string message) : Exception(message);
 
-/// <summary>The instant and the series of an evaluation.</summary>
-/// <param name="Sample">Number of the newest sample.</param>
-/// <param name="UnixSeconds">What time() says: the wall clock's.</param>
+/// <summary>The time and the data for one evaluation of PromQL expressions.</summary>
+/// <param name="Sample">The index of the evaluation time in <see cref="SampleTimes"/>.</param>
+/// <param name="UnixSeconds">The wall-clock time that the PromQL function time() returns.</param>
 internal sealed record Instant(SeriesStore Store, int Sample, double UnixSeconds)
 {
-    /// <summary>Steady seconds.</summary>
+    /// <summary>The evaluation time on the monotonic clock.</summary>
     public double SteadySeconds => Store.Times[Sample];
 }
 
-/// <summary>The subset of PromQL that the shipped rules use, with the semantics of Prometheus 3. Anything else is
-/// rejected when a rule is read.</summary>
+/// <summary>A PromQL expression, with the semantics of Prometheus 3. Only the subset that the built-in rules need is
+/// supported; the parser rejects everything else.</summary>
 internal abstract class Expression
 {
     public virtual bool IsScalar => false;
 
-    /// <summary>Whether each element of the result has the label cluster, and depends on series of that cluster alone:
-    /// then each cluster can be evaluated by itself.</summary>
+    /// <summary>Whether every result element has a cluster label and depends only on that cluster's series. Such an
+    /// expression can be evaluated separately for each cluster.</summary>
     public virtual bool KeepsCluster =>
         Parts.Any(part => !part.IsScalar) && Parts.All(part => part.IsScalar || part.KeepsCluster);
 
@@ -30,11 +30,10 @@ internal abstract class Expression
 
     public virtual double EvaluateScalar(Instant at) => throw new InvalidOperationException("a vector is not a number");
 
-    /// <exception cref="EvaluationException">It cannot be evaluated.</exception>
     public virtual List<Element> EvaluateVector(Instant at) =>
         throw new InvalidOperationException("a number is not a vector");
 
-    /// <summary>This expression and all its subexpressions.</summary>
+    /// <summary>Returns this expression and all its subexpressions.</summary>
     public IEnumerable<Expression> All() => Parts.SelectMany(part => part.All()).Prepend(this);
 }
 
@@ -47,7 +46,6 @@ internal sealed class NumberExpression(double value) : Expression
     public override double EvaluateScalar(Instant at) => value;
 }
 
-/// <summary>time()</summary>
 internal sealed class TimeExpression : Expression
 {
     public override bool IsScalar => true;
@@ -55,7 +53,6 @@ internal sealed class TimeExpression : Expression
     public override double EvaluateScalar(Instant at) => at.UnixSeconds;
 }
 
-/// <summary>vector(…)</summary>
 internal sealed class VectorExpression(Expression number) : Expression
 {
     public override IEnumerable<Expression> Parts => [number];
@@ -63,16 +60,16 @@ internal sealed class VectorExpression(Expression number) : Expression
     public override List<Element> EvaluateVector(Instant at) => [new(at.Store.Labels.Empty, number.EvaluateScalar(at))];
 }
 
-/// <summary>A label matcher.</summary>
-/// <param name="Matches">Tests the value, which is "" if the label is absent.</param>
-/// <param name="Value">The only value that matches; null if several may.</param>
+/// <summary>A PromQL label matcher.</summary>
+/// <param name="Matches">Tests a label value. An absent label is passed as an empty string.</param>
+/// <param name="Value">The value of an equality matcher (=); null for other operators.</param>
 internal sealed record Matcher(string Label, Func<string, bool> Matches, string? Value);
 
-/// <summary>metric{label="value"} offset 1h</summary>
-/// <param name="offset">Seconds.</param>
+/// <summary>A PromQL instant selector, such as <c>metric{label="value"} offset 1h</c>.</summary>
+/// <param name="offset">The offset in seconds.</param>
 internal sealed class Selector(string metric, ImmutableArray<Matcher> matchers, double offset) : Expression
 {
-    /// <summary>Lookback of an instant selector in seconds, as in Prometheus.</summary>
+    /// <summary>The lookback of an instant selector, as in Prometheus.</summary>
     private const double StalenessSeconds = 300;
 
     public string Metric => metric;
@@ -103,7 +100,7 @@ internal sealed class Selector(string metric, ImmutableArray<Matcher> matchers, 
         var found = new List<Element>();
         if (sample < 0 || at.Store.Times[sample] <= at.SteadySeconds - offset - StalenessSeconds)
         {
-            return found; // nothing was sampled then
+            return found; // no sample within the lookback
         }
         foreach (var series in at.Store.Find(metric))
         {
@@ -117,7 +114,7 @@ internal sealed class Selector(string metric, ImmutableArray<Matcher> matchers, 
     }
 }
 
-/// <summary>A function of each element, or of a number.</summary>
+/// <summary>Applies a function such as abs() to a scalar or to each element of a vector.</summary>
 internal sealed class MapExpression(Expression of, Func<double, double> map) : Expression
 {
     public override bool IsScalar => of.IsScalar;
@@ -130,7 +127,7 @@ internal sealed class MapExpression(Expression of, Func<double, double> map) : E
         [.. of.EvaluateVector(at).Select(element => element with { Value = map(element.Value) })];
 }
 
-/// <summary>absent(…): 1 where there is nothing, with the labels that a selector asks for.</summary>
+/// <summary>PromQL's absent(): for an empty vector, returns 1 with the labels of the equality matchers.</summary>
 internal sealed class AbsentExpression(Expression of) : Expression
 {
     public override IEnumerable<Expression> Parts => [of];
@@ -154,9 +151,8 @@ internal sealed class AbsentExpression(Expression of) : Expression
             ];
 }
 
-/// <summary>label_replace(…)</summary>
-/// <param name="replace">Maps the value of the source to that of the destination; null leaves the element
-/// unchanged.</param>
+/// <summary>PromQL's label_replace().</summary>
+/// <param name="replace">Maps the source label's value to the new value, or to null for no change.</param>
 internal sealed class LabelReplaceExpression(
     Expression of,
     string destination,

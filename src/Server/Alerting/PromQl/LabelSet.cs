@@ -1,15 +1,15 @@
 namespace ClustermgrExporter.Alerting.PromQl;
 
-/// <summary>Labels of a series without its metric's name, each set once: two with the same labels are the same object
-/// (<see cref="LabelTable"/>).</summary>
-/// <param name="pairs">By name, none with an empty value.</param>
+/// <summary>The labels of a series, without the metric name. <see cref="LabelTable"/> interns label sets, so they can
+/// be compared by reference.</summary>
+/// <param name="pairs">The labels, sorted by name and without empty values.</param>
 internal sealed class LabelSet(LabelTable table, KeyValuePair<string, string>[] pairs)
 {
     private (Grouping By, LabelSet Part)[] _projections = [];
 
     public IReadOnlyList<KeyValuePair<string, string>> Pairs => pairs;
 
-    /// <summary>"" where it has no such label, as in PromQL.</summary>
+    /// <summary>Returns a label's value, or an empty string if the label is absent, as in PromQL.</summary>
     public string this[string name]
     {
         get
@@ -25,7 +25,7 @@ internal sealed class LabelSet(LabelTable table, KeyValuePair<string, string>[] 
         }
     }
 
-    /// <summary>The labels that a clause leaves.</summary>
+    /// <summary>Returns the labels that a by, without, on or ignoring clause keeps. The result is cached.</summary>
     public LabelSet Project(Grouping by)
     {
         foreach (var (known, part) in _projections)
@@ -42,7 +42,7 @@ internal sealed class LabelSet(LabelTable table, KeyValuePair<string, string>[] 
 
     public void ForgetProjections() => _projections = [];
 
-    /// <param name="value">Empty to remove the label.</param>
+    /// <summary>Returns a copy with one label set. An empty value removes the label.</summary>
     public LabelSet With(string name, string value) =>
         table.Intern([
             .. pairs
@@ -63,7 +63,7 @@ internal sealed class LabelTable
 
     public LabelSet Empty { get; }
 
-    /// <param name="pairs">By name; kept.</param>
+    /// <param name="pairs">The labels, sorted by name. The table retains the array.</param>
     public LabelSet Intern(KeyValuePair<string, string>[] pairs)
     {
         if (!_sets.TryGetValue(pairs, out var set))
@@ -73,7 +73,6 @@ internal sealed class LabelTable
         return set;
     }
 
-    /// <summary>Forgets all others.</summary>
     public void RetainOnly(IEnumerable<LabelSet> sets)
     {
         var kept = sets.Append(Empty).ToHashSet();
@@ -102,7 +101,7 @@ internal sealed class LabelTable
             }
             for (var i = 0; i < x.Length; i++)
             {
-                // A KeyValuePair has no comparison of its own: that of all structs uses reflection.
+                // Compare the fields directly: the default Equals of KeyValuePair uses reflection, which is slow.
                 if (x[i].Key != y[i].Key || x[i].Value != y[i].Value)
                 {
                     return false;
@@ -124,9 +123,9 @@ internal sealed class LabelTable
     }
 }
 
-/// <summary>by (…) and on (…), which keep the labels that they name, or without (…) and ignoring (…), which keep the
+/// <summary>A PromQL label clause: by (…) and on (…) keep the named labels; without (…) and ignoring (…) keep all
 /// others.</summary>
-/// <param name="Names">In order, with commas between them.</param>
+/// <param name="Names">The label names, sorted and comma-separated.</param>
 internal sealed record Grouping(string Names, bool KeepsNamed)
 {
     public Grouping(IEnumerable<string> names, bool keeps)

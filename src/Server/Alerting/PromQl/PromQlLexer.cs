@@ -10,12 +10,12 @@ internal enum TokenKind
     Symbol,
 }
 
-/// <param name="Number">Of a number, or the seconds of a duration.</param>
+/// <param name="Number">The value of a number token, or the seconds of a duration token.</param>
 internal readonly record struct Token(TokenKind Kind, string Text, double Number = 0);
 
 internal static partial class PromQlLexer
 {
-    /// <exception cref="FormatException">It is not a valid expression.</exception>
+    /// <exception cref="FormatException">The text contains an invalid token.</exception>
     public static List<Token> Split(string text)
     {
         var tokens = new List<Token>();
@@ -62,7 +62,7 @@ internal static partial class PromQlLexer
                 }
         );
 
-    /// <summary>What is none of the named groups is a number or a duration.</summary>
+    /// <summary>Matches one token. A match outside the named groups is a number or a duration.</summary>
     [GeneratedRegex(
         """
             \G(?:(?<blank>\s+|\#[^\n]*)

@@ -16,11 +16,10 @@ internal sealed class PromQlParser(string text)
 
     private Token Next => _tokens[_at];
 
-    /// <summary>Keywords and aggregations may be written in any case.</summary>
+    /// <summary>The next token, with words in lower case: PromQL keywords are case-insensitive.</summary>
     private string NextKeyword => Next.Kind == TokenKind.Word ? Next.Text.ToLowerInvariant() : Next.Text;
 
-    /// <exception cref="FormatException">It is invalid, or uses something that is not supported; the message says
-    /// what.</exception>
+    /// <exception cref="FormatException">The expression is invalid, or uses an unsupported feature.</exception>
     public static Expression Parse(string text)
     {
         var parser = new PromQlParser(text);

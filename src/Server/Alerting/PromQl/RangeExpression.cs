@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Alerting.PromQl;
 
-/// <summary>A function of a range: last_over_time(metric[1m]).</summary>
-/// <param name="range">Seconds.</param>
+/// <summary>A PromQL function of a range vector, such as <c>last_over_time(metric[1m])</c>.</summary>
+/// <param name="range">The length of the range in seconds.</param>
 internal sealed class RangeExpression(string function, Selector of, double range) : Expression
 {
     public static readonly string[] Functions =
@@ -17,15 +17,14 @@ internal sealed class RangeExpression(string function, Selector of, double range
         "rate",
     ];
 
-    /// <summary>Limit of the extrapolation beyond the samples, in multiples of their average interval, as in
-    /// Prometheus.</summary>
+    /// <summary>How far rate() and increase() extrapolate, in average sample intervals, as in Prometheus.</summary>
     private const double Threshold = 1.1;
 
     public string Metric => of.Metric;
 
     public double LookbackSeconds => range + of.OffsetSeconds;
 
-    /// <summary>Whether it needs more than the newest sample.</summary>
+    /// <summary>Whether the function needs samples other than the newest.</summary>
     public bool NeedsPast => of.OffsetSeconds > 0 || function != "last_over_time";
 
     public override IEnumerable<Expression> Parts => [of];
@@ -34,7 +33,7 @@ internal sealed class RangeExpression(string function, Selector of, double range
     {
         var times = at.Store.Times;
         var end = at.SteadySeconds - of.OffsetSeconds;
-        // The start is exclusive, the end inclusive.
+        // The range excludes its start time and includes its end time.
         var first = times.At(end - range) + 1;
         var last = of.OffsetSeconds == 0 ? at.Sample : times.At(end);
         var found = new List<Element>();
@@ -52,7 +51,7 @@ internal sealed class RangeExpression(string function, Selector of, double range
         return found;
     }
 
-    /// <returns>Null if there are too few samples.</returns>
+    /// <summary>Applies the range function; returns null if there are too few samples.</summary>
     private double? Apply(List<Run> runs, SampleTimes times, double end) =>
         function switch
         {
@@ -67,7 +66,7 @@ internal sealed class RangeExpression(string function, Selector of, double range
             _ => Increase(runs, times, end - range, end) / range,
         };
 
-    /// <summary>As Prometheus extrapolates it to the whole range.</summary>
+    /// <summary>Computes a counter's increase and extrapolates it to the whole range, as Prometheus does.</summary>
     private static double? Increase(List<Run> runs, SampleTimes times, double start, double end)
     {
         var count = runs.Sum(run => run.Count);
@@ -80,7 +79,7 @@ internal sealed class RangeExpression(string function, Selector of, double range
         var before = first;
         foreach (var run in runs)
         {
-            increase += run.Value < before ? before : 0; // a counter that began anew
+            increase += run.Value < before ? before : 0; // counter reset
             before = run.Value;
         }
         var (began, ended) = (times[runs[0].First], times[runs[^1].Last]);
@@ -92,7 +91,7 @@ internal sealed class RangeExpression(string function, Selector of, double range
         toEnd = toEnd < between * Threshold ? toEnd : between / 2;
         if (increase > 0 && first >= 0)
         {
-            toStart = Math.Min(toStart, sampled * (first / increase)); // a counter is never below 0
+            toStart = Math.Min(toStart, sampled * (first / increase)); // do not extrapolate below zero
         }
         return increase * ((sampled + toStart + toEnd) / sampled);
     }

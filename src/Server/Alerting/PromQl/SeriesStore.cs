@@ -2,17 +2,18 @@ using System.Runtime.InteropServices;
 
 namespace ClustermgrExporter.Alerting.PromQl;
 
-/// <summary>When samples were taken, by their number; shared by all stores of an evaluator.</summary>
+/// <summary>Maps sample indexes to monotonic times in seconds. Series stores share one instance.</summary>
 internal sealed class SampleTimes
 {
     private readonly List<double> _times = [];
     private int _first;
 
-    /// <summary>The newest; -1 before there is one.</summary>
+    /// <summary>The index of the newest sample; -1 if there is none.</summary>
     public int Last => _first + _times.Count - 1;
 
-    /// <param name="seconds">Steady, later than the one before.</param>
-    /// <param name="kept">Longest lookback in seconds.</param>
+    /// <summary>Appends a sample time and returns its index.</summary>
+    /// <param name="seconds">A monotonic time later than all previous ones.</param>
+    /// <param name="kept">How many seconds of older sample times must be retained.</param>
     public int Add(double seconds, double kept)
     {
         _times.Add(seconds);
@@ -25,9 +26,9 @@ internal sealed class SampleTimes
         return Last;
     }
 
-    /// <summary>Adds the times of samples from before a restart: before the first one, or nothing.</summary>
-    /// <param name="end">When the newest of them was taken, in steady seconds.</param>
-    /// <returns>Whether they were added.</returns>
+    /// <summary>Adds evenly spaced sample times for history that is restored after a restart.</summary>
+    /// <param name="end">The monotonic time of the newest restored sample.</param>
+    /// <returns>False if sample times already exist, in which case nothing is added.</returns>
     public bool AddPast(double end, double interval, double seconds)
     {
         if (_times.Count > 0)
@@ -45,7 +46,7 @@ internal sealed class SampleTimes
 
     public double this[int sample] => _times[Math.Max(0, sample - _first)];
 
-    /// <summary>The number of the newest sample that is not later; one before the first if all are later.</summary>
+    /// <summary>Returns the index of the newest sample at or before a time, or the first index minus one.</summary>
     public int At(double seconds)
     {
         var found = CollectionsMarshal.AsSpan(_times).BinarySearch(seconds);
@@ -53,16 +54,14 @@ internal sealed class SampleTimes
     }
 }
 
-/// <summary>One series over time. Consecutive samples with the same value are kept as one run.</summary>
+/// <summary>The samples of one series, run-length encoded.</summary>
 internal sealed class TimeSeries(LabelSet labels, List<Run> runs)
 {
     public LabelSet Labels => labels;
 
     public bool IsEmpty => runs.Count == 0;
 
-    /// <summary>The samples of a range: of a run that reaches beyond it, the part within.</summary>
-    /// <param name="first">Number of the first sample that can be in it.</param>
-    /// <param name="last">Of the last.</param>
+    /// <summary>Returns the runs between two sample indexes (inclusive), clipped to that range.</summary>
     public List<Run> GetRuns(int first, int last)
     {
         var found = new List<Run>(1); // most series never change
@@ -76,7 +75,7 @@ internal sealed class TimeSeries(LabelSet labels, List<Run> runs)
         return found;
     }
 
-    /// <summary>The same samples, to read, under the labels of another store.</summary>
+    /// <summary>Returns a view of the same samples with a label set from another store, for reading only.</summary>
     public TimeSeries WithLabels(LabelSet others) => new(others, runs);
 
     public void Add(int sample, double value)
@@ -96,7 +95,7 @@ internal sealed class TimeSeries(LabelSet labels, List<Run> runs)
         runs.Add(new(sample, sample, value));
     }
 
-    /// <summary>Null if the series had no sample then.</summary>
+    /// <summary>Returns the value at a sample index, or null if the series has no sample there.</summary>
     public double? At(int sample)
     {
         for (var i = runs.Count - 1; i >= 0 && runs[i].Last >= sample; i--)
@@ -125,26 +124,24 @@ internal sealed class TimeSeries(LabelSet labels, List<Run> runs)
     public void Forget(int before) => runs.RemoveAll(run => run.Last < before);
 }
 
-/// <param name="First">Number of its first sample.</param>
-/// <param name="Last">Number of its last sample, inclusive.</param>
+/// <summary>Consecutive samples with the same value, from index First to index Last inclusive.</summary>
 internal readonly record struct Run(int First, int Last, double Value)
 {
     public int Count => Last - First + 1;
 }
 
-/// <summary>Consecutive samples with one value.</summary>
-/// <param name="FirstAge">Age of the oldest, in seconds.</param>
-/// <param name="LastAge">Age of the newest.</param>
+/// <summary>Consecutive samples with the same value, given by the age in seconds of the oldest and the
+/// newest.</summary>
 internal readonly record struct PastRun(double FirstAge, double LastAge, double Value);
 
-/// <summary>Series by metric, kept as long as a rule looks back at them.</summary>
-/// <param name="others">Fallback for metrics that are not here: the exporter's own series.</param>
-/// <param name="labels">Where series of both are joined, the table of the others; null for a table of its own.</param>
+/// <summary>An in-memory store of series by metric name, for rule evaluation.</summary>
+/// <param name="others">A fallback store for unknown metrics; it holds the exporter's own series.</param>
+/// <param name="labels">A label table to share with another store; null to create a new table.</param>
 internal sealed class SeriesStore(SampleTimes times, SeriesStore? others = null, LabelTable? labels = null)
 {
     private readonly Dictionary<string, Metric> _metrics = new(StringComparer.Ordinal);
 
-    /// <summary>The sample at which each rule was last evaluated.</summary>
+    /// <summary>The sample index at which each rule was last evaluated.</summary>
     private readonly Dictionary<string, int> _evaluated = new(StringComparer.Ordinal);
 
     public LabelTable Labels { get; } = labels ?? new();
@@ -156,16 +153,14 @@ internal sealed class SeriesStore(SampleTimes times, SeriesStore? others = null,
         : others is null ? []
         : others.Find(metric).ConvertAll(series => series.WithLabels(Labels.Intern([.. series.Labels.Pairs])));
 
-    /// <summary>Records that a rule has written its series.</summary>
     public void SetEvaluated(string rule, int sample) => _evaluated[rule] = sample;
 
-    /// <summary>The newest sample of what a rule writes: that of the last evaluation for the rule itself, and for those
-    /// before it.</summary>
-    /// <param name="rule">Or the name of any other series.</param>
+    /// <summary>Returns the sample index at which to read a rule's output. If the rule has not run yet in this round,
+    /// that is the index of its previous evaluation. For ordinary metrics, returns <paramref name="sample"/>.</summary>
     public int GetNewest(string rule, int sample) =>
         _evaluated.TryGetValue(rule, out var last) ? Math.Min(last, sample) : sample;
 
-    /// <summary>The samples of a metric, as runs of equal values, with their age in seconds.</summary>
+    /// <summary>Returns the history of each series of a metric, as runs of equal values with their ages.</summary>
     public IEnumerable<(LabelSet Labels, ImmutableArray<PastRun> Runs)> GetPast(string metric)
     {
         var now = times[times.Last];
@@ -184,8 +179,8 @@ internal sealed class SeriesStore(SampleTimes times, SeriesStore? others = null,
             );
     }
 
-    /// <summary>Adds samples from before the first one.</summary>
-    /// <param name="end">The instant to which the ages refer, in steady seconds.</param>
+    /// <summary>Restores the history of a series after a restart.</summary>
+    /// <param name="end">The monotonic time in seconds from which the ages of the runs count back.</param>
     public void AddPast(string metric, LabelSet labels, IEnumerable<PastRun> runs, double end)
     {
         foreach (var run in runs)
@@ -218,9 +213,9 @@ internal sealed class SeriesStore(SampleTimes times, SeriesStore? others = null,
         }
     }
 
-    /// <summary>Drops samples that are older than the lookback, and series without samples.</summary>
-    /// <param name="lookback">Seconds by metric.</param>
-    /// <param name="used">Label sets that are needed besides those of series.</param>
+    /// <summary>Drops samples that are older than their metric's lookback, and series that become empty.</summary>
+    /// <param name="lookback">Returns the lookback of a metric in seconds.</param>
+    /// <param name="used">Label sets to keep even if no series has them.</param>
     public void Forget(Func<string, double> lookback, IEnumerable<LabelSet> used)
     {
         foreach (var (name, metric) in _metrics)
@@ -244,8 +239,8 @@ internal sealed class SeriesStore(SampleTimes times, SeriesStore? others = null,
 
         public List<TimeSeries> Series { get; } = new(1);
 
-        /// <summary>Series come in nearly the same order each time, so the search goes on where the last one
-        /// ended.</summary>
+        /// <summary>Series arrive in nearly the same order each time, so the search resumes after the last
+        /// match.</summary>
         public TimeSeries GetOrAddSeries(LabelSet labels)
         {
             for (var i = 0; i < Series.Count; i++)

@@ -2,29 +2,30 @@ using ClustermgrExporter.Alerting.PromQl;
 
 namespace ClustermgrExporter.Alerting.Sending;
 
-/// <summary>Decides which alerts are sent, as Prometheus does; <see cref="DeliveredAlerts"/> decides when.</summary>
+/// <summary>Turns firing alerts into Alertmanager messages; <see cref="DeliveredAlerts"/> decides when to send
+/// them.</summary>
 internal sealed class AlertDispatcher
 {
-    /// <summary>Alertmanager resolves an alert that it does not receive again within this time.</summary>
+    /// <summary>Alertmanager resolves an alert that is not sent again within this time.</summary>
     public static readonly TimeSpan Expiry = TimeSpan.FromSeconds(4 * DeliveredAlerts.ResendSeconds);
 
-    /// <summary>The same for an exporter that goes on after a restart: until then nobody has looked whether the alert
-    /// is over.</summary>
+    /// <summary>The longer expiry for alerts that are saved to disk, so they keep firing while the exporter
+    /// restarts.</summary>
     private static readonly TimeSpan ExpiryOverRestarts = SavedAlerts.MaxAge;
 
-    /// <summary>External labels that only annotations use. They are removed before an alert is sent, as in
+    /// <summary>External labels that only annotation templates use. They are removed before an alert is sent, as in
     /// alerts/prometheus.example.yaml.</summary>
     public static readonly ImmutableArray<string> TemplateOnlyLabels = ["docs_url", "grafana_url"];
 
     private double? _scrapedSinceSeconds;
 
-    /// <param name="now">The current steady time in seconds while somebody scrapes; null while nobody does.</param>
+    /// <param name="now">The monotonic time in seconds if the exporter is being scraped; otherwise null.</param>
     public void SetScraped(double? now) => _scrapedSinceSeconds = now is null ? null : _scrapedSinceSeconds ?? now;
 
-    /// <summary>The firing alerts, by their final labels.</summary>
-    /// <param name="sends">False while Prometheus does.</param>
-    /// <param name="isSaved">Whether this program knows after a restart what it has sent.</param>
-    /// <param name="withWatchdog">False to leave out the alert that always fires.</param>
+    /// <summary>Returns a message for each firing alert, with its final labels.</summary>
+    /// <param name="sends">False while the exporter stands by because Prometheus sends the alerts.</param>
+    /// <param name="isSaved">Whether sent alerts are persisted across restarts.</param>
+    /// <param name="withWatchdog">Whether to include the always-firing watchdog alert.</param>
     public IEnumerable<AlertMessage> GetMessages(
         ClusterRuleEvaluator cluster,
         Instant at,
@@ -54,7 +55,7 @@ internal sealed class AlertDispatcher
         }
     }
 
-    /// <returns>Null if it does not fire, or if the configuration drops it.</returns>
+    /// <summary>Returns null if the alert is not firing, or if a relabeling rule drops it.</summary>
     public static AlertMessage? CreateMessage(
         ActiveAlert alert,
         AlertSite site,
@@ -74,7 +75,7 @@ internal sealed class AlertDispatcher
         return new(
             [.. labels],
             alert.GetTexts(at, site).Annotations,
-            // If the clock was set back it would end before it started, which Alertmanager rejects.
+            // Alertmanager rejects an alert that ends before it starts, which can happen if the clock was set back.
             alert.StartsAt.Value < ends
                 ? alert.StartsAt.Value
                 : ends,
@@ -86,15 +87,14 @@ internal sealed class AlertDispatcher
         );
     }
 
-    /// <summary>Whether somebody has scraped for so long that Prometheus sends the alert.</summary>
+    /// <summary>Whether Prometheus has been scraping for long enough to send this alert itself.</summary>
     private bool IsTakenOver(ActiveAlert alert, double now) =>
         now - _scrapedSinceSeconds
         > alert.Rule.LookbackSeconds
             + (alert.Rule.For + alert.Rule.KeepFiringFor).TotalSeconds
             + (2 * DeliveredAlerts.ResendSeconds);
 
-    /// <summary>The labels with which an alert is sent: with the external ones, and relabelled.</summary>
-    /// <returns>Null if the configuration drops it.</returns>
+    /// <summary>Adds the external labels and applies relabeling. Returns null if relabeling drops the alert.</summary>
     public static ImmutableSortedDictionary<string, string>? GetLabels(
         IEnumerable<KeyValuePair<string, string>> own,
         AlertingConfig config

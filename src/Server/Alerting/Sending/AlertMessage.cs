@@ -3,22 +3,23 @@ using System.Text.Json.Nodes;
 
 namespace ClustermgrExporter.Alerting.Sending;
 
-/// <summary>Who sends an alert.</summary>
+/// <summary>Whether the exporter sends an alert itself or leaves it to Prometheus.</summary>
 internal enum Sending
 {
-    /// <summary>This exporter.</summary>
+    /// <summary>The exporter sends the alert.</summary>
     Always,
 
-    /// <summary>Prometheus will, and until it does, who was told must not take it for over.</summary>
+    /// <summary>Prometheus is about to take over. Until then, an already delivered alert is resent so it does not
+    /// expire.</summary>
     UntilTakenOver,
 
-    /// <summary>Prometheus.</summary>
+    /// <summary>Prometheus sends the alert.</summary>
     Never,
 }
 
 /// <summary>An alert as it is sent to Alertmanager.</summary>
-/// <param name="EndsAt">When it ended; while it fires, when Alertmanager resolves it unless it is sent again.</param>
-/// <param name="GeneratorUrl">The page that shows its cause; "" for none.</param>
+/// <param name="EndsAt">When the alert resolved or, while it fires, when it expires unless it is resent.</param>
+/// <param name="GeneratorUrl">A link to the cluster's status page; empty if there is none.</param>
 internal sealed record AlertMessage(
     ImmutableArray<KeyValuePair<string, string>> Labels,
     ImmutableArray<KeyValuePair<string, string>> Annotations,
@@ -28,7 +29,7 @@ internal sealed record AlertMessage(
     string GeneratorUrl = ""
 )
 {
-    /// <summary>Its labels as one string; equal for all messages about the same alert.</summary>
+    /// <summary>The labels as one string, which identifies the alert across messages.</summary>
     public string Key { get; } = string.Join('\u001f', Labels.Select(label => $"{label.Key}={label.Value}"));
 
     public string Cluster => Labels.FirstOrDefault(label => label.Key == "cluster").Value ?? "";
@@ -37,11 +38,11 @@ internal sealed record AlertMessage(
 
     public Sending Sending { get; init; }
 
-    /// <summary>The same alert, which is over. It cannot end before it started, which Alertmanager rejects: the clock
-    /// may have been set back.</summary>
+    /// <summary>Returns the resolved form of this alert. The end time is never before the start time, even if the clock
+    /// was set back, because Alertmanager would reject the alert.</summary>
     public AlertMessage End(DateTimeOffset at) => this with { EndsAt = at < StartsAt ? StartsAt : at, Resolved = true };
 
-    /// <summary>The body of POST /api/v2/alerts.</summary>
+    /// <summary>Creates the request body for POST /api/v2/alerts.</summary>
     public static HttpContent CreateContent(IEnumerable<AlertMessage> messages) =>
         new StringContent(
             new JsonArray([.. messages.Select(message => message.ToJson())]).ToJsonString(),

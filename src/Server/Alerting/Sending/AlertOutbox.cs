@@ -2,11 +2,12 @@ using ClustermgrExporter.Alerting.PromQl;
 
 namespace ClustermgrExporter.Alerting.Sending;
 
-/// <summary>Sends alerts to each Alertmanager, always or while nobody scrapes, and the heartbeat.</summary>
-/// <param name="file">Keeps pending and firing alerts over restarts; null for none.</param>
+/// <summary>Sends firing alerts to every configured Alertmanager, and sends the heartbeat.</summary>
+/// <param name="file">Persists active alerts across restarts; null to disable persistence.</param>
 internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? file) : IAsyncDisposable
 {
-    /// <summary>For how long one that has left the configuration is told that all is over, in seconds.</summary>
+    /// <summary>How long to keep trying to resolve alerts at an Alertmanager that was removed from the
+    /// configuration.</summary>
     private const double LeaveSeconds = 300;
 
     private readonly AlertDispatcher _dispatcher = new();
@@ -15,15 +16,16 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
     private readonly List<(AlertmanagerSender Sender, double Until)> _leaving = [];
     private double _now;
 
-    /// <summary>Null without alerting.</summary>
+    /// <summary>The alerting configuration; null if alerting is disabled.</summary>
     public AlertingConfig? Config { get; private set; }
 
     public bool IsOn => Config is not null;
 
-    /// <summary>Completes when nothing is being sent.</summary>
+    /// <summary>Completes when no request to Alertmanager is in flight.</summary>
     public Task Idle => Task.WhenAll(_senders.Concat(_leaving.Select(one => one.Sender)).Select(sender => sender.Idle));
 
-    /// <summary>Creates the senders of a configuration; those that stay the same are kept.</summary>
+    /// <summary>Creates a sender for each configured Alertmanager, reusing those whose settings are
+    /// unchanged.</summary>
     /// <exception cref="InvalidDataException">A certificate cannot be read.</exception>
     public ImmutableArray<AlertmanagerSender> CreateSenders(AlertingConfig? config) =>
         [
@@ -40,7 +42,7 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
             ),
         ];
 
-    /// <param name="config">Null to stop sending.</param>
+    /// <summary>Switches to a new configuration and its senders. A null configuration stops sending.</summary>
     public async Task UseAsync(AlertingConfig? config, ImmutableArray<AlertmanagerSender> senders)
     {
         var gone = _senders.Except(senders).ToList();
@@ -61,8 +63,8 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
         }
     }
 
-    /// <param name="now">Steady seconds.</param>
-    /// <returns>Whether alerts are sent now; null without alerting.</returns>
+    /// <param name="now">The monotonic time in seconds.</param>
+    /// <returns>True if the exporter is sending, false if it stands by, null if alerting is disabled.</returns>
     public bool? Send(ImmutableArray<ClusterRuleEvaluator> clusters, int sample, double now, DateTimeOffset wall)
     {
         _now = now;
@@ -75,7 +77,7 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
         _dispatcher.SetScraped(unscraped ? null : now);
         var sends = config.SendAlways || unscraped;
         var isSaved = file is { IsWritable: true };
-        // Watchdog and heartbeat promise that an incident would page.
+        // Watchdog and heartbeat signal that the alerting pipeline works, so withhold them if a built-in rule fails.
         var isWorking = !clusters.Any(cluster => cluster.IsImpaired);
         var alerts = clusters
             .SelectMany(cluster =>
@@ -89,7 +91,7 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
                     config
                 )
             )
-            // Relabelled, two may have the same labels: for Alertmanager they are one.
+            // Relabeling can give two alerts the same labels, and Alertmanager treats those as one alert.
             .DistinctBy(alert => alert.Key)
             .ToDictionary(alert => alert.Key, StringComparer.Ordinal);
         foreach (var sender in _senders)
@@ -104,11 +106,11 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
         return sends;
     }
 
-    /// <summary>What each Alertmanager was told and must hear the end of.</summary>
+    /// <summary>Returns the alerts that were delivered to each Alertmanager and are not yet resolved there.</summary>
     private ImmutableArray<SentAlert> GetDelivered() =>
         [.. _senders.SelectMany(sender => sender.Delivered.Select(alert => SentAlert.Create(sender.Name, alert)))];
 
-    /// <summary>Who has left the configuration hears that all is over.</summary>
+    /// <summary>Resolves all alerts at Alertmanagers that were removed from the configuration.</summary>
     private void EndLeaving(double now, DateTimeOffset wall)
     {
         foreach (var one in _leaving.ToList())

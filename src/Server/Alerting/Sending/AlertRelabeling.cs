@@ -2,8 +2,8 @@ using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Alerting.Sending;
 
-/// <summary>One of alert_relabel_configs, with the meaning that it has in Prometheus.</summary>
-/// <param name="Sources">Labels whose values are joined by the separator, and matched.</param>
+/// <summary>One entry of alert_relabel_configs, with the same meaning as in Prometheus.</summary>
+/// <param name="Sources">The labels whose values are joined with the separator and matched against the pattern.</param>
 internal sealed record AlertRelabeling(
     string Action,
     ImmutableArray<string> Sources,
@@ -27,7 +27,8 @@ internal sealed record AlertRelabeling(
         "dropequal",
     ];
 
-    /// <returns>The labels as all rules leave them; null if one of them drops the alert.</returns>
+    /// <summary>Applies the rules in order and returns the resulting labels, or null if a rule drops the
+    /// alert.</summary>
     public static ImmutableSortedDictionary<string, string>? Apply(
         IEnumerable<AlertRelabeling> rules,
         IEnumerable<KeyValuePair<string, string>> labels
@@ -37,7 +38,7 @@ internal sealed record AlertRelabeling(
         return rules.All(rule => rule.Change(changed)) ? changed.ToImmutable() : null;
     }
 
-    /// <returns>Whether the alert stays.</returns>
+    /// <summary>Applies this rule to the labels. Returns false if the alert is dropped.</summary>
     private bool Change(ImmutableSortedDictionary<string, string>.Builder labels)
     {
         var value = string.Join(Separator, Sources.Select(source => labels.GetValueOrDefault(source, "")));

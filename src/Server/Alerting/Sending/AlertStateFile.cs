@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Alerting.Sending;
 
-/// <summary>Keeps pending and firing alerts in a file, so that a restart during an incident neither resolves alerts nor
-/// restarts their waiting time.</summary>
+/// <summary>Persists pending and firing alerts, so that a restart during an incident neither resolves alerts nor resets
+/// their pending time.</summary>
 internal sealed class AlertStateFile(StorageDirectory storage) : IAsyncDisposable
 {
     private const string Name = "alerts.json";
@@ -9,23 +9,23 @@ internal sealed class AlertStateFile(StorageDirectory storage) : IAsyncDisposabl
     private const int Version = 1;
     private const int MaxBytes = 64 << 20;
 
-    /// <summary>A disk that hangs must not block the shutdown.</summary>
+    /// <summary>Limits the wait for the last write, so that a hung disk cannot block shutdown.</summary>
     private static readonly TimeSpan FinalWriteTimeout = TimeSpan.FromSeconds(2);
 
     private string _saved = "";
     private double _savedAtSeconds = double.NegativeInfinity;
 
-    /// <summary>Whether the last state could be written.</summary>
+    /// <summary>Whether the storage directory is locked by this process and the state file has no I/O error.</summary>
     public bool IsWritable => storage.TryLock() && !storage.Problems.ContainsKey(Name);
 
-    /// <summary>Completes when the last state is written, or cannot be.</summary>
+    /// <summary>Completes when the latest write has succeeded or failed.</summary>
     public Task Written { get; private set; } = Task.CompletedTask;
 
     public async ValueTask DisposeAsync() => await Task.WhenAny(Written, Task.Delay(FinalWriteTimeout));
 
-    /// <summary>Saves the state in the background if it has changed. A slow disk must not delay alerts: while it
-    /// writes, nothing more is saved. A full one costs the saved state, not the alerts.</summary>
-    /// <param name="sent">What Alertmanagers were told.</param>
+    /// <summary>Saves the state in the background if it has changed or a periodic save is due. The save is skipped
+    /// while a write is in progress, so that a slow or full disk never delays alerts.</summary>
+    /// <param name="sent">The alerts that were delivered to each Alertmanager.</param>
     public void Save(
         IReadOnlyCollection<ClusterRuleEvaluator> clusters,
         ImmutableArray<SentAlert> sent,
@@ -64,7 +64,7 @@ internal sealed class AlertStateFile(StorageDirectory storage) : IAsyncDisposabl
         var text = Serialize(state);
         if (text.Length > MaxBytes)
         {
-            // What fires and what was told are worth more than the samples.
+            // The state is too large: drop the samples and keep the alerts, which matter more.
             text = Serialize(state with { Past = [], Memory = [] });
         }
         _saved = changes;
@@ -72,14 +72,14 @@ internal sealed class AlertStateFile(StorageDirectory storage) : IAsyncDisposabl
         Written = WriteAsync(text);
     }
 
-    /// <summary>Leaves the caller's thread first: a slow disk must not delay the evaluation of alerts.</summary>
+    /// <summary>Writes on a thread-pool thread, so that a slow disk does not delay rule evaluation.</summary>
     private async Task WriteAsync(byte[] text)
     {
         await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         storage.TryWrite(Name, text);
     }
 
-    /// <summary>Returns null if there is no usable file. All alerts then start from scratch.</summary>
+    /// <summary>Loads the saved state. Returns null if the file is missing, unusable or too old.</summary>
     public SavedAlerts? Load(DateTimeOffset wall)
     {
         try

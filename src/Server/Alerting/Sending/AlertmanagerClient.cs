@@ -1,20 +1,19 @@
 namespace ClustermgrExporter.Alerting.Sending;
 
-/// <summary>What became of a request with alerts.</summary>
-/// <param name="Detail">What went wrong; "" when they were accepted.</param>
-/// <param name="IsRetriable">Whether the same request may be accepted later. One that is invalid (400) is not.</param>
+/// <summary>The result of a request to Alertmanager.</summary>
+/// <param name="Detail">The error message; empty on success.</param>
+/// <param name="IsRetriable">Whether a retry may succeed. False for an invalid request (HTTP 400).</param>
 internal sealed record AlertDelivery(Outcome Outcome, string Detail, bool IsRetriable)
 {
-    /// <summary>A larger difference ends alerts too early, or begins them late.</summary>
+    /// <summary>With more clock skew than this, Alertmanager resolves alerts too early or too late.</summary>
     private static readonly TimeSpan MaxClockDifference = TimeSpan.FromSeconds(30);
 
-    /// <summary>What is wrong because the clocks of both sides differ; "" if they agree, or if it is not
-    /// known.</summary>
+    /// <summary>A warning about clock skew between the exporter and Alertmanager; empty if none was detected.</summary>
     public string ClockWarning { get; private init; } = "";
 
     public bool Accepted => Outcome == Outcome.Ok;
 
-    /// <param name="date">When the answer was written, by the other side's clock.</param>
+    /// <summary>Adds a clock skew warning if the response's Date header differs too much from local time.</summary>
     public AlertDelivery WithClock(DateTimeOffset? date, DateTimeOffset now)
     {
         if (date - now is not { } ahead || ahead.Duration() <= MaxClockDifference)
@@ -34,12 +33,11 @@ internal sealed record AlertDelivery(Outcome Outcome, string Detail, bool IsRetr
         new(Outcome.Timeout, $"no answer within {timeout.TotalSeconds} s", IsRetriable: true);
 }
 
-/// <summary>Asks one Alertmanager, with its login.</summary>
-/// <param name="transport">Disposed with the sender.</param>
+/// <summary>The HTTP client for one Alertmanager. It owns and disposes the transport.</summary>
 internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageHandler transport, TimeProvider time)
     : IDisposable
 {
-    /// <summary>How much of an error or a page is read, in bytes.</summary>
+    /// <summary>The maximum number of bytes read from an error response or an HTML page.</summary>
     private const int MaxTextBytes = 4096;
 
     private const int MaxListBytes = 16 << 20;
@@ -48,7 +46,6 @@ internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageH
 
     private readonly IAlertmanagerApi _api = HttpApi.Create<IAlertmanagerApi>(transport, config.Url);
 
-    /// <param name="names">Resolves its host.</param>
     public static AlertmanagerClient Create(
         AlertmanagerConfig config,
         TlsOptions? tls,
@@ -64,8 +61,7 @@ internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageH
         );
     }
 
-    /// <summary>A failure is a value.</summary>
-    /// <exception cref="OperationCanceledException"><paramref name="ct"/> was cancelled.</exception>
+    /// <summary>Posts alerts. Failures are returned in the result; only cancellation throws.</summary>
     public async Task<AlertDelivery> SendAsync(IEnumerable<AlertMessage> alerts, CancellationToken ct)
     {
         using var content = AlertMessage.CreateContent(alerts);
@@ -83,8 +79,8 @@ internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageH
         );
     }
 
-    /// <summary>The names of the firing alerts of a cluster that are not from a rehearsal.</summary>
-    /// <inheritdoc cref="SendAsync"/>
+    /// <summary>Returns the names of a cluster's active alerts in Alertmanager, except those sent by a
+    /// rehearsal.</summary>
     public async Task<(AlertDelivery Answer, IReadOnlyList<string> Names)> GetRealAlertsAsync(
         string cluster,
         CancellationToken ct
@@ -196,7 +192,7 @@ internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageH
             )
         );
 
-    /// <summary>The begin of a body; "" when it cannot be read: the status says enough.</summary>
+    /// <summary>Reads the start of the response body. Returns an empty string if reading fails.</summary>
     private static async Task<string> ReadTextAsync(HttpResponseMessage response, CancellationToken ct)
     {
         using var body = new PooledBody();

@@ -1,11 +1,10 @@
 namespace ClustermgrExporter.Alerting.Sending;
 
-/// <summary>Sends alerts to a configured Alertmanager in the background, with at most one request at a time to each of
-/// its addresses. A name with several addresses, such as a headless service of Kubernetes, stands for several: each
-/// must receive every alert, or it announces that the alert has ended. What one address does not accept counts only
-/// while no other one does: a name may have an IPv6 address at which nothing listens.</summary>
-/// <param name="names">Resolves the host whenever there is something to send.</param>
-/// <param name="connect">Connects to an address; null to connect as configured.</param>
+/// <summary>Sends alerts to one configured Alertmanager in the background, with at most one request in flight per IP
+/// address. If the host name has several addresses, as a Kubernetes headless service does, each address gets every
+/// alert; otherwise that instance would report the alert as resolved. A failure counts only while no address accepts
+/// alerts, because the name may have an IPv6 address on which nothing listens.</summary>
+/// <param name="connect">Overrides the HTTP transport; null to use the configured connection.</param>
 /// <exception cref="InvalidDataException">A certificate cannot be read.</exception>
 internal sealed class AlertmanagerSender(
     AlertmanagerConfig config,
@@ -16,7 +15,7 @@ internal sealed class AlertmanagerSender(
     Func<HttpMessageHandler>? connect = null
 ) : IAsyncDisposable
 {
-    /// <summary>Alerts per request, as in Prometheus.</summary>
+    /// <summary>The maximum number of alerts per request, as in Prometheus.</summary>
     private const int MaxBatchSize = 64;
 
     private readonly TlsOptions? _tls = CollectorFactory.CreateTlsOptions(config.Tls);
@@ -25,7 +24,7 @@ internal sealed class AlertmanagerSender(
     private readonly Dictionary<IPAddress, Recipient> _recipients = [];
     private FiringAlerts _firing = new(ImmutableDictionary<string, AlertMessage>.Empty, 0, default);
 
-    /// <summary>What an earlier instance has told, until the addresses are known.</summary>
+    /// <summary>Alerts delivered before a restart or reload, held here until the host name has been resolved.</summary>
     private ImmutableArray<AlertMessage> _restored = [];
     private Outcome _outcome = Outcome.Ok;
     private bool _isResolving;
@@ -35,7 +34,7 @@ internal sealed class AlertmanagerSender(
 
     public string Name => config.Name;
 
-    /// <summary>What some address was told, or is being told, and was not told to be over.</summary>
+    /// <summary>The alerts that were sent, or are being sent, to any address and are not yet resolved there.</summary>
     public ImmutableArray<AlertMessage> Delivered
     {
         get
@@ -55,7 +54,7 @@ internal sealed class AlertmanagerSender(
         }
     }
 
-    /// <summary>Whether it has heard of every end.</summary>
+    /// <summary>Whether every resolved alert has been delivered to all current addresses.</summary>
     public bool KnowsAllEnds
     {
         get
@@ -68,14 +67,15 @@ internal sealed class AlertmanagerSender(
         }
     }
 
-    /// <summary>Completes when nothing is being sent.</summary>
+    /// <summary>Completes when no DNS lookup or request is in flight.</summary>
     public Task Idle => _running;
 
-    /// <summary>Goes on where an earlier instance has ended.</summary>
+    /// <summary>Restores the alerts that were delivered before a restart or reload, so they can still be
+    /// resolved.</summary>
     public void Restore(ImmutableArray<AlertMessage> delivered) => _restored = delivered;
 
-    /// <summary>Sends to each address what is due there, and does not wait for it. What fails is due again at the next
-    /// call.</summary>
+    /// <summary>Starts sending the due alerts to each address, without waiting. The next call retries
+    /// failures.</summary>
     public void Send(FiringAlerts firing)
     {
         lock (_gate)
@@ -108,9 +108,8 @@ internal sealed class AlertmanagerSender(
         _stop.Dispose();
     }
 
-    /// <summary>Sends an alert to every address, once.</summary>
-    /// <returns>The best result of all.</returns>
-    /// <exception cref="OperationCanceledException"><paramref name="ct"/> was cancelled.</exception>
+    /// <summary>Sends one alert to every address without retrying. Returns a successful result if there is
+    /// one.</summary>
     public static async Task<AlertDelivery> SendOnceAsync(
         AlertmanagerConfig config,
         AlertMessage alert,
@@ -178,7 +177,7 @@ internal sealed class AlertmanagerSender(
         }
     }
 
-    /// <summary>Works in the background until it is done, or until this is disposed. The caller holds the
+    /// <summary>Runs a task in the background until it completes or the sender is disposed. Requires the
     /// lock.</summary>
     private void Run(Func<CancellationToken, Task> work)
     {
@@ -194,7 +193,7 @@ internal sealed class AlertmanagerSender(
             }
             catch (OperationCanceledException) when (_stop.IsCancellationRequested)
             {
-                // Stopping; the next instance sends what fires.
+                // Shutting down. The next sender resends the firing alerts.
             }
             catch (Exception e)
             {
@@ -203,7 +202,7 @@ internal sealed class AlertmanagerSender(
         }
     }
 
-    /// <summary>Resolves the name, and sends to addresses that are new. If it does not resolve, those of before stay in
+    /// <summary>Resolves the host name and sends to any new addresses. If DNS fails, the old addresses stay in
     /// use.</summary>
     private async Task ResolveAsync(CancellationToken ct)
     {
@@ -225,7 +224,7 @@ internal sealed class AlertmanagerSender(
                 _restored = [];
                 foreach (var (address, recipient) in _recipients.ToList())
                 {
-                    // One that is back must hear what has ended meanwhile.
+                    // Keep an address that left DNS while it has alerts: if it returns, they must be resolved there.
                     recipient.IsListed = addresses.Contains(address);
                     if (!recipient.IsListed && recipient.Delivered.IsEmpty)
                     {
@@ -244,13 +243,13 @@ internal sealed class AlertmanagerSender(
         }
     }
 
-    /// <summary>The caller holds the lock.</summary>
+    /// <summary>Whether an address has alerts waiting to be sent. The caller must hold the lock.</summary>
     private static bool IsDue(Recipient recipient) => recipient.IsListed && recipient.Delivered.GetDue().Any();
 
-    /// <summary>How much there is to tell somebody new. The caller holds the lock.</summary>
+    /// <summary>Counts the alerts that a newly found address would receive. The caller must hold the lock.</summary>
     private int CountNew() => _restored.Length + _firing.Alerts.Values.Count(alert => alert.Sending == Sending.Always);
 
-    /// <summary>The caller holds the lock.</summary>
+    /// <summary>Starts a request to each idle address that has alerts due. The caller must hold the lock.</summary>
     private void SendToIdle()
     {
         foreach (var (address, recipient) in _recipients.Where(one => !one.Value.IsSending && IsDue(one.Value)))
@@ -273,8 +272,8 @@ internal sealed class AlertmanagerSender(
                 lock (_gate)
                 {
                     recipient.IsAccepting = delivery.Accepted;
-                    // Refused as invalid, it would be so each time, and hold up all others. Without an answer it may
-                    // have arrived.
+                    // Treat a batch rejected as invalid as done, because retrying it would block all other alerts.
+                    // After a timeout or an HTTP error the batch may have arrived, so track it and send it again.
                     if (!delivery.IsRetriable || delivery.Outcome is Outcome.Timeout or Outcome.HttpError)
                     {
                         recipient.Delivered.Add(batch, now, isAccepted: !delivery.IsRetriable);
@@ -298,7 +297,7 @@ internal sealed class AlertmanagerSender(
         }
     }
 
-    /// <summary>The next batch for an address; without one it is idle again.</summary>
+    /// <summary>Returns the next batch for an address, and marks the address idle if nothing is due.</summary>
     private List<AlertMessage> TakeDue(Recipient recipient, out double now)
     {
         lock (_gate)
@@ -310,7 +309,8 @@ internal sealed class AlertmanagerSender(
         }
     }
 
-    /// <summary>Alerts that no address has received yet. The caller holds the lock.</summary>
+    /// <summary>Updates the queue length metric from the address with the smallest backlog. Requires the
+    /// lock.</summary>
     private void CountWaiting() =>
         counts.SetQueueLength(
             Name,
@@ -321,7 +321,8 @@ internal sealed class AlertmanagerSender(
                 .Min()
         );
 
-    /// <summary>Counts the result of a request, and logs each change once. The caller holds the lock.</summary>
+    /// <summary>Updates the metrics for a request, and logs when the outcome changes. The caller must hold the
+    /// lock.</summary>
     private void Count(AlertDelivery delivery, int alerts)
     {
         CountWaiting();
@@ -362,12 +363,12 @@ internal sealed class AlertmanagerSender(
         );
     }
 
-    /// <summary>One address of the name.</summary>
+    /// <summary>The delivery state of one IP address of the Alertmanager.</summary>
     private sealed class Recipient
     {
         public DeliveredAlerts Delivered { get; } = new();
 
-        /// <summary>Whether the name still has this address.</summary>
+        /// <summary>Whether the latest successful DNS lookup returned this address.</summary>
         public bool IsListed { get; set; } = true;
 
         public bool IsSending { get; set; }

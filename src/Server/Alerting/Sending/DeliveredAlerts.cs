@@ -1,18 +1,17 @@
 namespace ClustermgrExporter.Alerting.Sending;
 
-/// <summary>What fires at an instant, by its final labels.</summary>
-/// <param name="Now">Steady seconds.</param>
-/// <param name="Wall">The same instant by the wall clock.</param>
+/// <summary>The alerts that fire at one instant, by <see cref="AlertMessage.Key"/>.</summary>
+/// <param name="Now">The instant in monotonic seconds.</param>
+/// <param name="Wall">The same instant as wall-clock time.</param>
 internal sealed record FiringAlerts(IReadOnlyDictionary<string, AlertMessage> Alerts, double Now, DateTimeOffset Wall);
 
-/// <summary>What one address of an Alertmanager was told, and what it has to hear: new alerts, repetitions, and the end
-/// of all that it was told and that does not fire any more.</summary>
+/// <summary>Tracks the alerts delivered to one Alertmanager address, and decides what is due there: new alerts,
+/// periodic resends, and resolutions of alerts that stopped firing.</summary>
 internal sealed class DeliveredAlerts
 {
-    /// <summary>Seconds after which an alert is sent again.</summary>
     public const double ResendSeconds = 60;
 
-    /// <summary>Seconds for which an end is repeated, as by Prometheus: several Alertmanagers may share the
+    /// <summary>How long a resolved alert is resent, as in Prometheus: several Alertmanagers may share one
     /// address.</summary>
     private const double EndedSeconds = 15 * 60;
 
@@ -22,15 +21,15 @@ internal sealed class DeliveredAlerts
 
     public bool IsEmpty => _delivered.Count == 0;
 
-    /// <summary>Whether it has heard of every end.</summary>
+    /// <summary>Whether the resolution of every alert that stopped firing has been delivered.</summary>
     public bool KnowsAllEnds =>
         _delivered.Values.All(delivered => delivered.EndedAt is null || delivered.Message.Resolved);
 
-    /// <summary>What a later instance must know.</summary>
+    /// <summary>The delivered alerts that Alertmanager still considers firing.</summary>
     public IEnumerable<AlertMessage> Firing =>
         _delivered.Values.Where(delivered => !delivered.Message.Resolved).Select(delivered => delivered.Message);
 
-    /// <summary>Takes over what an earlier instance has told.</summary>
+    /// <summary>Restores the alerts that were delivered before a restart or reload, and makes them due again.</summary>
     public void Restore(IEnumerable<AlertMessage> alerts, FiringAlerts firing)
     {
         _firing = firing;
@@ -54,7 +53,8 @@ internal sealed class DeliveredAlerts
                 _delivered.Remove(key);
             }
         }
-        // Alertmanager notifies again for an end that its last notification lacked: those of a cluster go together.
+        // Send all alerts of a cluster together. Otherwise Alertmanager sends a second notification for a resolution
+        // that arrived too late for the first.
         var due = GetDue().Select(alert => alert.Cluster).ToHashSet(StringComparer.Ordinal);
         foreach (
             var delivered in _delivered.Values.Where(delivered =>
@@ -66,7 +66,8 @@ internal sealed class DeliveredAlerts
         }
     }
 
-    /// <summary>From the newest alerts: Alertmanager would take an outdated message for the present.</summary>
+    /// <summary>Returns the messages to send now, built from the latest alerts so that no stale state is
+    /// sent.</summary>
     public IEnumerable<AlertMessage> GetDue() =>
         _firing
             .Alerts.Values.Where(IsDue)
@@ -80,7 +81,8 @@ internal sealed class DeliveredAlerts
             )
             .OrderBy(alert => alert.Cluster, StringComparer.Ordinal);
 
-    /// <param name="isAccepted">False if it is not known: it is sent again.</param>
+    /// <summary>Records alerts as sent.</summary>
+    /// <param name="isAccepted">False if delivery is uncertain; the alerts then stay due.</param>
     public void Add(IEnumerable<AlertMessage> alerts, double now, bool isAccepted)
     {
         foreach (var alert in alerts)
@@ -92,7 +94,7 @@ internal sealed class DeliveredAlerts
             }
             _delivered[alert.Key] = new(alert, isAccepted ? now : double.NegativeInfinity)
             {
-                // It may have ended while it was sent.
+                // The alert may have stopped firing while the request was in flight.
                 EndedAt =
                     alert.Resolved ? before?.EndedAt
                     : _firing.Alerts.ContainsKey(alert.Key) ? null
@@ -112,16 +114,16 @@ internal sealed class DeliveredAlerts
 
     private bool IsRepeated(Delivery delivered) => delivered.GoesAlong || _firing.Now - delivered.At >= ResendSeconds;
 
-    /// <param name="At">When it was last told, in steady seconds.</param>
+    /// <param name="At">When the message was last delivered, in monotonic seconds.</param>
     private sealed record Delivery(AlertMessage Message, double At)
     {
-        /// <summary>Since when it does not fire any more.</summary>
+        /// <summary>When the alert stopped firing; null while it fires.</summary>
         public (double Now, DateTimeOffset Wall)? EndedAt { get; set; }
 
-        /// <summary>Whether it is repeated early, since another alert of its cluster is sent.</summary>
+        /// <summary>Whether the alert is resent early because another alert of its cluster is due.</summary>
         public bool GoesAlong { get; set; }
 
-        /// <summary>When Alertmanager resolves it by itself, in steady seconds.</summary>
+        /// <summary>When the alert expires in Alertmanager unless it is resent, in monotonic seconds.</summary>
         public double Until { get; init; }
     }
 }

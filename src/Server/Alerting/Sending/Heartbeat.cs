@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Alerting.Sending;
 
-/// <summary>Requests a URL every minute (dead man's switch): its receiver raises an alarm when the requests stop. GET;
-/// any 2xx is a success.</summary>
+/// <summary>A dead man's switch: sends a GET request every minute to a service that raises an alarm when the requests
+/// stop. Any 2xx response is a success.</summary>
 internal sealed class Heartbeat(NameResolver names, TimeProvider time, ILogger log) : IAsyncDisposable
 {
     private const double IntervalSeconds = 60;
@@ -16,12 +16,11 @@ internal sealed class Heartbeat(NameResolver names, TimeProvider time, ILogger l
     private Uri? _url;
     private HttpProxy? _proxy;
 
-    /// <param name="url">Null for none.</param>
-    /// <param name="proxy">Null for a direct connection.</param>
+    /// <summary>Sets the target. A null URL disables the heartbeat, and a null proxy connects directly.</summary>
     public void Use(Uri? url, HttpProxy? proxy) => (_url, _proxy) = (url, proxy);
 
-    /// <summary>Sends a heartbeat if one is due, and does not wait for the answer.</summary>
-    /// <param name="now">Steady seconds.</param>
+    /// <summary>Sends a heartbeat if one is due, without waiting for the response.</summary>
+    /// <param name="now">The monotonic time in seconds.</param>
     public void SendIfDue(double now)
     {
         if (_url is null || now - _lastSentSeconds < IntervalSeconds || !_sending.IsCompleted)
@@ -74,7 +73,7 @@ internal sealed class Heartbeat(NameResolver names, TimeProvider time, ILogger l
             return;
         }
         _lastLogged = failure;
-        // Only the host is logged: the path is often a secret.
+        // Log only the host, because the path of a heartbeat URL is often a secret.
         if (failure.Length > 0)
         {
             log.Warning(

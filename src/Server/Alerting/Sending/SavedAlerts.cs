@@ -19,50 +19,52 @@ internal sealed record SavedVersion
     public required int Version { get; init; }
 }
 
-/// <summary>The content of the state file. Its keys are those of version 1, which every later release reads.</summary>
+/// <summary>The content of the alert state file. Every release must be able to read this format, version 1.</summary>
 internal sealed record SavedAlerts
 {
-    /// <summary>The state is saved at least this often: the program may have run for so long after it.</summary>
+    /// <summary>The state is saved at least this often, so the exporter may have run this long after the last
+    /// save.</summary>
     public static readonly TimeSpan SaveInterval = TimeSpan.FromMinutes(1);
 
-    /// <summary>Of an alert that does not say until when it was sent: Alertmanager has resolved it after four
-    /// minutes.</summary>
+    /// <summary>The longest outage that a firing alert survives if it was saved without an expiry time. Alertmanager
+    /// resolves such an alert after four minutes.</summary>
     public static readonly TimeSpan MaxFiringAge = TimeSpan.FromMinutes(4) - SaveInterval;
 
-    /// <summary>What fires, and the time that an alert has pended, survives an outage of this length.</summary>
+    /// <summary>The longest exporter outage after which the saved alerts are still restored.</summary>
     public static readonly TimeSpan MaxAge = TimeSpan.FromHours(1);
 
     public required int Version { get; init; }
 
     public required DateTimeOffset SavedAt { get; init; }
 
-    /// <summary>Whether this exporter was sending alerts.</summary>
+    /// <summary>Whether the exporter was sending alerts rather than standing by.</summary>
     public required bool Sends { get; init; }
 
     public required ImmutableArray<SavedAlert> Alerts { get; init; }
 
-    /// <summary>Values of recording rules of clusters with an active alert.</summary>
+    /// <summary>The latest values of recording rules that read their own output, for clusters with an active
+    /// alert.</summary>
     public ImmutableArray<SavedSample> Memory { get; set; } = [];
 
-    /// <summary>Past samples that the rules of active alerts look back at.</summary>
+    /// <summary>The sample history that the rules of active alerts need.</summary>
     public ImmutableArray<SavedSeries> Past { get; set; } = [];
 
-    /// <summary>What Alertmanagers were told; empty in files of builds before 1.1.</summary>
+    /// <summary>The alerts delivered to each Alertmanager; empty in files written before version 1.1.</summary>
     public ImmutableArray<SentAlert> Sent { get; set; } = [];
 
-    /// <summary>Always empty; releases before 1.0 need it.</summary>
+    /// <summary>Always empty. Releases before 1.0 cannot read the file without this field.</summary>
     public Dictionary<string, ImmutableArray<string>> Told { get; init; } = [];
 
-    /// <summary>How long the program has not run, at least. A clock that was set back does not make it
-    /// negative.</summary>
+    /// <summary>Returns how long the exporter was down at least. Never negative, even if the clock was set
+    /// back.</summary>
     public TimeSpan GetOutage(DateTimeOffset wall)
     {
         var outage = wall - SavedAt - SaveInterval;
         return outage > TimeSpan.Zero ? outage : TimeSpan.Zero;
     }
 
-    /// <summary>What an Alertmanager may have been told. Builds before 1.1 did not save the labels that the
-    /// configuration adds: they are those of today.</summary>
+    /// <summary>Returns the alerts that may have been delivered to an Alertmanager. Versions before 1.1 did not save
+    /// the final labels, so those are derived from the current configuration.</summary>
     public IEnumerable<AlertMessage> GetDelivered(string alertmanager, AlertingConfig config) =>
         Sent.Where(alert => alert.Alertmanager == alertmanager)
             .Select(alert => alert.ToMessage())
@@ -82,10 +84,10 @@ internal sealed record SavedAlerts
             .DistinctBy(alert => alert.Key);
 
     /// <summary>Restores the alerts, and the samples that their rules need.</summary>
-    /// <param name="find">Returns the evaluator of a cluster, "" for the exporter's own; null if it is not
-    /// watched.</param>
-    /// <param name="interval">Interval of the samples, in seconds.</param>
-    /// <param name="now">Steady seconds.</param>
+    /// <param name="find">Returns a cluster's evaluator, or null if the cluster is no longer configured. An empty name
+    /// selects the evaluator of the exporter's own rules.</param>
+    /// <param name="interval">The sample interval in seconds.</param>
+    /// <param name="now">The monotonic time in seconds.</param>
     public void Restore(
         AlertRules rules,
         SampleTimes times,
@@ -97,7 +99,7 @@ internal sealed record SavedAlerts
     {
         var savedAt = now - interval - GetOutage(wall).TotalSeconds;
         var oldest = Past.SelectMany(one => one.Runs).Select(run => run[0]).DefaultIfEmpty().Max();
-        // Where samples were taken already, they are newer than what was saved.
+        // Restore the history only if no samples have been taken yet, because those would be newer.
         if (times.AddPast(savedAt, interval, Math.Min(oldest, rules.MaxLookbackSeconds)))
         {
             foreach (var series in Past)
@@ -121,7 +123,7 @@ internal sealed record SavedAlerts
                 owner.Restore(
                     group.Select(alert => alert.Restore(owner, now, wall, GetOutage(wall))).OfType<ActiveAlert>()
                 );
-                // So that rules which ask what fires find it.
+                // Evaluate once to write the restored alerts to the ALERTS series, which some rules read.
                 owner.Evaluate(owner.CreateInstant(sample, wall), isComplete: false);
             }
         }
@@ -130,14 +132,14 @@ internal sealed record SavedAlerts
 
 internal sealed record SavedSample(string Metric, Dictionary<string, string> Labels, double Value);
 
-/// <summary>Past samples of a series.</summary>
-/// <param name="Runs">Each of three numbers: those of a <see cref="PastRun"/>.</param>
+/// <summary>The saved history of one series.</summary>
+/// <param name="Runs">Each run is [FirstAge, LastAge, Value], as in <see cref="PastRun"/>.</param>
 internal sealed record SavedSeries(string Metric, Dictionary<string, string> Labels, double[][] Runs);
 
-/// <summary>What an Alertmanager was told.</summary>
-/// <param name="Alertmanager">Its URL.</param>
-/// <param name="Texts">Its annotations.</param>
-/// <param name="Until">When Alertmanager resolves it by itself.</param>
+/// <summary>An alert that was delivered to an Alertmanager, as stored in the state file.</summary>
+/// <param name="Alertmanager">The URL of the Alertmanager.</param>
+/// <param name="Texts">The annotations.</param>
+/// <param name="Until">When the alert expires in Alertmanager unless it is resent.</param>
 internal sealed record SentAlert(
     string Alertmanager,
     Dictionary<string, string> Labels,
@@ -153,10 +155,11 @@ internal sealed record SentAlert(
         new([.. Labels.OrderBy(label => label.Key, StringComparer.Ordinal)], [.. Texts], StartsAt, Until, false);
 }
 
-/// <param name="Offered">Whether it was sent.</param>
-/// <param name="Texts">Its annotations.</param>
-/// <param name="EndedAt">Only in files of builds before 1.1.</param>
-/// <param name="SentUntil">When Alertmanager resolves it by itself.</param>
+/// <summary>A pending or firing alert, as stored in the state file.</summary>
+/// <param name="Offered">Whether the alert was sent to Alertmanager.</param>
+/// <param name="Texts">The annotations.</param>
+/// <param name="EndedAt">Occurs only in files written before version 1.1.</param>
+/// <param name="SentUntil">When the alert expires in Alertmanager unless it is resent.</param>
 internal sealed record SavedAlert(
     Dictionary<string, string> Labels,
     AlertState State,
@@ -169,7 +172,7 @@ internal sealed record SavedAlert(
     DateTimeOffset? SentUntil = null
 )
 {
-    /// <param name="now">Steady seconds.</param>
+    /// <param name="now">The monotonic time in seconds.</param>
     public static SavedAlert Create(ActiveAlert alert, double now, DateTimeOffset wall) =>
         new(
             alert.Labels.Pairs.ToDictionary(),
@@ -182,9 +185,9 @@ internal sealed record SavedAlert(
             SentUntil: alert.WasSent ? wall + SavedAlerts.MaxAge : null
         );
 
-    /// <summary>Returns null if its rule is not evaluated there any more, or if it had ended.</summary>
-    /// <param name="now">Steady seconds.</param>
-    /// <param name="outage">How long this program did not run. An alert has not pended in this time.</param>
+    /// <summary>Recreates the active alert. Returns null if it had resolved, or if its rule no longer exists.</summary>
+    /// <param name="now">The monotonic time in seconds.</param>
+    /// <param name="outage">How long the exporter was down. This does not count as pending time.</param>
     public ActiveAlert? Restore(ClusterRuleEvaluator owner, double now, DateTimeOffset wall, TimeSpan outage)
     {
         var name = Labels.GetValueOrDefault("alertname", "");
@@ -216,7 +219,7 @@ internal sealed record SavedAlert(
             WasSent = Offered,
         };
 
-        // A clock that was set back must not make the age negative.
+        // Converts to monotonic time. The age is never negative, even if the clock was set back.
         double Steady(DateTimeOffset then) => now - Math.Max(0, (wall - then).TotalSeconds);
     }
 }

@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Alerting.Templates;
 
-/// <summary>The data of an alert for which a template is rendered.</summary>
-/// <param name="Query">Evaluates an expression at this instant.</param>
+/// <summary>The data available to an alert template.</summary>
+/// <param name="Query">Evaluates a PromQL expression at the time of the alert's evaluation.</param>
 internal sealed record TemplateContext(
     IReadOnlyDictionary<string, string> Labels,
     IReadOnlyDictionary<string, string> ExternalLabels,
@@ -9,14 +9,14 @@ internal sealed record TemplateContext(
     Func<string, IReadOnlyList<QueryRow>> Query
 )
 {
-    /// <summary>Why a text could not be rendered; null if all could.</summary>
+    /// <summary>The error from rendering a template; null if all templates rendered.</summary>
     public string? Failure { get; set; }
 
-    /// <summary>URL of whoever evaluates the rule; "" if it has none.</summary>
+    /// <summary>The value of $externalURL: the exporter's URL, or empty if it has none.</summary>
     public string ExternalUrl { get; init; } = "";
 }
 
-/// <summary>A text of a rule with {{ … }}: a subset of Go templates, with the functions of Prometheus.</summary>
+/// <summary>An annotation or label template: a subset of Go templates, with the functions of Prometheus.</summary>
 internal sealed partial class AlertTemplate
 {
     private readonly Node[] _nodes;
@@ -27,17 +27,16 @@ internal sealed partial class AlertTemplate
         Metrics = [.. MetricName.Matches(text).Select(name => name.Value)];
     }
 
-    /// <summary>Metrics that its queries may read.</summary>
+    /// <summary>The metric names that occur in the template, which its queries may read.</summary>
     public ImmutableArray<string> Metrics { get; }
 
     [GeneratedRegex(@"\bclustermgr_[\w:]+")]
     private static partial Regex MetricName { get; }
 
-    /// <exception cref="FormatException">It is invalid, or uses something that is not supported; the message says
-    /// what.</exception>
+    /// <exception cref="FormatException">The template is invalid, or uses an unsupported feature.</exception>
     public static AlertTemplate Parse(string text)
     {
-        // What stands between the texts, at odd places, was inside {{ }}.
+        // After the split, even indexes hold literal text and odd indexes hold the contents of {{ }}.
         var parts = Action.Split(text);
         if (parts.Where((_, i) => i % 2 == 0).Any(part => part.Contains("{{", StringComparison.Ordinal)))
         {
@@ -48,7 +47,7 @@ internal sealed partial class AlertTemplate
         return end.Length == 0 ? new(nodes, text) : throw new FormatException($"{{{{ {end} }}}} ends nothing");
     }
 
-    /// <exception cref="FormatException">A value is not of the kind that a function takes.</exception>
+    /// <exception cref="FormatException">A function received an argument of the wrong type.</exception>
     public string Render(TemplateContext context)
     {
         var text = new StringBuilder();
@@ -56,8 +55,8 @@ internal sealed partial class AlertTemplate
         return text.ToString();
     }
 
-    /// <summary>The same; one that is invalid renders its error, as Prometheus has it: an alert with a wrong text is
-    /// better than none.</summary>
+    /// <summary>Parses a template. An invalid template renders as its error message, as in Prometheus, so the alert is
+    /// still sent.</summary>
     public static AlertTemplate ParseOrReport(string text)
     {
         try
@@ -104,7 +103,7 @@ internal sealed partial class AlertTemplate
         return [.. nodes];
     }
 
-    /// <param name="text">"if …", "with …" or "range …".</param>
+    /// <summary>Parses an if, with or range block, whose opening action is <paramref name="text"/>.</summary>
     private static Node ParseCondition(string text, string[] parts, ref int at)
     {
         const string Else = "else ";
@@ -113,7 +112,7 @@ internal sealed partial class AlertTemplate
         var inner = ParseBlock(parts, ref at, out var stop);
         if (stop.StartsWith(Else, StringComparison.Ordinal))
         {
-            // {{ else if … }} stands for an if within the else, and ends with it.
+            // Treat {{ else if … }} as an if nested in the else branch; both share one {{ end }}.
             return new("", pipeline, word, inner, [ParseCondition(stop[Else.Length..].Trim(), parts, ref at)]);
         }
         var otherwise = stop == "else" ? ParseBlock(parts, ref at, out stop) : [];
@@ -161,10 +160,10 @@ internal sealed partial class AlertTemplate
         }
     }
 
-    /// <param name="Word">if, with, range; empty for a text or a value.</param>
+    /// <param name="Word">The keyword if, with or range; empty for literal text or a plain pipeline.</param>
     private sealed record Node(string Text, TemplatePipeline? Pipeline, string Word, Node[] Inner, Node[] Otherwise);
 
-    /// <summary>With the blanks that {{- and -}} remove.</summary>
+    /// <summary>Matches a {{ … }} action, including the whitespace that {{- and -}} trim.</summary>
     [GeneratedRegex(@"(?:\s*\{\{- |\{\{)(.*?)(?: -\}\}\s*|\}\})", RegexOptions.Singleline)]
     private static partial Regex Action { get; }
 }

@@ -1,9 +1,9 @@
 namespace ClustermgrExporter.Alerting.Templates;
 
-/// <summary>Formats values as Go does, so that texts are the same as those of Prometheus.</summary>
+/// <summary>Formats values as Go's fmt package does, so that alert texts equal those from Prometheus.</summary>
 internal static class GoText
 {
-    /// <summary>%v: the shortest text that reads back as the same number, with an exponent from a million on.</summary>
+    /// <summary>Go's %v: the shortest text that round-trips, with an exponent below 1e-4 and from 1e6 up.</summary>
     public static string FormatShortest(double value) =>
         FormatSpecial(value)
         ?? (
@@ -13,24 +13,24 @@ internal static class GoText
                     .Range(0, 17)
                     .Select(decimals => value.ToString($"e{decimals}", CultureInfo.InvariantCulture))
                     .First(text => double.Parse(text, CultureInfo.InvariantCulture) == value)
-                    // .NET writes an exponent with three digits, Go with two.
+                    // .NET writes three exponent digits, and Go writes two.
                     .Replace("e+0", "e+", StringComparison.Ordinal)
                     .Replace("e-0", "e-", StringComparison.Ordinal)
         );
 
-    /// <summary>%.Ng</summary>
+    /// <summary>Formats a number like Go's %.Ng, where N is <paramref name="digits"/>.</summary>
     public static string FormatSignificant(double value, int digits) =>
         FormatSpecial(value) ?? value.ToString($"g{digits}", CultureInfo.InvariantCulture);
 
-    /// <summary>%.Nf</summary>
+    /// <summary>Formats a number like Go's %.Nf, where N is <paramref name="decimals"/>.</summary>
     public static string FormatFixed(double value, int decimals) =>
         FormatSpecial(value) ?? value.ToString($"F{decimals}", CultureInfo.InvariantCulture);
 
-    /// <summary>%.Ne</summary>
+    /// <summary>Formats a number like Go's %.Ne, where N is <paramref name="decimals"/>.</summary>
     public static string FormatExponent(double value, int decimals) =>
         FormatSpecial(value) ?? value.ToString($"0.{new string('0', decimals)}e+00", CultureInfo.InvariantCulture);
 
-    /// <summary>Applies the flags and the width of a verb, as in %+08.2f.</summary>
+    /// <summary>Applies the flags and the width of a printf format, such as "+08" in %+08.2f.</summary>
     public static string Pad(string text, string flags, int width, bool isNumber)
     {
         var digits = isNumber ? text.TrimStart('+', '-') : text;
@@ -47,7 +47,7 @@ internal static class GoText
             : (sign + digits).PadLeft(width);
     }
 
-    /// <summary>%q</summary>
+    /// <summary>Quotes a string like Go's %q.</summary>
     public static string Quote(string text)
     {
         var quoted = new StringBuilder("\"");

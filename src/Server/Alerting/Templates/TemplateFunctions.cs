@@ -2,10 +2,10 @@ using System.Collections.Frozen;
 
 namespace ClustermgrExporter.Alerting.Templates;
 
-/// <summary>One element of the result of a query in a template.</summary>
+/// <summary>One element of the result of the template function "query".</summary>
 internal sealed record QueryRow(IReadOnlyDictionary<string, string> Labels, double Value);
 
-/// <summary>Functions of Prometheus' templates. Values are strings, numbers, booleans, rows and lists of
+/// <summary>Prometheus' template functions. Values are strings, numbers, booleans, query rows and lists of
 /// rows.</summary>
 internal static partial class TemplateFunctions
 {
@@ -13,7 +13,7 @@ internal static partial class TemplateFunctions
     private static readonly string[] BinaryPrefixes = ["ki", "Mi", "Gi", "Ti", "Pi", "Ei", "Zi", "Yi"];
     private static readonly string[] SmallPrefixes = ["m", "u", "n", "p", "f", "a", "z", "y"];
 
-    /// <summary>All that <see cref="Call"/> takes, and what the pipeline decides itself.</summary>
+    /// <summary>All supported functions. <see cref="TemplatePipeline"/> evaluates "and" and "or" itself.</summary>
     public static readonly FrozenSet<string> Names = FrozenSet.ToFrozenSet([
         "and",
         "eq",
@@ -46,7 +46,7 @@ internal static partial class TemplateFunctions
         "value",
     ]);
 
-    /// <exception cref="FormatException">There is no such function, or not for these values.</exception>
+    /// <exception cref="FormatException">The function is unknown, or does not accept these arguments.</exception>
     public static object? Call(string name, object?[] values, Func<string, IReadOnlyList<QueryRow>> query) =>
         (name, values) switch
         {
@@ -105,7 +105,7 @@ internal static partial class TemplateFunctions
             ),
         };
 
-    /// <summary>As in Go templates: empty and zero values are false.</summary>
+    /// <summary>Tests a condition as Go templates do: empty and zero values are false.</summary>
     public static bool IsTrue(object? value) =>
         value switch
         {
@@ -128,7 +128,7 @@ internal static partial class TemplateFunctions
             _ => "<no value>",
         };
 
-    /// <summary>What range goes through: rows with their indexes, or labels by name.</summary>
+    /// <summary>Returns the items for a range block: query rows with their indexes, or labels sorted by name.</summary>
     public static IEnumerable<(object Key, object Item)> Enumerate(object? value) =>
         value switch
         {
@@ -215,7 +215,7 @@ internal static partial class TemplateFunctions
         return GoText.FormatSignificant(number, 4) + prefix;
     }
 
-    /// <summary>As Go prints a time: 2026-01-02 03:04:05.25 +0000 UTC.</summary>
+    /// <summary>Formats a Unix time as Go does: 2026-01-02 03:04:05.25 +0000 UTC.</summary>
     private static string Timestamp(double seconds) =>
         Math.Abs(seconds) <= DateTimeOffset.MaxValue.ToUnixTimeSeconds()
             ? DateTime.UnixEpoch.AddSeconds(seconds).ToString("yyyy-MM-dd HH:mm:ss.FFF", CultureInfo.InvariantCulture)

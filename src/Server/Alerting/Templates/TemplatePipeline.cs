@@ -1,20 +1,21 @@
 namespace ClustermgrExporter.Alerting.Templates;
 
-/// <summary>$value | humanizePercentage: commands, each of which receives the result of the one before.</summary>
-/// <param name="commands">Words, and pipelines that stood in parentheses.</param>
+/// <summary>A Go template pipeline, such as <c>$value | humanizePercentage</c>. Each command receives the result of the
+/// previous command.</summary>
+/// <param name="commands">Each command is a list of words (strings) and parenthesized pipelines.</param>
 internal sealed partial class TemplatePipeline(List<List<object>> commands)
 {
-    /// <summary>The variables before := or =.</summary>
+    /// <summary>The variables that the pipeline assigns with := or =.</summary>
     private string[] _variables = [];
 
     private bool _declares;
 
-    /// <summary>What follows its closing parenthesis: .Labels.cluster.</summary>
+    /// <summary>The field path after a parenthesized pipeline, such as ".Labels.cluster".</summary>
     private string _fields = "";
 
     public bool SetsVariables => _variables.Length > 0;
 
-    /// <exception cref="FormatException">It is none.</exception>
+    /// <exception cref="FormatException">The text is not a valid pipeline.</exception>
     public static TemplatePipeline Parse(string text)
     {
         var assignment = Assignment.Match(text);
@@ -25,7 +26,7 @@ internal sealed partial class TemplatePipeline(List<List<object>> commands)
         return words.Count == 0 ? pipeline : throw new FormatException($"{{{{ {text} }}}} has a ) too many");
     }
 
-    /// <param name="whole">For errors.</param>
+    /// <param name="whole">The full text of the pipeline, for error messages.</param>
     private static TemplatePipeline Parse(Queue<string> words, string whole)
     {
         var commands = new List<List<object>> { new() };
@@ -69,7 +70,8 @@ internal sealed partial class TemplatePipeline(List<List<object>> commands)
         return GetFields(value, _fields);
     }
 
-    /// <param name="key">For the first of two variables of a range.</param>
+    /// <summary>Assigns the pipeline's variables. In <c>range $k, $v := …</c>, the first variable gets the
+    /// key.</summary>
     public void Bind(TemplateScope scope, object? value, object? key = null)
     {
         foreach (var (index, name) in _variables.Index())
@@ -78,13 +80,13 @@ internal sealed partial class TemplatePipeline(List<List<object>> commands)
         }
     }
 
-    /// <param name="given">The result of the command before; none for the first.</param>
+    /// <param name="given">The result of the previous command; empty for the first command.</param>
     private static object? Value(List<object> command, object?[] given, object? dot, TemplateScope scope)
     {
         var values = command.Skip(1).Select(word => Operand(word, dot, scope)).Concat(given);
         return command[0] switch
         {
-            // As in Go, what stands after the deciding value is not evaluated.
+            // "or" and "and" short-circuit, as in Go.
             "or" or "and" when command.Count > 1 => Decide(values, stopsAt: command[0] is "or"),
             string name when IsFunction(name) => TemplateFunctions.Call(name, [.. values], scope.Context.Query),
             var only when command.Count == 1 && given.Length == 0 => Operand(only, dot, scope),
@@ -130,7 +132,8 @@ internal sealed partial class TemplatePipeline(List<List<object>> commands)
         };
     }
 
-    /// <param name="path">.Labels.cluster; "" or a dot for the value itself.</param>
+    /// <summary>Follows a field path such as ".Labels.cluster". An empty path or "." returns the value
+    /// itself.</summary>
     private static object? GetFields(object? value, string path) =>
         path.Split('.', StringSplitOptions.RemoveEmptyEntries)
             .Aggregate(
@@ -160,7 +163,7 @@ internal sealed partial class TemplatePipeline(List<List<object>> commands)
     private static partial Regex Word { get; }
 }
 
-/// <summary>The variables of a block of a template, beginning with those that Prometheus declares.</summary>
+/// <summary>The variables of one template block. The outermost scope holds those that Prometheus predefines.</summary>
 internal sealed class TemplateScope(TemplateContext context, TemplateScope? outer = null)
 {
     private readonly Dictionary<string, object?> _variables = outer is not null
