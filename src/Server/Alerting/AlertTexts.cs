@@ -124,6 +124,5 @@ internal sealed record AlertTexts(ImmutableArray<KeyValuePair<string, string>> A
             ],
         };
 
-    private string? Find(string name) =>
-        Annotations.FirstOrDefault(text => text.Key == name) is { Value: { } text } ? text : null;
+    private string? Find(string name) => Annotations.FirstOrDefault(text => text.Key == name).Value;
 }

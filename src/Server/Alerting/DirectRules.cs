@@ -66,10 +66,10 @@ internal static class DirectRules
 
     /// <summary>Returns the cluster of a saved alert, or an empty string for an alert about the exporter.</summary>
     public static string GetCluster(SavedAlert alert) =>
-        alert.Labels.GetValueOrDefault("cluster", "") is var cluster && cluster == AllClusters
-        || IsOnExporterSeries(alert.Labels.GetValueOrDefault("alertname", ""))
-            ? ""
-            : alert.Labels.GetValueOrDefault("cluster", "");
+        alert.Labels.GetValueOrDefault("cluster", "") is var cluster and not AllClusters
+        && !IsOnExporterSeries(alert.Labels.GetValueOrDefault("alertname", ""))
+            ? cluster
+            : "";
 
     private static bool IsSent(Rule rule) => !NotSent.Contains(rule.Name);
 

@@ -274,10 +274,6 @@ internal sealed class RuleMonitor : IAsyncDisposable
         }
         _exporter.Prune();
         LogFailures();
-        Send(sample, now, wall);
-    }
-
-    private void Send(int sample, double now, DateTimeOffset wall) =>
         _services.Telemetry.Alerting.Current = new(
             _outbox.Send([.. All], sample, now, wall),
             wall,
@@ -286,6 +282,7 @@ internal sealed class RuleMonitor : IAsyncDisposable
         {
             SkippedRules = _rules.Skipped,
         };
+    }
 
     private double ElapsedSeconds => _services.Time.GetElapsedTime(_began).TotalSeconds;
 

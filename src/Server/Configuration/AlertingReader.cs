@@ -17,7 +17,7 @@ internal sealed partial class AlertingReader(ConfigContext place)
         return defaults with
         {
             Alertmanagers = ReadAlertmanagers(section),
-            SendAlways = ReadAlways(section),
+            SendAlways = section.Parse("when", ParseIsAlways),
             UnscrapedAfter = section.DurationOrOff("unscraped_after") ?? defaults.UnscrapedAfter,
             ExternalLabels = ReadExternalLabels(section),
             Relabelings = RelabelReader.Read(section),
@@ -54,16 +54,11 @@ internal sealed partial class AlertingReader(ConfigContext place)
     [GeneratedRegex(@"\$\$|\$\{(?<name>[A-Za-z_]\w*)\}|\$(?<name>[A-Za-z_]\w*)")]
     private static partial Regex Variable();
 
-    private static bool ReadAlways(ConfigSection section)
+    private static bool ParseIsAlways(string when, out string error)
     {
-        var when = section.Text("when") ?? "unscraped";
-        if (when is not ("unscraped" or "always"))
-        {
-            section.Error(
-                "when",
-                $"is {Quoted.From(when)}; write unscraped, to send only while nobody scrapes, or always"
-            );
-        }
+        error = when is "unscraped" or "always"
+            ? ""
+            : $"is {Quoted.From(when)}; write unscraped, to send only while nobody scrapes, or always";
         return when == "always";
     }
 
@@ -90,7 +85,7 @@ internal sealed partial class AlertingReader(ConfigContext place)
             {
                 continue;
             }
-            if (read.Any(other => other.Name == new AlertmanagerConfig(url).Name))
+            if (read.Any(other => other.Name == config.Name))
             {
                 one.Error("url", $"{url} is listed twice; remove one of the two");
             }

@@ -55,14 +55,7 @@ internal static class AuthReader
             return null;
         }
         var secret = SecretSource.FromFile(path, folder, out var error, out var warning, what);
-        if (error.Length > 0)
-        {
-            section.Error(key, error);
-        }
-        if (warning.Length > 0)
-        {
-            section.Warning(key, warning);
-        }
+        section.Problems.Report(section.GetLine(key), section.GetPath(key), error, warning);
         return secret;
     }
 
@@ -73,14 +66,7 @@ internal static class AuthReader
             return null;
         }
         var secret = SecretSource.FromEnvironment(name, place.Environment, out var error, out var warning);
-        if (warning.Length > 0)
-        {
-            place.Problems.Warning(auth.GetLine(key), $"{auth.GetPath(key)}: {warning}");
-        }
-        if (error.Length > 0)
-        {
-            place.Problems.Error(auth.GetLine(key), $"{auth.GetPath(key)}: {error}");
-        }
+        place.Problems.Report(auth.GetLine(key), $"{auth.GetPath(key)}:", error, warning);
         return secret;
     }
 }

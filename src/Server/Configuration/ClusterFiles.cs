@@ -59,14 +59,7 @@ internal static class ClusterFiles
                 var full = Path.Combine(place.Folder, text);
                 patterns.Add(full);
                 var (error, warning) = IsPattern(full) ? Examine(full) : ("", "");
-                if (error.Length > 0)
-                {
-                    place.Problems.Error(node.Line, $"{path} {error}");
-                }
-                if (warning.Length > 0)
-                {
-                    place.Problems.Warning(node.Line, $"{path} {warning}");
-                }
+                place.Problems.Report(node.Line, path, error, warning);
             }
         }
         return patterns.ToImmutable();

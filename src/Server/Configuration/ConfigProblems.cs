@@ -62,6 +62,19 @@ internal sealed class ConfigProblems(string source)
 
     public void Warning(int line, string message) => _warnings.Add((line, message));
 
+    /// <summary>Adds an error and a warning, each prefixed with the subject. Empty texts are skipped.</summary>
+    public void Report(int line, string subject, string error, string warning = "")
+    {
+        if (error.Length > 0)
+        {
+            Error(line, $"{subject} {error}");
+        }
+        if (warning.Length > 0)
+        {
+            Warning(line, $"{subject} {warning}");
+        }
+    }
+
     /// <summary>Adds a warning that applies only to continuous polling, not to one-off commands.</summary>
     public void PollingWarning(int line, string message)
     {

@@ -136,10 +136,7 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
             return default;
         }
         var value = parse(text, out var error);
-        if (error.Length > 0)
-        {
-            problems.Error(node.Line, $"{name} {error}");
-        }
+        problems.Report(node.Line, name, error);
         return value;
     }
 
@@ -203,15 +200,12 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
         {
             return null;
         }
-        if (ClusterReader.ValidateName(name) is { Length: > 0 } objection)
+        if (ClusterReader.ValidateName(name) is { Length: > 0 } error)
         {
-            Error(key, objection);
+            Error(key, error);
             return null;
         }
-        if (SecretSource.DescribeLiteral(name) is { Length: > 0 } doubt)
-        {
-            Warning(key, $"{Quoted.From(name)} {doubt}");
-        }
+        problems.Report(GetLine(key), $"{GetPath(key)} {Quoted.From(name)}", "", SecretSource.DescribeLiteral(name));
         return name;
     }
 
@@ -224,15 +218,11 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
         {
             foreach (var name in section.TakeKeys())
             {
-                if (section.Text(name) is not { } value)
+                if (section.Text(name) is { } value)
                 {
-                    continue;
+                    problems.Report(section.GetLine(name), section.GetPath(name), validate(name, value));
+                    map[name] = value;
                 }
-                if (validate(name, value) is { Length: > 0 } objection)
-                {
-                    section.Error(name, objection);
-                }
-                map[name] = value;
             }
         }
         return map.ToImmutable();

@@ -85,10 +85,7 @@ internal static partial class LoginReader
                 : values.Any(value => value.Reveal().Any(letter => letter is < ' ' or > '~'))
                     ? "has a character that a header cannot have"
                 : "";
-            if (error.Length > 0)
-            {
-                all.Error(name, error);
-            }
+            place.Problems.Report(all.GetLine(name), all.GetPath(name), error);
             headers.AddRange(values.Select(value => (name, value)));
         }
         return headers.ToImmutable();

@@ -92,10 +92,7 @@ internal sealed class MembersReader(ConfigSection cluster, NameRegistry taken, s
             }
             _members.Add(new(label, url.Url));
         }
-        if (error.Length > 0)
-        {
-            cluster.Problems.Error(given.Line, $"{givenPath} {error}");
-        }
+        cluster.Problems.Report(given.Line, givenPath, error);
     }
 
     /// <summary>Every sidecar polls 127.0.0.1, so a loopback member is named after the machine instead.</summary>

@@ -72,20 +72,17 @@ internal static class RootReader
         }
         var line = top.GetLine(top.Has("timeout") ? "timeout" : "poll_interval");
         // Skip this check after errors: an invalid duration has been replaced by its default.
-        if (!place.Problems.HasErrors && FindTimeoutWarning(config) is { } warning)
+        if (!place.Problems.HasErrors && config.Timeout > config.PollInterval)
         {
-            place.Problems.PollingWarning(line, warning);
+            var (timeout, interval) = (DurationText.Format(config.Timeout), DurationText.Format(config.PollInterval));
+            place.Problems.PollingWarning(
+                line,
+                $"timeout {timeout} is longer than poll_interval {interval}: "
+                    + $"a member that does not answer in time skips polls; set timeout to {interval} or less"
+            );
         }
         return config;
     }
-
-    /// <summary>Returns a warning if the timeout is longer than the poll interval, or else null.</summary>
-    private static string? FindTimeoutWarning(ExporterConfig config) =>
-        config.Timeout <= config.PollInterval
-            ? null
-            : $"timeout {DurationText.Format(config.Timeout)} is longer than poll_interval "
-                + $"{DurationText.Format(config.PollInterval)}: a member that does not answer in time skips polls; "
-                + $"set timeout to {DurationText.Format(config.PollInterval)} or less";
 
     private static TimeSpan? ParseVolumeScanInterval(string text, out string error)
     {

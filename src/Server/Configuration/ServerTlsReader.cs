@@ -32,7 +32,7 @@ internal sealed class ServerTlsReader(string folder, DateTimeOffset now)
         var cert = ResolveFile(tls, "cert_file");
         var key = ResolveFile(tls, "key_file");
         var ca = ResolveFile(tls, "client_ca_file");
-        var clients = ReadClients(tls);
+        var clients = tls.Parse("client_auth_type", ParseClientAuthType);
         CheckClients(tls, clients, ca);
         var protocols = TlsVersionReader.Read(tls);
         var suites = TlsCipherSuiteReader.Read(tls);
@@ -109,13 +109,9 @@ internal sealed class ServerTlsReader(string folder, DateTimeOffset now)
         }
     }
 
-    private static ClientCertificates ReadClients(ConfigSection tls)
+    private static ClientCertificates ParseClientAuthType(string text, out string error)
     {
-        var text = tls.Text("client_auth_type");
-        if (text is null or "")
-        {
-            return ClientCertificates.NoClientCert;
-        }
+        error = "";
         if (text == "RequireClientCert") // the exporter-toolkit's former name for this mode
         {
             return ClientCertificates.RequireAnyClientCert;
@@ -125,7 +121,7 @@ internal sealed class ServerTlsReader(string folder, DateTimeOffset now)
         {
             return Enum.Parse<ClientCertificates>(text);
         }
-        tls.Error("client_auth_type", $"is {Quoted.From(text)}{WordSuggestion.Hint(text, names)}");
+        error = text.Length == 0 ? "" : $"is {Quoted.From(text)}{WordSuggestion.Hint(text, names)}";
         return ClientCertificates.NoClientCert;
     }
 

@@ -140,10 +140,8 @@ internal static class WebConfigReader
         }
         foreach (var name in names)
         {
-            if (SecretSource.DescribeLiteral(name) is { Length: > 0 } literal)
-            {
-                top.Problems.Warning(section.GetLine(name), $"the user {Quoted.From(name)} {literal}");
-            }
+            var line = section.GetLine(name);
+            top.Problems.Report(line, $"the user {Quoted.From(name)}", "", SecretSource.DescribeLiteral(name));
             // Never show the hash in a message: a weak password could be recovered from it.
             if (section.Text(name) is not { } hash)
             {
@@ -151,15 +149,12 @@ internal static class WebConfigReader
             }
             if (name.Contains(':'))
             {
-                top.Problems.Error(
-                    section.GetLine(name),
-                    $"the user {Quoted.From(name)} holds a colon, which no login can send"
-                );
+                top.Problems.Error(line, $"the user {Quoted.From(name)} holds a colon, which no login can send");
             }
             else if (BcryptHash.ParseCost(hash) is not { } cost)
             {
                 top.Problems.Error(
-                    section.GetLine(name),
+                    line,
                     $"what {Quoted.From(name)} has is not a bcrypt hash; make one with: htpasswd -nBC 10 \"\" | tr -d "
                         + "':\\n'"
                 );
@@ -170,7 +165,7 @@ internal static class WebConfigReader
                 if (cost >= SlowCost)
                 {
                     top.Problems.Warning(
-                        section.GetLine(name),
+                        line,
                         $"the hash of {Quoted.From(name)} has the cost {cost}: a first login takes seconds, longer "
                             + "than many scrapes wait; 10 to 12 is usual"
                     );

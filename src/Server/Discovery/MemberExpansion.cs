@@ -132,14 +132,12 @@ internal static class MemberExpansion
 
     /// <summary>If all members come from the address records of one DNS name, uses that name as the TLS server
     /// name.</summary>
-    private static TlsConfig? Tls(ClusterConfig cluster)
-    {
-        var whole = cluster is { Members.IsEmpty: true, Sources: [{ Port: not null } only], Proxy: null };
-        if (!whole || cluster.Sources[0].Scheme != Uri.UriSchemeHttps || cluster.Tls is { ServerName: not null })
-        {
-            return cluster.Tls;
-        }
-        var name = cluster.Sources[0].Name.TrimEnd('.');
-        return (cluster.Tls ?? new TlsConfig(null, null, null, null, false)) with { ServerName = name };
-    }
+    private static TlsConfig? Tls(ClusterConfig cluster) =>
+        cluster is { Members.IsEmpty: true, Sources: [{ Port: not null, Scheme: "https" } source], Proxy: null }
+        && cluster.Tls?.ServerName is null
+            ? (cluster.Tls ?? new(null, null, null, null, false)) with
+            {
+                ServerName = source.Name.TrimEnd('.'),
+            }
+            : cluster.Tls;
 }

@@ -90,31 +90,24 @@ internal sealed class PeerDiscovery(
         }
         else if (_askedAt is not { } asked || time.GetElapsedTime(asked) >= Interval)
         {
-            using var connections = registry.Connect(cluster, config);
-            await FindAsync(
-                cluster,
-                poller,
-                connections,
-                member => _collectors.CreateClient(member, cluster, config, connections),
-                ct
-            );
+            await FindAsync(config, cluster, poller, ct);
         }
     }
 
     private async Task FindAsync(
+        ExporterConfig config,
         ClusterConfig cluster,
         ClusterPoller poller,
-        HttpMessageHandler connections,
-        Func<MemberConfig, ClustermgrClient> createClient,
         CancellationToken ct
     )
     {
+        using var connections = registry.Connect(cluster, config);
         var (analysis, own) = (poller.Publication.Analysis, cluster.Members[0]);
         var known = GetKnown(own);
         var member = analysis.Snapshot.Members.First(one => one.Name == own.Name);
         var leader = analysis.Leader is { Up: true, Reading.Raft: var polled }
             ? polled
-            : (await LeaderLocator.FindAsync(poller.Cluster, analysis, createClient, ct)).Raft;
+            : (await LeaderLocator.FindAsync(poller.Cluster, analysis, CreateClient, ct)).Raft;
         // Ignore a peer list without the local member: a removed member keeps the members it already knew.
         if (leader is null || leader.Peers.All(peer => peer.Id != member.NodeId))
         {
@@ -139,7 +132,7 @@ internal sealed class PeerDiscovery(
             own,
             leader,
             node => node == member.NodeId || kept.Any(one => one.Node == node),
-            createClient,
+            CreateClient,
             ct
         );
         if (!peers.Missing.IsEmpty)
@@ -152,7 +145,7 @@ internal sealed class PeerDiscovery(
         var others = await Task.WhenAll(
             kept.Concat(peers.Found.Select(peer => new FoundPeer(peer.Node, peer.Member.Name, $"{peer.Member.Url}")))
                 .OrderBy(peer => peer.Node)
-                .Select(peer => NameAsync(cluster.Name, peer, connections, ct))
+                .Select(NameAsync)
         );
         var address = PeerLocator.GetHost(leader.Peers.First(peer => peer.Id == member.NodeId)) + $":{own.Url.Port}";
         if (_names.WasRefused && own.Name != address)
@@ -171,6 +164,20 @@ internal sealed class PeerDiscovery(
         }
         var unfound = listed.Where(peer => others.All(one => one.Node != peer.Id)).Select(peer => (peer.Id, peer.Host));
         await UseAsync(own, [.. others], Describe(unfound));
+
+        ClustermgrClient CreateClient(MemberConfig target) =>
+            _collectors.CreateClient(target, cluster, config, connections);
+
+        async Task<FoundPeer> NameAsync(FoundPeer peer)
+        {
+            if (OwnPages is not { } pages)
+            {
+                return peer;
+            }
+            var exporter = new UriBuilder(pages) { Host = new Uri(peer.Url).Host }.Uri;
+            var name = await _names.FindAsync(exporter, cluster.Name, peer.Node, connections, ct);
+            return peer with { Name = name ?? peer.Name };
+        }
     }
 
     private static string DescribeName(string name, MemberConfig own) =>
@@ -193,22 +200,6 @@ internal sealed class PeerDiscovery(
             _unfound = unfound;
             await onChanged();
         }
-    }
-
-    private async Task<FoundPeer> NameAsync(
-        string cluster,
-        FoundPeer peer,
-        HttpMessageHandler connections,
-        CancellationToken ct
-    )
-    {
-        if (OwnPages is not { } own)
-        {
-            return peer;
-        }
-        var exporter = new UriBuilder(own) { Host = new Uri(peer.Url).Host }.Uri;
-        var name = await _names.FindAsync(exporter, cluster, peer.Node, connections, ct);
-        return name is null ? peer : peer with { Name = name };
     }
 
     private void WarnOnce(string text)

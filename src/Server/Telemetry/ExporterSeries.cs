@@ -30,21 +30,14 @@ internal static class ExporterSeries
             "version revision dotnet_version",
             "Version of the exporter, the revision it was built from, and the runtime it runs on.",
             "Always 1.",
-            (lines, _) =>
-                lines.Add(true, BuildVersion.Current.Version, BuildVersion.Current.Revision, $"{Environment.Version}")
+            _ => [new(true, BuildVersion.Current.Version, BuildVersion.Current.Revision, $"{Environment.Version}")]
         ),
         Many(
             UrlInfo,
             "url",
             "URL of this exporter's pages, to which links in alerts lead: --web.external-url, or else the host's name.",
             "Always 1. Absent inside another program that does not set ExternalUrl.",
-            (lines, reading) =>
-            {
-                if (reading.Url is { } url)
-                {
-                    lines.Add(true, url);
-                }
-            }
+            reading => reading.Url is { } url ? [new(true, url)] : []
         ),
         One(
             "clustermgr_exporter_rules_version",
@@ -63,13 +56,7 @@ internal static class ExporterSeries
             "shard total_shards",
             "Number of this shard, from 0, and number of all shards.",
             "Always 1. Absent without --total-shards.",
-            (lines, reading) =>
-            {
-                if (reading.Config.Share is { } share)
-                {
-                    lines.Add(true, $"{share.Shard}", $"{share.Count}");
-                }
-            }
+            reading => reading.Config.Share is { } share ? [new(true, $"{share.Shard}", $"{share.Count}")] : []
         ),
         One(
             "clustermgr_exporter_clusters_configured",
@@ -100,13 +87,7 @@ internal static class ExporterSeries
             "cluster",
             "1 for a cluster that was taken out of the configuration on purpose.",
             "One for each name in retired_clusters: no alert says that nobody watches it.",
-            (lines, reading) =>
-            {
-                foreach (var cluster in reading.Config.Retired)
-                {
-                    lines.Add(true, cluster);
-                }
-            }
+            reading => reading.Config.Retired.Select(cluster => new Line(true, cluster))
         ),
         Many(
             "clustermgr_exporter_cluster_unwatched_timestamp_seconds",
@@ -114,13 +95,8 @@ internal static class ExporterSeries
             "Unix time at which a reload removed a cluster that had alerts.",
             "Its alerts ended then, although perhaps nothing was fixed. Present for a day, or until the cluster is "
                 + "polled again.",
-            (lines, reading) =>
-            {
-                foreach (var (cluster, at) in reading.Config.Unwatched)
-                {
-                    lines.Add(SampleValue.Time(at), cluster);
-                }
-            }
+            reading =>
+                reading.Config.Unwatched.Select(removed => new Line(SampleValue.Time(removed.Value), removed.Key))
         ),
         One(
             "clustermgr_exporter_dns_names_failing",
@@ -141,14 +117,10 @@ internal static class ExporterSeries
             "state",
             "Pending and firing alerts, as this exporter evaluates the rules.",
             "Without the watchdog. Absent before the first evaluation, ten seconds after the start.",
-            (lines, reading) =>
-            {
-                if (reading.Alerting.Current is { } alerting)
-                {
-                    lines.Add(alerting.Firing, "firing");
-                    lines.Add(alerting.Alerts.Length - alerting.Firing, "pending");
-                }
-            }
+            reading =>
+                reading.Alerting.Current is { } alerting
+                    ? [new(alerting.Firing, "firing"), new(alerting.Alerts.Length - alerting.Firing, "pending")]
+                    : []
         ),
         Many(
             "clustermgr_exporter_problem_info",
@@ -156,51 +128,36 @@ internal static class ExporterSeries
             "Each problem of the exporter itself that limits what it can see or keep.",
             "Always 1; absent if there is none. problem: storage (a file under --storage.path cannot be read, "
                 + "written or locked), probes (they fail on the exporter's side) or overload (its timers run late).",
-            (lines, reading) =>
-            {
-                foreach (var (problem, reason) in reading.Problems)
-                {
-                    lines.Add(true, problem, reason);
-                }
-            }
+            reading => reading.Problems.Select(problem => new Line(true, problem.Problem, problem.Reason))
         ),
         Many(
             "clustermgr_exporter_evaluation_failure_info",
             "reason",
             "Why this exporter cannot evaluate the rules: its page shows old alerts, and it sends none.",
             "Always 1. Absent while it evaluates them.",
-            (lines, reading) =>
-            {
-                if (reading.Alerting.Failure is { Length: > 0 } reason)
-                {
-                    lines.Add(true, reason);
-                }
-            }
+            reading => reading.Alerting.Failure is { Length: > 0 } reason ? [new(true, reason)] : []
         ),
         Many(
             "clustermgr_exporter_notifications_total",
             "alertmanager outcome",
             "Alerts sent to an Alertmanager, by outcome.",
             "Each resend counts. Absent until it first occurs.",
-            (lines, reading) =>
-            {
-                foreach (var ((alertmanager, outcome), count) in reading.Alerting.Sent)
-                {
-                    lines.Add(count, alertmanager, outcome);
-                }
-            }
+            reading =>
+                reading.Alerting.Sent.Select(sent => new Line(sent.Value, sent.Key.Alertmanager, sent.Key.Outcome))
         ),
-        PerAlertmanager(
+        Many(
             "clustermgr_exporter_notifications_dropped_total",
+            "alertmanager",
             "Alerts that an Alertmanager refused for good.",
             "Absent until it first occurs.",
-            alerting => alerting.Dropped
+            reading => reading.Alerting.Dropped.Select(dropped => new Line(dropped.Value, dropped.Key))
         ),
-        PerAlertmanager(
+        Many(
             "clustermgr_exporter_notification_queue_length",
+            "alertmanager",
             "Alerts that an Alertmanager has yet to receive.",
             "Absent without alerting in its configuration.",
-            alerting => alerting.Waiting
+            reading => reading.Alerting.Waiting.Select(queue => new Line(queue.Value, queue.Key))
         ),
         One(
             "clustermgr_exporter_last_scrape_timestamp_seconds",
@@ -229,13 +186,7 @@ internal static class ExporterSeries
             "generation",
             "Garbage collections.",
             "",
-            (lines, _) =>
-            {
-                for (var i = 0; i <= GC.MaxGeneration; i++)
-                {
-                    lines.Add(GC.CollectionCount(i), $"{i}");
-                }
-            }
+            _ => Enumerable.Range(0, GC.MaxGeneration + 1).Select(i => new Line(GC.CollectionCount(i), $"{i}"))
         ),
         One("dotnet_total_memory_bytes", "Allocated managed memory.", "", _ => GC.GetTotalMemory(false)),
         One(
@@ -296,7 +247,7 @@ internal static class ExporterSeries
         string help,
         string notes,
         Func<ExporterReading, SampleValue> value
-    ) => Many(name, "", help, notes, (lines, reading) => lines.Add(value(reading)));
+    ) => Many(name, "", help, notes, reading => [new(value(reading))]);
 
     private static FamilyRenderer<ExporterReading> OfProcess(
         string name,
@@ -304,36 +255,26 @@ internal static class ExporterSeries
         Func<ProcessReading, SampleValue> value
     ) => One(name, help, NoProc, reading => reading.Process is { } process ? value(process) : default);
 
-    private static FamilyRenderer<ExporterReading> PerAlertmanager(
-        string name,
-        string help,
-        string notes,
-        Func<AlertingTelemetry, IEnumerable<KeyValuePair<string, long>>> values
-    ) =>
-        Many(
-            name,
-            "alertmanager",
-            help,
-            notes,
-            (lines, reading) =>
-            {
-                foreach (var (alertmanager, value) in values(reading.Alerting))
-                {
-                    lines.Add(value, alertmanager);
-                }
-            }
-        );
-
     private static FamilyRenderer<ExporterReading> Many(
         string name,
         string labels,
         string help,
         string notes,
-        Action<LineWriter, ExporterReading> write
+        Func<ExporterReading, IEnumerable<Line>> getLines
     )
     {
         // These _info metrics were released as gauges, unlike the cluster _info metrics, and must stay gauges.
         MetricType? type = name.EndsWith("_info", StringComparison.Ordinal) ? MetricType.Gauge : null;
-        return new(new Family(name, labels, help, notes, type), write);
+        return new(new Family(name, labels, help, notes, type), Write);
+
+        void Write(LineWriter writer, ExporterReading reading)
+        {
+            foreach (var line in getLines(reading))
+            {
+                writer.Add(line.Value, line.LabelValues);
+            }
+        }
     }
+
+    private sealed record Line(SampleValue Value, params string[] LabelValues);
 }

@@ -93,22 +93,13 @@ internal sealed class LabelTable
     {
         public static readonly ByContents Instance = new();
 
-        public bool Equals(KeyValuePair<string, string>[]? x, KeyValuePair<string, string>[]? y)
-        {
-            if (x!.Length != y!.Length)
-            {
-                return false;
-            }
-            for (var i = 0; i < x.Length; i++)
-            {
-                // Compare the fields directly: the default Equals of KeyValuePair uses reflection, which is slow.
-                if (x[i].Key != y[i].Key || x[i].Value != y[i].Value)
-                {
-                    return false;
-                }
-            }
-            return true;
-        }
+        // The default comparer of KeyValuePair uses reflection, which is slow.
+        private static readonly EqualityComparer<KeyValuePair<string, string>> Pair = EqualityComparer<
+            KeyValuePair<string, string>
+        >.Create((x, y) => x.Key == y.Key && x.Value == y.Value);
+
+        public bool Equals(KeyValuePair<string, string>[]? x, KeyValuePair<string, string>[]? y) =>
+            x.AsSpan().SequenceEqual(y, Pair);
 
         public int GetHashCode(KeyValuePair<string, string>[] pairs)
         {

@@ -116,37 +116,21 @@ internal sealed class PromQlParser(string text)
         }
     }
 
-    private Selector ParseSelector(string metric)
-    {
-        var matchers = new List<Matcher>();
-        if (TakeIf("{"))
-        {
-            while (!TakeIf("}"))
-            {
-                var label = Take().Text;
-                var operation = Take().Text;
-                var value = ParseText();
-                matchers.Add(new(label, CreatePredicate(operation, value), operation == "=" ? value : null));
-                if (Next.Text != "}")
-                {
-                    Expect(",");
-                }
-            }
-        }
-        return new(metric, [.. matchers], ParseOffsetSeconds());
-    }
+    private Selector ParseSelector(string metric) =>
+        new(metric, TakeIf("{") ? [.. ParseList("}", ParseMatcher)] : [], ParseOffsetSeconds());
 
-    private static Func<string, bool> CreatePredicate(string operation, string value)
+    private Matcher ParseMatcher()
     {
-        if (operation is "=" or "!=")
-        {
-            return operation == "=" ? label => label == value : label => label != value;
-        }
-        var pattern = new GoPattern(value);
+        var label = Take().Text;
+        var operation = Take().Text;
+        var value = ParseText();
+        var pattern = operation is "=" or "!=" ? null : new GoPattern(value);
         return operation switch
         {
-            "=~" => pattern.IsMatch,
-            "!~" => label => !pattern.IsMatch(label),
+            "=" => new(label, text => text == value, value),
+            "!=" => new(label, text => text != value, null),
+            "=~" => new(label, pattern!.IsMatch, null),
+            "!~" => new(label, text => !pattern!.IsMatch(text), null),
             _ => throw new FormatException($"{operation} matches no label"),
         };
     }
@@ -180,9 +164,20 @@ internal sealed class PromQlParser(string text)
     private Expression ParseCall(string function)
     {
         Expect("(");
-        var called = RangeExpression.Functions.Contains(function) ? ParseRange(function) : ParseFunction(function);
+        Expression call = function switch
+        {
+            "time" => new TimeExpression(),
+            "vector" => new VectorExpression(ParseBinary(0)),
+            "absent" => new AbsentExpression(ParseBinary(0)),
+            "floor" => new MapExpression(ParseBinary(0), Math.Floor),
+            "ceil" => new MapExpression(ParseBinary(0), Math.Ceiling),
+            "abs" => new MapExpression(ParseBinary(0), Math.Abs),
+            "label_replace" => ParseLabelReplace(),
+            _ when RangeExpression.Functions.Contains(function) => ParseRange(function),
+            _ => throw new FormatException($"the function {function} is not known here"),
+        };
         Expect(")");
-        return called;
+        return call;
     }
 
     private RangeExpression ParseRange(string function)
@@ -199,19 +194,6 @@ internal sealed class PromQlParser(string text)
         return new(function, selector, range);
     }
 
-    private Expression ParseFunction(string function) =>
-        function switch
-        {
-            "time" => new TimeExpression(),
-            "vector" => new VectorExpression(ParseBinary(0)),
-            "absent" => new AbsentExpression(ParseBinary(0)),
-            "floor" => new MapExpression(ParseBinary(0), Math.Floor),
-            "ceil" => new MapExpression(ParseBinary(0), Math.Ceiling),
-            "abs" => new MapExpression(ParseBinary(0), Math.Abs),
-            "label_replace" => ParseLabelReplace(),
-            _ => throw new FormatException($"the function {function} is not known here"),
-        };
-
     private LabelReplaceExpression ParseLabelReplace()
     {
         var of = ParseBinary(0);
@@ -227,17 +209,22 @@ internal sealed class PromQlParser(string text)
 
     private List<string> ParseNames()
     {
-        var names = new List<string>();
         Expect("(");
-        while (!TakeIf(")"))
+        return ParseList(")", () => Take().Text);
+    }
+
+    private List<T> ParseList<T>(string end, Func<T> parseItem)
+    {
+        var items = new List<T>();
+        while (!TakeIf(end))
         {
-            names.Add(Take().Text);
-            if (Next.Text != ")")
+            items.Add(parseItem());
+            if (Next.Text != end)
             {
                 Expect(",");
             }
         }
-        return names;
+        return items;
     }
 
     private double TakeSeconds() =>

@@ -168,13 +168,11 @@ internal sealed class SeriesStore(SampleTimes times, SeriesStore? others = null,
             .Select(series =>
                 (
                     series.Labels,
-                    (ImmutableArray<PastRun>)
-                        [
-                            .. series
-                                .GetRuns(0, times.Last)
-                                .Where(run => double.IsFinite(run.Value))
-                                .Select(run => new PastRun(now - times[run.First], now - times[run.Last], run.Value)),
-                        ]
+                    series
+                        .GetRuns(0, times.Last)
+                        .Where(run => double.IsFinite(run.Value))
+                        .Select(run => new PastRun(now - times[run.First], now - times[run.Last], run.Value))
+                        .ToImmutableArray()
                 )
             );
     }
@@ -198,8 +196,11 @@ internal sealed class SeriesStore(SampleTimes times, SeriesStore? others = null,
             .Where(series => series.Value is not null)
             .Select(series => new Element(series.Labels, series.Value!.Value));
 
-    public void Add(string metric, LabelSet labels, int sample, double value) =>
-        GetOrAddMetric(metric).GetOrAddSeries(labels).Add(sample, value);
+    public void Add(string name, LabelSet labels, int sample, double value)
+    {
+        var metric = CollectionsMarshal.GetValueRefOrAddDefault(_metrics, name, out _) ??= new();
+        metric.GetOrAddSeries(labels).Add(sample, value);
+    }
 
     public void Remove(int sample)
     {
@@ -225,12 +226,6 @@ internal sealed class SeriesStore(SampleTimes times, SeriesStore? others = null,
         Labels.RetainOnly(
             _metrics.Values.SelectMany(metric => metric.Series).Select(series => series.Labels).Concat(used)
         );
-    }
-
-    private Metric GetOrAddMetric(string name)
-    {
-        ref var metric = ref CollectionsMarshal.GetValueRefOrAddDefault(_metrics, name, out _);
-        return metric ??= new();
     }
 
     private sealed class Metric

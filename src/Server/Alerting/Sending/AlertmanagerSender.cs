@@ -4,16 +4,8 @@ namespace ClustermgrExporter.Alerting.Sending;
 /// address. If the host name has several addresses, as a Kubernetes headless service does, each address gets every
 /// alert; otherwise that instance would report the alert as resolved. A failure counts only while no address accepts
 /// alerts, because the name may have an IPv6 address on which nothing listens.</summary>
-/// <param name="connect">Overrides the HTTP transport; null to use the configured connection.</param>
 /// <exception cref="InvalidDataException">A certificate cannot be read.</exception>
-internal sealed class AlertmanagerSender(
-    AlertmanagerConfig config,
-    NameResolver names,
-    AlertingTelemetry counts,
-    TimeProvider time,
-    ILogger log,
-    Func<HttpMessageHandler>? connect = null
-) : IAsyncDisposable
+internal sealed class AlertmanagerSender(AlertmanagerConfig config, AlertingServices services) : IAsyncDisposable
 {
     /// <summary>The maximum number of alerts per request, as in Prometheus.</summary>
     private const int MaxBatchSize = 64;
@@ -21,6 +13,7 @@ internal sealed class AlertmanagerSender(
     private readonly TlsOptions? _tls = CollectorFactory.CreateTlsOptions(config.Tls);
     private readonly CancellationTokenSource _stop = new();
     private readonly Lock _gate = new();
+    private readonly AlertingTelemetry _telemetry = services.Telemetry.Alerting;
     private readonly Dictionary<IPAddress, Recipient> _recipients = [];
     private FiringAlerts _firing = new(ImmutableDictionary<string, AlertMessage>.Empty, 0, default);
 
@@ -104,7 +97,7 @@ internal sealed class AlertmanagerSender(
         {
             await _running;
         }
-        counts.Remove(Name);
+        _telemetry.Remove(Name);
         _stop.Dispose();
     }
 
@@ -197,7 +190,11 @@ internal sealed class AlertmanagerSender(
             }
             catch (Exception e)
             {
-                log.Error(e, "a bug in this program while it sent alerts to {Alertmanager:l}; please report it", Name);
+                services.Log.Error(
+                    e,
+                    "a bug in this program while it sent alerts to {Alertmanager:l}; please report it",
+                    Name
+                );
             }
         }
     }
@@ -208,7 +205,7 @@ internal sealed class AlertmanagerSender(
     {
         try
         {
-            var (addresses, failure) = await ResolveAsync(config, names, time, ct);
+            var (addresses, failure) = await ResolveAsync(config, services.Names, services.Time, ct);
             lock (_gate)
             {
                 if (failure is { } unresolved)
@@ -263,9 +260,9 @@ internal sealed class AlertmanagerSender(
     {
         try
         {
-            using var client = connect is null
-                ? CreateClient(config, _tls, address, time)
-                : new AlertmanagerClient(config, connect(), time);
+            using var client = services.Connect is null
+                ? CreateClient(config, _tls, address, services.Time)
+                : new AlertmanagerClient(config, services.Connect(), services.Time);
             while (TakeDue(recipient, out var now) is { Count: > 0 } batch)
             {
                 var delivery = await client.SendAsync(batch, ct);
@@ -312,7 +309,7 @@ internal sealed class AlertmanagerSender(
     /// <summary>Updates the queue length metric from the address with the smallest backlog. Requires the
     /// lock.</summary>
     private void CountWaiting() =>
-        counts.SetQueueLength(
+        _telemetry.SetQueueLength(
             Name,
             _recipients
                 .Values.Where(recipient => recipient.IsListed)
@@ -330,19 +327,19 @@ internal sealed class AlertmanagerSender(
         {
             return;
         }
-        if (counts.SetClockWarning(Name, delivery.ClockWarning) && delivery.ClockWarning.Length > 0)
+        if (_telemetry.SetClockWarning(Name, delivery.ClockWarning) && delivery.ClockWarning.Length > 0)
         {
-            log.Warning("{Alertmanager:l}: {Warning:l}", Name, delivery.ClockWarning);
+            services.Log.Warning("{Alertmanager:l}: {Warning:l}", Name, delivery.ClockWarning);
         }
         if (delivery.Outcome != _outcome)
         {
             _outcome = delivery.Outcome;
             Log(delivery);
         }
-        counts.CountSent(Name, LabelNames.ToLabel(delivery.Outcome), alerts);
+        _telemetry.CountSent(Name, LabelNames.ToLabel(delivery.Outcome), alerts);
         if (!delivery.Accepted && !delivery.IsRetriable)
         {
-            counts.CountDropped(Name, alerts);
+            _telemetry.CountDropped(Name, alerts);
         }
     }
 
@@ -350,10 +347,10 @@ internal sealed class AlertmanagerSender(
     {
         if (delivery.Accepted)
         {
-            log.Information("alerts reach {Alertmanager:l} again", Name);
+            services.Log.Information("alerts reach {Alertmanager:l} again", Name);
             return;
         }
-        log.Warning(
+        services.Log.Warning(
             "alerts do not reach {Alertmanager:l}: {Detail:l}; {Next:l}",
             Name,
             delivery.Detail,

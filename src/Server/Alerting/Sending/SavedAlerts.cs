@@ -158,7 +158,6 @@ internal sealed record SentAlert(
 /// <summary>A pending or firing alert, as stored in the state file.</summary>
 /// <param name="Offered">Whether the alert was sent to Alertmanager.</param>
 /// <param name="Texts">The annotations.</param>
-/// <param name="EndedAt">Occurs only in files written before version 1.1.</param>
 /// <param name="SentUntil">When the alert expires in Alertmanager unless it is resent.</param>
 internal sealed record SavedAlert(
     Dictionary<string, string> Labels,
@@ -168,7 +167,6 @@ internal sealed record SavedAlert(
     bool Offered,
     Dictionary<string, string> Texts,
     DateTimeOffset? StartsAt = null,
-    DateTimeOffset? EndedAt = null,
     DateTimeOffset? SentUntil = null
 )
 {
@@ -199,15 +197,12 @@ internal sealed record SavedAlert(
         {
             return null;
         }
+        var labels = owner.InternLabels([.. Labels]);
         if (isForgotten || State == AlertState.Pending)
         {
-            return new(rule, owner.InternLabels([.. Labels]), Steady(ActiveAt + outage))
-            {
-                Value = Value,
-                Restored = true,
-            };
+            return new(rule, labels, Steady(ActiveAt + outage)) { Value = Value, Restored = true };
         }
-        return new(rule, owner.InternLabels([.. Labels]), Steady(ActiveAt))
+        return new(rule, labels, Steady(ActiveAt))
         {
             State = State,
             Value = Value,

@@ -50,20 +50,13 @@ internal static class GoText
     /// <summary>Quotes a string like Go's %q.</summary>
     public static string Quote(string text)
     {
-        var quoted = new StringBuilder("\"");
-        foreach (var rune in text.EnumerateRunes())
-        {
-            _ = rune.Value switch
-            {
-                '"' => quoted.Append("\\\""),
-                '\\' => quoted.Append("\\\\"),
-                '\n' => quoted.Append("\\n"),
-                '\r' => quoted.Append("\\r"),
-                '\t' => quoted.Append("\\t"),
-                _ => quoted.Append(rune),
-            };
-        }
-        return quoted.Append('"').ToString();
+        var escaped = new StringBuilder(text)
+            .Replace("\\", "\\\\")
+            .Replace("\"", "\\\"")
+            .Replace("\n", "\\n")
+            .Replace("\r", "\\r")
+            .Replace("\t", "\\t");
+        return $"\"{escaped}\"";
     }
 
     private static string? FormatSpecial(double value) =>
