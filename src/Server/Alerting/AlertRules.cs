@@ -34,8 +34,10 @@ internal sealed record Rule(
     ];
 
     /// <summary>Whether an alert's name and labels match this rule. Several rules can share a name.</summary>
-    public bool Fits(string name, Func<string, string?> label) =>
-        IsAlert && Name == name && Labels.All(mine => IsTemplate(mine.Value) || (label(mine.Key) ?? "") == mine.Value);
+    public bool Matches(string name, Func<string, string?> label) =>
+        IsAlert
+        && Name == name
+        && Labels.All(expected => IsTemplate(expected.Value) || (label(expected.Key) ?? "") == expected.Value);
 
     public static bool IsTemplate(string value) => value.Contains("{{", StringComparison.Ordinal);
 
@@ -115,8 +117,8 @@ internal sealed class AlertRules
         _annotationMetrics.Contains(metric) || _selectors[metric].Any(selector => selector.Matches(labels));
 
     /// <summary>The metrics that some rule reads with a lookback of more than five minutes.</summary>
-    public IEnumerable<string> LongRead =>
-        _lookbackSeconds.Where(one => one.Value > AnnotationLookbackSeconds).Select(one => one.Key);
+    public IEnumerable<string> LongLookbackMetrics =>
+        _lookbackSeconds.Where(lookback => lookback.Value > AnnotationLookbackSeconds).Select(lookback => lookback.Key);
 
     /// <summary>Returns a rule and all recording rules that it depends on, directly or indirectly.</summary>
     /// <param name="condition">If not empty, recording rules with a different condition label are skipped.</param>
@@ -161,7 +163,7 @@ internal sealed class AlertRules
     /// <summary>Finds the rule of an alert that was raised before a restart or a reload of the rules. If several rules
     /// have the alert's name, the labels decide.</summary>
     public Rule? Find(string name, Func<string, string?> label) =>
-        All.FirstOrDefault(rule => rule.Fits(name, label))
+        All.FirstOrDefault(rule => rule.Matches(name, label))
         ?? All.FirstOrDefault(rule => rule.IsAlert && rule.Name == name);
 
     public static AlertRules Create(IEnumerable<Rule> rules) => new([.. rules], ["page"]);
@@ -183,8 +185,8 @@ internal sealed class AlertRules
             }
             catch (FormatException e)
             {
-                var called = (rule.Find("alert") ?? rule.Find("record"))?.Text;
-                throw new FormatException($"{name}:{rule.Line}: {called}: {e.Message}", e);
+                var ruleName = (rule.Find("alert") ?? rule.Find("record"))?.Text;
+                throw new FormatException($"{name}:{rule.Line}: {ruleName}: {e.Message}", e);
             }
         }
     }

@@ -26,7 +26,7 @@ internal sealed record AlertSite(ImmutableSortedDictionary<string, string> Exter
 internal sealed record AlertTexts(ImmutableArray<KeyValuePair<string, string>> Annotations)
 {
     /// <summary>The description of an alert that has recovered but still fires because of keep_firing_for.</summary>
-    public const string Ending = "Recovered. The alert resolves within minutes unless the fault returns.";
+    public const string RecoveredDescription = "Recovered. The alert resolves within minutes unless the fault returns.";
 
     private const string CommandAnnotation = "command";
     private const string DescriptionAnnotation = "description";
@@ -39,12 +39,12 @@ internal sealed record AlertTexts(ImmutableArray<KeyValuePair<string, string>> A
 
     public string Summary => Find("summary") ?? Sentence;
 
-    private bool IsOver { get; init; }
+    private bool IsRecovered { get; init; }
 
     /// <summary>The description on a single line, or the summary if there is no description.</summary>
     public string Sentence =>
-        IsOver
-            ? Ending
+        IsRecovered
+            ? RecoveredDescription
             : string.Join(
                 ' ',
                 (Find(DescriptionAnnotation) ?? Find("summary") ?? "").Split(
@@ -107,7 +107,7 @@ internal sealed record AlertTexts(ImmutableArray<KeyValuePair<string, string>> A
     public AlertTexts End() =>
         this with
         {
-            IsOver = true,
+            IsRecovered = true,
             Command = "",
             Annotations =
             [
@@ -116,7 +116,7 @@ internal sealed record AlertTexts(ImmutableArray<KeyValuePair<string, string>> A
                     .Select(text =>
                         text.Key switch
                         {
-                            DescriptionAnnotation => new(text.Key, Ending),
+                            DescriptionAnnotation => new(text.Key, RecoveredDescription),
                             "impact" => new(text.Key, "0"),
                             _ => text,
                         }

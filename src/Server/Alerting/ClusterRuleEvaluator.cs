@@ -23,13 +23,13 @@ internal sealed class ClusterRuleEvaluator
     private const double OneOffCheckSeconds = 40;
 
     /// <summary>Alerts that become active within this many seconds of startup may predate the exporter.</summary>
-    private const double FirstEvaluation = 15;
+    private const double StartupWindowSeconds = 15;
 
     /// <summary>The time of the first evaluation, in monotonic seconds.</summary>
-    private double? _began;
+    private double? _firstEvaluatedAt;
 
     /// <summary>Member names by raft node ID.</summary>
-    private readonly Dictionary<string, string> _nodes = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string> _memberNames = new(StringComparer.Ordinal);
     private AlertRules _readers;
     private RuleEvaluator _evaluator;
 
@@ -77,7 +77,7 @@ internal sealed class ClusterRuleEvaluator
         Rules = rules;
         _readers = readers ?? rules;
         _evaluator = new(rules, Store);
-        _evaluator.TakeOver(active);
+        _evaluator.AdoptAlerts(active);
     }
 
     /// <summary>Evaluates the rules on a single poll, as if the polled state had lasted 40 s, because some rules need
@@ -122,7 +122,7 @@ internal sealed class ClusterRuleEvaluator
     {
         foreach (var member in analysis.Snapshot.Members.Where(member => member.NodeId is not null))
         {
-            _nodes[member.NodeId!.Value.ToString(CultureInfo.InvariantCulture)] = member.Name;
+            _memberNames[member.NodeId!.Value.ToString(CultureInfo.InvariantCulture)] = member.Name;
         }
         var samples = new LineWriter(
             analysis.Snapshot.Cluster,
@@ -152,7 +152,7 @@ internal sealed class ClusterRuleEvaluator
 
     public void Evaluate(Instant at, bool isComplete)
     {
-        _began ??= at.SteadySeconds;
+        _firstEvaluatedAt ??= at.MonotonicSeconds;
         _evaluator.Evaluate(at, isComplete);
     }
 
@@ -206,7 +206,9 @@ internal sealed class ClusterRuleEvaluator
         Active.Count == 0
             ? []
             : Rules.SelfReferencing.SelectMany(metric =>
-                Store.Newest(metric).Select(one => new SavedSample(metric, one.Labels.Pairs.ToDictionary(), one.Value))
+                Store
+                    .Newest(metric)
+                    .Select(element => new SavedSample(metric, element.Labels.Pairs.ToDictionary(), element.Value))
             );
 
     /// <summary>Returns the sample history for the state file; empty if no alert is active. With this history, a
@@ -229,17 +231,19 @@ internal sealed class ClusterRuleEvaluator
             .ToHashSet(StringComparer.Ordinal);
         return active
             .SelectMany(rule => rule.Metrics)
-            .Concat(Rules.LongRead)
+            .Concat(Rules.LongLookbackMetrics)
             .Distinct()
             .SelectMany(metric =>
                 Store
-                    .GetPast(metric)
-                    .Select(one => new SavedSeries(
+                    .GetHistory(metric)
+                    .Select(series => new SavedSeries(
                         metric,
-                        one.Labels.Pairs.ToDictionary(),
+                        series.Labels.Pairs.ToDictionary(),
                         [
                             .. (
-                                one.Runs.Length <= MaxPastRuns || past.Contains(metric) ? one.Runs : one.Runs[^1..]
+                                series.Runs.Length <= MaxPastRuns || past.Contains(metric)
+                                    ? series.Runs
+                                    : series.Runs[^1..]
                             ).Select(run => (double[])[run.FirstAge, run.LastAge, run.Value]),
                         ]
                     ))
@@ -247,8 +251,8 @@ internal sealed class ClusterRuleEvaluator
     }
 
     /// <param name="end">The monotonic time in seconds from which the ages of the saved samples count back.</param>
-    public void RestorePast(SavedSeries saved, double end) =>
-        Store.AddPast(
+    public void RestoreHistory(SavedSeries saved, double end) =>
+        Store.AddHistory(
             saved.Metric,
             InternLabels([.. saved.Labels]),
             saved.Runs.Select(run => new PastRun(run[0], run[1], run[2])),
@@ -271,7 +275,7 @@ internal sealed class ClusterRuleEvaluator
         {
             labels = Array.FindAll(labels, static label => label.Value.Length > 0);
         }
-        Array.Sort(labels, static (one, other) => string.CompareOrdinal(one.Key, other.Key));
+        Array.Sort(labels, static (x, y) => string.CompareOrdinal(x.Key, y.Key));
         return Store.Labels.Intern(labels);
     }
 
@@ -288,7 +292,7 @@ internal sealed class ClusterRuleEvaluator
     private string GetSubject(Dictionary<string, string> labels) =>
         labels switch
         {
-            _ when labels.TryGetValue("peer", out var peer) => _nodes.GetValueOrDefault(
+            _ when labels.TryGetValue("peer", out var peer) => _memberNames.GetValueOrDefault(
                 peer,
                 $"node {peer} ({labels.GetValueOrDefault("host")})"
             ),
@@ -302,7 +306,7 @@ internal sealed class ClusterRuleEvaluator
     private Alert CreateAlert(ActiveAlert alert, Instant at, DateTimeOffset wall)
     {
         var subject = alert.Labels.Pairs.Where(label => !CommonLabels.Contains(label.Key)).ToList();
-        var since = alert.GetSince(at.SteadySeconds, wall);
+        var since = alert.GetSince(at.MonotonicSeconds, wall);
         var texts = alert.GetTexts(at, Site);
         return new(
             alert.Rule.ShortName,
@@ -320,8 +324,9 @@ internal sealed class ClusterRuleEvaluator
             Labels = alert.Labels.Pairs.ToImmutableSortedDictionary(StringComparer.Ordinal),
             Since = since,
             FiresAt = alert.State == AlertState.Pending ? since + alert.Rule.For : null,
-            FiredAt = alert.FiredAt is { } fired ? wall - TimeSpan.FromSeconds(at.SteadySeconds - fired) : null,
-            MayBeOlder = alert.ActiveAt >= _began && alert.ActiveAt < _began + FirstEvaluation,
+            FiredAt = alert.FiredAt is { } fired ? wall - TimeSpan.FromSeconds(at.MonotonicSeconds - fired) : null,
+            MayBeOlder =
+                alert.ActiveAt >= _firstEvaluatedAt && alert.ActiveAt < _firstEvaluatedAt + StartupWindowSeconds,
         };
     }
 }

@@ -59,10 +59,10 @@ internal sealed class ActiveAlert(Rule rule, LabelSet labels, double activeAt)
     /// <summary>Returns the alert's texts, and renders them again if the expression currently matches.</summary>
     public AlertTexts GetTexts(Instant at, AlertSite site)
     {
-        if (Texts is null || (IsActiveNow && _renderedAt != at.SteadySeconds))
+        if (Texts is null || (IsActiveNow && _renderedAt != at.MonotonicSeconds))
         {
             Texts = AlertTexts.Render(this, at, site);
-            _renderedAt = at.SteadySeconds;
+            _renderedAt = at.MonotonicSeconds;
         }
         return KeepFiringSince is null ? Texts : Texts.End();
     }
@@ -101,15 +101,15 @@ internal sealed class RuleEvaluator(AlertRules rules, SeriesStore store)
     /// <summary>Evaluates the rules on copies of the active alerts, so the real alerts do not change state.</summary>
     public IReadOnlyCollection<ActiveAlert> Preview(Instant at)
     {
-        var kept = _active;
-        _active = kept.ToDictionary(one => one.Key, one => one.Value.Clone());
+        var original = _active;
+        _active = original.ToDictionary(entry => entry.Key, entry => entry.Value.Clone());
         Evaluate(at, isComplete: false);
-        (var seen, _active) = (_active, kept);
-        return seen.Values;
+        (var preview, _active) = (_active, original);
+        return preview.Values;
     }
 
     /// <summary>Adopts the active alerts of the previous rule set after a reload, if their rules still exist.</summary>
-    public void TakeOver(IEnumerable<ActiveAlert> alerts)
+    public void AdoptAlerts(IEnumerable<ActiveAlert> alerts)
     {
         foreach (var alert in alerts)
         {
@@ -133,7 +133,7 @@ internal sealed class RuleEvaluator(AlertRules rules, SeriesStore store)
                 var found = Evaluate(rule.Expression, at);
                 if (rule.IsAlert)
                 {
-                    Raise(rule, found, at, isComplete);
+                    UpdateAlerts(rule, found, at, isComplete);
                 }
                 else
                 {
@@ -170,35 +170,36 @@ internal sealed class RuleEvaluator(AlertRules rules, SeriesStore store)
         }
     }
 
-    private void Raise(Rule rule, List<Element> found, Instant at, bool isComplete)
+    private void UpdateAlerts(Rule rule, List<Element> found, Instant at, bool isComplete)
     {
         if (found.Count == 0 && _active.Count == 0)
         {
             return;
         }
-        var holding = new Dictionary<LabelSet, double>();
+        var matching = new Dictionary<LabelSet, double>();
         foreach (var element in found)
         {
             var labels = GetLabels(rule, element, at);
-            if (!holding.TryAdd(labels, element.Value))
+            if (!matching.TryAdd(labels, element.Value))
             {
                 throw new EvaluationException($"two of its alerts have the labels {labels}");
             }
         }
-        foreach (var (labels, value) in holding)
+        foreach (var (labels, value) in matching)
         {
             if (!_active.TryGetValue((rule, labels), out var alert))
             {
-                _active[(rule, labels)] = alert = TakeSaved(rule, labels) ?? new(rule, labels, at.SteadySeconds);
+                _active[(rule, labels)] = alert =
+                    AdoptLegacyAlert(rule, labels) ?? new(rule, labels, at.MonotonicSeconds);
             }
             alert.Value = value;
             alert.KeepFiringSince = null;
         }
         foreach (var alert in _active.Values.Where(alert => alert.Rule == rule).ToList())
         {
-            var holds = alert.IsActiveNow = holding.ContainsKey(alert.Labels);
+            var holds = alert.IsActiveNow = matching.ContainsKey(alert.Labels);
             alert.Restored &= !isComplete;
-            if (!holds && !alert.Restored && !KeepsFiring(alert, at.SteadySeconds))
+            if (!holds && !alert.Restored && !KeepsFiring(alert, at.MonotonicSeconds))
             {
                 _active.Remove((alert.Rule, alert.Labels));
                 continue;
@@ -206,11 +207,11 @@ internal sealed class RuleEvaluator(AlertRules rules, SeriesStore store)
             if (
                 holds
                 && alert.State == AlertState.Pending
-                && at.SteadySeconds - alert.ActiveAt >= rule.For.TotalSeconds
+                && at.MonotonicSeconds - alert.ActiveAt >= rule.For.TotalSeconds
             )
             {
                 alert.State = AlertState.Firing;
-                alert.FiredAt = at.SteadySeconds;
+                alert.FiredAt = at.MonotonicSeconds;
             }
             var state = alert.State == AlertState.Firing ? "firing" : "pending";
             store.Add(Alerts, alert.Labels.With("alertstate", state), at.Sample, 1);
@@ -240,7 +241,7 @@ internal sealed class RuleEvaluator(AlertRules rules, SeriesStore store)
 
     /// <summary>Adopts an alert restored from a state file older than version 1.0, which had no condition
     /// label.</summary>
-    private ActiveAlert? TakeSaved(Rule rule, LabelSet labels)
+    private ActiveAlert? AdoptLegacyAlert(Rule rule, LabelSet labels)
     {
         var before = labels.With("condition", "");
         if (before == labels || !_active.TryGetValue((rule, before), out var saved))

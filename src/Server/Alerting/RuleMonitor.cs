@@ -43,7 +43,7 @@ internal sealed class RuleMonitor : IAsyncDisposable
     private readonly AlertOutbox _outbox;
     private readonly CancellationTokenSource _stop = new();
     private readonly SemaphoreSlim _evaluating = new(1);
-    private readonly long _began;
+    private readonly long _startedAt;
     private Task _running = Task.CompletedTask;
     private ITimer? _progress;
     private long _checkedAt;
@@ -60,9 +60,9 @@ internal sealed class RuleMonitor : IAsyncDisposable
     {
         _services = services;
         _file = file;
-        _began = services.Time.GetTimestamp();
+        _startedAt = services.Time.GetTimestamp();
         _rules = new RuleSelection(config);
-        _exporter = new ClusterRuleEvaluator(_rules.OfExporter, _times, null, _rules.All);
+        _exporter = new ClusterRuleEvaluator(_rules.ExporterRules, _times, null, _rules.All);
         _outbox = new AlertOutbox(services, file);
         _site = AlertSite.Create(null, Page);
     }
@@ -109,13 +109,13 @@ internal sealed class RuleMonitor : IAsyncDisposable
             if (rules != _rules)
             {
                 _rules = rules;
-                _exporter.UseRules(rules.OfExporter, rules.All);
+                _exporter.UseRules(rules.ExporterRules, rules.All);
                 foreach (var (name, cluster) in _clusters)
                 {
-                    cluster.UseRules(_rules.OfClusters);
+                    cluster.UseRules(_rules.ClusterRules);
                 }
             }
-            if (!_outbox.IsOn && config is not null)
+            if (!_outbox.IsEnabled && config is not null)
             {
                 Restore(config, senders);
             }
@@ -232,7 +232,7 @@ internal sealed class RuleMonitor : IAsyncDisposable
         {
             return;
         }
-        var sample = _times.Add(ElapsedSeconds, _rules.OfClusters.MaxLookbackSeconds);
+        var sample = _times.Add(ElapsedSeconds, _rules.ClusterRules.MaxLookbackSeconds);
         foreach (var poller in changed)
         {
             var analysis = poller.Publication.Analysis;
@@ -246,7 +246,7 @@ internal sealed class RuleMonitor : IAsyncDisposable
     private void EvaluateOnce(double now)
     {
         var wall = _services.Time.GetUtcNow();
-        var sample = _times.Add(now, _rules.OfClusters.MaxLookbackSeconds);
+        var sample = _times.Add(now, _rules.ClusterRules.MaxLookbackSeconds);
         var own = _services.Telemetry.Read();
         _exporter.Site = _site;
         _exporter.AddSamples(own with { Url = own.Url ?? Page.AbsoluteUri.TrimEnd('/') }, sample);
@@ -268,9 +268,9 @@ internal sealed class RuleMonitor : IAsyncDisposable
             }
         }
         // Drop the alerts of clusters that are no longer configured; the ClusterUnwatched alert reports this.
-        foreach (var gone in _clusters.Keys.Except(watched).ToList())
+        foreach (var removed in _clusters.Keys.Except(watched).ToList())
         {
-            _clusters.Remove(gone);
+            _clusters.Remove(removed);
         }
         _exporter.Prune();
         LogFailures();
@@ -284,7 +284,7 @@ internal sealed class RuleMonitor : IAsyncDisposable
         };
     }
 
-    private double ElapsedSeconds => _services.Time.GetElapsedTime(_began).TotalSeconds;
+    private double ElapsedSeconds => _services.Time.GetElapsedTime(_startedAt).TotalSeconds;
 
     private IEnumerable<ClusterRuleEvaluator> All => _clusters.Values.Prepend(_exporter);
 
@@ -292,7 +292,7 @@ internal sealed class RuleMonitor : IAsyncDisposable
     {
         if (!_clusters.TryGetValue(cluster, out var alerts))
         {
-            _clusters.Add(cluster, alerts = new ClusterRuleEvaluator(_rules.OfClusters, _times, _exporter));
+            _clusters.Add(cluster, alerts = new ClusterRuleEvaluator(_rules.ClusterRules, _times, _exporter));
         }
         alerts.Site = _site;
         return alerts;
@@ -344,10 +344,10 @@ internal sealed class RuleMonitor : IAsyncDisposable
     {
         var failures = string.Join(
             "; ",
-            All.SelectMany(one => one.Failures)
+            All.SelectMany(evaluator => evaluator.Failures)
                 .Select(failure => $"{failure.Key} is not evaluated, and its alerts stay as they are: {failure.Value}")
                 .Concat(
-                    All.SelectMany(one => one.Active)
+                    All.SelectMany(evaluator => evaluator.Active)
                         .Where(alert => alert.Texts?.Failure is not null)
                         .Select(alert => $"a text of {alert.Rule.Name} cannot be written: {alert.Texts!.Failure}")
                 )

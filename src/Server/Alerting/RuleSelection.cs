@@ -10,15 +10,15 @@ internal sealed class RuleSelection
         _source = GetSource(config);
         All = DirectRules.Load(config, out var skipped);
         Skipped = skipped;
-        OfExporter = DirectRules.SelectExporterRules(All);
-        OfClusters = DirectRules.SelectClusterRules(All);
+        ExporterRules = DirectRules.SelectExporterRules(All);
+        ClusterRules = DirectRules.SelectClusterRules(All);
     }
 
     public AlertRules All { get; }
 
-    public AlertRules OfExporter { get; }
+    public AlertRules ExporterRules { get; }
 
-    public AlertRules OfClusters { get; }
+    public AlertRules ClusterRules { get; }
 
     /// <summary>The number of custom rules that the exporter cannot evaluate.</summary>
     public int Skipped { get; }

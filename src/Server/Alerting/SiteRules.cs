@@ -19,7 +19,7 @@ internal static partial class SiteRules
         }
         var problems = new ConfigProblems(file.Path);
         var rules = Parse(file.Text, problems);
-        CheckUse(rules, loaded.Config, problems);
+        WarnAboutGaps(rules, loaded.Config, problems);
         var found = problems.ToResult(loaded.Config);
         return loaded with
         {
@@ -37,7 +37,7 @@ internal static partial class SiteRules
         var read = new List<(YamlNode Node, Rule Rule)>();
         var skipped = new SortedDictionary<int, (string Name, string Reason)>();
         var found = FindRules(YamlTree.Parse(WithoutTargetLabels(text), problems, isRules: true)).ToList();
-        foreach (var group in found.Select(one => one.Group).DistinctBy(group => group.Line))
+        foreach (var group in found.Select(entry => entry.Group).DistinctBy(group => group.Line))
         {
             foreach (var key in IgnoredGroupKeys.Where(key => group.Find(key) is { Text: not ("0" or "0s") }))
             {
@@ -59,7 +59,7 @@ internal static partial class SiteRules
                 skipped[node.Line] = (name, e.Message);
             }
         }
-        var shipped = FindShipped(read.ConvertAll(one => one.Rule), skipped.Values.Select(one => one.Name));
+        var shipped = FindShipped(read.ConvertAll(entry => entry.Rule), skipped.Values.Select(entry => entry.Name));
         var empty = SkipUnknown(read, skipped, shipped);
         foreach (var (line, (name, reason)) in skipped)
         {
@@ -76,18 +76,18 @@ internal static partial class SiteRules
         }
 
         var rules = AlertRules
-            .Create(read.Select(one => one.Rule))
+            .Create(read.Select(entry => entry.Rule))
             .WithFailure(
                 skipped
-                    .Values.Where(one => shipped.Contains(one.Name))
-                    .Select(one => $"{one.Name} cannot be evaluated: {one.Reason}")
+                    .Values.Where(entry => shipped.Contains(entry.Name))
+                    .Select(entry => $"{entry.Name} cannot be evaluated: {entry.Reason}")
                     .FirstOrDefault("")
             );
 
         if (
             !problems.HasErrors
             && !rules.All.Any(rule => rule.IsAlert && rule.Name != rule.ShortName)
-            && (rules.All.Any() || !YamlTree.ReportOddBlank(text, problems))
+            && (rules.All.Any() || !YamlTree.ReportUnicodeSpace(text, problems))
         )
         {
             problems.Error(
@@ -140,7 +140,7 @@ internal static partial class SiteRules
     {
         var series = Catalogue
             .Cluster.Select(entry => entry.Family.Name)
-            .Concat(ExporterSeries.All.Select(one => one.Name))
+            .Concat(ExporterSeries.All.Select(family => family.Name))
             .Append(RuleEvaluator.Alerts)
             .ToHashSet(StringComparer.Ordinal);
         var empty = new SortedSet<string>(StringComparer.Ordinal);
@@ -148,22 +148,24 @@ internal static partial class SiteRules
         do
         {
             before = skipped.Count;
-            var gone = skipped.Values.Select(one => one.Name).ToHashSet();
-            var known = read.Where(one => !one.Rule.IsAlert)
-                .Select(one => one.Rule.Name)
+            var skippedNames = skipped.Values.Select(entry => entry.Name).ToHashSet();
+            var known = read.Where(entry => !entry.Rule.IsAlert)
+                .Select(entry => entry.Rule.Name)
                 .Concat(series)
-                .Except(gone)
+                .Except(skippedNames)
                 .ToHashSet();
-            var all = read.ConvertAll(one => one.Rule);
-            foreach (var (node, rule) in read.Where(one => !DirectRules.NotSent.Contains(one.Rule.Name)))
+            var all = read.ConvertAll(entry => entry.Rule);
+            foreach (var (node, rule) in read.Where(entry => !DirectRules.NotSent.Contains(entry.Rule.Name)))
             {
                 var missing = rule.Metrics.RemoveAll(known.Contains);
                 var isShipped =
-                    shipped.Contains(rule.Name) || DirectRules.LoadShipped().All.Any(one => one.Name == rule.Name);
-                empty.UnionWith(isShipped ? missing.Except(gone) : []);
+                    shipped.Contains(rule.Name)
+                    || DirectRules.LoadShipped().All.Any(builtIn => builtIn.Name == rule.Name);
+                empty.UnionWith(isShipped ? missing.Except(skippedNames) : []);
                 var problem =
                     isShipped || missing.IsEmpty ? FindProblem(rule, all, missing)
-                    : missing.FirstOrDefault(gone.Contains) is { } other ? $"{other}, which it reads, is not evaluated"
+                    : missing.FirstOrDefault(skippedNames.Contains) is { } other
+                        ? $"{other}, which it reads, is not evaluated"
                     : $"the exporter has no series {missing[0]}";
                 if (problem is not null)
                 {
@@ -171,26 +173,26 @@ internal static partial class SiteRules
                 }
             }
 
-            read.RemoveAll(one => skipped.ContainsKey(one.Node.Line));
+            read.RemoveAll(entry => skipped.ContainsKey(entry.Node.Line));
         } while (skipped.Count > before);
         return empty;
     }
 
     /// <summary>Warns about unknown severities, and about a truncated or outdated rules file.</summary>
-    private static void CheckUse(AlertRules rules, ExporterConfig config, ConfigProblems problems)
+    private static void WarnAboutGaps(AlertRules rules, ExporterConfig config, ConfigProblems problems)
     {
-        var odd = rules
+        var other = rules
             .All.Where(rule => rule.IsAlert && rule.LabelTemplates.IsEmpty)
             .Select(rule => rule.Severity)
             .Distinct()
-            .Where(severity => !Harmless.Contains(severity) && !config.PageSeverities.Contains(severity))
+            .Where(severity => !NonPagingSeverities.Contains(severity) && !config.PageSeverities.Contains(severity))
             .ToList();
-        if (odd.Count > 0)
+        if (other.Count > 0)
         {
             problems.Warning(
                 0,
-                $"alerts with the severity {string.Join(", ", odd)} count as tickets; if it wakes somebody, add it to "
-                    + "page_severities"
+                $"alerts with the severity {string.Join(", ", other)} count as tickets; "
+                    + "if it wakes somebody, add it to page_severities"
             );
         }
         if (!rules.All.Any(DirectRules.IsWatchdog))
@@ -215,7 +217,7 @@ internal static partial class SiteRules
     private static readonly string[] IgnoredGroupKeys = ["query_offset", "limit"];
 
     /// <summary>Severities that are known not to page.</summary>
-    private static readonly HashSet<string> Harmless = new(StringComparer.OrdinalIgnoreCase)
+    private static readonly HashSet<string> NonPagingSeverities = new(StringComparer.OrdinalIgnoreCase)
     {
         "",
         "ticket",

@@ -30,15 +30,15 @@ internal sealed record AlertingConfig
     /// <summary>Returns the paths of all password, token and certificate files that this section refers to.</summary>
     public IEnumerable<string> Files() =>
         Alertmanagers
-            .SelectMany(one =>
+            .SelectMany(alertmanager =>
                 (string?[])
                     [
-                        one.Login?.Secret.File,
-                        one.Proxy?.Login?.Secret.File,
-                        one.Tls?.CaFile,
-                        one.Tls?.CertFile,
-                        one.Tls?.KeyFile,
-                        .. one.Headers.Select(header => header.Value.File),
+                        alertmanager.Login?.Secret.File,
+                        alertmanager.Proxy?.Login?.Secret.File,
+                        alertmanager.Tls?.CaFile,
+                        alertmanager.Tls?.CertFile,
+                        alertmanager.Tls?.KeyFile,
+                        .. alertmanager.Headers.Select(header => header.Value.File),
                     ]
             )
             .Append(HeartbeatProxy?.Login?.Secret.File)

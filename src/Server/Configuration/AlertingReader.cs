@@ -1,10 +1,10 @@
 namespace ClustermgrExporter.Configuration;
 
-internal sealed partial class AlertingReader(ConfigContext place)
+internal sealed partial class AlertingReader(ConfigContext context)
 {
     private const int MaxAlertmanagers = 20;
 
-    private static readonly Uri Unread = new("https://unread");
+    private static readonly Uri PlaceholderUrl = new("https://unread");
 
     /// <summary>Reads the alerting section. Returns null if it is absent or is not a mapping.</summary>
     public AlertingConfig? Read(ConfigSection top)
@@ -21,7 +21,7 @@ internal sealed partial class AlertingReader(ConfigContext place)
             UnscrapedAfter = section.DurationOrOff("unscraped_after") ?? defaults.UnscrapedAfter,
             ExternalLabels = ReadExternalLabels(section),
             Relabelings = RelabelReader.Read(section),
-            HeartbeatProxy = LoginReader.ReadProxy(section, place, null, "heartbeat_"),
+            HeartbeatProxy = LoginReader.ReadProxy(section, context, null, "heartbeat_"),
             HeartbeatUrl = ReadUrl(section, "heartbeat_url", "https://deadmans.example.com/abc", secret: true),
         };
     }
@@ -33,7 +33,7 @@ internal sealed partial class AlertingReader(ConfigContext place)
         foreach (
             var unset in labels
                 .Values.SelectMany(value => Variable().Matches(value))
-                .Where(one => GetValue(one) is null)
+                .Where(variable => GetValue(variable) is null)
         )
         {
             section.Warning(
@@ -43,13 +43,13 @@ internal sealed partial class AlertingReader(ConfigContext place)
         }
         return labels.ToImmutableSortedDictionary(
             label => label.Key,
-            label => Variable().Replace(label.Value, one => GetValue(one) ?? one.Value),
+            label => Variable().Replace(label.Value, variable => GetValue(variable) ?? variable.Value),
             StringComparer.Ordinal
         );
     }
 
     private string? GetValue(Match variable) =>
-        variable.Value == "$$" ? "$" : place.Environment.GetValueOrDefault(variable.Groups["name"].Value);
+        variable.Value == "$$" ? "$" : context.Environment.GetValueOrDefault(variable.Groups["name"].Value);
 
     [GeneratedRegex(@"\$\$|\$\{(?<name>[A-Za-z_]\w*)\}|\$(?<name>[A-Za-z_]\w*)")]
     private static partial Regex Variable();
@@ -76,39 +76,39 @@ internal sealed partial class AlertingReader(ConfigContext place)
             section.Error("alertmanagers", $"has {count} entries; there are at most {MaxAlertmanagers}");
         }
         var read = ImmutableArray.CreateBuilder<AlertmanagerConfig>();
-        foreach (var one in count > 0 ? section.Sections("alertmanagers") : [])
+        foreach (var entry in count > 0 ? section.Sections("alertmanagers") : [])
         {
-            one.Require("url", "add it, such as http://alertmanager:9093");
-            var url = ReadUrl(one, "url", "http://alertmanager:9093");
-            var config = ReadAlertmanager(one, url ?? Unread);
+            entry.Require("url", "add it, such as http://alertmanager:9093");
+            var url = ReadUrl(entry, "url", "http://alertmanager:9093");
+            var config = ReadAlertmanager(entry, url ?? PlaceholderUrl);
             if (url is null)
             {
                 continue;
             }
             if (read.Any(other => other.Name == config.Name))
             {
-                one.Error("url", $"{url} is listed twice; remove one of the two");
+                entry.Error("url", $"{url} is listed twice; remove one of the two");
             }
             read.Add(config);
         }
         return read.ToImmutable();
     }
 
-    private AlertmanagerConfig ReadAlertmanager(ConfigSection one, Uri url)
+    private AlertmanagerConfig ReadAlertmanager(ConfigSection entry, Uri url)
     {
         var config = new AlertmanagerConfig(url);
-        var tls = TlsReader.Read(one, place);
+        var tls = TlsReader.Read(entry, context);
         config = config with
         {
             Tls = tls,
-            Proxy = LoginReader.ReadProxy(one, place, tls),
-            Timeout = one.Duration("timeout") ?? config.Timeout,
-            Login = LoginReader.ReadLogin(one, place),
-            Headers = LoginReader.ReadHeaders(one, place),
+            Proxy = LoginReader.ReadProxy(entry, context, tls),
+            Timeout = entry.Duration("timeout") ?? config.Timeout,
+            Login = LoginReader.ReadLogin(entry, context),
+            Headers = LoginReader.ReadHeaders(entry, context),
         };
         if (config.Tls is not null && url.Scheme == Uri.UriSchemeHttp)
         {
-            one.Warning("tls", $"has no effect: {url} does not begin with https://");
+            entry.Warning("tls", $"has no effect: {url} does not begin with https://");
         }
         return config;
     }

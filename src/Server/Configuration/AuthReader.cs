@@ -4,26 +4,26 @@ namespace ClustermgrExporter.Configuration;
 /// rejected, because configuration files are shared, kept in version control and quoted in errors.</summary>
 internal static class AuthReader
 {
-    private const string NotHere =
+    private const string InlineSecretError =
         "is refused: a secret does not belong in this file, where many can read it; "
         + "put it into a file or an environment variable and name that by secret_file or secret_env";
 
     private static readonly Dictionary<string, string> Refused = new()
     {
-        ["secret"] = NotHere,
-        ["token"] = NotHere,
-        ["password"] = NotHere,
+        ["secret"] = InlineSecretError,
+        ["token"] = InlineSecretError,
+        ["password"] = InlineSecretError,
     };
 
-    public static Secret? Read(ConfigSection cluster, ConfigContext place, string key = "auth")
+    public static Secret? Read(ConfigSection cluster, ConfigContext context, string key = "auth")
     {
-        if (cluster.Section(key, Refused, secretive: true) is not { } auth)
+        if (cluster.Section(key, Refused, hideUnknownKeys: true) is not { } auth)
         {
             return null;
         }
         if (auth.IsEmpty)
         {
-            place.Problems.Error(auth.Line, $"{auth.Path} is empty; name the secret by secret_file or secret_env");
+            context.Problems.Error(auth.Line, $"{auth.Path} is empty; name the secret by secret_file or secret_env");
         }
         var (hasFile, hasVariable) = (auth.Has("secret_file"), auth.Has("secret_env"));
         if (!hasFile && !hasVariable)
@@ -37,13 +37,13 @@ internal static class AuthReader
         }
         if (hasFile && hasVariable)
         {
-            place.Problems.Error(
+            context.Problems.Error(
                 auth.GetLine("secret_env"),
                 $"{auth.GetPath("secret_file")} and {auth.GetPath("secret_env")} are both given; keep one"
             );
             return null;
         }
-        return hasFile ? ReadFile(auth, "secret_file", place.Folder) : ReadVariable(auth, "secret_env", place);
+        return hasFile ? ReadFile(auth, "secret_file", context.Folder) : ReadVariable(auth, "secret_env", context);
     }
 
     /// <summary>Reads a secret from the file whose path is the value of <paramref name="key"/>.</summary>
@@ -59,14 +59,14 @@ internal static class AuthReader
         return secret;
     }
 
-    private static Secret? ReadVariable(ConfigSection auth, string key, ConfigContext place)
+    private static Secret? ReadVariable(ConfigSection auth, string key, ConfigContext context)
     {
         if (auth.Text(key) is not { } name)
         {
             return null;
         }
-        var secret = SecretSource.FromEnvironment(name, place.Environment, out var error, out var warning);
-        place.Problems.Report(auth.GetLine(key), $"{auth.GetPath(key)}:", error, warning);
+        var secret = SecretSource.FromEnvironment(name, context.Environment, out var error, out var warning);
+        context.Problems.Report(auth.GetLine(key), $"{auth.GetPath(key)}:", error, warning);
         return secret;
     }
 }

@@ -12,7 +12,7 @@ internal static class CanaryReader
     private static readonly TimeSpan MinInterval = TimeSpan.FromSeconds(5);
 
     /// <summary>Reads a cluster's canary section. Returns null if there is none.</summary>
-    public static CanaryConfig? Read(ConfigSection cluster, ConfigContext place)
+    public static CanaryConfig? Read(ConfigSection cluster, ConfigContext context)
     {
         if (cluster.Section("canary") is not { } section)
         {
@@ -25,12 +25,12 @@ internal static class CanaryReader
         {
             section.Error("access", $"has {count} entries; list 1 to {MaxAddresses}, one for each IDC");
         }
-        if (access.DistinctBy(one => one.Name).Count() < access.Length)
+        if (access.DistinctBy(address => address.Name).Count() < access.Length)
         {
             section.Error("access", "lists an address twice; remove one of the two");
         }
-        var tls = TlsReader.Read(section, place);
-        if (tls is not null && count > 0 && access.All(one => one.Url.Scheme == Uri.UriSchemeHttp))
+        var tls = TlsReader.Read(section, context);
+        if (tls is not null && count > 0 && access.All(address => address.Url.Scheme == Uri.UriSchemeHttp))
         {
             section.Warning("tls", "has no effect: no address begins with https://");
         }
@@ -39,9 +39,9 @@ internal static class CanaryReader
         {
             Interval = ReadInterval(section) ?? defaults.Interval,
             Size = section.Parse<int?>("size", ParseSize) ?? defaults.Size,
-            Secret = AuthReader.Read(section, place),
+            Secret = AuthReader.Read(section, context),
             Tls = tls,
-            Proxy = LoginReader.ReadProxy(section, place, tls),
+            Proxy = LoginReader.ReadProxy(section, context, tls),
         };
     }
 

@@ -32,7 +32,7 @@ internal static class ClusterFiles
     public static bool IsPattern(string path) => Path.GetFileName(path).AsSpan().ContainsAny('*', '?');
 
     /// <summary>Reads and validates the entries of cluster_files, and returns them as absolute paths.</summary>
-    public static ImmutableArray<string> ReadPatterns(ConfigSection top, ConfigContext place)
+    public static ImmutableArray<string> ReadPatterns(ConfigSection top, ConfigContext context)
     {
         var patterns = ImmutableArray.CreateBuilder<string>();
         foreach (var (i, node) in (top.List("cluster_files") ?? []).Index())
@@ -45,21 +45,21 @@ internal static class ClusterFiles
             path += $" {Quoted.From(text)}";
             if (Path.GetDirectoryName(text).AsSpan().ContainsAny('*', '?'))
             {
-                place.Problems.Error(
+                context.Problems.Error(
                     node.Line,
                     $"{path} has a pattern in a directory; only the last part may have one, as clusters.d/*.yaml"
                 );
             }
             else if (Path.GetFileName(text).Length == 0)
             {
-                place.Problems.Error(node.Line, $"{path} names no file; write one, such as clusters.d/*.yaml");
+                context.Problems.Error(node.Line, $"{path} names no file; write one, such as clusters.d/*.yaml");
             }
             else
             {
-                var full = Path.Combine(place.Folder, text);
+                var full = Path.Combine(context.Folder, text);
                 patterns.Add(full);
                 var (error, warning) = IsPattern(full) ? Examine(full) : ("", "");
-                place.Problems.Report(node.Line, path, error, warning);
+                context.Problems.Report(node.Line, path, error, warning);
             }
         }
         return patterns.ToImmutable();
@@ -105,21 +105,21 @@ internal static class ClusterFiles
     /// <summary>Reads the clusters of all matching files. A file that several patterns match is read once.</summary>
     public static IEnumerable<ClusterConfig> Read(
         ImmutableArray<string> patterns,
-        ConfigContext place,
-        NameRegistry taken
+        ConfigContext context,
+        NameRegistry usedNames
     )
     {
         var clusters = new List<ClusterConfig>();
         foreach (var file in patterns.SelectMany(Expand).Distinct(StringComparer.Ordinal))
         {
-            var problems = place.Problems.ForFile(file);
+            var problems = context.Problems.ForFile(file);
             var read = FileText.Read(file, MaxBytes);
             if (read.Text is not { } text)
             {
-                problems.Error(0, $"{read.Problem}; it is named by cluster_files of {place.Problems.Source}");
+                problems.Error(0, $"{read.Problem}; it is named by cluster_files of {context.Problems.Source}");
                 continue;
             }
-            var here = place with { Folder = Path.GetDirectoryName(file) ?? "/", Problems = problems };
+            var here = context with { Folder = Path.GetDirectoryName(file) ?? "/", Problems = problems };
             // An empty file is an error: it may be partly written, and its clusters must not be dropped.
             if (
                 YamlTree.Parse(text, problems) is { } root
@@ -127,7 +127,7 @@ internal static class ClusterFiles
                 && ConfigSection.Open(root, "", problems) is { } top
             )
             {
-                clusters.AddRange(RootReader.ReadClusters(top, here, taken, mayBeEmpty: true));
+                clusters.AddRange(RootReader.ReadClusters(top, here, usedNames, mayBeEmpty: true));
             }
         }
         return clusters;

@@ -1,8 +1,8 @@
 namespace ClustermgrExporter.Configuration;
 
 /// <summary>Reads the clusters of one file.</summary>
-/// <param name="taken">The cluster names and member addresses seen so far, to detect duplicates.</param>
-internal sealed class ClusterReader(ConfigContext place, NameRegistry taken)
+/// <param name="usedNames">The cluster names and member addresses seen so far, to detect duplicates.</param>
+internal sealed class ClusterReader(ConfigContext context, NameRegistry usedNames)
 {
     private const int MaxNameCharacters = 200;
 
@@ -11,11 +11,11 @@ internal sealed class ClusterReader(ConfigContext place, NameRegistry taken)
     public ClusterConfig? Read(ConfigSection section)
     {
         var name = ReadName(section);
-        var reader = new MembersReader(section, taken, place.MachineName);
+        var reader = new MembersReader(section, usedNames, context.MachineName);
         var (members, sources) = reader.Read();
         var labels = LabelsReader.Read(section);
-        var secret = AuthReader.Read(section, place);
-        var tls = TlsReader.Read(section, place);
+        var secret = AuthReader.Read(section, context);
+        var tls = TlsReader.Read(section, context);
         var cluster = new ClusterConfig
         {
             Name = name ?? "",
@@ -27,10 +27,10 @@ internal sealed class ClusterReader(ConfigContext place, NameRegistry taken)
             Tls = tls,
             Labels = labels,
             Tasks = TasksReader.Read(section),
-            Proxy = LoginReader.ReadProxy(section, place, tls),
+            Proxy = LoginReader.ReadProxy(section, context, tls),
             Schedulers = section.ParseEach("schedulers", ParseScheduler),
-            SchedulerSecret = AuthReader.Read(section, place, "scheduler_auth"),
-            Canary = CanaryReader.Read(section, place),
+            SchedulerSecret = AuthReader.Read(section, context, "scheduler_auth"),
+            Canary = CanaryReader.Read(section, context),
         };
         if (!cluster.DiscoversPeers && !cluster.Sidecar)
         {
@@ -82,8 +82,8 @@ internal sealed class ClusterReader(ConfigContext place, NameRegistry taken)
         {
             return null;
         }
-        var spot = new ConfigPosition(place.Problems.Source, section.Path, section.GetLine("name"));
-        if (taken.TryClaim("cluster", name, spot) is { } first)
+        var position = new ConfigPosition(context.Problems.Source, section.Path, section.GetLine("name"));
+        if (usedNames.TryClaim("cluster", name, position) is { } first)
         {
             section.Error("name", $"{Quoted.From(name)} is already the name of {first}; give each cluster its own");
         }

@@ -13,7 +13,7 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
     private const int MaxPlainKey = 60;
 
     private readonly Dictionary<string, (YamlNode Key, YamlNode Value)> _values = [];
-    private readonly OrderedDictionary<string, bool> _asked = [];
+    private readonly OrderedDictionary<string, bool> _knownKeys = [];
 
     public int Line => map.Line;
 
@@ -28,7 +28,7 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
     {
         foreach (var key in _values.Keys)
         {
-            _asked[key] = true;
+            _knownKeys[key] = true;
         }
         return _values.Keys;
     }
@@ -36,14 +36,14 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
     /// <summary>Opens a mapping, and reports duplicate and (later) unknown keys. Returns null and reports an error if
     /// the node is not a mapping.</summary>
     /// <param name="refused">Forbidden keys, each with its error message. Their values are never shown.</param>
-    /// <param name="secretive">Hides unknown keys in messages unless they look like typos, because in <c>auth: {
+    /// <param name="hideUnknownKeys">Hides unknown keys in messages unless they look like typos, because in <c>auth: {
     /// hunter2 }</c> the key is the secret.</param>
     public static ConfigSection? Open(
         YamlNode node,
         string path,
         ConfigProblems problems,
         IReadOnlyDictionary<string, string>? refused = null,
-        bool secretive = false
+        bool hideUnknownKeys = false
     )
     {
         if (node.Kind != YamlKind.Map)
@@ -60,7 +60,7 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
         {
             section.Take(key, value, refused);
         }
-        problems.CheckAtEnd(() => section.ReportUnknown(secretive));
+        problems.CheckAtEnd(() => section.ReportUnknown(hideUnknownKeys));
         return section;
     }
 
@@ -69,8 +69,8 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
     public ConfigSection? Section(
         string key,
         IReadOnlyDictionary<string, string>? refused = null,
-        bool secretive = false
-    ) => Node(key) is { } node ? Open(node, GetPath(key), problems, refused, secretive) : null;
+        bool hideUnknownKeys = false
+    ) => Node(key) is { } node ? Open(node, GetPath(key), problems, refused, hideUnknownKeys) : null;
 
     /// <summary>Opens each mapping in the list under a key. See <see cref="Open"/>.</summary>
     public IEnumerable<ConfigSection> Sections(string key, IReadOnlyDictionary<string, string>? refused = null) =>
@@ -105,7 +105,7 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
 
     public bool Has(string key)
     {
-        _asked[key] = true;
+        _knownKeys[key] = true;
         return _values.ContainsKey(key);
     }
 
@@ -160,15 +160,15 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
 
     /// <summary>Reads an integer within inclusive bounds.</summary>
     /// <param name="advice">The error text that follows an invalid value.</param>
-    public int? Number(string key, int least, int most, string advice) =>
+    public int? Number(string key, int min, int max, string advice) =>
         Parse<int?>(
             key,
             (text, out error) =>
             {
                 var isValid =
                     int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-                    && number >= least
-                    && number <= most;
+                    && number >= min
+                    && number <= max;
                 error = isValid ? "" : $"{Quoted.From(text)} {advice}";
                 return number;
             }
@@ -231,7 +231,7 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
     /// <summary>Returns the value of a key, or null if the key is absent. A key without a value is an error.</summary>
     public YamlNode? Node(string key)
     {
-        _asked[key] = true;
+        _knownKeys[key] = true;
         if (!_values.TryGetValue(key, out var entry) || entry.Value.Kind == YamlKind.Refused)
         {
             return null;
@@ -307,12 +307,13 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
 
     private string Parent => path.Length == 0 ? "at the top level" : $"under {path}";
 
-    private void ReportUnknown(bool secretive)
+    private void ReportUnknown(bool hideUnknownKeys)
     {
-        foreach (var (text, (key, _)) in _values.Where(entry => !_asked.ContainsKey(entry.Key)))
+        foreach (var (text, (key, _)) in _values.Where(entry => !_knownKeys.ContainsKey(entry.Key)))
         {
-            var shown = secretive && WordSuggestion.Find(text, _asked.Keys) is null ? "" : $" {Quoted.From(text)}";
-            problems.Error(key.Line, $"unknown key{shown} {Parent}{WordSuggestion.Hint(text, [.. _asked.Keys])}");
+            var shown =
+                hideUnknownKeys && WordSuggestion.Find(text, _knownKeys.Keys) is null ? "" : $" {Quoted.From(text)}";
+            problems.Error(key.Line, $"unknown key{shown} {Parent}{WordSuggestion.Hint(text, [.. _knownKeys.Keys])}");
         }
     }
 

@@ -81,9 +81,9 @@ internal static class LabelsReader
         {
             return "is a label that means something else; choose another name";
         }
-        if (ValidateName(name) is { Length: > 0 } objection)
+        if (ValidateName(name) is { Length: > 0 } error)
         {
-            return objection;
+            return error;
         }
         if (value.Length is 0 or > MaxCharacters)
         {

@@ -13,31 +13,31 @@ internal static partial class LoginReader
     };
 
     /// <summary>Reads basic_auth or authorization. Returns null if neither is set.</summary>
-    public static Login? ReadLogin(ConfigSection server, ConfigContext place)
+    public static Login? ReadLogin(ConfigSection server, ConfigContext context)
     {
-        var authorization = server.Section("authorization", RefusedKeys, secretive: true);
-        var token = ReadSecret(authorization, place, "credentials_file", "token");
+        var authorization = server.Section("authorization", RefusedKeys, hideUnknownKeys: true);
+        var token = ReadSecret(authorization, context, "credentials_file", "token");
         if (!server.Has("basic_auth"))
         {
             return token is null ? null : new(null, token);
         }
         if (server.Has("authorization"))
         {
-            place.Problems.Error(
+            context.Problems.Error(
                 server.GetLine("authorization"),
                 $"{server.GetPath("basic_auth")} and authorization are both given; keep one"
             );
         }
-        return ReadBasic(server, place, "basic_auth");
+        return ReadBasic(server, context, "basic_auth");
     }
 
     /// <summary>Reads the keys proxy_url and proxy_auth, each preceded by <paramref name="prefix"/>.</summary>
     /// <param name="tls">The TLS settings of the requests that go through the proxy, if any.</param>
-    public static HttpProxy? ReadProxy(ConfigSection section, ConfigContext place, TlsConfig? tls, string prefix = "")
+    public static HttpProxy? ReadProxy(ConfigSection section, ConfigContext context, TlsConfig? tls, string prefix = "")
     {
         var (key, loginKey) = ($"{prefix}proxy_url", $"{prefix}proxy_auth");
         var proxy = section.Parse(key, Parse);
-        var login = ReadBasic(section, place, loginKey);
+        var login = ReadBasic(section, context, loginKey);
         if (login is not null && !section.Has(key))
         {
             section.Error(loginKey, $"has no effect without {key}; add that, or remove it");
@@ -63,13 +63,13 @@ internal static partial class LoginReader
         }
     }
 
-    public static ImmutableArray<(string Name, Secret Value)> ReadHeaders(ConfigSection server, ConfigContext place)
+    public static ImmutableArray<(string Name, Secret Value)> ReadHeaders(ConfigSection server, ConfigContext context)
     {
         var headers = ImmutableArray.CreateBuilder<(string, Secret)>();
         var all = server.Section("http_headers");
         foreach (var name in all?.TakeKeys() ?? [])
         {
-            if (all!.Section(name, RefusedKeys, secretive: true) is not { } header)
+            if (all!.Section(name, RefusedKeys, hideUnknownKeys: true) is not { } header)
             {
                 continue;
             }
@@ -85,26 +85,27 @@ internal static partial class LoginReader
                 : values.Any(value => value.Reveal().Any(letter => letter is < ' ' or > '~'))
                     ? "has a character that a header cannot have"
                 : "";
-            place.Problems.Report(all.GetLine(name), all.GetPath(name), error);
+            context.Problems.Report(all.GetLine(name), all.GetPath(name), error);
             headers.AddRange(values.Select(value => (name, value)));
         }
         return headers.ToImmutable();
 
-        Secret? ReadFile(string path, out string error) => SecretSource.FromFile(path, place.Folder, out error, out _);
+        Secret? ReadFile(string path, out string error) =>
+            SecretSource.FromFile(path, context.Folder, out error, out _);
     }
 
-    private static Login? ReadBasic(ConfigSection section, ConfigContext place, string key)
+    private static Login? ReadBasic(ConfigSection section, ConfigContext context, string key)
     {
-        var basic = section.Section(key, RefusedKeys, secretive: true);
+        var basic = section.Section(key, RefusedKeys, hideUnknownKeys: true);
         basic?.Require("username", "add it");
-        var password = ReadSecret(basic, place, "password_file", "password");
+        var password = ReadSecret(basic, context, "password_file", "password");
         return basic?.Text("username") is { } user && password is not null ? new(user, password) : null;
     }
 
-    private static Secret? ReadSecret(ConfigSection? login, ConfigContext place, string key, string what)
+    private static Secret? ReadSecret(ConfigSection? login, ConfigContext context, string key, string what)
     {
         login?.Require(key, "name the file that holds the secret");
-        return login is null ? null : AuthReader.ReadFile(login, key, place.Folder, what);
+        return login is null ? null : AuthReader.ReadFile(login, key, context.Folder, what);
     }
 
     [GeneratedRegex(@"^[A-Za-z0-9_.-]+\z")]

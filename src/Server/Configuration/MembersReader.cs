@@ -3,10 +3,10 @@ namespace ClustermgrExporter.Configuration;
 /// <summary>Reads the members of a cluster. A member may belong to only one cluster, or its statistics would be counted
 /// twice.</summary>
 /// <param name="machineName">The host name, used to name a sidecar's member that has a loopback address.</param>
-internal sealed class MembersReader(ConfigSection cluster, NameRegistry taken, string machineName)
+internal sealed class MembersReader(ConfigSection cluster, NameRegistry usedNames, string machineName)
 {
     private const string Beside = "beside";
-    private const string ListThem = "list the URL of each, such as http://10.0.0.1:9998";
+    private const string MembersHint = "list the URL of each, such as http://10.0.0.1:9998";
 
     private readonly Dictionary<string, string> _labels = new(StringComparer.Ordinal);
     private readonly ImmutableArray<MemberConfig>.Builder _members = ImmutableArray.CreateBuilder<MemberConfig>();
@@ -25,10 +25,10 @@ internal sealed class MembersReader(ConfigSection cluster, NameRegistry taken, s
             ReadOwnMember(own, nodes);
             return (_members.ToImmutable(), []);
         }
-        cluster.Require("members", ListThem);
+        cluster.Require("members", MembersHint);
         if (nodes?.Count == 0)
         {
-            cluster.Error("members", $"is empty; {ListThem}");
+            cluster.Error("members", $"is empty; {MembersHint}");
         }
         foreach (var (i, node) in (nodes ?? []).Index())
         {
@@ -47,7 +47,7 @@ internal sealed class MembersReader(ConfigSection cluster, NameRegistry taken, s
                 "is for a cluster without members: the exporter finds the others; keep one of the two"
             );
         }
-        if (taken.TryClaim(Beside, "", new(cluster.Problems.Source, path, node.Line)) is { } first)
+        if (usedNames.TryClaim(Beside, "", new(cluster.Problems.Source, path, node.Line)) is { } first)
         {
             cluster.Error(Beside, $"is already given by {first}; a sidecar has one member");
         }
@@ -68,19 +68,19 @@ internal sealed class MembersReader(ConfigSection cluster, NameRegistry taken, s
         {
             return;
         }
-        var spot = new ConfigPosition(cluster.Problems.Source, givenPath, given.Line);
+        var position = new ConfigPosition(cluster.Problems.Source, givenPath, given.Line);
         string error;
         if (MemberSource.IsMatch(text))
         {
             if (MemberSource.Parse(text, out error) is { } source)
             {
                 error = name is null
-                    ? Claim($"{source}", spot)
+                    ? Claim($"{source}", position)
                     : $"{source} stands for several members, which no name fits; remove the name";
                 _sources.Add(source);
             }
         }
-        else if (MemberUrl.Parse(text, out error) is { } url && (error = Claim(url.Address, spot)).Length == 0)
+        else if (MemberUrl.Parse(text, out error) is { } url && (error = Claim(url.Address, position)).Length == 0)
         {
             var label = name ?? GetLabel(url);
             if (!_labels.TryAdd(label, path))
@@ -103,8 +103,8 @@ internal sealed class MembersReader(ConfigSection cluster, NameRegistry taken, s
 
     /// <summary>Registers a member address. Returns an error message for a duplicate, or else an empty
     /// string.</summary>
-    private string Claim(string address, ConfigPosition spot) =>
-        taken.TryClaim("member", address, spot) is { } first
+    private string Claim(string address, ConfigPosition position) =>
+        usedNames.TryClaim("member", address, position) is { } first
             ? $"{address} is already {first}; remove one of the two"
             : "";
 }

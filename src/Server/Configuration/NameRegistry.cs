@@ -7,15 +7,15 @@ internal sealed class NameRegistry
 
     /// <summary>Registers a name. Returns null if the name is new, or else the position of its first use.</summary>
     /// <param name="kind">The namespace of the name, such as "cluster" or "member".</param>
-    public string? TryClaim(string kind, string name, ConfigPosition spot)
+    public string? TryClaim(string kind, string name, ConfigPosition position)
     {
-        if (_first.TryAdd((kind, name), spot))
+        if (_first.TryAdd((kind, name), position))
         {
             return null;
         }
         var (file, path, line) = _first[(kind, name)];
         return line == 0 ? "given"
-            : file == spot.File ? $"{path} (line {line})"
+            : file == position.File ? $"{path} (line {line})"
             : $"{path} ({file}:{line})";
     }
 }

@@ -11,23 +11,26 @@ internal static class RelabelReader
     };
 
     public static ImmutableArray<AlertRelabeling> Read(ConfigSection alerting) =>
-        [.. alerting.Sections("alert_relabel_configs", RefusedKeys).Select(ReadOne).OfType<AlertRelabeling>()];
+        [.. alerting.Sections("alert_relabel_configs", RefusedKeys).Select(ReadRule).OfType<AlertRelabeling>()];
 
-    private static AlertRelabeling? ReadOne(ConfigSection one)
+    private static AlertRelabeling? ReadRule(ConfigSection entry)
     {
-        var action = (one.Text("action") ?? "replace").ToLowerInvariant();
-        var target = one.Text("target_label") ?? "";
-        var (sources, separator) = (one.Texts("source_labels"), one.Text("separator") ?? ";");
-        var (regex, replacement) = (one.Text("regex") ?? "(.*)", one.Text("replacement") ?? "$1");
+        var action = (entry.Text("action") ?? "replace").ToLowerInvariant();
+        var target = entry.Text("target_label") ?? "";
+        var (sources, separator) = (entry.Texts("source_labels"), entry.Text("separator") ?? ";");
+        var (regex, replacement) = (entry.Text("regex") ?? "(.*)", entry.Text("replacement") ?? "$1");
         if (!AlertRelabeling.Actions.Contains(action))
         {
-            one.Error("action", $"is {Quoted.From(action)}; write one of {string.Join(", ", AlertRelabeling.Actions)}");
+            entry.Error(
+                "action",
+                $"is {Quoted.From(action)}; write one of {string.Join(", ", AlertRelabeling.Actions)}"
+            );
         }
         else if (target.Length == 0 && action is "replace" or "lowercase" or "uppercase" or "keepequal" or "dropequal")
         {
-            one.Problems.Error(
-                one.GetLine("target_label"),
-                $"{one.Path} has no target_label, which {action} needs; add it"
+            entry.Problems.Error(
+                entry.GetLine("target_label"),
+                $"{entry.Path} has no target_label, which {action} needs; add it"
             );
         }
         try
@@ -36,7 +39,7 @@ internal static class RelabelReader
         }
         catch (FormatException e)
         {
-            one.Problems.Error(one.GetLine("regex"), $"{one.GetPath("regex")}: {e.Message}");
+            entry.Problems.Error(entry.GetLine("regex"), $"{entry.GetPath("regex")}: {e.Message}");
             return null;
         }
     }

@@ -7,16 +7,16 @@ internal static class RootReader
     private const int DnsPort = 53;
 
     /// <summary>Reads the top level of the configuration. The result is incomplete if errors were reported.</summary>
-    public static ExporterConfig? Read(YamlNode root, ConfigContext place, out AlertingConfig? alerting)
+    public static ExporterConfig? Read(YamlNode root, ConfigContext context, out AlertingConfig? alerting)
     {
         alerting = null;
         if (root.IsNull)
         {
-            place.Problems.Error(1, "the file holds no settings; start from exporter.example.yaml");
+            context.Problems.Error(1, "the file holds no settings; start from exporter.example.yaml");
             return null;
         }
 
-        if (ConfigSection.Open(root, "", place.Problems) is not { } top)
+        if (ConfigSection.Open(root, "", context.Problems) is not { } top)
         {
             return null;
         }
@@ -40,21 +40,21 @@ internal static class RootReader
             Links = ReadLinks(top),
             Rules = top.Parse(
                 "rules_file",
-                (string path, out string error) => RulesReader.Read(path, place.Folder, out error)
+                (string path, out string error) => RulesReader.Read(path, context.Folder, out error)
             ),
             PageSeverities = top.Has("page_severities") ? top.Texts("page_severities") : config.PageSeverities,
         };
-        alerting = new AlertingReader(place).Read(top);
-        var patterns = ClusterFiles.ReadPatterns(top, place);
-        var taken = new NameRegistry();
+        alerting = new AlertingReader(context).Read(top);
+        var patterns = ClusterFiles.ReadPatterns(top, context);
+        var usedNames = new NameRegistry();
         var own =
             top.Has("clusters") || patterns.IsEmpty
-                ? ReadClusters(top, place, taken, mayBeEmpty: !patterns.IsEmpty)
+                ? ReadClusters(top, context, usedNames, mayBeEmpty: !patterns.IsEmpty)
                 : [];
         config = config with
         {
             ClusterFiles = patterns,
-            Clusters = [.. own, .. ClusterFiles.Read(patterns, place, taken)],
+            Clusters = [.. own, .. ClusterFiles.Read(patterns, context, usedNames)],
             RetiredClusters = top.Has("retired_clusters")
                 ? [.. top.Texts("retired_clusters").Distinct(StringComparer.Ordinal)]
                 : config.RetiredClusters,
@@ -68,14 +68,14 @@ internal static class RootReader
         }
         if (config.Clusters.Length > MaxClusters)
         {
-            place.Problems.Error(0, DescribeTooMany(config.Clusters.Length));
+            context.Problems.Error(0, DescribeTooMany(config.Clusters.Length));
         }
         var line = top.GetLine(top.Has("timeout") ? "timeout" : "poll_interval");
         // Skip this check after errors: an invalid duration has been replaced by its default.
-        if (!place.Problems.HasErrors && config.Timeout > config.PollInterval)
+        if (!context.Problems.HasErrors && config.Timeout > config.PollInterval)
         {
             var (timeout, interval) = (DurationText.Format(config.Timeout), DurationText.Format(config.PollInterval));
-            place.Problems.PollingWarning(
+            context.Problems.PollingWarning(
                 line,
                 $"timeout {timeout} is longer than poll_interval {interval}: "
                     + $"a member that does not answer in time skips polls; set timeout to {interval} or less"
@@ -128,14 +128,14 @@ internal static class RootReader
     /// <param name="mayBeEmpty">True if other files can supply the clusters.</param>
     public static ImmutableArray<ClusterConfig> ReadClusters(
         ConfigSection top,
-        ConfigContext place,
-        NameRegistry taken,
+        ConfigContext context,
+        NameRegistry usedNames,
         bool mayBeEmpty
     )
     {
         if (!top.Has("clusters"))
         {
-            place.Problems.Error(top.Line, "clusters is missing; list at least one cluster with name and members");
+            context.Problems.Error(top.Line, "clusters is missing; list at least one cluster with name and members");
         }
         if (top.List("clusters") is not { Count: var count })
         {
@@ -147,10 +147,10 @@ internal static class RootReader
         }
         if (count > MaxClusters)
         {
-            place.Problems.Error(top.GetLine("clusters"), DescribeTooMany(count));
+            context.Problems.Error(top.GetLine("clusters"), DescribeTooMany(count));
             return [];
         }
-        var reader = new ClusterReader(place, taken);
+        var reader = new ClusterReader(context, usedNames);
         return [.. top.Sections("clusters").Select(reader.Read).OfType<ClusterConfig>()];
     }
 

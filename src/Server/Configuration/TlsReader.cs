@@ -3,7 +3,7 @@ namespace ClustermgrExporter.Configuration;
 /// <summary>Reads a tls section, which has the same keys as Prometheus' tls_config.</summary>
 internal static class TlsReader
 {
-    public static TlsConfig? Read(ConfigSection cluster, ConfigContext place)
+    public static TlsConfig? Read(ConfigSection cluster, ConfigContext context)
     {
         if (cluster.Section("tls") is not { } tls)
         {
@@ -23,6 +23,6 @@ internal static class TlsReader
         }
         return config with { Digest = TlsFiles.ComputeDigest(config) };
 
-        string? FullPath(string key) => tls.Text(key) is { } path ? Path.Combine(place.Folder, path) : null;
+        string? FullPath(string key) => tls.Text(key) is { } path ? Path.Combine(context.Folder, path) : null;
     }
 }

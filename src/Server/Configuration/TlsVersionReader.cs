@@ -12,28 +12,28 @@ internal static class TlsVersionReader
     /// <summary>Returns the allowed TLS versions; SslProtocols.None if the settings are invalid.</summary>
     public static SslProtocols Read(ConfigSection tls)
     {
-        var least = ReadVersion(tls, "min_version", "TLS12");
-        var most = ReadVersion(tls, "max_version", "TLS13");
-        if (least < 0 || most < 0)
+        var min = ReadVersion(tls, "min_version", "TLS12");
+        var max = ReadVersion(tls, "max_version", "TLS13");
+        if (min < 0 || max < 0)
         {
             return SslProtocols.None;
         }
-        if (most < 2)
+        if (max < 2)
         {
-            tls.Error("max_version", $"{Names[most]} is refused: TLS before 1.2 is broken, and not offered");
+            tls.Error("max_version", $"{Names[max]} is refused: TLS before 1.2 is broken, and not offered");
         }
-        else if (least > most)
+        else if (min > max)
         {
             tls.Problems.Error(
                 tls.GetLine(tls.Has("max_version") ? "max_version" : "min_version"),
-                $"{tls.Path} allows no version: {Names[least]} at least and {Names[most]} at most"
+                $"{tls.Path} allows no version: {Names[min]} at least and {Names[max]} at most"
             );
         }
-        else if (least < 2)
+        else if (min < 2)
         {
-            tls.Warning("min_version", $"{Names[least]} stands for TLS12: TLS before 1.2 is broken, and not offered");
+            tls.Warning("min_version", $"{Names[min]} stands for TLS12: TLS before 1.2 is broken, and not offered");
         }
-        return (least <= 2 && most >= 2 ? SslProtocols.Tls12 : 0) | (most >= 3 ? SslProtocols.Tls13 : 0);
+        return (min <= 2 && max >= 2 ? SslProtocols.Tls12 : 0) | (max >= 3 ? SslProtocols.Tls13 : 0);
     }
 
     private static int ReadVersion(ConfigSection tls, string key, string defaultName)

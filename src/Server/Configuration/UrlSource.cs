@@ -18,8 +18,8 @@ internal sealed record UrlSource(ImmutableArray<FlagValue> Urls, string MachineN
     public ConfigResult Load(IReadOnlyDictionary<string, string> environment)
     {
         var problems = new ConfigProblems("");
-        var place = new ConfigContext("", environment, problems) { MachineName = MachineName };
-        var config = RootReader.Read(CreateRoot(problems), place, out _);
+        var context = new ConfigContext("", environment, problems) { MachineName = MachineName };
+        var config = RootReader.Read(CreateRoot(problems), context, out _);
         return problems.ToResult(
             config is null
                 ? null
@@ -41,10 +41,10 @@ internal sealed record UrlSource(ImmutableArray<FlagValue> Urls, string MachineN
         var members = Urls.Select(url =>
             name is null ? CreateText(url)! : CreateMap(("name", name), ("url", CreateText(url)))
         );
-        var isOne = Urls is [var only] && !MemberSource.IsMatch(only.Text);
+        var isSidecar = Urls is [var only] && !MemberSource.IsMatch(only.Text);
         var cluster = CreateMap(
             ("name", CreateText(Settings.GetValueOrDefault("cluster")) ?? CreateText(DefaultCluster)),
-            isOne ? ("beside", members.First()) : ("members", CreateList(members)),
+            isSidecar ? ("beside", members.First()) : ("members", CreateList(members)),
             ("discover_peers", CreateText(Settings.GetValueOrDefault("discover_peers"))),
             ("auth", CreateSection("auth.")),
             ("tls", CreateSection("tls."))
@@ -62,7 +62,7 @@ internal sealed record UrlSource(ImmutableArray<FlagValue> Urls, string MachineN
         {
             return null;
         }
-        if (Urls is [var one] && !MemberSource.IsMatch(one.Text))
+        if (Urls is [var only] && !MemberSource.IsMatch(only.Text))
         {
             return CreateText(name);
         }

@@ -10,7 +10,8 @@ internal static class WebConfigReader
     /// timeouts.</summary>
     private const int SlowCost = 15;
 
-    private const string OpenToAll = "no password is asked for; name users under basic_auth_users unless that is meant";
+    private const string NoAuthWarning =
+        "no password is asked for; name users under basic_auth_users unless that is meant";
 
     /// <summary>The headers that the exporter-toolkit allows, with their allowed values. An empty list allows any
     /// value.</summary>
@@ -47,7 +48,7 @@ internal static class WebConfigReader
     {
         if (root.IsNull)
         {
-            problems.Warning(1, $"is empty: {OpenToAll}");
+            problems.Warning(1, $"is empty: {NoAuthWarning}");
             return WebConfig.None with { IsBlank = true }; // plain HTTP, as in the exporter-toolkit
         }
         if (OpenSsl.IsMissing)
@@ -136,7 +137,7 @@ internal static class WebConfigReader
         var names = section.TakeKeys().ToList();
         if (names.Count == 0)
         {
-            top.Warning("basic_auth_users", $"names nobody: {OpenToAll}");
+            top.Warning("basic_auth_users", $"names nobody: {NoAuthWarning}");
         }
         foreach (var name in names)
         {

@@ -54,7 +54,7 @@ internal sealed class YamlTree(string text, ConfigProblems problems, bool hasAli
             problems.Error(YamlSyntax.GetLine(control, text), "holds a control character; the file must be plain text");
             return null;
         }
-        if (!isRules && ReportOddBlank(text, problems))
+        if (!isRules && ReportUnicodeSpace(text, problems))
         {
             return null;
         }
@@ -62,11 +62,11 @@ internal sealed class YamlTree(string text, ConfigProblems problems, bool hasAli
         {
             return new YamlTree(text, problems, isRules).Document(mayBeEmpty);
         }
-        catch (YamlException) when (ReportOddBlank(text, problems)) { }
+        catch (YamlException) when (ReportUnicodeSpace(text, problems)) { }
         catch (YamlException e)
         {
-            var (place, message) = YamlSyntax.Describe(e, text);
-            problems.Error(place, message);
+            var (line, message) = YamlSyntax.Describe(e, text);
+            problems.Error(line, message);
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {
@@ -79,9 +79,9 @@ internal sealed class YamlTree(string text, ConfigProblems problems, bool hasAli
 
     /// <summary>Reports the first Unicode space where YAML needs an ASCII space. Returns whether there was
     /// one.</summary>
-    public static bool ReportOddBlank(string text, ConfigProblems problems)
+    public static bool ReportUnicodeSpace(string text, ConfigProblems problems)
     {
-        if (YamlSyntax.OddBlank.Match(text) is not { Success: true } match)
+        if (YamlSyntax.UnicodeSpace.Match(text) is not { Success: true } match)
         {
             return false;
         }
@@ -145,11 +145,11 @@ internal sealed class YamlTree(string text, ConfigProblems problems, bool hasAli
             _anchored[anchor] = node;
             return node;
         }
-        if (Validate(start) is not { } objection)
+        if (Validate(start) is not { } error)
         {
             return node;
         }
-        problems.Error(line, objection);
+        problems.Error(line, error);
         return new YamlNode(YamlKind.Refused, line);
     }
 
@@ -218,13 +218,13 @@ internal static partial class YamlSyntax
         // The parser may report a tab on an earlier line, so search forward from the reported line.
         if (
             e.Message.Contains("tab", StringComparison.Ordinal)
-            && text.Split('\n').Index().Skip(line - 1).FirstOrDefault(one => TabIndentation.IsMatch(one.Item))
+            && text.Split('\n').Index().Skip(line - 1).FirstOrDefault(row => TabIndentation.IsMatch(row.Item))
                 is (var indented, not null)
         )
         {
             return (indented + 1, "indented by a tab; YAML indents by spaces only");
         }
-        if (OddMark.Match(text) is { Success: true } mark)
+        if (PasteArtifact.Match(text) is { Success: true } mark)
         {
             return mark.Value[0] == '`'
                 ? (GetLine(mark, text), "has a fence of Markdown (```); delete that line")
@@ -252,12 +252,12 @@ internal static partial class YamlSyntax
         @"^(?:[ -]*|[ -]*[A-Za-z_]+:)([\u00A0\u1680\u2000-\u200B\u202F\u205F\u3000])",
         RegexOptions.Multiline
     )]
-    public static partial Regex OddBlank { get; }
+    public static partial Regex UnicodeSpace { get; }
 
     /// <summary>Matches copy-and-paste artifacts: Markdown fences, full-width colons and commas, and curly
     /// quotes.</summary>
     [GeneratedRegex(@"^```|[\uFF1A\uFF0C\u201C\u201D\u2018\u2019]", RegexOptions.Multiline)]
-    private static partial Regex OddMark { get; }
+    private static partial Regex PasteArtifact { get; }
 
     [GeneratedRegex(@"^[\s-]*\t")]
     private static partial Regex TabIndentation { get; }

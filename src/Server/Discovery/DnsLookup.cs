@@ -12,7 +12,7 @@ internal sealed record DnsAnswer(ImmutableArray<MemberConfig> Members, string Fa
     /// domain.</summary>
     public string Name { get; init; } = "";
 
-    public static DnsAnswer FromFailure(string why) => new([], why);
+    public static DnsAnswer FromFailure(string reason) => new([], reason);
 }
 
 /// <summary>Resolves DNS names to members with a DNS client, because the system resolver cannot query SRV
@@ -48,7 +48,7 @@ internal sealed class DnsLookup(
         try
         {
             var resolver = settings();
-            var nobody = DnsAnswer.FromFailure("no name is tried");
+            var failure = DnsAnswer.FromFailure("no name is tried");
             var client = GetClient(servers.IsEmpty ? resolver.Servers : servers);
             foreach (var name in known is null ? resolver.Candidates(source.Name) : [known])
             {
@@ -58,19 +58,19 @@ internal sealed class DnsLookup(
                 }
                 var (hosts, code) = source.Port is { } port
                     ? await FindAddressesAsync(client, name, port, ct)
-                    : await FindServicesAsync(client, name, isOwn: !servers.IsEmpty, ct);
+                    : await FindServicesAsync(client, name, resolveTargets: !servers.IsEmpty, ct);
                 if (hosts.Count > 0)
                 {
                     return CreateAnswer(name, source, hosts) with { Name = name };
                 }
                 var kind = source.Port is null ? "SRV records" : "addresses";
-                var why = code == DnsHeaderResponseCode.NotExistentDomain ? "no such name" : "none of that kind";
-                nobody = DnsAnswer.FromFailure($"{Printable(name)} has no {kind} ({why})");
+                var reason = code == DnsHeaderResponseCode.NotExistentDomain ? "no such name" : "none of that kind";
+                failure = DnsAnswer.FromFailure($"{Printable(name)} has no {kind} ({reason})");
             }
             // Fall back to the system resolver only if no DNS servers are configured.
             return source.Port is { } fixedPort && servers.IsEmpty && known is null or Hosts
-                ? await ResolveBySystemAsync(source, fixedPort, ct) ?? nobody
-                : nobody;
+                ? await ResolveBySystemAsync(source, fixedPort, ct) ?? failure
+                : failure;
         }
         catch (Exception e)
         {
@@ -136,11 +136,11 @@ internal sealed class DnsLookup(
         }
     }
 
-    /// <param name="isOwn">True if DNS servers are configured; they then also resolve the SRV targets.</param>
+    /// <param name="resolveTargets">True if DNS servers are configured; they then also resolve the SRV targets.</param>
     private static async Task<(List<(string Host, int Port)> Hosts, DnsHeaderResponseCode Code)> FindServicesAsync(
         LookupClient client,
         string name,
-        bool isOwn,
+        bool resolveTargets,
         CancellationToken ct
     )
     {
@@ -155,7 +155,9 @@ internal sealed class DnsLookup(
             .ThenBy(service => service.Port)
             .ToList();
         await Task.WhenAll(
-            (isOwn ? services : []).Take(MaxMembers).Select(service => ResolveTargetAsync(client, service.Host, ct))
+            (resolveTargets ? services : [])
+                .Take(MaxMembers)
+                .Select(service => ResolveTargetAsync(client, service.Host, ct))
         );
         return (services, query.Header.ResponseCode);
     }
@@ -167,10 +169,10 @@ internal sealed class DnsLookup(
             return DnsAnswer.FromFailure($"{Printable(name)} stands for more than {MaxMembers} members");
         }
         var members = hosts.Select(host => source.CreateMember(host.Host, host.Port)).ToList();
-        if (members.IndexOf(null) is var odd and >= 0)
+        if (members.IndexOf(null) is var bad and >= 0)
         {
             return DnsAnswer.FromFailure(
-                $"{Printable(name)} leads to {Quoted.From($"{hosts[odd].Host}:{hosts[odd].Port}")}, which is not a "
+                $"{Printable(name)} leads to {Quoted.From($"{hosts[bad].Host}:{hosts[bad].Port}")}, which is not a "
                     + "member's address"
             );
         }
@@ -221,9 +223,9 @@ internal sealed class DnsLookup(
     {
         lock (_gate)
         {
-            if (_client is { } made && made.Servers.SequenceEqual(servers))
+            if (_client is { } cached && cached.Servers.SequenceEqual(servers))
             {
-                return made.Client;
+                return cached.Client;
             }
             var options = new LookupClientOptions([.. servers.Select(server => new NameServer(server))])
             {

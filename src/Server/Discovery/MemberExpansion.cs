@@ -54,14 +54,14 @@ internal static class MemberExpansion
     )
     {
         var sources = config.Clusters.SelectMany(cluster => cluster.Sources).Distinct().ToList();
-        using var patience = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        patience.CancelAfter(MemberDiscovery.ResolveTimeout);
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        deadline.CancelAfter(MemberDiscovery.ResolveTimeout);
         var answers = await Task.WhenAll(sources.Select(AnswerAsync));
-        var known = sources.Zip(answers).ToDictionary(one => one.First, one => one.Second);
+        var known = sources.Zip(answers).ToDictionary(pair => pair.First, pair => pair.Second);
         failures.AddRange(
             known
-                .Where(one => one.Value.Failure.Length > 0)
-                .Select(one => $"{one.Key} does not resolve: {one.Value.Failure}")
+                .Where(result => result.Value.Failure.Length > 0)
+                .Select(result => $"{result.Key} does not resolve: {result.Value.Failure}")
         );
         return Expand(config, source => new(known[source].Members, Fresh: true), conflicts);
 
@@ -69,7 +69,7 @@ internal static class MemberExpansion
         {
             try
             {
-                return await lookup.ResolveAsync(source, config.DnsServers, null, patience.Token);
+                return await lookup.ResolveAsync(source, config.DnsServers, null, deadline.Token);
             }
             catch (OperationCanceledException) when (!ct.IsCancellationRequested)
             {
@@ -88,7 +88,7 @@ internal static class MemberExpansion
         var members = cluster.Members.ToBuilder();
         foreach (var source in cluster.Sources)
         {
-            var stands = false;
+            var hasMember = false;
             foreach (var member in known(source).Members)
             {
                 var owner = owners.GetValueOrDefault(member.Address, cluster.Name);
@@ -103,23 +103,23 @@ internal static class MemberExpansion
                     );
                     continue;
                 }
-                stands = true;
+                hasMember = true;
                 if (members.All(other => other.Address != member.Address))
                 {
-                    members.Add(member with { Name = FreeName(member.Name, member.Address, members) });
+                    members.Add(member with { Name = GetUniqueName(member.Name, member.Address, members) });
                 }
             }
-            if (!stands)
+            if (!hasMember)
             {
                 var down = source.Placeholder;
-                members.Add(down with { Name = FreeName(down.Name, $"{source}", members) });
+                members.Add(down with { Name = GetUniqueName(down.Name, $"{source}", members) });
             }
         }
-        return cluster with { Members = members.ToImmutable(), Resolved = true, Tls = Tls(cluster) };
+        return cluster with { Members = members.ToImmutable(), Resolved = true, Tls = GetTls(cluster) };
     }
 
     /// <summary>Makes a member name unique, because two members with the same name would share their series.</summary>
-    private static string FreeName(string name, string other, IEnumerable<MemberConfig> members)
+    private static string GetUniqueName(string name, string other, IEnumerable<MemberConfig> members)
     {
         var taken = members.Select(member => member.Name).ToHashSet(StringComparer.Ordinal);
         var free = taken.Contains(name) ? other : name;
@@ -132,7 +132,7 @@ internal static class MemberExpansion
 
     /// <summary>If all members come from the address records of one DNS name, uses that name as the TLS server
     /// name.</summary>
-    private static TlsConfig? Tls(ClusterConfig cluster) =>
+    private static TlsConfig? GetTls(ClusterConfig cluster) =>
         cluster is { Members.IsEmpty: true, Sources: [{ Port: not null, Scheme: "https" } source], Proxy: null }
         && cluster.Tls?.ServerName is null
             ? (cluster.Tls ?? new(null, null, null, null, false)) with

@@ -23,7 +23,7 @@ internal sealed class PeerDiscovery(
     private Task? _running;
     private ExporterConfig? _config;
     private FoundPeers? _found;
-    private long? _askedAt;
+    private long? _listedAt;
     private string _unfound = "";
 
     /// <summary>This exporter's base URL, or null if it serves no pages. Other sidecars are assumed to use the same
@@ -88,7 +88,7 @@ internal sealed class PeerDiscovery(
         {
             await UseAsync(own, [], Describe(known.Select(peer => (peer.Node, peer.Name))));
         }
-        else if (_askedAt is not { } asked || time.GetElapsedTime(asked) >= Interval)
+        else if (_listedAt is not { } listedAt || time.GetElapsedTime(listedAt) >= Interval)
         {
             await FindAsync(config, cluster, poller, ct);
         }
@@ -104,7 +104,7 @@ internal sealed class PeerDiscovery(
         using var connections = registry.Connect(cluster, config);
         var (analysis, own) = (poller.Publication.Analysis, cluster.Members[0]);
         var known = GetKnown(own);
-        var member = analysis.Snapshot.Members.First(one => one.Name == own.Name);
+        var member = analysis.Snapshot.Members.First(candidate => candidate.Name == own.Name);
         var leader = analysis.Leader is { Up: true, Reading.Raft: var polled }
             ? polled
             : (await LeaderLocator.FindAsync(poller.Cluster, analysis, CreateClient, ct)).Raft;
@@ -122,16 +122,18 @@ internal sealed class PeerDiscovery(
             }
             return;
         }
-        _askedAt = time.GetTimestamp();
+        _listedAt = time.GetTimestamp();
         var listed = leader.Peers.RemoveAll(peer => peer.Id == member.NodeId);
-        var kept = known.RemoveAll(one =>
-            !listed.Any(peer => peer.Id == one.Node && $"{PeerLocator.GetAddress(cluster, own, peer)?.Url}" == one.Url)
+        var kept = known.RemoveAll(saved =>
+            !listed.Any(peer =>
+                peer.Id == saved.Node && $"{PeerLocator.GetAddress(cluster, own, peer)?.Url}" == saved.Url
+            )
         );
         var peers = await PeerLocator.FindAsync(
             cluster,
             own,
             leader,
-            node => node == member.NodeId || kept.Any(one => one.Node == node),
+            node => node == member.NodeId || kept.Any(saved => saved.Node == node),
             CreateClient,
             ct
         );
@@ -162,7 +164,9 @@ internal sealed class PeerDiscovery(
             );
             return;
         }
-        var unfound = listed.Where(peer => others.All(one => one.Node != peer.Id)).Select(peer => (peer.Id, peer.Host));
+        var unfound = listed
+            .Where(peer => others.All(found => found.Node != peer.Id))
+            .Select(peer => (peer.Id, peer.Host));
         await UseAsync(own, [.. others], Describe(unfound));
 
         ClustermgrClient CreateClient(MemberConfig target) =>

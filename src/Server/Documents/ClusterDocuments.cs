@@ -140,8 +140,8 @@ internal sealed class IncidentDocument(Incident incident, ClusterAnalysis analys
     /// <summary>The names of the conditions that this incident causes.</summary>
     public IEnumerable<string> Explains =>
         analysis
-            .Holding.Where(one => one.Text.Length > 0 && incident.Explains(one))
-            .Select(one => one.Kind.Name)
+            .Holding.Where(condition => condition.Text.Length > 0 && incident.Explains(condition))
+            .Select(condition => condition.Kind.Name)
             .Distinct();
 }
 

@@ -41,7 +41,7 @@ internal static partial class CommandText
             RemediationAction.OpenDisks => $"disk readonly off {remedy.Targets[0]}",
             RemediationAction.FollowRepair => $"disk show {remedy.Targets[0]} --watch",
             RemediationAction.GiveUpHost =>
-                $"disk broken --host={ShellText.Quote(remedy.Targets.FirstOrDefault(IsThere, remedy.Targets[0]))} "
+                $"disk broken --host={ShellText.Quote(remedy.Targets.FirstOrDefault(IsInIdc, remedy.Targets[0]))} "
                     + "--dry-run",
             RemediationAction.GiveUpDisk => $"disk broken {remedy.Targets[0]} --dry-run",
             RemediationAction.CloseDisk => $"disk readonly on {remedy.Targets[0]}",
@@ -50,8 +50,8 @@ internal static partial class CommandText
             _ => null,
         };
 
-        bool IsThere(string host) =>
-            analysis.Hosts.GetOut(ServiceRecord.Blobnode).Any(one => one.Idc == idc && one.Name == host);
+        bool IsInIdc(string host) =>
+            analysis.Hosts.GetOut(ServiceRecord.Blobnode).Any(blobnode => blobnode.Idc == idc && blobnode.Name == host);
     }
 
     /// <summary>Whether the alert's command fixes the problem and is not already among the remediation steps.</summary>

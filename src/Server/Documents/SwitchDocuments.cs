@@ -20,5 +20,5 @@ internal sealed class ServiceDocument(ClusterSnapshot snapshot, ServiceCount cou
     public long Offline => count.Offline;
     public IEnumerable<string> OfflineHosts => snapshot.Services.GetOfflineHosts(count);
     public IEnumerable<long> OfflineSeconds =>
-        snapshot.Services.GetOffline(count).Select(one => (long)(snapshot.At - one.Since).TotalSeconds);
+        snapshot.Services.GetOffline(count).Select(host => (long)(snapshot.At - host.Since).TotalSeconds);
 }

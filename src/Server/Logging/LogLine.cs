@@ -22,9 +22,9 @@ internal static partial class LogLine
         yield return Text("level", FormatLevel(logEvent.Level));
         yield return Text("msg", RenderMessage(logEvent));
         // Skip properties that would repeat the whole message, and ASP.NET Core's EventId, which is only noise.
-        var said = GetWholeMessage(logEvent.MessageTemplate);
+        var inMessage = GetWholeMessage(logEvent.MessageTemplate);
         var fields = logEvent
-            .Properties.Where(property => property.Key != "EventId" && !said.Contains(property.Key))
+            .Properties.Where(property => property.Key != "EventId" && !inMessage.Contains(property.Key))
             .Select(property => KeyValuePair.Create(FormatKey(property.Key), property.Value));
         foreach (var field in fields.OrderBy(field => field.Key, StringComparer.Ordinal))
         {
@@ -76,7 +76,7 @@ internal static partial class LogLine
         {
             return "logger";
         }
-        var key = Unfit().Replace(NextWord().Replace(name, "_"), "_").ToLowerInvariant();
+        var key = InvalidKeyCharacter().Replace(NextWord().Replace(name, "_"), "_").ToLowerInvariant();
         return key is "ts" or "level" or "msg" or "err" or "stack" or "logger" or "" ? $"field_{key}" : key;
     }
 
@@ -94,5 +94,5 @@ internal static partial class LogLine
     private static partial Regex NextWord();
 
     [GeneratedRegex("[^A-Za-z0-9._]")]
-    private static partial Regex Unfit();
+    private static partial Regex InvalidKeyCharacter();
 }

@@ -26,7 +26,7 @@ internal sealed partial class LogfmtFormatter(bool withStacks) : ITextFormatter
         }
         var quoted = new StringWriter();
         JsonValueFormatter.WriteQuotedJsonString(value, quoted);
-        return Unprintable().Replace($"{quoted}", static one => $"\\u{(int)one.Value[0]:X4}");
+        return Unprintable().Replace($"{quoted}", static match => $"\\u{(int)match.Value[0]:X4}");
     }
 
     private static string Format(LogEventPropertyValue value)

@@ -3,7 +3,7 @@ namespace ClustermgrExporter.Alerting.PromQl;
 /// <summary>A PromQL aggregation, such as <c>max by (cluster) (…)</c>.</summary>
 /// <param name="k">The parameter of topk and bottomk.</param>
 /// <param name="label">The parameter of count_values.</param>
-internal sealed class Aggregation(string operation, Grouping by, Expression of, Expression? k, string label)
+internal sealed class Aggregation(string operation, Grouping by, Expression operand, Expression? k, string label)
     : Expression
 {
     public static readonly string[] Operations =
@@ -18,13 +18,13 @@ internal sealed class Aggregation(string operation, Grouping by, Expression of, 
         "count_values",
     ];
 
-    public override bool KeepsCluster => of.KeepsCluster && by.Keeps("cluster");
+    public override bool KeepsCluster => operand.KeepsCluster && by.Keeps("cluster");
 
-    public override IEnumerable<Expression> Parts => k is null ? [of] : [of, k];
+    public override IEnumerable<Expression> Parts => k is null ? [operand] : [operand, k];
 
     public override List<Element> EvaluateVector(Instant at)
     {
-        var elements = of.EvaluateVector(at);
+        var elements = operand.EvaluateVector(at);
         if (operation == "count_values")
         {
             return CountValues(elements);
@@ -32,7 +32,7 @@ internal sealed class Aggregation(string operation, Grouping by, Expression of, 
         var groups = elements.GroupBy(element => element.Labels.Project(by));
         if (k is null)
         {
-            return [.. groups.Select(group => new Element(group.Key, Fold(group.Select(element => element.Value))))];
+            return [.. groups.Select(group => new Element(group.Key, Reduce(group.Select(element => element.Value))))];
         }
         var count = (int)k.EvaluateScalar(at);
         return operation == "topk"
@@ -40,7 +40,7 @@ internal sealed class Aggregation(string operation, Grouping by, Expression of, 
             : [.. groups.SelectMany(group => group.OrderBy(element => element.Value).Take(count))];
     }
 
-    private double Fold(IEnumerable<double> values) =>
+    private double Reduce(IEnumerable<double> values) =>
         operation switch
         {
             "min" => values.Aggregate(double.MinNumber),

@@ -33,43 +33,43 @@ internal sealed class BinaryExpression(
     {
         if (right.IsScalar)
         {
-            return Each(left.EvaluateVector(at), right.EvaluateScalar(at), isRight: true);
+            return ApplyScalar(left.EvaluateVector(at), right.EvaluateScalar(at), isRight: true);
         }
         if (left.IsScalar)
         {
-            return Each(right.EvaluateVector(at), left.EvaluateScalar(at), isRight: false);
+            return ApplyScalar(right.EvaluateVector(at), left.EvaluateScalar(at), isRight: false);
         }
-        return Pairs(left.EvaluateVector(at), right.EvaluateVector(at));
+        return MatchVectors(left.EvaluateVector(at), right.EvaluateVector(at));
     }
 
     /// <summary>Applies the operator between each element and a scalar. Filtered elements keep their value.</summary>
     /// <param name="isRight">Whether the scalar is the right operand.</param>
-    private List<Element> Each(List<Element> elements, double number, bool isRight)
+    private List<Element> ApplyScalar(List<Element> elements, double number, bool isRight)
     {
         var found = new List<Element>(elements.Count);
         foreach (var element in elements)
         {
-            var (one, other) = isRight ? (element.Value, number) : (number, element.Value);
-            if (Keeps(one, other))
+            var (first, second) = isRight ? (element.Value, number) : (number, element.Value);
+            if (Keeps(first, second))
             {
-                found.Add(_compares && !returnsBool ? element : element with { Value = Result(one, other) });
+                found.Add(_compares && !returnsBool ? element : element with { Value = Result(first, second) });
             }
         }
         return found;
     }
 
-    private List<Element> Pairs(List<Element> many, List<Element> ones)
+    private List<Element> MatchVectors(List<Element> many, List<Element> partnerElements)
     {
-        if (many.Count == 0 || ones.Count == 0)
+        if (many.Count == 0 || partnerElements.Count == 0)
         {
             return [];
         }
-        var partners = new Dictionary<LabelSet, double>(ones.Count);
-        foreach (var one in ones)
+        var partners = new Dictionary<LabelSet, double>(partnerElements.Count);
+        foreach (var partner in partnerElements)
         {
-            if (!partners.TryAdd(one.Labels.Project(matching.By), one.Value))
+            if (!partners.TryAdd(partner.Labels.Project(matching.By), partner.Value))
             {
-                throw new EvaluationException($"several on the right are one by their labels: {one.Labels}");
+                throw new EvaluationException($"several on the right are one by their labels: {partner.Labels}");
             }
         }
         var found = new List<Element>();
@@ -77,7 +77,7 @@ internal sealed class BinaryExpression(
         foreach (var element in many)
         {
             var key = element.Labels.Project(matching.By);
-            if (!partners.TryGetValue(key, out var other) || !Keeps(element.Value, other))
+            if (!partners.TryGetValue(key, out var second) || !Keeps(element.Value, second))
             {
                 continue;
             }
@@ -88,30 +88,30 @@ internal sealed class BinaryExpression(
             found.Add(
                 new(
                     matching.IsGroupLeft ? element.Labels : key,
-                    _compares && !returnsBool ? element.Value : Result(element.Value, other)
+                    _compares && !returnsBool ? element.Value : Result(element.Value, second)
                 )
             );
         }
         return found;
     }
 
-    private bool Keeps(double one, double other) => !_compares || returnsBool || Result(one, other) == 1;
+    private bool Keeps(double first, double second) => !_compares || returnsBool || Result(first, second) == 1;
 
-    private double Result(double one, double other) =>
+    private double Result(double first, double second) =>
         operation switch
         {
-            "+" => one + other,
-            "-" => one - other,
-            "*" => one * other,
-            "/" => one / other,
-            "%" => one % other,
-            "^" => Math.Pow(one, other),
-            "==" => one == other ? 1 : 0,
-            "!=" => one != other ? 1 : 0,
-            ">" => one > other ? 1 : 0,
-            "<" => one < other ? 1 : 0,
-            ">=" => one >= other ? 1 : 0,
-            _ => one <= other ? 1 : 0,
+            "+" => first + second,
+            "-" => first - second,
+            "*" => first * second,
+            "/" => first / second,
+            "%" => first % second,
+            "^" => Math.Pow(first, second),
+            "==" => first == second ? 1 : 0,
+            "!=" => first != second ? 1 : 0,
+            ">" => first > second ? 1 : 0,
+            "<" => first < second ? 1 : 0,
+            ">=" => first >= second ? 1 : 0,
+            _ => first <= second ? 1 : 0,
         };
 }
 
@@ -131,14 +131,14 @@ internal sealed class SetExpression(string operation, Expression left, Expressio
         }
         var others = right.EvaluateVector(at);
         return operation == "or"
-            ? [.. kept, .. Select(others, kept, areThere: false)]
-            : Select(kept, others, areThere: operation == "and");
+            ? [.. kept, .. Select(others, kept, mustMatch: false)]
+            : Select(kept, others, mustMatch: operation == "and");
     }
 
     /// <summary>Returns the elements that have a match in <paramref name="others"/>, or those that have none.</summary>
-    private List<Element> Select(List<Element> elements, List<Element> others, bool areThere)
+    private List<Element> Select(List<Element> elements, List<Element> others, bool mustMatch)
     {
-        var there = others.Select(other => other.Labels.Project(by)).ToHashSet();
-        return elements.FindAll(element => there.Contains(element.Labels.Project(by)) == areThere);
+        var keys = others.Select(element => element.Labels.Project(by)).ToHashSet();
+        return elements.FindAll(element => keys.Contains(element.Labels.Project(by)) == mustMatch);
     }
 }

@@ -12,7 +12,7 @@ internal sealed class EvaluationException(string message) : Exception(message);
 internal sealed record Instant(SeriesStore Store, int Sample, double UnixSeconds)
 {
     /// <summary>The evaluation time on the monotonic clock.</summary>
-    public double SteadySeconds => Store.Times[Sample];
+    public double MonotonicSeconds => Store.Times[Sample];
 }
 
 /// <summary>A PromQL expression, with the semantics of Prometheus 3. Only the subset that the built-in rules need is
@@ -96,9 +96,9 @@ internal sealed class Selector(string metric, ImmutableArray<Matcher> matchers, 
 
     public override List<Element> EvaluateVector(Instant at)
     {
-        var sample = offset == 0 ? at.Sample : at.Store.Times.At(at.SteadySeconds - offset);
+        var sample = offset == 0 ? at.Sample : at.Store.Times.At(at.MonotonicSeconds - offset);
         var found = new List<Element>();
-        if (sample < 0 || at.Store.Times[sample] <= at.SteadySeconds - offset - StalenessSeconds)
+        if (sample < 0 || at.Store.Times[sample] <= at.MonotonicSeconds - offset - StalenessSeconds)
         {
             return found; // no sample within the lookback
         }
@@ -115,32 +115,32 @@ internal sealed class Selector(string metric, ImmutableArray<Matcher> matchers, 
 }
 
 /// <summary>Applies a function such as abs() to a scalar or to each element of a vector.</summary>
-internal sealed class MapExpression(Expression of, Func<double, double> map) : Expression
+internal sealed class MapExpression(Expression operand, Func<double, double> map) : Expression
 {
-    public override bool IsScalar => of.IsScalar;
+    public override bool IsScalar => operand.IsScalar;
 
-    public override IEnumerable<Expression> Parts => [of];
+    public override IEnumerable<Expression> Parts => [operand];
 
-    public override double EvaluateScalar(Instant at) => map(of.EvaluateScalar(at));
+    public override double EvaluateScalar(Instant at) => map(operand.EvaluateScalar(at));
 
     public override List<Element> EvaluateVector(Instant at) =>
-        [.. of.EvaluateVector(at).Select(element => element with { Value = map(element.Value) })];
+        [.. operand.EvaluateVector(at).Select(element => element with { Value = map(element.Value) })];
 }
 
 /// <summary>PromQL's absent(): for an empty vector, returns 1 with the labels of the equality matchers.</summary>
-internal sealed class AbsentExpression(Expression of) : Expression
+internal sealed class AbsentExpression(Expression operand) : Expression
 {
-    public override IEnumerable<Expression> Parts => [of];
+    public override IEnumerable<Expression> Parts => [operand];
 
     public override bool KeepsCluster => false;
 
     public override List<Element> EvaluateVector(Instant at) =>
-        of.EvaluateVector(at).Count > 0
+        operand.EvaluateVector(at).Count > 0
             ? []
             :
             [
                 new(
-                    ((of as Selector)?.Matchers ?? [])
+                    ((operand as Selector)?.Matchers ?? [])
                         .Where(matcher => matcher.Value is not null)
                         .Aggregate(
                             at.Store.Labels.Empty,
@@ -154,19 +154,20 @@ internal sealed class AbsentExpression(Expression of) : Expression
 /// <summary>PromQL's label_replace().</summary>
 /// <param name="replace">Maps the source label's value to the new value, or to null for no change.</param>
 internal sealed class LabelReplaceExpression(
-    Expression of,
+    Expression operand,
     string destination,
     string source,
     Func<string, string?> replace
 ) : Expression
 {
-    public override bool KeepsCluster => destination != "cluster" && of.KeepsCluster;
+    public override bool KeepsCluster => destination != "cluster" && operand.KeepsCluster;
 
-    public override IEnumerable<Expression> Parts => [of];
+    public override IEnumerable<Expression> Parts => [operand];
 
     public override List<Element> EvaluateVector(Instant at) =>
         [
-            .. of.EvaluateVector(at)
+            .. operand
+                .EvaluateVector(at)
                 .Select(element =>
                     replace(element.Labels[source]) is { } value
                         ? element with

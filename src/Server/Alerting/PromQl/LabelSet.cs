@@ -35,9 +35,9 @@ internal sealed class LabelSet(LabelTable table, KeyValuePair<string, string>[] 
                 return part;
             }
         }
-        var made = table.Intern([.. pairs.Where(pair => by.Keeps(pair.Key))]);
-        _projections = [.. _projections, (by, made)];
-        return made;
+        var projection = table.Intern([.. pairs.Where(pair => by.Keeps(pair.Key))]);
+        _projections = [.. _projections, (by, projection)];
+        return projection;
     }
 
     public void ForgetProjections() => _projections = [];
@@ -94,12 +94,12 @@ internal sealed class LabelTable
         public static readonly ByContents Instance = new();
 
         // The default comparer of KeyValuePair uses reflection, which is slow.
-        private static readonly EqualityComparer<KeyValuePair<string, string>> Pair = EqualityComparer<
+        private static readonly EqualityComparer<KeyValuePair<string, string>> PairComparer = EqualityComparer<
             KeyValuePair<string, string>
         >.Create((x, y) => x.Key == y.Key && x.Value == y.Value);
 
         public bool Equals(KeyValuePair<string, string>[]? x, KeyValuePair<string, string>[]? y) =>
-            x.AsSpan().SequenceEqual(y, Pair);
+            x.AsSpan().SequenceEqual(y, PairComparer);
 
         public int GetHashCode(KeyValuePair<string, string>[] pairs)
         {

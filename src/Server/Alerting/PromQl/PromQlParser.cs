@@ -39,21 +39,21 @@ internal sealed class PromQlParser(string text)
         while (Next.Kind is TokenKind.Symbol or TokenKind.Word && OperatorsByPrecedence[level].Contains(NextKeyword))
         {
             var operation = TakeKeyword();
-            var keepsTruth = TakeIf("bool");
+            var returnsBool = TakeIf("bool");
             var matching = ParseMatching();
             var right = ParseBinary(level + 1);
             if (level < 2 && (left.IsScalar || right.IsScalar))
             {
                 throw new FormatException($"{operation} needs series on both sides, not a number");
             }
-            if (level == 2 && left.IsScalar && right.IsScalar && !keepsTruth)
+            if (level == 2 && left.IsScalar && right.IsScalar && !returnsBool)
             {
                 throw new FormatException($"{operation} between numbers needs bool behind it");
             }
             left =
                 level < 2
                     ? new SetExpression(operation, left, right, matching.By)
-                    : new BinaryExpression(operation, left, right, matching, keepsTruth);
+                    : new BinaryExpression(operation, left, right, matching, returnsBool);
         }
         return left;
     }
@@ -79,13 +79,13 @@ internal sealed class PromQlParser(string text)
 
     private Expression ParsePower()
     {
-        var one = ParsePrimary();
+        var left = ParsePrimary();
         if (!TakeIf("^"))
         {
-            return one;
+            return left;
         }
         var matching = ParseMatching();
-        return new BinaryExpression("^", one, ParseUnary(), matching, false);
+        return new BinaryExpression("^", left, ParseUnary(), matching, false);
     }
 
     private Expression ParsePrimary()
@@ -153,9 +153,9 @@ internal sealed class PromQlParser(string text)
             label = ParseText();
             Expect(",");
         }
-        var of = ParseBinary(0);
+        var operand = ParseBinary(0);
         Expect(")");
-        return new Aggregation(operation, by ?? ParseGrouping() ?? new Grouping([], keeps: true), of, k, label);
+        return new Aggregation(operation, by ?? ParseGrouping() ?? new Grouping([], keeps: true), operand, k, label);
     }
 
     private Grouping? ParseGrouping() =>
@@ -196,7 +196,7 @@ internal sealed class PromQlParser(string text)
 
     private LabelReplaceExpression ParseLabelReplace()
     {
-        var of = ParseBinary(0);
+        var operand = ParseBinary(0);
         var texts = new string[4];
         for (var i = 0; i < texts.Length; i++)
         {
@@ -204,7 +204,7 @@ internal sealed class PromQlParser(string text)
             texts[i] = ParseText();
         }
         var pattern = new GoPattern(texts[3]);
-        return new(of, texts[0], texts[2], value => pattern.Replace(value, texts[1]));
+        return new(operand, texts[0], texts[2], value => pattern.Replace(value, texts[1]));
     }
 
     private List<string> ParseNames()

@@ -2,7 +2,7 @@ namespace ClustermgrExporter.Alerting.PromQl;
 
 /// <summary>A PromQL function of a range vector, such as <c>last_over_time(metric[1m])</c>.</summary>
 /// <param name="range">The length of the range in seconds.</param>
-internal sealed class RangeExpression(string function, Selector of, double range) : Expression
+internal sealed class RangeExpression(string function, Selector selector, double range) : Expression
 {
     public static readonly string[] Functions =
     [
@@ -18,29 +18,29 @@ internal sealed class RangeExpression(string function, Selector of, double range
     ];
 
     /// <summary>How far rate() and increase() extrapolate, in average sample intervals, as in Prometheus.</summary>
-    private const double Threshold = 1.1;
+    private const double ExtrapolationLimit = 1.1;
 
-    public string Metric => of.Metric;
+    public string Metric => selector.Metric;
 
-    public double LookbackSeconds => range + of.OffsetSeconds;
+    public double LookbackSeconds => range + selector.OffsetSeconds;
 
     /// <summary>Whether the function needs samples other than the newest.</summary>
-    public bool NeedsPast => of.OffsetSeconds > 0 || function != "last_over_time";
+    public bool NeedsPast => selector.OffsetSeconds > 0 || function != "last_over_time";
 
-    public override IEnumerable<Expression> Parts => [of];
+    public override IEnumerable<Expression> Parts => [selector];
 
     public override List<Element> EvaluateVector(Instant at)
     {
         var times = at.Store.Times;
-        var end = at.SteadySeconds - of.OffsetSeconds;
+        var end = at.MonotonicSeconds - selector.OffsetSeconds;
         // The range excludes its start time and includes its end time.
         var first = times.At(end - range) + 1;
-        var last = of.OffsetSeconds == 0 ? at.Sample : times.At(end);
+        var last = selector.OffsetSeconds == 0 ? at.Sample : times.At(end);
         var found = new List<Element>();
-        foreach (var series in at.Store.Find(of.Metric))
+        foreach (var series in at.Store.Find(selector.Metric))
         {
             if (
-                of.Matches(series.Labels)
+                selector.Matches(series.Labels)
                 && series.GetRuns(first, last) is { Count: > 0 } runs
                 && Apply(runs, times, end) is { } value
             )
@@ -87,8 +87,8 @@ internal sealed class RangeExpression(string function, Selector of, double range
         var toStart = began - start;
         var toEnd = end - ended;
         var between = sampled / (count - 1);
-        toStart = toStart < between * Threshold ? toStart : between / 2;
-        toEnd = toEnd < between * Threshold ? toEnd : between / 2;
+        toStart = toStart < between * ExtrapolationLimit ? toStart : between / 2;
+        toEnd = toEnd < between * ExtrapolationLimit ? toEnd : between / 2;
         if (increase > 0 && first >= 0)
         {
             toStart = Math.Min(toStart, sampled * (first / increase)); // do not extrapolate below zero

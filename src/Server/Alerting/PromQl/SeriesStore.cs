@@ -29,7 +29,7 @@ internal sealed class SampleTimes
     /// <summary>Adds evenly spaced sample times for history that is restored after a restart.</summary>
     /// <param name="end">The monotonic time of the newest restored sample.</param>
     /// <returns>False if sample times already exist, in which case nothing is added.</returns>
-    public bool AddPast(double end, double interval, double seconds)
+    public bool AddHistory(double end, double interval, double seconds)
     {
         if (_times.Count > 0)
         {
@@ -161,7 +161,7 @@ internal sealed class SeriesStore(SampleTimes times, SeriesStore? others = null,
         _evaluated.TryGetValue(rule, out var last) ? Math.Min(last, sample) : sample;
 
     /// <summary>Returns the history of each series of a metric, as runs of equal values with their ages.</summary>
-    public IEnumerable<(LabelSet Labels, ImmutableArray<PastRun> Runs)> GetPast(string metric)
+    public IEnumerable<(LabelSet Labels, ImmutableArray<PastRun> Runs)> GetHistory(string metric)
     {
         var now = times[times.Last];
         return Find(metric)
@@ -179,7 +179,7 @@ internal sealed class SeriesStore(SampleTimes times, SeriesStore? others = null,
 
     /// <summary>Restores the history of a series after a restart.</summary>
     /// <param name="end">The monotonic time in seconds from which the ages of the runs count back.</param>
-    public void AddPast(string metric, LabelSet labels, IEnumerable<PastRun> runs, double end)
+    public void AddHistory(string metric, LabelSet labels, IEnumerable<PastRun> runs, double end)
     {
         foreach (var run in runs)
         {

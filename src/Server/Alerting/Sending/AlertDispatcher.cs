@@ -49,7 +49,7 @@ internal sealed class AlertDispatcher
             {
                 Sending =
                     sends ? Sending.Always
-                    : IsTakenOver(alert, at.SteadySeconds) ? Sending.Never
+                    : IsTakenOver(alert, at.MonotonicSeconds) ? Sending.Never
                     : Sending.UntilTakenOver,
             };
         }
@@ -69,7 +69,7 @@ internal sealed class AlertDispatcher
         {
             return null;
         }
-        alert.StartsAt ??= wall - TimeSpan.FromSeconds(at.SteadySeconds - alert.FiredAt!.Value);
+        alert.StartsAt ??= wall - TimeSpan.FromSeconds(at.MonotonicSeconds - alert.FiredAt!.Value);
         var ends = wall + expiry;
         var name = alert.Labels["cluster"];
         return new(

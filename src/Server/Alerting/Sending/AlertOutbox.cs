@@ -8,21 +8,22 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
 {
     /// <summary>How long to keep trying to resolve alerts at an Alertmanager that was removed from the
     /// configuration.</summary>
-    private const double LeaveSeconds = 300;
+    private const double DrainSeconds = 300;
 
     private readonly AlertDispatcher _dispatcher = new();
     private readonly Heartbeat _heartbeat = new(services.Names, services.Time, services.Log);
     private ImmutableArray<AlertmanagerSender> _senders = [];
-    private readonly List<(AlertmanagerSender Sender, double Until)> _leaving = [];
+    private readonly List<(AlertmanagerSender Sender, double Until)> _draining = [];
     private double _now;
 
     /// <summary>The alerting configuration; null if alerting is disabled.</summary>
     public AlertingConfig? Config { get; private set; }
 
-    public bool IsOn => Config is not null;
+    public bool IsEnabled => Config is not null;
 
     /// <summary>Completes when no request to Alertmanager is in flight.</summary>
-    public Task Idle => Task.WhenAll(_senders.Concat(_leaving.Select(one => one.Sender)).Select(sender => sender.Idle));
+    public Task Idle =>
+        Task.WhenAll(_senders.Concat(_draining.Select(removed => removed.Sender)).Select(sender => sender.Idle));
 
     /// <summary>Creates a sender for each configured Alertmanager, reusing those whose settings are
     /// unchanged.</summary>
@@ -38,11 +39,11 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
     /// <summary>Switches to a new configuration and its senders. A null configuration stops sending.</summary>
     public async Task UseAsync(AlertingConfig? config, ImmutableArray<AlertmanagerSender> senders)
     {
-        var gone = _senders.Except(senders).ToList();
+        var unused = _senders.Except(senders).ToList();
         _senders = senders;
         Config = config;
         _heartbeat.Use(config?.HeartbeatUrl, config?.HeartbeatProxy);
-        foreach (var sender in gone)
+        foreach (var sender in unused)
         {
             if (senders.FirstOrDefault(other => other.Name == sender.Name) is { } next)
             {
@@ -51,7 +52,7 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
             }
             else
             {
-                _leaving.Add((sender, _now + LeaveSeconds));
+                _draining.Add((sender, _now + DrainSeconds));
             }
         }
     }
@@ -61,7 +62,7 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
     public bool? Send(ImmutableArray<ClusterRuleEvaluator> clusters, int sample, double now, DateTimeOffset wall)
     {
         _now = now;
-        EndLeaving(now, wall);
+        DrainRemovedSenders(now, wall);
         if (Config is not { } config)
         {
             return null;
@@ -104,22 +105,22 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
         [.. _senders.SelectMany(sender => sender.Delivered.Select(alert => SentAlert.Create(sender.Name, alert)))];
 
     /// <summary>Resolves all alerts at Alertmanagers that were removed from the configuration.</summary>
-    private void EndLeaving(double now, DateTimeOffset wall)
+    private void DrainRemovedSenders(double now, DateTimeOffset wall)
     {
-        foreach (var one in _leaving.ToList())
+        foreach (var removed in _draining.ToList())
         {
-            one.Sender.Send(new(ImmutableDictionary<string, AlertMessage>.Empty, now, wall));
-            if (one.Sender.KnowsAllEnds || now > one.Until)
+            removed.Sender.Send(new(ImmutableDictionary<string, AlertMessage>.Empty, now, wall));
+            if (removed.Sender.AllResolutionsDelivered || now > removed.Until)
             {
-                _leaving.Remove(one);
-                _ = one.Sender.DisposeAsync().AsTask();
+                _draining.Remove(removed);
+                _ = removed.Sender.DisposeAsync().AsTask();
             }
         }
     }
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var sender in _senders.Concat(_leaving.Select(one => one.Sender)))
+        foreach (var sender in _senders.Concat(_draining.Select(removed => removed.Sender)))
         {
             await sender.DisposeAsync();
         }

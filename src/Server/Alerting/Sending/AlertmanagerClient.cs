@@ -42,7 +42,7 @@ internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageH
 
     private const int MaxListBytes = 16 << 20;
 
-    private static readonly AlertDelivery Taken = new(Outcome.Ok, "", IsRetriable: false);
+    private static readonly AlertDelivery Success = new(Outcome.Ok, "", IsRetriable: false);
 
     private readonly IAlertmanagerApi _api = HttpApi.Create<IAlertmanagerApi>(transport, config.Url);
 
@@ -65,7 +65,7 @@ internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageH
     public async Task<AlertDelivery> SendAsync(IEnumerable<AlertMessage> alerts, CancellationToken ct)
     {
         using var content = AlertMessage.CreateContent(alerts);
-        return await AskAsync(
+        return await RequestAsync(
             stop => _api.PostAlertsAsync(content, stop),
             async (response, stop) =>
                 (await ReadTextAsync(response, stop)).TrimStart().StartsWith('<')
@@ -74,7 +74,7 @@ internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageH
                         "it answers with an HTML page, such as a login page; check the URL",
                         IsRetriable: true
                     )
-                    : Taken,
+                    : Success,
             ct
         );
     }
@@ -90,7 +90,7 @@ internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageH
         var quoted = cluster
             .Replace("\\", "\\\\", StringComparison.Ordinal)
             .Replace("\"", "\\\"", StringComparison.Ordinal);
-        var answer = await AskAsync(
+        var answer = await RequestAsync(
             stop => _api.GetActiveAlertsAsync($"cluster=\"{quoted}\"", stop),
             async (response, stop) =>
             {
@@ -108,20 +108,20 @@ internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageH
                         .Select(labels => labels.GetProperty("alertname").GetString() ?? "")
                         .Distinct()
                 );
-                return Taken;
+                return Success;
             },
             ct
         );
         return (answer, names);
     }
 
-    private async Task<AlertDelivery> AskAsync(
+    private async Task<AlertDelivery> RequestAsync(
         Func<CancellationToken, Task<HttpResponseMessage>> send,
         Func<HttpResponseMessage, CancellationToken, Task<AlertDelivery>> read,
         CancellationToken ct
     )
     {
-        AlertDelivery? answered = null;
+        AlertDelivery? statusOnly = null;
         try
         {
             return await Deadline.RunAsync(
@@ -133,9 +133,9 @@ internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageH
                     {
                         return (await read(response, stop)).WithClock(date, now);
                     }
-                    answered = CreateRefusal((int)response.StatusCode, "");
+                    statusOnly = CreateHttpError((int)response.StatusCode, "");
                     var error = Clean(await ReadTextAsync(response, stop));
-                    return CreateRefusal((int)response.StatusCode, error).WithClock(date, now);
+                    return CreateHttpError((int)response.StatusCode, error).WithClock(date, now);
                 },
                 config.Timeout,
                 time,
@@ -144,7 +144,7 @@ internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageH
         }
         catch (TimeoutException)
         {
-            return answered ?? AlertDelivery.TimedOut(config.Timeout);
+            return statusOnly ?? AlertDelivery.TimedOut(config.Timeout);
         }
         catch (InvalidDataException e)
         {
@@ -167,7 +167,7 @@ internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageH
 
     public void Dispose() => transport.Dispose();
 
-    private static AlertDelivery CreateRefusal(int status, string error)
+    private static AlertDelivery CreateHttpError(int status, string error)
     {
         var isLogin = status is 401 or 403;
         var reason = isLogin ? "it refuses the login; check basic_auth, authorization or http_headers" : error;

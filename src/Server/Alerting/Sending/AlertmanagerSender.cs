@@ -48,14 +48,16 @@ internal sealed class AlertmanagerSender(AlertmanagerConfig config, AlertingServ
     }
 
     /// <summary>Whether every resolved alert has been delivered to all current addresses.</summary>
-    public bool KnowsAllEnds
+    public bool AllResolutionsDelivered
     {
         get
         {
             lock (_gate)
             {
                 return _restored.IsEmpty
-                    && _recipients.Values.All(recipient => !recipient.IsListed || recipient.Delivered.KnowsAllEnds);
+                    && _recipients.Values.All(recipient =>
+                        !recipient.IsListed || recipient.Delivered.AllResolutionsDelivered
+                    );
             }
         }
     }
@@ -78,9 +80,10 @@ internal sealed class AlertmanagerSender(AlertmanagerConfig config, AlertingServ
             {
                 recipient.Delivered.Update(firing);
             }
-            CountWaiting();
+            UpdateQueueLength();
             var isDue =
-                _recipients.Values.Any(IsDue) || (!_recipients.Values.Any(one => one.IsListed) && CountNew() > 0);
+                _recipients.Values.Any(IsDue)
+                || (!_recipients.Values.Any(recipient => recipient.IsListed) && CountInitialBacklog() > 0);
             if (isDue && !_isResolving)
             {
                 _isResolving = true;
@@ -210,7 +213,7 @@ internal sealed class AlertmanagerSender(AlertmanagerConfig config, AlertingServ
             {
                 if (failure is { } unresolved)
                 {
-                    Count(unresolved, CountNew());
+                    RecordResult(unresolved, CountInitialBacklog());
                     return;
                 }
                 foreach (var address in addresses.Except(_recipients.Keys))
@@ -244,12 +247,13 @@ internal sealed class AlertmanagerSender(AlertmanagerConfig config, AlertingServ
     private static bool IsDue(Recipient recipient) => recipient.IsListed && recipient.Delivered.GetDue().Any();
 
     /// <summary>Counts the alerts that a newly found address would receive. The caller must hold the lock.</summary>
-    private int CountNew() => _restored.Length + _firing.Alerts.Values.Count(alert => alert.Sending == Sending.Always);
+    private int CountInitialBacklog() =>
+        _restored.Length + _firing.Alerts.Values.Count(alert => alert.Sending == Sending.Always);
 
     /// <summary>Starts a request to each idle address that has alerts due. The caller must hold the lock.</summary>
     private void SendToIdle()
     {
-        foreach (var (address, recipient) in _recipients.Where(one => !one.Value.IsSending && IsDue(one.Value)))
+        foreach (var (address, recipient) in _recipients.Where(entry => !entry.Value.IsSending && IsDue(entry.Value)))
         {
             recipient.IsSending = true;
             Run(ct => SendAsync(address, recipient, ct));
@@ -275,7 +279,7 @@ internal sealed class AlertmanagerSender(AlertmanagerConfig config, AlertingServ
                     {
                         recipient.Delivered.Add(batch, now, isAccepted: !delivery.IsRetriable);
                     }
-                    Count(delivery, batch.Count);
+                    RecordResult(delivery, batch.Count);
                     if (delivery.IsRetriable)
                     {
                         recipient.IsSending = false;
@@ -308,21 +312,21 @@ internal sealed class AlertmanagerSender(AlertmanagerConfig config, AlertingServ
 
     /// <summary>Updates the queue length metric from the address with the smallest backlog. Requires the
     /// lock.</summary>
-    private void CountWaiting() =>
+    private void UpdateQueueLength() =>
         _telemetry.SetQueueLength(
             Name,
             _recipients
                 .Values.Where(recipient => recipient.IsListed)
                 .Select(recipient => recipient.Delivered.GetDue().Count())
-                .DefaultIfEmpty(CountNew())
+                .DefaultIfEmpty(CountInitialBacklog())
                 .Min()
         );
 
     /// <summary>Updates the metrics for a request, and logs when the outcome changes. The caller must hold the
     /// lock.</summary>
-    private void Count(AlertDelivery delivery, int alerts)
+    private void RecordResult(AlertDelivery delivery, int alerts)
     {
-        CountWaiting();
+        UpdateQueueLength();
         if (!delivery.Accepted && _recipients.Values.Any(recipient => recipient.IsAccepting))
         {
             return;

@@ -13,7 +13,7 @@ internal sealed class DeliveredAlerts
 
     /// <summary>How long a resolved alert is resent, as in Prometheus: several Alertmanagers may share one
     /// address.</summary>
-    private const double EndedSeconds = 15 * 60;
+    private const double ResolvedRetentionSeconds = 15 * 60;
 
     private readonly Dictionary<string, Delivery> _delivered = new(StringComparer.Ordinal);
 
@@ -22,7 +22,7 @@ internal sealed class DeliveredAlerts
     public bool IsEmpty => _delivered.Count == 0;
 
     /// <summary>Whether the resolution of every alert that stopped firing has been delivered.</summary>
-    public bool KnowsAllEnds =>
+    public bool AllResolutionsDelivered =>
         _delivered.Values.All(delivered => delivered.EndedAt is null || delivered.Message.Resolved);
 
     /// <summary>The delivered alerts that Alertmanager still considers firing.</summary>
@@ -47,8 +47,11 @@ internal sealed class DeliveredAlerts
                 !fires ? delivered.EndedAt ?? (firing.Now, firing.Wall)
                 : delivered.Message.Resolved ? delivered.EndedAt
                 : null;
-            var knowsTheEnd = delivered.Message.Resolved || firing.Now > delivered.Until;
-            if (alert?.Sending == Sending.Never || (knowsTheEnd && firing.Now > delivered.EndedAt?.Now + EndedSeconds))
+            var isResolvedThere = delivered.Message.Resolved || firing.Now > delivered.Until;
+            if (
+                alert?.Sending == Sending.Never
+                || (isResolvedThere && firing.Now > delivered.EndedAt?.Now + ResolvedRetentionSeconds)
+            )
             {
                 _delivered.Remove(key);
             }
@@ -62,7 +65,7 @@ internal sealed class DeliveredAlerts
             )
         )
         {
-            delivered.GoesAlong = true;
+            delivered.IsResentEarly = true;
         }
     }
 
@@ -76,7 +79,7 @@ internal sealed class DeliveredAlerts
                     .Values.Where(delivered =>
                         delivered.EndedAt is not null && !_firing.Alerts.ContainsKey(delivered.Message.Key)
                     )
-                    .Where(delivered => !delivered.Message.Resolved || IsRepeated(delivered))
+                    .Where(delivered => !delivered.Message.Resolved || IsResendDue(delivered))
                     .Select(delivered => delivered.Message.End(delivered.EndedAt!.Value.Wall))
             )
             .OrderBy(alert => alert.Cluster, StringComparer.Ordinal);
@@ -109,10 +112,11 @@ internal sealed class DeliveredAlerts
 
     private bool IsDue(AlertMessage alert) =>
         _delivered.TryGetValue(alert.Key, out var delivered) && !delivered.Message.Resolved
-            ? alert.Sending != Sending.Never && IsRepeated(delivered)
+            ? alert.Sending != Sending.Never && IsResendDue(delivered)
             : alert.Sending == Sending.Always;
 
-    private bool IsRepeated(Delivery delivered) => delivered.GoesAlong || _firing.Now - delivered.At >= ResendSeconds;
+    private bool IsResendDue(Delivery delivered) =>
+        delivered.IsResentEarly || _firing.Now - delivered.At >= ResendSeconds;
 
     /// <param name="At">When the message was last delivered, in monotonic seconds.</param>
     private sealed record Delivery(AlertMessage Message, double At)
@@ -121,7 +125,7 @@ internal sealed class DeliveredAlerts
         public (double Now, DateTimeOffset Wall)? EndedAt { get; set; }
 
         /// <summary>Whether the alert is resent early because another alert of its cluster is due.</summary>
-        public bool GoesAlong { get; set; }
+        public bool IsResentEarly { get; set; }
 
         /// <summary>When the alert expires in Alertmanager unless it is resent, in monotonic seconds.</summary>
         public double Until { get; init; }

@@ -72,12 +72,12 @@ internal sealed record SavedAlerts
                 Alerts
                     .Where(alert => alert is { Offered: true, State: not AlertState.Pending })
                     .Select(alert => (Alert: alert, Labels: AlertDispatcher.GetLabels(alert.Labels, config)))
-                    .Where(one => one.Labels is not null)
-                    .Select(one => new AlertMessage(
-                        [.. one.Labels!],
-                        [.. one.Alert.Texts],
-                        one.Alert.StartsAt ?? one.Alert.ActiveAt,
-                        one.Alert.SentUntil ?? SavedAt + MaxFiringAge,
+                    .Where(saved => saved.Labels is not null)
+                    .Select(saved => new AlertMessage(
+                        [.. saved.Labels!],
+                        [.. saved.Alert.Texts],
+                        saved.Alert.StartsAt ?? saved.Alert.ActiveAt,
+                        saved.Alert.SentUntil ?? SavedAt + MaxFiringAge,
                         Resolved: false
                     ))
             )
@@ -98,14 +98,14 @@ internal sealed record SavedAlerts
     )
     {
         var savedAt = now - interval - GetOutage(wall).TotalSeconds;
-        var oldest = Past.SelectMany(one => one.Runs).Select(run => run[0]).DefaultIfEmpty().Max();
+        var oldest = Past.SelectMany(series => series.Runs).Select(run => run[0]).DefaultIfEmpty().Max();
         // Restore the history only if no samples have been taken yet, because those would be newer.
-        if (times.AddPast(savedAt, interval, Math.Min(oldest, rules.MaxLookbackSeconds)))
+        if (times.AddHistory(savedAt, interval, Math.Min(oldest, rules.MaxLookbackSeconds)))
         {
             foreach (var series in Past)
             {
                 var isOwn = DirectRules.ExporterMetrics.Contains(series.Metric);
-                find(isOwn ? "" : series.Labels.GetValueOrDefault("cluster", ""))?.RestorePast(series, savedAt);
+                find(isOwn ? "" : series.Labels.GetValueOrDefault("cluster", ""))?.RestoreHistory(series, savedAt);
             }
         }
         var sample = times.Add(now, rules.MaxLookbackSeconds);
@@ -189,7 +189,7 @@ internal sealed record SavedAlert(
     public ActiveAlert? Restore(ClusterRuleEvaluator owner, double now, DateTimeOffset wall, TimeSpan outage)
     {
         var name = Labels.GetValueOrDefault("alertname", "");
-        var isForgotten = SentUntil is { } end ? wall >= end : outage > SavedAlerts.MaxFiringAge;
+        var hasExpired = SentUntil is { } end ? wall >= end : outage > SavedAlerts.MaxFiringAge;
         if (
             owner.Rules.Find(name, label => Labels.GetValueOrDefault(label)) is not { } rule
             || State == AlertState.Resolved
@@ -198,11 +198,11 @@ internal sealed record SavedAlert(
             return null;
         }
         var labels = owner.InternLabels([.. Labels]);
-        if (isForgotten || State == AlertState.Pending)
+        if (hasExpired || State == AlertState.Pending)
         {
-            return new(rule, labels, Steady(ActiveAt + outage)) { Value = Value, Restored = true };
+            return new(rule, labels, ToMonotonic(ActiveAt + outage)) { Value = Value, Restored = true };
         }
-        return new(rule, labels, Steady(ActiveAt))
+        return new(rule, labels, ToMonotonic(ActiveAt))
         {
             State = State,
             Value = Value,
@@ -210,11 +210,11 @@ internal sealed record SavedAlert(
             ActiveAtWall = ActiveAt,
             StartsAt = StartsAt,
             Texts = Texts.Count == 0 ? null : new([.. Texts]),
-            FiredAt = Steady(StartsAt ?? ActiveAt),
+            FiredAt = ToMonotonic(StartsAt ?? ActiveAt),
             WasSent = Offered,
         };
 
         // Converts to monotonic time. The age is never negative, even if the clock was set back.
-        double Steady(DateTimeOffset then) => now - Math.Max(0, (wall - then).TotalSeconds);
+        double ToMonotonic(DateTimeOffset then) => now - Math.Max(0, (wall - then).TotalSeconds);
     }
 }

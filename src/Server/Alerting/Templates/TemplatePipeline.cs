@@ -26,8 +26,8 @@ internal sealed partial class TemplatePipeline(List<List<object>> commands)
         return words.Count == 0 ? pipeline : throw new FormatException($"{{{{ {text} }}}} has a ) too many");
     }
 
-    /// <param name="whole">The full text of the pipeline, for error messages.</param>
-    private static TemplatePipeline Parse(Queue<string> words, string whole)
+    /// <param name="source">The full text of the pipeline, for error messages.</param>
+    private static TemplatePipeline Parse(Queue<string> words, string source)
     {
         var commands = new List<List<object>> { new() };
         while (words.TryPeek(out var word) && word[0] != ')')
@@ -39,10 +39,10 @@ internal sealed partial class TemplatePipeline(List<List<object>> commands)
             }
             else if (word == "(")
             {
-                var inner = Parse(words, whole);
+                var inner = Parse(words, source);
                 inner._fields = words.TryDequeue(out var end)
                     ? end[1..]
-                    : throw new FormatException($"{{{{ {whole} }}}} lacks a )");
+                    : throw new FormatException($"{{{{ {source} }}}} lacks a )");
                 commands[^1].Add(inner);
             }
             else
@@ -52,7 +52,7 @@ internal sealed partial class TemplatePipeline(List<List<object>> commands)
         }
         if (commands.Exists(command => command.Count == 0))
         {
-            throw new FormatException($"{{{{ {whole} }}}} has an empty command");
+            throw new FormatException($"{{{{ {source} }}}} has an empty command");
         }
         var unknown = commands
             .Select(command => command[0] as string ?? "")
@@ -80,23 +80,23 @@ internal sealed partial class TemplatePipeline(List<List<object>> commands)
         }
     }
 
-    /// <param name="given">The result of the previous command; empty for the first command.</param>
-    private static object? Value(List<object> command, object?[] given, object? dot, TemplateScope scope)
+    /// <param name="piped">The result of the previous command; empty for the first command.</param>
+    private static object? Value(List<object> command, object?[] piped, object? dot, TemplateScope scope)
     {
-        var values = command.Skip(1).Select(word => Operand(word, dot, scope)).Concat(given);
+        var values = command.Skip(1).Select(word => Operand(word, dot, scope)).Concat(piped);
         return command[0] switch
         {
             // "or" and "and" short-circuit, as in Go.
-            "or" or "and" when command.Count > 1 => Decide(values, stopsAt: command[0] is "or"),
+            "or" or "and" when command.Count > 1 => ShortCircuit(values, stopsAt: command[0] is "or"),
             string name when IsFunction(name) => TemplateFunctions.Call(name, [.. values], scope.Context.Query),
-            var only when command.Count == 1 && given.Length == 0 => Operand(only, dot, scope),
+            var only when command.Count == 1 && piped.Length == 0 => Operand(only, dot, scope),
             var other => throw new FormatException($"{other} is not a function"),
         };
     }
 
     private static bool IsFunction(string word) => word is not ("" or "true" or "false") && char.IsAsciiLetter(word[0]);
 
-    private static object? Decide(IEnumerable<object?> values, bool stopsAt)
+    private static object? ShortCircuit(IEnumerable<object?> values, bool stopsAt)
     {
         object? last = null;
         foreach (var value in values)
