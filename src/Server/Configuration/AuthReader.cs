@@ -1,29 +1,29 @@
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>Reads the auth section, which says where the cluster's secret is. The configuration file never holds the
-/// secret itself: it is shown to people, kept in version control and quoted in errors.</summary>
+/// <summary>Reads an auth section, which names the file or environment variable that holds a secret. Inline secrets are
+/// rejected, because configuration files are shared, kept in version control and quoted in errors.</summary>
 internal static class AuthReader
 {
-    private const string NotHere =
+    private const string InlineSecretError =
         "is refused: a secret does not belong in this file, where many can read it; "
         + "put it into a file or an environment variable and name that by secret_file or secret_env";
 
     private static readonly Dictionary<string, string> Refused = new()
     {
-        ["secret"] = NotHere,
-        ["token"] = NotHere,
-        ["password"] = NotHere,
+        ["secret"] = InlineSecretError,
+        ["token"] = InlineSecretError,
+        ["password"] = InlineSecretError,
     };
 
-    public static Secret? Read(ConfigSection cluster, ConfigContext place, string key = "auth")
+    public static Secret? Read(ConfigSection cluster, ConfigContext context, string key = "auth")
     {
-        if (cluster.Section(key, Refused, secretive: true) is not { } auth)
+        if (cluster.Section(key, Refused, hideUnknownKeys: true) is not { } auth)
         {
             return null;
         }
         if (auth.IsEmpty)
         {
-            place.Problems.Error(auth.Line, $"{auth.Path} is empty; name the secret by secret_file or secret_env");
+            context.Problems.Error(auth.Line, $"{auth.Path} is empty; name the secret by secret_file or secret_env");
         }
         var (hasFile, hasVariable) = (auth.Has("secret_file"), auth.Has("secret_env"));
         if (!hasFile && !hasVariable)
@@ -37,17 +37,17 @@ internal static class AuthReader
         }
         if (hasFile && hasVariable)
         {
-            place.Problems.Error(
+            context.Problems.Error(
                 auth.GetLine("secret_env"),
                 $"{auth.GetPath("secret_file")} and {auth.GetPath("secret_env")} are both given; keep one"
             );
             return null;
         }
-        return hasFile ? ReadFile(auth, "secret_file", place.Folder) : ReadVariable(auth, "secret_env", place);
+        return hasFile ? ReadFile(auth, "secret_file", context.Folder) : ReadVariable(auth, "secret_env", context);
     }
 
-    /// <summary>The secret in the file that a key names.</summary>
-    /// <param name="what">What it is, for messages.</param>
+    /// <summary>Reads a secret from the file whose path is the value of <paramref name="key"/>.</summary>
+    /// <param name="what">The word for the secret in error messages, such as "password".</param>
     public static Secret? ReadFile(ConfigSection section, string key, string folder, string what = "secret")
     {
         if (section.Text(key) is not { } path)
@@ -55,32 +55,18 @@ internal static class AuthReader
             return null;
         }
         var secret = SecretSource.FromFile(path, folder, out var error, out var warning, what);
-        if (error.Length > 0)
-        {
-            section.Error(key, error);
-        }
-        if (warning.Length > 0)
-        {
-            section.Warning(key, warning);
-        }
+        section.Problems.Report(section.GetLine(key), section.GetPath(key), error, warning);
         return secret;
     }
 
-    private static Secret? ReadVariable(ConfigSection auth, string key, ConfigContext place)
+    private static Secret? ReadVariable(ConfigSection auth, string key, ConfigContext context)
     {
         if (auth.Text(key) is not { } name)
         {
             return null;
         }
-        var secret = SecretSource.FromEnvironment(name, place.Environment, out var error, out var warning);
-        if (warning.Length > 0)
-        {
-            place.Problems.Warning(auth.GetLine(key), $"{auth.GetPath(key)}: {warning}");
-        }
-        if (error.Length > 0)
-        {
-            place.Problems.Error(auth.GetLine(key), $"{auth.GetPath(key)}: {error}");
-        }
+        var secret = SecretSource.FromEnvironment(name, context.Environment, out var error, out var warning);
+        context.Problems.Report(auth.GetLine(key), $"{auth.GetPath(key)}:", error, warning);
         return secret;
     }
 }

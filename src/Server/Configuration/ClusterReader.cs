@@ -1,20 +1,21 @@
 namespace ClustermgrExporter.Configuration;
 
 /// <summary>Reads the clusters of one file.</summary>
-/// <param name="taken">Names and members of the files that were read so far.</param>
-internal sealed class ClusterReader(ConfigContext place, NameRegistry taken)
+/// <param name="usedNames">The cluster names and member addresses seen so far, to detect duplicates.</param>
+internal sealed class ClusterReader(ConfigContext context, NameRegistry usedNames)
 {
     private const int MaxNameCharacters = 200;
 
-    /// <summary>Returns null if the name cannot be read. The result is complete only if there are no errors.</summary>
+    /// <summary>Reads one cluster. Returns null if its name is invalid; after other errors the result is
+    /// incomplete.</summary>
     public ClusterConfig? Read(ConfigSection section)
     {
         var name = ReadName(section);
-        var reader = new MembersReader(section, taken, place.MachineName);
+        var reader = new MembersReader(section, usedNames, context.MachineName);
         var (members, sources) = reader.Read();
         var labels = LabelsReader.Read(section);
-        var secret = AuthReader.Read(section, place);
-        var tls = TlsReader.Read(section, place);
+        var secret = AuthReader.Read(section, context);
+        var tls = TlsReader.Read(section, context);
         var cluster = new ClusterConfig
         {
             Name = name ?? "",
@@ -26,10 +27,10 @@ internal sealed class ClusterReader(ConfigContext place, NameRegistry taken)
             Tls = tls,
             Labels = labels,
             Tasks = TasksReader.Read(section),
-            Proxy = LoginReader.ReadProxy(section, place, tls),
+            Proxy = LoginReader.ReadProxy(section, context, tls),
             Schedulers = section.ParseEach("schedulers", ParseScheduler),
-            SchedulerSecret = AuthReader.Read(section, place, "scheduler_auth"),
-            Canary = CanaryReader.Read(section, place),
+            SchedulerSecret = AuthReader.Read(section, context, "scheduler_auth"),
+            Canary = CanaryReader.Read(section, context),
         };
         if (!cluster.DiscoversPeers && !cluster.Sidecar)
         {
@@ -43,8 +44,7 @@ internal sealed class ClusterReader(ConfigContext place, NameRegistry taken)
         return name is null ? null : cluster;
     }
 
-    /// <summary>Returns "" or why the text cannot be a label value. The reason follows the name of the
-    /// setting.</summary>
+    /// <summary>Returns why a name cannot be a label value, or an empty string if it can.</summary>
     public static string ValidateName(string name)
     {
         if (string.IsNullOrWhiteSpace(name))
@@ -62,7 +62,7 @@ internal sealed class ClusterReader(ConfigContext place, NameRegistry taken)
         return IsPrintable(name) ? "" : $"{Quoted.From(name)} holds a character that does not print; remove it";
     }
 
-    /// <summary>Joiners do not print, but shape the letters around them, as in Hindi, Persian and emoji.</summary>
+    /// <summary>Also accepts zero-width joiners and non-joiners, which Hindi, Persian and emoji need.</summary>
     public static bool IsPrintable(string text) =>
         text.EnumerateRunes().All(rune => Quoted.IsPrintable(rune) || rune.Value is 0x200C or 0x200D);
 
@@ -82,8 +82,8 @@ internal sealed class ClusterReader(ConfigContext place, NameRegistry taken)
         {
             return null;
         }
-        var spot = new ConfigPosition(place.Problems.Source, section.Path, section.GetLine("name"));
-        if (taken.TryClaim("cluster", name, spot) is { } first)
+        var position = new ConfigPosition(context.Problems.Source, section.Path, section.GetLine("name"));
+        if (usedNames.TryClaim("cluster", name, position) is { } first)
         {
             section.Error("name", $"{Quoted.From(name)} is already the name of {first}; give each cluster its own");
         }

@@ -1,21 +1,22 @@
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>Reads the members of a cluster. A member belongs to one cluster: polled for two, its figures would count
+/// <summary>Reads the members of a cluster. A member may belong to only one cluster, or its statistics would be counted
 /// twice.</summary>
-/// <param name="machineName">Distinguishes members that are given by a loopback address.</param>
-internal sealed class MembersReader(ConfigSection cluster, NameRegistry taken, string machineName)
+/// <param name="machineName">The host name, used to name a sidecar's member that has a loopback address.</param>
+internal sealed class MembersReader(ConfigSection cluster, NameRegistry usedNames, string machineName)
 {
     private const string Beside = "beside";
-    private const string ListThem = "list the URL of each, such as http://10.0.0.1:9998";
+    private const string MembersHint = "list the URL of each, such as http://10.0.0.1:9998";
 
     private readonly Dictionary<string, string> _labels = new(StringComparer.Ordinal);
     private readonly ImmutableArray<MemberConfig>.Builder _members = ImmutableArray.CreateBuilder<MemberConfig>();
     private readonly ImmutableArray<MemberSource>.Builder _sources = ImmutableArray.CreateBuilder<MemberSource>();
 
-    /// <summary>Whether only one member is given, and the exporter finds the others.</summary>
+    /// <summary>Whether the cluster is configured in sidecar mode: one member is given, and the others are
+    /// discovered.</summary>
     public bool IsSidecar => cluster.Has(Beside);
 
-    /// <summary>The members that are given by URL, and the DNS names that resolve to further ones.</summary>
+    /// <summary>Returns the members given by URL, and the DNS names that resolve to more members.</summary>
     public (ImmutableArray<MemberConfig> Members, ImmutableArray<MemberSource> Sources) Read()
     {
         var nodes = cluster.List("members");
@@ -24,10 +25,10 @@ internal sealed class MembersReader(ConfigSection cluster, NameRegistry taken, s
             ReadOwnMember(own, nodes);
             return (_members.ToImmutable(), []);
         }
-        cluster.Require("members", ListThem);
+        cluster.Require("members", MembersHint);
         if (nodes?.Count == 0)
         {
-            cluster.Error("members", $"is empty; {ListThem}");
+            cluster.Error("members", $"is empty; {MembersHint}");
         }
         foreach (var (i, node) in (nodes ?? []).Index())
         {
@@ -46,7 +47,7 @@ internal sealed class MembersReader(ConfigSection cluster, NameRegistry taken, s
                 "is for a cluster without members: the exporter finds the others; keep one of the two"
             );
         }
-        if (taken.TryClaim(Beside, "", new(cluster.Problems.Source, path, node.Line)) is { } first)
+        if (usedNames.TryClaim(Beside, "", new(cluster.Problems.Source, path, node.Line)) is { } first)
         {
             cluster.Error(Beside, $"is already given by {first}; a sidecar has one member");
         }
@@ -67,19 +68,19 @@ internal sealed class MembersReader(ConfigSection cluster, NameRegistry taken, s
         {
             return;
         }
-        var spot = new ConfigPosition(cluster.Problems.Source, givenPath, given.Line);
+        var position = new ConfigPosition(cluster.Problems.Source, givenPath, given.Line);
         string error;
         if (MemberSource.IsMatch(text))
         {
             if (MemberSource.Parse(text, out error) is { } source)
             {
                 error = name is null
-                    ? Claim($"{source}", spot)
+                    ? Claim($"{source}", position)
                     : $"{source} stands for several members, which no name fits; remove the name";
                 _sources.Add(source);
             }
         }
-        else if (MemberUrl.Parse(text, out error) is { } url && (error = Claim(url.Address, spot)).Length == 0)
+        else if (MemberUrl.Parse(text, out error) is { } url && (error = Claim(url.Address, position)).Length == 0)
         {
             var label = name ?? GetLabel(url);
             if (!_labels.TryAdd(label, path))
@@ -91,21 +92,19 @@ internal sealed class MembersReader(ConfigSection cluster, NameRegistry taken, s
             }
             _members.Add(new(label, url.Url));
         }
-        if (error.Length > 0)
-        {
-            cluster.Problems.Error(given.Line, $"{givenPath} {error}");
-        }
+        cluster.Problems.Report(given.Line, givenPath, error);
     }
 
-    /// <summary>Every exporter beside a member polls 127.0.0.1: the machine's name distinguishes them.</summary>
+    /// <summary>Every sidecar polls 127.0.0.1, so a loopback member is named after the machine instead.</summary>
     private string GetLabel(MemberUrl url) =>
         IsSidecar && url.IsLoopback && ClusterReader.ValidateName(machineName).Length == 0
             ? $"{machineName}:{url.Url.Port}"
             : url.Label;
 
-    /// <summary>Returns "" or where the address was used first.</summary>
-    private string Claim(string address, ConfigPosition spot) =>
-        taken.TryClaim("member", address, spot) is { } first
+    /// <summary>Registers a member address. Returns an error message for a duplicate, or else an empty
+    /// string.</summary>
+    private string Claim(string address, ConfigPosition position) =>
+        usedNames.TryClaim("member", address, position) is { } first
             ? $"{address} is already {first}; remove one of the two"
             : "";
 }

@@ -1,8 +1,8 @@
 namespace ClustermgrExporter.Discovery;
 
-/// <summary>Finds the other members of a cluster of which one is configured, and follows the leader's list.</summary>
-/// <param name="onChanged">Applies the configuration again, with <see cref="Expand"/>.</param>
-/// <param name="file">Null to keep nothing over a restart.</param>
+/// <summary>In sidecar mode, discovers the other members of the cluster from the leader's peer list.</summary>
+/// <param name="onChanged">Reapplies the configuration, which calls <see cref="Expand"/>.</param>
+/// <param name="file">Persists the members across restarts; null to disable persistence.</param>
 internal sealed class PeerDiscovery(
     ClusterRegistry registry,
     Func<Task> onChanged,
@@ -11,7 +11,7 @@ internal sealed class PeerDiscovery(
     ILogger log
 ) : IAsyncDisposable
 {
-    /// <summary>Until a leader has been asked for its list.</summary>
+    /// <summary>The retry interval until the leader's peer list has been read for the first time.</summary>
     private static readonly TimeSpan FirstInterval = TimeSpan.FromSeconds(5);
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(30);
@@ -23,14 +23,14 @@ internal sealed class PeerDiscovery(
     private Task? _running;
     private ExporterConfig? _config;
     private FoundPeers? _found;
-    private long? _askedAt;
+    private long? _listedAt;
     private string _unfound = "";
 
-    /// <summary>URL of this exporter's pages; those of the exporters beside other members have the same port and path.
-    /// Null if it serves none.</summary>
+    /// <summary>This exporter's base URL, or null if it serves no pages. Other sidecars are assumed to use the same
+    /// port and path.</summary>
     public Uri? OwnPages { get; set; }
 
-    /// <summary>Adds the members that were found.</summary>
+    /// <summary>Returns the configuration with the discovered members added to the sidecar's cluster.</summary>
     public ExporterConfig Expand(ExporterConfig config)
     {
         _config = config;
@@ -46,7 +46,7 @@ internal sealed class PeerDiscovery(
         var others = GetKnown(own);
         var expanded = sidecar with
         {
-            // All exporters use the same order, so that their texts are equal.
+            // Sort by name, so that all sidecars of the cluster produce identical alert texts.
             Members =
             [
                 .. others
@@ -88,34 +88,27 @@ internal sealed class PeerDiscovery(
         {
             await UseAsync(own, [], Describe(known.Select(peer => (peer.Node, peer.Name))));
         }
-        else if (_askedAt is not { } asked || time.GetElapsedTime(asked) >= Interval)
+        else if (_listedAt is not { } listedAt || time.GetElapsedTime(listedAt) >= Interval)
         {
-            using var connections = registry.Connect(cluster, config);
-            await FindAsync(
-                cluster,
-                poller,
-                connections,
-                member => _collectors.CreateClient(member, cluster, config, connections),
-                ct
-            );
+            await FindAsync(config, cluster, poller, ct);
         }
     }
 
     private async Task FindAsync(
+        ExporterConfig config,
         ClusterConfig cluster,
         ClusterPoller poller,
-        HttpMessageHandler connections,
-        Func<MemberConfig, ClustermgrClient> createClient,
         CancellationToken ct
     )
     {
+        using var connections = registry.Connect(cluster, config);
         var (analysis, own) = (poller.Publication.Analysis, cluster.Members[0]);
         var known = GetKnown(own);
-        var member = analysis.Snapshot.Members.First(one => one.Name == own.Name);
+        var member = analysis.Snapshot.Members.First(candidate => candidate.Name == own.Name);
         var leader = analysis.Leader is { Up: true, Reading.Raft: var polled }
             ? polled
-            : (await LeaderLocator.FindAsync(poller.Cluster, analysis, createClient, ct)).Raft;
-        // A member that was removed keeps the list that it had.
+            : (await LeaderLocator.FindAsync(poller.Cluster, analysis, CreateClient, ct)).Raft;
+        // Ignore a peer list without the local member: a removed member keeps the members it already knew.
         if (leader is null || leader.Peers.All(peer => peer.Id != member.NodeId))
         {
             if (
@@ -129,17 +122,19 @@ internal sealed class PeerDiscovery(
             }
             return;
         }
-        _askedAt = time.GetTimestamp();
+        _listedAt = time.GetTimestamp();
         var listed = leader.Peers.RemoveAll(peer => peer.Id == member.NodeId);
-        var kept = known.RemoveAll(one =>
-            !listed.Any(peer => peer.Id == one.Node && $"{PeerLocator.GetAddress(cluster, own, peer)?.Url}" == one.Url)
+        var kept = known.RemoveAll(saved =>
+            !listed.Any(peer =>
+                peer.Id == saved.Node && $"{PeerLocator.GetAddress(cluster, own, peer)?.Url}" == saved.Url
+            )
         );
         var peers = await PeerLocator.FindAsync(
             cluster,
             own,
             leader,
-            node => node == member.NodeId || kept.Any(one => one.Node == node),
-            createClient,
+            node => node == member.NodeId || kept.Any(saved => saved.Node == node),
+            CreateClient,
             ct
         );
         if (!peers.Missing.IsEmpty)
@@ -152,7 +147,7 @@ internal sealed class PeerDiscovery(
         var others = await Task.WhenAll(
             kept.Concat(peers.Found.Select(peer => new FoundPeer(peer.Node, peer.Member.Name, $"{peer.Member.Url}")))
                 .OrderBy(peer => peer.Node)
-                .Select(peer => NameAsync(cluster.Name, peer, connections, ct))
+                .Select(NameAsync)
         );
         var address = PeerLocator.GetHost(leader.Peers.First(peer => peer.Id == member.NodeId)) + $":{own.Url.Port}";
         if (_names.WasRefused && own.Name != address)
@@ -169,8 +164,24 @@ internal sealed class PeerDiscovery(
             );
             return;
         }
-        var unfound = listed.Where(peer => others.All(one => one.Node != peer.Id)).Select(peer => (peer.Id, peer.Host));
+        var unfound = listed
+            .Where(peer => others.All(found => found.Node != peer.Id))
+            .Select(peer => (peer.Id, peer.Host));
         await UseAsync(own, [.. others], Describe(unfound));
+
+        ClustermgrClient CreateClient(MemberConfig target) =>
+            _collectors.CreateClient(target, cluster, config, connections);
+
+        async Task<FoundPeer> NameAsync(FoundPeer peer)
+        {
+            if (OwnPages is not { } pages)
+            {
+                return peer;
+            }
+            var exporter = new UriBuilder(pages) { Host = new Uri(peer.Url).Host }.Uri;
+            var name = await _names.FindAsync(exporter, cluster.Name, peer.Node, connections, ct);
+            return peer with { Name = name ?? peer.Name };
+        }
     }
 
     private static string DescribeName(string name, MemberConfig own) =>
@@ -193,22 +204,6 @@ internal sealed class PeerDiscovery(
             _unfound = unfound;
             await onChanged();
         }
-    }
-
-    private async Task<FoundPeer> NameAsync(
-        string cluster,
-        FoundPeer peer,
-        HttpMessageHandler connections,
-        CancellationToken ct
-    )
-    {
-        if (OwnPages is not { } own)
-        {
-            return peer;
-        }
-        var exporter = new UriBuilder(own) { Host = new Uri(peer.Url).Host }.Uri;
-        var name = await _names.FindAsync(exporter, cluster, peer.Node, connections, ct);
-        return name is null ? peer : peer with { Name = name };
     }
 
     private void WarnOnce(string text)

@@ -4,15 +4,15 @@ using Serilog.Parsing;
 
 namespace ClustermgrExporter.Logging;
 
-/// <summary>What both formats share: an event as keys and values, in the order in which they are written.</summary>
+/// <summary>Converts a log event to the ordered key-value pairs that the logfmt and JSON formats both write.</summary>
 internal static partial class LogLine
 {
-    /// <summary>Without the quotes that Serilog puts round every string in a sentence.</summary>
+    /// <summary>The :l format omits the quotes that Serilog would put around strings in a message.</summary>
     private static readonly MessageTemplateTextFormatter Message = new("{Message:l}", CultureInfo.InvariantCulture);
 
-    /// <summary>ts, level, msg, then the event's properties, then err and stack.</summary>
-    /// <param name="withStack">Errors show their stack in any case: an exception there is a bug in this
-    /// program.</param>
+    /// <summary>Returns the fields in output order: ts, level, msg, the event's properties, err, stack.</summary>
+    /// <param name="withStack">Whether to include stack traces below error level. Errors always include them, because
+    /// an exception at that level is a bug.</param>
     public static IEnumerable<KeyValuePair<string, LogEventPropertyValue>> GetFields(LogEvent logEvent, bool withStack)
     {
         yield return Text(
@@ -21,10 +21,10 @@ internal static partial class LogLine
         );
         yield return Text("level", FormatLevel(logEvent.Level));
         yield return Text("msg", RenderMessage(logEvent));
-        // EventId is an id of ASP.NET Core's own events, a structure that would only be noise.
-        var said = GetWholeMessage(logEvent.MessageTemplate);
+        // Skip properties that would repeat the whole message, and ASP.NET Core's EventId, which is only noise.
+        var inMessage = GetWholeMessage(logEvent.MessageTemplate);
         var fields = logEvent
-            .Properties.Where(property => property.Key != "EventId" && !said.Contains(property.Key))
+            .Properties.Where(property => property.Key != "EventId" && !inMessage.Contains(property.Key))
             .Select(property => KeyValuePair.Create(FormatKey(property.Key), property.Value));
         foreach (var field in fields.OrderBy(field => field.Key, StringComparer.Ordinal))
         {
@@ -41,8 +41,8 @@ internal static partial class LogLine
         }
     }
 
-    /// <summary>The properties of which a message consists, if it has no words of its own ("{Sentence}{More}"): as
-    /// fields they would say it twice.</summary>
+    /// <summary>Returns the properties of a message template that has no words of its own, such as "{Sentence}{More}".
+    /// Logging those as fields would repeat the message.</summary>
     private static HashSet<string> GetWholeMessage(MessageTemplate template) =>
         template.Tokens.OfType<TextToken>().Any(token => token.Text.Any(char.IsLetter))
             ? []
@@ -68,14 +68,15 @@ internal static partial class LogLine
         return message.ToString();
     }
 
-    /// <summary>Snake case of letters, digits, _ and dots; never one of the line's own keys.</summary>
+    /// <summary>Converts a property name to a snake_case key that does not collide with built-in keys such as
+    /// ts.</summary>
     private static string FormatKey(string name)
     {
         if (name == "SourceContext")
         {
             return "logger";
         }
-        var key = Unfit().Replace(NextWord().Replace(name, "_"), "_").ToLowerInvariant();
+        var key = InvalidKeyCharacter().Replace(NextWord().Replace(name, "_"), "_").ToLowerInvariant();
         return key is "ts" or "level" or "msg" or "err" or "stack" or "logger" or "" ? $"field_{key}" : key;
     }
 
@@ -93,5 +94,5 @@ internal static partial class LogLine
     private static partial Regex NextWord();
 
     [GeneratedRegex("[^A-Za-z0-9._]")]
-    private static partial Regex Unfit();
+    private static partial Regex InvalidKeyCharacter();
 }

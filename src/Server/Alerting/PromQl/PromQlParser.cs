@@ -16,11 +16,10 @@ internal sealed class PromQlParser(string text)
 
     private Token Next => _tokens[_at];
 
-    /// <summary>Keywords and aggregations may be written in any case.</summary>
+    /// <summary>The next token, with words in lower case: PromQL keywords are case-insensitive.</summary>
     private string NextKeyword => Next.Kind == TokenKind.Word ? Next.Text.ToLowerInvariant() : Next.Text;
 
-    /// <exception cref="FormatException">It is invalid, or uses something that is not supported; the message says
-    /// what.</exception>
+    /// <exception cref="FormatException">The expression is invalid, or uses an unsupported feature.</exception>
     public static Expression Parse(string text)
     {
         var parser = new PromQlParser(text);
@@ -40,21 +39,21 @@ internal sealed class PromQlParser(string text)
         while (Next.Kind is TokenKind.Symbol or TokenKind.Word && OperatorsByPrecedence[level].Contains(NextKeyword))
         {
             var operation = TakeKeyword();
-            var keepsTruth = TakeIf("bool");
+            var returnsBool = TakeIf("bool");
             var matching = ParseMatching();
             var right = ParseBinary(level + 1);
             if (level < 2 && (left.IsScalar || right.IsScalar))
             {
                 throw new FormatException($"{operation} needs series on both sides, not a number");
             }
-            if (level == 2 && left.IsScalar && right.IsScalar && !keepsTruth)
+            if (level == 2 && left.IsScalar && right.IsScalar && !returnsBool)
             {
                 throw new FormatException($"{operation} between numbers needs bool behind it");
             }
             left =
                 level < 2
                     ? new SetExpression(operation, left, right, matching.By)
-                    : new BinaryExpression(operation, left, right, matching, keepsTruth);
+                    : new BinaryExpression(operation, left, right, matching, returnsBool);
         }
         return left;
     }
@@ -80,13 +79,13 @@ internal sealed class PromQlParser(string text)
 
     private Expression ParsePower()
     {
-        var one = ParsePrimary();
+        var left = ParsePrimary();
         if (!TakeIf("^"))
         {
-            return one;
+            return left;
         }
         var matching = ParseMatching();
-        return new BinaryExpression("^", one, ParseUnary(), matching, false);
+        return new BinaryExpression("^", left, ParseUnary(), matching, false);
     }
 
     private Expression ParsePrimary()
@@ -117,37 +116,21 @@ internal sealed class PromQlParser(string text)
         }
     }
 
-    private Selector ParseSelector(string metric)
-    {
-        var matchers = new List<Matcher>();
-        if (TakeIf("{"))
-        {
-            while (!TakeIf("}"))
-            {
-                var label = Take().Text;
-                var operation = Take().Text;
-                var value = ParseText();
-                matchers.Add(new(label, CreatePredicate(operation, value), operation == "=" ? value : null));
-                if (Next.Text != "}")
-                {
-                    Expect(",");
-                }
-            }
-        }
-        return new(metric, [.. matchers], ParseOffsetSeconds());
-    }
+    private Selector ParseSelector(string metric) =>
+        new(metric, TakeIf("{") ? [.. ParseList("}", ParseMatcher)] : [], ParseOffsetSeconds());
 
-    private static Func<string, bool> CreatePredicate(string operation, string value)
+    private Matcher ParseMatcher()
     {
-        if (operation is "=" or "!=")
-        {
-            return operation == "=" ? label => label == value : label => label != value;
-        }
-        var pattern = new GoPattern(value);
+        var label = Take().Text;
+        var operation = Take().Text;
+        var value = ParseText();
+        var pattern = operation is "=" or "!=" ? null : new GoPattern(value);
         return operation switch
         {
-            "=~" => pattern.IsMatch,
-            "!~" => label => !pattern.IsMatch(label),
+            "=" => new(label, text => text == value, value),
+            "!=" => new(label, text => text != value, null),
+            "=~" => new(label, pattern!.IsMatch, null),
+            "!~" => new(label, text => !pattern!.IsMatch(text), null),
             _ => throw new FormatException($"{operation} matches no label"),
         };
     }
@@ -170,9 +153,9 @@ internal sealed class PromQlParser(string text)
             label = ParseText();
             Expect(",");
         }
-        var of = ParseBinary(0);
+        var operand = ParseBinary(0);
         Expect(")");
-        return new Aggregation(operation, by ?? ParseGrouping() ?? new Grouping([], keeps: true), of, k, label);
+        return new Aggregation(operation, by ?? ParseGrouping() ?? new Grouping([], keeps: true), operand, k, label);
     }
 
     private Grouping? ParseGrouping() =>
@@ -181,9 +164,20 @@ internal sealed class PromQlParser(string text)
     private Expression ParseCall(string function)
     {
         Expect("(");
-        var called = RangeExpression.Functions.Contains(function) ? ParseRange(function) : ParseFunction(function);
+        Expression call = function switch
+        {
+            "time" => new TimeExpression(),
+            "vector" => new VectorExpression(ParseBinary(0)),
+            "absent" => new AbsentExpression(ParseBinary(0)),
+            "floor" => new MapExpression(ParseBinary(0), Math.Floor),
+            "ceil" => new MapExpression(ParseBinary(0), Math.Ceiling),
+            "abs" => new MapExpression(ParseBinary(0), Math.Abs),
+            "label_replace" => ParseLabelReplace(),
+            _ when RangeExpression.Functions.Contains(function) => ParseRange(function),
+            _ => throw new FormatException($"the function {function} is not known here"),
+        };
         Expect(")");
-        return called;
+        return call;
     }
 
     private RangeExpression ParseRange(string function)
@@ -200,22 +194,9 @@ internal sealed class PromQlParser(string text)
         return new(function, selector, range);
     }
 
-    private Expression ParseFunction(string function) =>
-        function switch
-        {
-            "time" => new TimeExpression(),
-            "vector" => new VectorExpression(ParseBinary(0)),
-            "absent" => new AbsentExpression(ParseBinary(0)),
-            "floor" => new MapExpression(ParseBinary(0), Math.Floor),
-            "ceil" => new MapExpression(ParseBinary(0), Math.Ceiling),
-            "abs" => new MapExpression(ParseBinary(0), Math.Abs),
-            "label_replace" => ParseLabelReplace(),
-            _ => throw new FormatException($"the function {function} is not known here"),
-        };
-
     private LabelReplaceExpression ParseLabelReplace()
     {
-        var of = ParseBinary(0);
+        var operand = ParseBinary(0);
         var texts = new string[4];
         for (var i = 0; i < texts.Length; i++)
         {
@@ -223,22 +204,27 @@ internal sealed class PromQlParser(string text)
             texts[i] = ParseText();
         }
         var pattern = new GoPattern(texts[3]);
-        return new(of, texts[0], texts[2], value => pattern.Replace(value, texts[1]));
+        return new(operand, texts[0], texts[2], value => pattern.Replace(value, texts[1]));
     }
 
     private List<string> ParseNames()
     {
-        var names = new List<string>();
         Expect("(");
-        while (!TakeIf(")"))
+        return ParseList(")", () => Take().Text);
+    }
+
+    private List<T> ParseList<T>(string end, Func<T> parseItem)
+    {
+        var items = new List<T>();
+        while (!TakeIf(end))
         {
-            names.Add(Take().Text);
-            if (Next.Text != ")")
+            items.Add(parseItem());
+            if (Next.Text != end)
             {
                 Expect(",");
             }
         }
-        return names;
+        return items;
     }
 
     private double TakeSeconds() =>

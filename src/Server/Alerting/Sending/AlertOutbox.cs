@@ -2,52 +2,48 @@ using ClustermgrExporter.Alerting.PromQl;
 
 namespace ClustermgrExporter.Alerting.Sending;
 
-/// <summary>Sends alerts to each Alertmanager, always or while nobody scrapes, and the heartbeat.</summary>
-/// <param name="file">Keeps pending and firing alerts over restarts; null for none.</param>
+/// <summary>Sends firing alerts to every configured Alertmanager, and sends the heartbeat.</summary>
+/// <param name="file">Persists active alerts across restarts; null to disable persistence.</param>
 internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? file) : IAsyncDisposable
 {
-    /// <summary>For how long one that has left the configuration is told that all is over, in seconds.</summary>
-    private const double LeaveSeconds = 300;
+    /// <summary>How long to keep trying to resolve alerts at an Alertmanager that was removed from the
+    /// configuration.</summary>
+    private const double DrainSeconds = 300;
 
     private readonly AlertDispatcher _dispatcher = new();
     private readonly Heartbeat _heartbeat = new(services.Names, services.Time, services.Log);
     private ImmutableArray<AlertmanagerSender> _senders = [];
-    private readonly List<(AlertmanagerSender Sender, double Until)> _leaving = [];
+    private readonly List<(AlertmanagerSender Sender, double Until)> _draining = [];
     private double _now;
 
-    /// <summary>Null without alerting.</summary>
+    /// <summary>The alerting configuration; null if alerting is disabled.</summary>
     public AlertingConfig? Config { get; private set; }
 
-    public bool IsOn => Config is not null;
+    public bool IsEnabled => Config is not null;
 
-    /// <summary>Completes when nothing is being sent.</summary>
-    public Task Idle => Task.WhenAll(_senders.Concat(_leaving.Select(one => one.Sender)).Select(sender => sender.Idle));
+    /// <summary>Completes when no request to Alertmanager is in flight.</summary>
+    public Task Idle =>
+        Task.WhenAll(_senders.Concat(_draining.Select(removed => removed.Sender)).Select(sender => sender.Idle));
 
-    /// <summary>Creates the senders of a configuration; those that stay the same are kept.</summary>
+    /// <summary>Creates a sender for each configured Alertmanager, reusing those whose settings are
+    /// unchanged.</summary>
     /// <exception cref="InvalidDataException">A certificate cannot be read.</exception>
     public ImmutableArray<AlertmanagerSender> CreateSenders(AlertingConfig? config) =>
         [
             .. (config?.Alertmanagers ?? []).Select(wanted =>
                 _senders.FirstOrDefault(sender => wanted.Matches(sender.Config))
-                ?? new AlertmanagerSender(
-                    wanted,
-                    services.Names,
-                    services.Telemetry.Alerting,
-                    services.Time,
-                    services.Log,
-                    services.Connect
-                )
+                ?? new AlertmanagerSender(wanted, services)
             ),
         ];
 
-    /// <param name="config">Null to stop sending.</param>
+    /// <summary>Switches to a new configuration and its senders. A null configuration stops sending.</summary>
     public async Task UseAsync(AlertingConfig? config, ImmutableArray<AlertmanagerSender> senders)
     {
-        var gone = _senders.Except(senders).ToList();
+        var unused = _senders.Except(senders).ToList();
         _senders = senders;
         Config = config;
         _heartbeat.Use(config?.HeartbeatUrl, config?.HeartbeatProxy);
-        foreach (var sender in gone)
+        foreach (var sender in unused)
         {
             if (senders.FirstOrDefault(other => other.Name == sender.Name) is { } next)
             {
@@ -56,17 +52,17 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
             }
             else
             {
-                _leaving.Add((sender, _now + LeaveSeconds));
+                _draining.Add((sender, _now + DrainSeconds));
             }
         }
     }
 
-    /// <param name="now">Steady seconds.</param>
-    /// <returns>Whether alerts are sent now; null without alerting.</returns>
+    /// <param name="now">The monotonic time in seconds.</param>
+    /// <returns>True if the exporter is sending, false if it stands by, null if alerting is disabled.</returns>
     public bool? Send(ImmutableArray<ClusterRuleEvaluator> clusters, int sample, double now, DateTimeOffset wall)
     {
         _now = now;
-        EndLeaving(now, wall);
+        DrainRemovedSenders(now, wall);
         if (Config is not { } config)
         {
             return null;
@@ -75,7 +71,7 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
         _dispatcher.SetScraped(unscraped ? null : now);
         var sends = config.SendAlways || unscraped;
         var isSaved = file is { IsWritable: true };
-        // Watchdog and heartbeat promise that an incident would page.
+        // Watchdog and heartbeat signal that the alerting pipeline works, so withhold them if a built-in rule fails.
         var isWorking = !clusters.Any(cluster => cluster.IsImpaired);
         var alerts = clusters
             .SelectMany(cluster =>
@@ -89,7 +85,7 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
                     config
                 )
             )
-            // Relabelled, two may have the same labels: for Alertmanager they are one.
+            // Relabeling can give two alerts the same labels, and Alertmanager treats those as one alert.
             .DistinctBy(alert => alert.Key)
             .ToDictionary(alert => alert.Key, StringComparer.Ordinal);
         foreach (var sender in _senders)
@@ -104,27 +100,27 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
         return sends;
     }
 
-    /// <summary>What each Alertmanager was told and must hear the end of.</summary>
+    /// <summary>Returns the alerts that were delivered to each Alertmanager and are not yet resolved there.</summary>
     private ImmutableArray<SentAlert> GetDelivered() =>
         [.. _senders.SelectMany(sender => sender.Delivered.Select(alert => SentAlert.Create(sender.Name, alert)))];
 
-    /// <summary>Who has left the configuration hears that all is over.</summary>
-    private void EndLeaving(double now, DateTimeOffset wall)
+    /// <summary>Resolves all alerts at Alertmanagers that were removed from the configuration.</summary>
+    private void DrainRemovedSenders(double now, DateTimeOffset wall)
     {
-        foreach (var one in _leaving.ToList())
+        foreach (var removed in _draining.ToList())
         {
-            one.Sender.Send(new(ImmutableDictionary<string, AlertMessage>.Empty, now, wall));
-            if (one.Sender.KnowsAllEnds || now > one.Until)
+            removed.Sender.Send(new(ImmutableDictionary<string, AlertMessage>.Empty, now, wall));
+            if (removed.Sender.AllResolutionsDelivered || now > removed.Until)
             {
-                _leaving.Remove(one);
-                _ = one.Sender.DisposeAsync().AsTask();
+                _draining.Remove(removed);
+                _ = removed.Sender.DisposeAsync().AsTask();
             }
         }
     }
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var sender in _senders.Concat(_leaving.Select(one => one.Sender)))
+        foreach (var sender in _senders.Concat(_draining.Select(removed => removed.Sender)))
         {
             await sender.DisposeAsync();
         }

@@ -1,31 +1,23 @@
 namespace ClustermgrExporter.Alerting.Sending;
 
-/// <summary>Sends alerts to a configured Alertmanager in the background, with at most one request at a time to each of
-/// its addresses. A name with several addresses, such as a headless service of Kubernetes, stands for several: each
-/// must receive every alert, or it announces that the alert has ended. What one address does not accept counts only
-/// while no other one does: a name may have an IPv6 address at which nothing listens.</summary>
-/// <param name="names">Resolves the host whenever there is something to send.</param>
-/// <param name="connect">Connects to an address; null to connect as configured.</param>
+/// <summary>Sends alerts to one configured Alertmanager in the background, with at most one request in flight per IP
+/// address. If the host name has several addresses, as a Kubernetes headless service does, each address gets every
+/// alert; otherwise that instance would report the alert as resolved. A failure counts only while no address accepts
+/// alerts, because the name may have an IPv6 address on which nothing listens.</summary>
 /// <exception cref="InvalidDataException">A certificate cannot be read.</exception>
-internal sealed class AlertmanagerSender(
-    AlertmanagerConfig config,
-    NameResolver names,
-    AlertingTelemetry counts,
-    TimeProvider time,
-    ILogger log,
-    Func<HttpMessageHandler>? connect = null
-) : IAsyncDisposable
+internal sealed class AlertmanagerSender(AlertmanagerConfig config, AlertingServices services) : IAsyncDisposable
 {
-    /// <summary>Alerts per request, as in Prometheus.</summary>
+    /// <summary>The maximum number of alerts per request, as in Prometheus.</summary>
     private const int MaxBatchSize = 64;
 
     private readonly TlsOptions? _tls = CollectorFactory.CreateTlsOptions(config.Tls);
     private readonly CancellationTokenSource _stop = new();
     private readonly Lock _gate = new();
+    private readonly AlertingTelemetry _telemetry = services.Telemetry.Alerting;
     private readonly Dictionary<IPAddress, Recipient> _recipients = [];
     private FiringAlerts _firing = new(ImmutableDictionary<string, AlertMessage>.Empty, 0, default);
 
-    /// <summary>What an earlier instance has told, until the addresses are known.</summary>
+    /// <summary>Alerts delivered before a restart or reload, held here until the host name has been resolved.</summary>
     private ImmutableArray<AlertMessage> _restored = [];
     private Outcome _outcome = Outcome.Ok;
     private bool _isResolving;
@@ -35,7 +27,7 @@ internal sealed class AlertmanagerSender(
 
     public string Name => config.Name;
 
-    /// <summary>What some address was told, or is being told, and was not told to be over.</summary>
+    /// <summary>The alerts that were sent, or are being sent, to any address and are not yet resolved there.</summary>
     public ImmutableArray<AlertMessage> Delivered
     {
         get
@@ -55,27 +47,30 @@ internal sealed class AlertmanagerSender(
         }
     }
 
-    /// <summary>Whether it has heard of every end.</summary>
-    public bool KnowsAllEnds
+    /// <summary>Whether every resolved alert has been delivered to all current addresses.</summary>
+    public bool AllResolutionsDelivered
     {
         get
         {
             lock (_gate)
             {
                 return _restored.IsEmpty
-                    && _recipients.Values.All(recipient => !recipient.IsListed || recipient.Delivered.KnowsAllEnds);
+                    && _recipients.Values.All(recipient =>
+                        !recipient.IsListed || recipient.Delivered.AllResolutionsDelivered
+                    );
             }
         }
     }
 
-    /// <summary>Completes when nothing is being sent.</summary>
+    /// <summary>Completes when no DNS lookup or request is in flight.</summary>
     public Task Idle => _running;
 
-    /// <summary>Goes on where an earlier instance has ended.</summary>
+    /// <summary>Restores the alerts that were delivered before a restart or reload, so they can still be
+    /// resolved.</summary>
     public void Restore(ImmutableArray<AlertMessage> delivered) => _restored = delivered;
 
-    /// <summary>Sends to each address what is due there, and does not wait for it. What fails is due again at the next
-    /// call.</summary>
+    /// <summary>Starts sending the due alerts to each address, without waiting. The next call retries
+    /// failures.</summary>
     public void Send(FiringAlerts firing)
     {
         lock (_gate)
@@ -85,9 +80,10 @@ internal sealed class AlertmanagerSender(
             {
                 recipient.Delivered.Update(firing);
             }
-            CountWaiting();
+            UpdateQueueLength();
             var isDue =
-                _recipients.Values.Any(IsDue) || (!_recipients.Values.Any(one => one.IsListed) && CountNew() > 0);
+                _recipients.Values.Any(IsDue)
+                || (!_recipients.Values.Any(recipient => recipient.IsListed) && CountInitialBacklog() > 0);
             if (isDue && !_isResolving)
             {
                 _isResolving = true;
@@ -104,13 +100,12 @@ internal sealed class AlertmanagerSender(
         {
             await _running;
         }
-        counts.Remove(Name);
+        _telemetry.Remove(Name);
         _stop.Dispose();
     }
 
-    /// <summary>Sends an alert to every address, once.</summary>
-    /// <returns>The best result of all.</returns>
-    /// <exception cref="OperationCanceledException"><paramref name="ct"/> was cancelled.</exception>
+    /// <summary>Sends one alert to every address without retrying. Returns a successful result if there is
+    /// one.</summary>
     public static async Task<AlertDelivery> SendOnceAsync(
         AlertmanagerConfig config,
         AlertMessage alert,
@@ -178,7 +173,7 @@ internal sealed class AlertmanagerSender(
         }
     }
 
-    /// <summary>Works in the background until it is done, or until this is disposed. The caller holds the
+    /// <summary>Runs a task in the background until it completes or the sender is disposed. Requires the
     /// lock.</summary>
     private void Run(Func<CancellationToken, Task> work)
     {
@@ -194,27 +189,31 @@ internal sealed class AlertmanagerSender(
             }
             catch (OperationCanceledException) when (_stop.IsCancellationRequested)
             {
-                // Stopping; the next instance sends what fires.
+                // Shutting down. The next sender resends the firing alerts.
             }
             catch (Exception e)
             {
-                log.Error(e, "a bug in this program while it sent alerts to {Alertmanager:l}; please report it", Name);
+                services.Log.Error(
+                    e,
+                    "a bug in this program while it sent alerts to {Alertmanager:l}; please report it",
+                    Name
+                );
             }
         }
     }
 
-    /// <summary>Resolves the name, and sends to addresses that are new. If it does not resolve, those of before stay in
+    /// <summary>Resolves the host name and sends to any new addresses. If DNS fails, the old addresses stay in
     /// use.</summary>
     private async Task ResolveAsync(CancellationToken ct)
     {
         try
         {
-            var (addresses, failure) = await ResolveAsync(config, names, time, ct);
+            var (addresses, failure) = await ResolveAsync(config, services.Names, services.Time, ct);
             lock (_gate)
             {
                 if (failure is { } unresolved)
                 {
-                    Count(unresolved, CountNew());
+                    RecordResult(unresolved, CountInitialBacklog());
                     return;
                 }
                 foreach (var address in addresses.Except(_recipients.Keys))
@@ -225,7 +224,7 @@ internal sealed class AlertmanagerSender(
                 _restored = [];
                 foreach (var (address, recipient) in _recipients.ToList())
                 {
-                    // One that is back must hear what has ended meanwhile.
+                    // Keep an address that left DNS while it has alerts: if it returns, they must be resolved there.
                     recipient.IsListed = addresses.Contains(address);
                     if (!recipient.IsListed && recipient.Delivered.IsEmpty)
                     {
@@ -244,16 +243,17 @@ internal sealed class AlertmanagerSender(
         }
     }
 
-    /// <summary>The caller holds the lock.</summary>
+    /// <summary>Whether an address has alerts waiting to be sent. The caller must hold the lock.</summary>
     private static bool IsDue(Recipient recipient) => recipient.IsListed && recipient.Delivered.GetDue().Any();
 
-    /// <summary>How much there is to tell somebody new. The caller holds the lock.</summary>
-    private int CountNew() => _restored.Length + _firing.Alerts.Values.Count(alert => alert.Sending == Sending.Always);
+    /// <summary>Counts the alerts that a newly found address would receive. The caller must hold the lock.</summary>
+    private int CountInitialBacklog() =>
+        _restored.Length + _firing.Alerts.Values.Count(alert => alert.Sending == Sending.Always);
 
-    /// <summary>The caller holds the lock.</summary>
+    /// <summary>Starts a request to each idle address that has alerts due. The caller must hold the lock.</summary>
     private void SendToIdle()
     {
-        foreach (var (address, recipient) in _recipients.Where(one => !one.Value.IsSending && IsDue(one.Value)))
+        foreach (var (address, recipient) in _recipients.Where(entry => !entry.Value.IsSending && IsDue(entry.Value)))
         {
             recipient.IsSending = true;
             Run(ct => SendAsync(address, recipient, ct));
@@ -264,22 +264,22 @@ internal sealed class AlertmanagerSender(
     {
         try
         {
-            using var client = connect is null
-                ? CreateClient(config, _tls, address, time)
-                : new AlertmanagerClient(config, connect(), time);
+            using var client = services.Connect is null
+                ? CreateClient(config, _tls, address, services.Time)
+                : new AlertmanagerClient(config, services.Connect(), services.Time);
             while (TakeDue(recipient, out var now) is { Count: > 0 } batch)
             {
                 var delivery = await client.SendAsync(batch, ct);
                 lock (_gate)
                 {
                     recipient.IsAccepting = delivery.Accepted;
-                    // Refused as invalid, it would be so each time, and hold up all others. Without an answer it may
-                    // have arrived.
+                    // Treat a batch rejected as invalid as done, because retrying it would block all other alerts.
+                    // After a timeout or an HTTP error the batch may have arrived, so track it and send it again.
                     if (!delivery.IsRetriable || delivery.Outcome is Outcome.Timeout or Outcome.HttpError)
                     {
                         recipient.Delivered.Add(batch, now, isAccepted: !delivery.IsRetriable);
                     }
-                    Count(delivery, batch.Count);
+                    RecordResult(delivery, batch.Count);
                     if (delivery.IsRetriable)
                     {
                         recipient.IsSending = false;
@@ -298,7 +298,7 @@ internal sealed class AlertmanagerSender(
         }
     }
 
-    /// <summary>The next batch for an address; without one it is idle again.</summary>
+    /// <summary>Returns the next batch for an address, and marks the address idle if nothing is due.</summary>
     private List<AlertMessage> TakeDue(Recipient recipient, out double now)
     {
         lock (_gate)
@@ -310,38 +310,40 @@ internal sealed class AlertmanagerSender(
         }
     }
 
-    /// <summary>Alerts that no address has received yet. The caller holds the lock.</summary>
-    private void CountWaiting() =>
-        counts.SetQueueLength(
+    /// <summary>Updates the queue length metric from the address with the smallest backlog. Requires the
+    /// lock.</summary>
+    private void UpdateQueueLength() =>
+        _telemetry.SetQueueLength(
             Name,
             _recipients
                 .Values.Where(recipient => recipient.IsListed)
                 .Select(recipient => recipient.Delivered.GetDue().Count())
-                .DefaultIfEmpty(CountNew())
+                .DefaultIfEmpty(CountInitialBacklog())
                 .Min()
         );
 
-    /// <summary>Counts the result of a request, and logs each change once. The caller holds the lock.</summary>
-    private void Count(AlertDelivery delivery, int alerts)
+    /// <summary>Updates the metrics for a request, and logs when the outcome changes. The caller must hold the
+    /// lock.</summary>
+    private void RecordResult(AlertDelivery delivery, int alerts)
     {
-        CountWaiting();
+        UpdateQueueLength();
         if (!delivery.Accepted && _recipients.Values.Any(recipient => recipient.IsAccepting))
         {
             return;
         }
-        if (counts.SetClockWarning(Name, delivery.ClockWarning) && delivery.ClockWarning.Length > 0)
+        if (_telemetry.SetClockWarning(Name, delivery.ClockWarning) && delivery.ClockWarning.Length > 0)
         {
-            log.Warning("{Alertmanager:l}: {Warning:l}", Name, delivery.ClockWarning);
+            services.Log.Warning("{Alertmanager:l}: {Warning:l}", Name, delivery.ClockWarning);
         }
         if (delivery.Outcome != _outcome)
         {
             _outcome = delivery.Outcome;
             Log(delivery);
         }
-        counts.CountSent(Name, LabelNames.ToLabel(delivery.Outcome), alerts);
+        _telemetry.CountSent(Name, LabelNames.ToLabel(delivery.Outcome), alerts);
         if (!delivery.Accepted && !delivery.IsRetriable)
         {
-            counts.CountDropped(Name, alerts);
+            _telemetry.CountDropped(Name, alerts);
         }
     }
 
@@ -349,10 +351,10 @@ internal sealed class AlertmanagerSender(
     {
         if (delivery.Accepted)
         {
-            log.Information("alerts reach {Alertmanager:l} again", Name);
+            services.Log.Information("alerts reach {Alertmanager:l} again", Name);
             return;
         }
-        log.Warning(
+        services.Log.Warning(
             "alerts do not reach {Alertmanager:l}: {Detail:l}; {Next:l}",
             Name,
             delivery.Detail,
@@ -362,12 +364,12 @@ internal sealed class AlertmanagerSender(
         );
     }
 
-    /// <summary>One address of the name.</summary>
+    /// <summary>The delivery state of one IP address of the Alertmanager.</summary>
     private sealed class Recipient
     {
         public DeliveredAlerts Delivered { get; } = new();
 
-        /// <summary>Whether the name still has this address.</summary>
+        /// <summary>Whether the latest successful DNS lookup returned this address.</summary>
         public bool IsListed { get; set; } = true;
 
         public bool IsSending { get; set; }
