@@ -1,11 +1,11 @@
 namespace Clustermgr.Admin;
 
-/// <summary>One write to a cluster: reads the cluster, checks the guards, asks for confirmation, sends once and
-/// verifies the effect.</summary>
-/// <param name="origin">Where the addresses of the cluster come from.</param>
-/// <param name="probe">The switch that is read to check the quorum with a linearizable read.</param>
-/// <param name="call">Returns a command line of this program for the same cluster, given a verb.</param>
-/// <param name="needsList">True when the guards need the leader's list of peers.</param>
+/// <summary>Performs a write to a cluster: reads its state, checks the guards, asks for confirmation, sends the request
+/// once and verifies the effect.</summary>
+/// <param name="origin">The source of the cluster's addresses, which is shown to the user.</param>
+/// <param name="probe">The key of the task switch whose linearizable read verifies the quorum.</param>
+/// <param name="needsList">True if the guards need the leader's peer list.</param>
+/// <param name="call">Builds the full command line for a subcommand on the same cluster.</param>
 public sealed class AdminOperation(
     AdminSession session,
     WriteOptions options,
@@ -15,20 +15,20 @@ public sealed class AdminOperation(
     Func<string, string> call
 )
 {
-    /// <summary>What the user was shown of the cluster and the request: --yes, --force and an answer cover this
-    /// only.</summary>
+    /// <summary>The lines shown to the user so far. Confirmation, --yes and --force apply only to those
+    /// lines.</summary>
     private readonly HashSet<string> _shown = new(StringComparer.Ordinal);
 
     private bool _sent;
 
-    /// <summary>True when the cluster already had the requested state, so that nothing was sent.</summary>
+    /// <summary>True if the cluster already had the requested state, so that nothing was sent.</summary>
     public bool WasNoOp { get; private set; }
 
     public async Task<int> RunAsync(ClusterView view, Planner planner, CancellationToken ct)
     {
         try
         {
-            // The question may be open for an hour, so the cluster is read and checked again after each answer.
+            // The user may take a long time to confirm, so read and check the cluster again after each confirmation.
             while (true)
             {
                 var (plan, exit) = await PlanAsync(view, planner, ct);
@@ -57,7 +57,7 @@ public sealed class AdminOperation(
         }
         catch (Exception e) when (_sent)
         {
-            // Without this catch the exit code would say that nothing was sent.
+            // The write was sent, so do not let the exception produce an exit code that means "nothing was sent".
             session.WriteError(
                 $"sent, and then a bug in this program; please report it: {e.GetType().Name}: {e.Message}"
             );
@@ -65,8 +65,7 @@ public sealed class AdminOperation(
         }
     }
 
-    /// <summary>Prints what is new of the facts and of the request. Returns the exit code when nothing is to be
-    /// sent.</summary>
+    /// <summary>Prints the parts of the plan not yet shown. Returns an exit code to stop, or null to proceed.</summary>
     private int? Announce(Plan plan, ClientOptions target)
     {
         foreach (var fact in plan.Facts)
@@ -106,8 +105,8 @@ public sealed class AdminOperation(
         return null;
     }
 
-    /// <summary>Prints a line, unless the user was shown it.</summary>
-    /// <param name="key">Identifies the line; null for its text.</param>
+    /// <summary>Prints a line unless it was already shown.</summary>
+    /// <param name="key">Identifies the line when its text varies; default: the text itself.</param>
     private void Show(string line, Action<string> write, string? key = null)
     {
         if (_shown.Add(key ?? line))
@@ -128,7 +127,7 @@ public sealed class AdminOperation(
         if (objection is null)
         {
             var plan = await planner(view, read.Value!, ct);
-            // The planner may have read the cluster again.
+            // Check again, because the planner may have polled the cluster again.
             objection = FindObjection();
             if (objection is null)
             {
@@ -145,8 +144,8 @@ public sealed class AdminOperation(
             : null;
     }
 
-    /// <summary>Reports the objections, unless all are forced. Returns true when one of them prevents the
-    /// write.</summary>
+    /// <summary>Returns whether an objection blocks the write despite --force, and if so prints the
+    /// objections.</summary>
     public bool ReportRefusal(GuardResult judgement) =>
         GetUnforcedObjections(judgement).Any() && ReportObjections(judgement);
 
@@ -167,8 +166,8 @@ public sealed class AdminOperation(
     private IEnumerable<Objection> GetUnforcedObjections(GuardResult judgement) =>
         judgement.Objections.Where(objection => !(objection.Forcible && options.Force));
 
-    /// <summary>Returns null when the user confirms, else the reason.</summary>
-    /// <param name="again">True when the cluster has changed since the user agreed.</param>
+    /// <summary>Returns null if the user confirms the write, otherwise the reason for not sending it.</summary>
+    /// <param name="again">True if the cluster has changed since the user last confirmed.</param>
     private async Task<string?> ConfirmAsync(bool again, Plan plan, CancellationToken ct)
     {
         if (options.Yes)
@@ -255,24 +254,22 @@ public sealed class AdminOperation(
         }
         catch (IOException) when (_sent)
         {
-            // The result of a write must be reported even when stdout is closed; the exit code follows the write.
+            // After a write, a closed stdout must not hide the result or change the exit code.
             session.WriteError(line);
         }
     }
 }
 
-/// <summary>How a write is made.</summary>
-/// <param name="Wait">How long to wait until the write is seen to take effect.</param>
+/// <param name="Wait">How long to wait for a write to take effect in the cluster.</param>
 public sealed record WriteOptions(bool Yes, bool DryRun, bool Force, TimeSpan Wait);
 
-/// <summary>Reads the cluster until it shows the wanted result or the time is up.</summary>
+/// <summary>Polls the cluster until it shows the expected result or the timeout expires.</summary>
 internal static class ChangeWatcher
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(0.5);
 
     private static readonly TimeSpan MinPollTime = TimeSpan.FromSeconds(1);
 
-    /// <returns>The last observation.</returns>
     public static async Task<Observation> WaitForChangeAsync(
         Func<CancellationToken, Task<Observation>> verify,
         TimeSpan atMost,
@@ -282,7 +279,7 @@ internal static class ChangeWatcher
     {
         var started = time.GetTimestamp();
         var observed = new Observation(false, "no member has answered");
-        // One look asks several members, one after another.
+        // Allow a minimum time, because one verification queries several members in sequence.
         using var timeout = new CancellationTokenSource(atMost > MinPollTime ? atMost : MinPollTime, time);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(ct, timeout.Token);
         try
@@ -304,18 +301,20 @@ internal static class ChangeWatcher
     }
 }
 
-/// <summary>How an operation on a cluster ended; also the exit code of its verb.</summary>
+/// <summary>The exit codes of the admin commands.</summary>
 public static class AdminResult
 {
-    /// <summary>The change was made and observed, nothing had to be done, or the listing was printed.</summary>
+    /// <summary>The change was made and verified, no change was needed, or the listing was printed.</summary>
     public const int Done = 0;
 
-    /// <summary>Refused by a guard, by the user or by the server, or not sent; nothing has changed.</summary>
+    /// <summary>A guard, the user or the server refused the write, or it could not be sent. Nothing has
+    /// changed.</summary>
     public const int Refused = 1;
 
-    /// <summary>The command line or the file is invalid, or the cluster does not answer; nothing was sent.</summary>
+    /// <summary>The arguments or the configuration are invalid, or the cluster is unreachable. Nothing was
+    /// sent.</summary>
     public const int CannotTell = 2;
 
-    /// <summary>Sent, but not observed to take effect.</summary>
+    /// <summary>The write was sent, but its effect could not be verified.</summary>
     public const int Unseen = 3;
 }

@@ -2,12 +2,9 @@ using Clustermgr.Configuration;
 
 namespace Clustermgr.Admin;
 
-/// <summary>The environment of a verb that acts on a cluster: output, confirmation, variables and
-/// connections.</summary>
-/// <param name="Out">Receives what is done and its result.</param>
-/// <param name="Error">Receives refusals, warnings and errors.</param>
-/// <param name="Ask">Asks a question on the terminal and returns the typed line, or null at the end of the input. Null
-/// when stdin is not a terminal.</param>
+/// <summary>The environment of an admin command: output streams, user prompt, variables and connections.</summary>
+/// <param name="Ask">Prompts the user and returns the typed line, or null at the end of input. The delegate is null if
+/// stdin is not a terminal.</param>
 public sealed record AdminSession(
     TextWriter Out,
     TextWriter Error,
@@ -17,7 +14,7 @@ public sealed record AdminSession(
 {
     public TimeProvider Time { get; init; } = TimeProvider.System;
 
-    /// <summary>Whether a line on <see cref="Error"/> can be written over.</summary>
+    /// <summary>Whether <see cref="Error"/> is a terminal, where a progress line can be overwritten.</summary>
     public bool IsTerminal { get; init; }
 
     public string MachineName { get; init; } = "";
@@ -26,14 +23,13 @@ public sealed record AdminSession(
 
     public required Func<ClusterConfig, HttpMessageHandler> CreateWriteTransport { get; init; }
 
-    /// <summary>URL of the exporter that is asked if none is named; null for none.</summary>
+    /// <summary>The URL of the exporter to query by default; null if there is no default.</summary>
     public Uri? LocalExporter { get; init; }
 
-    /// <summary>Connects to a running exporter; null to connect as its address says.</summary>
+    /// <summary>Creates the HTTP handler for a running exporter; null for the default handler.</summary>
     public Func<HttpMessageHandler>? CreateExporterTransport { get; init; }
 
-    /// <summary>Prints why the cluster could not be asked or its answer not be read.</summary>
-    /// <returns>The exit code.</returns>
+    /// <summary>Prints errors that prevented reading the cluster, and returns the matching exit code.</summary>
     public int Fail(params IEnumerable<string> errors)
     {
         foreach (var error in errors)
@@ -43,12 +39,11 @@ public sealed record AdminSession(
         return AdminResult.CannotTell;
     }
 
-    /// <summary>Prints a line to <see cref="Out"/>. It may contain text from a cluster, so characters that do not print
-    /// are escaped.</summary>
+    /// <summary>Prints a line to stdout. Control characters are escaped, because the text may come from a
+    /// server.</summary>
     /// <exception cref="IOException">stdout cannot be written.</exception>
     public void WriteLine(string line) => Out.WriteLine(Printable.From(line));
 
-    /// <summary>Prints a refusal, warning or error to <see cref="Error"/>, with characters that do not print
-    /// escaped.</summary>
+    /// <summary>Prints a line to stderr, with control characters escaped.</summary>
     public void WriteError(string line) => Error.WriteLine(Printable.From(line));
 }

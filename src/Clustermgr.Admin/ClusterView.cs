@@ -2,10 +2,9 @@ using Clustermgr.Configuration;
 
 namespace Clustermgr.Admin;
 
-/// <summary>A view of one cluster for the admin verbs, read on demand with the same collectors as serve.</summary>
-/// <param name="cluster">As configured.</param>
-/// <param name="transport">Disposed with this.</param>
-/// <param name="say">Receives a sentence when something takes long.</param>
+/// <summary>Reads one cluster on demand for the admin commands, with the same collectors as <c>serve</c>.</summary>
+/// <param name="transport">The HTTP handler, which this view disposes.</param>
+/// <param name="say">Receives a progress message before a long wait.</param>
 public sealed class ClusterView(
     ClusterConfig cluster,
     ExporterConfig config,
@@ -15,17 +14,18 @@ public sealed class ClusterView(
     Action<string> say
 ) : IDisposable
 {
-    /// <summary>Of a healthy peer too the leader says now and then that it does not hear it, for about a
-    /// second.</summary>
+    /// <summary>The delay before polling again: a leader sometimes reports a healthy peer as inactive for about 1
+    /// s.</summary>
     private static readonly TimeSpan Flicker = TimeSpan.FromSeconds(2);
 
-    /// <summary>Two election timeouts, and a second.</summary>
+    /// <summary>How long a leader may take to notice a dead peer: two election timeouts, plus a second.</summary>
     private static readonly TimeSpan NoticesWithin = TimeSpan.FromSeconds(21);
 
-    /// <summary>The members that need no proof: those that are configured, or all once a sidecar's are found.</summary>
+    /// <summary>The trusted members: the configured ones, plus a sidecar's peers once all of them are
+    /// discovered.</summary>
     private ClusterConfig _configured = cluster;
 
-    /// <summary>The leader that was found although it is not configured, and its term.</summary>
+    /// <summary>The node ID and term of the leader, if it was discovered instead of configured.</summary>
     private (ulong Node, ulong Term)? _found;
 
     private DateTimeOffset _deathsNoticedAt;
@@ -41,51 +41,49 @@ public sealed class ClusterView(
             session.WriteError
         ) { }
 
-    /// <summary>Whether a sidecar's peer counts as a member that is down if its presumed address does not answer,
-    /// although the leader still hears it. A guard must assume so; a report must not, since it may be a
-    /// firewall.</summary>
+    /// <summary>Whether a sidecar's peer counts as down if its guessed address does not respond, even though the leader
+    /// reports it as active. Guards must assume so; reports must not, because a firewall may be the cause.</summary>
     public bool AssumesPeersDown { get; init; } = true;
 
-    /// <summary>Asks a running exporter about the cluster; the result is null if none knows it.</summary>
+    /// <summary>Queries a running exporter about the cluster. The result is null if no exporter polls it.</summary>
     public Func<ClusterConfig, CancellationToken, Task<ExporterKnowledge?>> AskExporterAsync { get; init; } =
         (_, _) => Task.FromResult<ExporterKnowledge?>(null);
 
-    /// <summary>The configured cluster, plus the leader when a member named one that is not configured, and a sidecar's
-    /// peers.</summary>
+    /// <summary>The configured cluster, extended by the discovered leader and a sidecar's discovered peers.</summary>
     public ClusterConfig Cluster { get; private set; } = cluster;
 
-    /// <summary>Reads from the members that the last look found.</summary>
+    /// <summary>The collector for the members that the last refresh found.</summary>
     public ClusterCollector Collector { get; private set; } = collectors.CreateCollector(cluster, config, transport);
 
     public ClusterAnalysis Analysis => Collector.State.Analysis;
 
-    /// <summary>Why the last look forbids writes, as a sentence; null when writes are allowed.</summary>
+    /// <summary>The reason why the last refresh forbids writes; null if writes are allowed.</summary>
     public string? WriteRefusal { get; private set; }
 
-    /// <summary>What the last look could not find, as sentences.</summary>
+    /// <summary>Messages about the members that the last refresh could not find or reach.</summary>
     public ImmutableArray<string> Missing { get; private set; } = [];
 
-    /// <summary>Why the cluster could not be read; null when at least one member answers for itself.</summary>
+    /// <summary>An error message if no member responds; null if at least one member is up.</summary>
     public string? UnreachableReason =>
         Analysis.Snapshot.Members.Any(member => member.Up)
             ? null
             : $"{Cluster.Name}: no member answers: "
                 + $"{string.Join("; ", Analysis.Snapshot.Members.Select(member => $"{member.Name} {member.Detail}"))}";
 
-    /// <summary>Reads /stat of every member that is known.</summary>
+    /// <summary>Polls /stat of every known member, without discovering others.</summary>
     public async Task<ClusterAnalysis> PollAsync(CancellationToken ct)
     {
         await ReadStatAsync(Collector, ct);
         return Analysis;
     }
 
-    /// <summary>Reads /stat of every member, and of a leader that is named but not configured: only the leader's list
-    /// says which members belong to the cluster.</summary>
+    /// <summary>Polls /stat of every member, and discovers the leader if it is not configured, because only the
+    /// leader's peer list shows which members belong to the cluster.</summary>
     public async Task<ClusterAnalysis> RefreshAsync(CancellationToken ct)
     {
         await PollAsync(ct);
         WriteRefusal = null;
-        // A leader that was found at an earlier look may have lost its place to another member or process since.
+        // Start again from the configured members if a previously discovered leader is no longer confirmed.
         if (!LeadsStill() && !LeaderLocator.IsStillProven(_configured, Cluster, Analysis.Snapshot))
         {
             Collector = await ReadAsync(_configured, ct);
@@ -105,7 +103,7 @@ public sealed class ClusterView(
         }
         if (ForeignMembers.DescribeDoubt(Analysis.Snapshot) is not null)
         {
-            // The members may only spell the leader's address differently: a second look compares their commits.
+            // The members may just use different addresses for the same leader. Poll again to compare commit indexes.
             await Task.Delay(Flicker, time, ct);
             await PollAsync(ct);
         }
@@ -113,8 +111,8 @@ public sealed class ClusterView(
         return Analysis;
     }
 
-    /// <summary>Adds a leader that is named but not configured, and reads all again: a member's first answer may be the
-    /// leader's, forwarded; polled beside the leader, the two are told apart.</summary>
+    /// <summary>Adds a leader that is not configured, and polls all members again. A member may forward /stat to the
+    /// leader, which can be detected only when the leader is polled too.</summary>
     private async Task IncludeLeaderAsync(CancellationToken ct)
     {
         var found = await LeaderLocator.FindAsync(
@@ -167,7 +165,7 @@ public sealed class ClusterView(
         }
     }
 
-    /// <summary>Without a leader no member lists the others, but the sidecar remembers them.</summary>
+    /// <summary>Gets the member list from the running sidecar, because no member reports it without a leader.</summary>
     private async Task IncludeMembersOfExporterAsync(CancellationToken ct)
     {
         if (await AskExporterAsync(_configured, ct) is { Members.Length: > 1 } known)
@@ -184,9 +182,9 @@ public sealed class ClusterView(
         Collector = await ReadAsync(Cluster, ct);
     }
 
-    /// <summary>Looks again if the leader does not hear a voter that answers here, or if a member is in a state that
-    /// healthy ones pass through: both may be so for a moment only.</summary>
-    /// <param name="peer">A node that it should hear all the same.</param>
+    /// <summary>Polls again if the leader reports a responding voter as inactive, or a member is in a transitional
+    /// state, because both can be momentary.</summary>
+    /// <param name="peer">A node that is expected to be active even if it does not respond to this program.</param>
     public async Task<ClusterAnalysis> PollTwiceAsync(CancellationToken ct, ulong? peer = null)
     {
         if (
@@ -201,7 +199,8 @@ public sealed class ClusterView(
         return await RefreshAsync(ct);
     }
 
-    /// <summary>Waits until the leader has noticed which voters are dead, if a removal depends on that.</summary>
+    /// <summary>Polls, and first waits for the leader to detect dead voters if the removal's safety depends on
+    /// that.</summary>
     public async Task<ClusterAnalysis> PollBeforeRemovalAsync(ulong peer, CancellationToken ct)
     {
         var analysis = await PollTwiceAsync(ct);
@@ -219,10 +218,8 @@ public sealed class ClusterView(
         return await PollTwiceAsync(ct);
     }
 
-    /// <summary>
-    /// Reads one switch with a linearizable read, in the order <see cref="MemberSelector.LeaderFirst"/>.
-    /// <see cref="MemberSelector.IsFinal"/> says which answer is final.
-    /// </summary>
+    /// <summary>Reads a task switch with a linearizable read. Tries the leader first, then other members until
+    /// <see cref="MemberSelector.IsFinal"/> accepts the result.</summary>
     public async Task<Answer<SwitchReading>> ReadSwitchAsync(string key, CancellationToken ct)
     {
         var answer = new Answer<SwitchReading>(Outcome.Refused, null, "no member answers", default, default);
@@ -230,7 +227,7 @@ public sealed class ClusterView(
         {
             var client = collectors.CreateClient(Cluster.Members[index], Cluster, config, transport);
             var next = await client.GetSwitchAsync(key, ct);
-            // A timeout says more than a refused connection, so it is kept.
+            // Keep an earlier timeout, which is more informative than a refused connection.
             answer = next.Outcome == Outcome.Refused && answer.Outcome == Outcome.Timeout ? answer : next;
             if (MemberSelector.IsFinal(Analysis, index, answer.Outcome))
             {
@@ -240,9 +237,8 @@ public sealed class ClusterView(
         return answer;
     }
 
-    /// <summary>Returns the HTTP status with which an address answers /stat without a token; null when it is
-    /// silent.</summary>
-    /// <param name="address">host:port. It is asked by plain HTTP, as the raft port speaks nothing else.</param>
+    /// <summary>Requests /stat without a token and returns the HTTP status, or null if there is no response.</summary>
+    /// <param name="address">The host:port. Plain HTTP is used, because the raft port supports nothing else.</param>
     public async Task<int?> ReadStatusAsync(string address, CancellationToken ct)
     {
         var api = HttpApi.Create<IStatReads>(transport, new Uri($"http://{address}"));
@@ -266,8 +262,8 @@ public sealed class ClusterView(
         }
     }
 
-    /// <summary>Returns the member to send a write to: the leader when it is known, else a follower, else any member
-    /// that answers; null when none does.</summary>
+    /// <summary>Chooses the member to send a write to: the leader, else a follower, else any member that responds. Null
+    /// if no member responds.</summary>
     public ClientOptions? GetWriteTarget() =>
         MemberSelector.SelectNext(Analysis, _ => false) is { } first
             ? new(
@@ -280,8 +276,8 @@ public sealed class ClusterView(
 
     public void Dispose() => transport.Dispose();
 
-    /// <summary>A term has one leader: it need not be named again by the member that named it, which it may have
-    /// removed since.</summary>
+    /// <summary>Whether the discovered leader still leads in the same term. A term has only one leader, so no
+    /// confirmation is needed from the member that reported it, which may have been removed since.</summary>
     private bool LeadsStill() =>
         _found is not null
         && Analysis.Snapshot.Members[^1] is { Up: true, Reading.Raft: { State: RaftState.Leader } raft }
@@ -302,14 +298,13 @@ public sealed class ClusterView(
         );
 }
 
-/// <summary>What a running exporter knows of a cluster, and a one-off check cannot find out.</summary>
-/// <param name="OfflineFor">By URL of a service instance, for how long its heartbeat has at least been
-/// expired.</param>
+/// <summary>Facts about a cluster that a running exporter has and a one-off check cannot obtain.</summary>
+/// <param name="OfflineFor">The minimum time since each service instance's heartbeat expired, by URL.</param>
 public sealed record ExporterKnowledge(
     ImmutableArray<MemberConfig> Members,
     IReadOnlyDictionary<string, TimeSpan> OfflineFor
 )
 {
-    /// <summary>By disk id; null if the exporter does not measure disks.</summary>
+    /// <summary>The disk measurements by disk ID; null if the exporter does not measure disks.</summary>
     public IReadOnlyDictionary<string, DiskMeasurement>? Disks { get; init; }
 }

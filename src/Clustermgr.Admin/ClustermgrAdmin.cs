@@ -2,12 +2,10 @@ using Refit;
 
 namespace Clustermgr.Admin;
 
-/// <summary>
-/// Sends writes to one member: the only code of this program that can. Each goes out once, on a connection of its own.
-/// </summary>
+/// <summary>The only code that sends writes to clustermgr. Each write is sent once, on its own connection.</summary>
 internal sealed class ClustermgrAdmin(HttpMessageHandler transport, ClientOptions options, TimeProvider time)
 {
-    /// <summary>A member forwards a write to the leader and gives up after 30 s when the leader is dead.</summary>
+    /// <summary>Exceeds the 30 s after which a member gives up forwarding a write to a dead leader.</summary>
     public static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(35);
 
     private const int ProposeFailed = 906;
@@ -42,17 +40,17 @@ internal sealed class ClustermgrAdmin(HttpMessageHandler transport, ClientOption
                 : e is TimeoutException ? $"no answer within {options.Timeout.TotalSeconds} s"
                 : TransportFailure.FromException(e, options.BaseUrl.Scheme).Detail;
         }
-        // A status is enough, even if only a part of the body arrives.
+        // The status code decides the outcome, even if the body is incomplete.
         var answer = status is { } known
             ? CreateAnswer(known, ErrorBody.Parse(error.AsMemory().TrimEnd((byte)0)))
-            // An abandoned transport may still try to send the body; after Withdraw it cannot.
+            // An abandoned request may still try to send its body. Withdraw prevents that.
             : new WriteReply(content.Withdraw() ? WriteOutcome.NotSent : WriteOutcome.Unknown, failure);
         return answer with { Sentence = options.Sanitize(answer.Sentence) };
     }
 
     private WriteReply CreateAnswer(int status, ErrorBody error)
     {
-        // Versions differ in whether the raft layer's own errors are those of HTTP.
+        // Some clustermgr versions report raft errors in the body of a 200 response.
         if (status == 200 && ErrorResponse.FromRaft(status, error) is null)
         {
             return new WriteReply(WriteOutcome.Accepted, "200");
@@ -63,30 +61,30 @@ internal sealed class ClustermgrAdmin(HttpMessageHandler transport, ClientOption
         return status switch
         {
             403 => new WriteReply(WriteOutcome.Refused, ErrorResponse.DescribeTokenRefusal(options)),
-            // The proposal is in the leader's log and is committed if a majority comes back.
+            // The proposal is in the leader's log, and will be committed if the quorum returns.
             ProposeFailed => new WriteReply(
                 WriteOutcome.Unknown,
                 $"{detail}; it reached no majority in time, and may take effect later"
             ),
-            // A failed forward, or an error of a proxy: the leader may still have received the write.
+            // Forwarding or a proxy failed, but the leader may still have received the write.
             >= 500 and < 600 => new WriteReply(WriteOutcome.Unknown, detail),
             _ => new WriteReply(WriteOutcome.Refused, detail),
         };
     }
 }
 
-/// <summary>The write endpoints of one member; a follower forwards them to the leader.</summary>
+/// <summary>The write endpoints of a clustermgr member. A follower forwards writes to the leader.</summary>
 public interface IClustermgrWrites
 {
-    /// <param name="path">Without its first slash.</param>
+    /// <param name="path">The URL path without its leading slash.</param>
     [Post("/{**path}")]
     Task<HttpResponseMessage> SendAsync(string path, [Body] HttpContent body, CancellationToken ct);
 }
 
-/// <summary>The outcome of the only attempt to send a write.</summary>
 internal enum WriteOutcome
 {
-    /// <summary>200. For a leadership transfer this only means that the transfer was requested.</summary>
+    /// <summary>The server returned 200. For a leadership transfer this means only that the transfer was
+    /// requested.</summary>
     Accepted,
 
     /// <summary>The server refused the write; nothing has changed.</summary>
@@ -95,9 +93,9 @@ internal enum WriteOutcome
     /// <summary>The request was never sent; nothing has changed.</summary>
     NotSent,
 
-    /// <summary>The request was sent and no answer says whether it took effect.</summary>
+    /// <summary>The request was sent, but it is unknown whether it took effect.</summary>
     Unknown,
 }
 
-/// <param name="Sentence">What happened, as a sentence without its final full stop. Contains no secret.</param>
+/// <param name="Sentence">A description of the outcome, without secrets and without a final period.</param>
 internal sealed record WriteReply(WriteOutcome Outcome, string Sentence);

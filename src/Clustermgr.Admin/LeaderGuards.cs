@@ -1,10 +1,8 @@
 namespace Clustermgr.Admin;
 
-/// <summary>
-/// Checks whether leadership may be transferred to a peer. clustermgr answers 200 for any listed id: it ignores a
-/// learner and the leader itself, and gives up on a silent peer after an election timeout, during which it accepts no
-/// writes. Call only when <see cref="QuorumGuard"/> has no objection.
-/// </summary>
+/// <summary>Checks whether leadership can safely be transferred to a peer. clustermgr returns 200 for any listed ID. It
+/// ignores a transfer to a learner or to the leader. For an unresponsive peer it accepts no writes until it gives up
+/// after an election timeout. Call this only after <see cref="QuorumGuard"/> has passed.</summary>
 public static class LeaderGuards
 {
     public static GuardResult Transfer(ClusterAnalysis analysis, ulong id)
@@ -62,7 +60,7 @@ public static class LeaderGuards
             }
         : null;
 
-    /// <summary>Who could lead, the best first.</summary>
+    /// <summary>Returns the peers that can take over the leadership, least lagging first.</summary>
     public static IEnumerable<PeerView> GetTargets(ClusterAnalysis analysis) =>
         analysis
             .Peers.Where(peer => Transfer(analysis, peer.Row.Id).Objections.IsEmpty)

@@ -2,15 +2,13 @@ using Clustermgr.Configuration;
 
 namespace Clustermgr.Admin;
 
-/// <summary>
-/// Checks whether the member list may be changed. clustermgr itself only checks that an id is known, that it is not the
-/// leader's, and that a new id is unused. Call only when <see cref="QuorumGuard"/> has no objection.
-/// </summary>
+/// <summary>Checks whether a member can safely be added or removed. clustermgr checks only that a new ID is unused, and
+/// that a removed ID exists and is not the leader's. Call this only after <see cref="QuorumGuard"/> has
+/// passed.</summary>
 public static class MemberGuards
 {
-    /// <param name="raftHostStatus">HTTP status of /stat at the new member's raft address; null when it is
-    /// silent.</param>
-    /// <param name="nodeHostStatus">The same at its HTTP address.</param>
+    /// <param name="raftHostStatus">The HTTP status of /stat at the new raft address; null without a response.</param>
+    /// <param name="nodeHostStatus">The HTTP status of /stat at the new HTTP address; null without a response.</param>
     public static GuardResult Add(
         ClusterAnalysis analysis,
         NewMember member,
@@ -41,8 +39,8 @@ public static class MemberGuards
             .WithWarning(objections.Any(text => text is not null) ? "" : DescribeSwappedPorts(analysis, member));
     }
 
-    /// <summary>clustermgr forgets the id of a member that was removed. Ids are usually counted up, and after a removal
-    /// a voter is missing.</summary>
+    /// <summary>Returns a warning if a removed member may have had this ID, or "". clustermgr forgets removed IDs, so
+    /// this guesses: IDs usually increase, and an even number of voters suggests a recent removal.</summary>
     private static string DescribeUsedId(ClusterAnalysis analysis, ulong id)
     {
         var highest = analysis.Peers.Max(peer => peer.Row.Id);
@@ -52,7 +50,8 @@ public static class MemberGuards
             : "";
     }
 
-    /// <summary>Where members share a machine, each has ports of its own, next to those of the others.</summary>
+    /// <summary>Returns a warning if the raft and HTTP ports look swapped, or "". Members that share a host usually
+    /// have adjacent ports, so each port is compared with the ports of the existing members.</summary>
     private static string DescribeSwappedPorts(ClusterAnalysis analysis, NewMember member)
     {
         var rafts = analysis.Peers.Select(peer => peer.Row.Host).ToList();
@@ -97,8 +96,8 @@ public static class MemberGuards
         var majority = Leadership.MajorityOf(rest.Count);
         var healthy = PeerLookup.CountHealthy(analysis, rest);
         var heard = rest.Count(voter => voter.IsHeard);
-        // A person may know better about voters that only lag or that only this program cannot reach, so that is
-        // forcible. Without a majority that the leader hears, nothing could be repaired afterwards.
+        // --force may override the check if voters only lag or are unreachable from here. It may not if the leader
+        // would lose its majority of active voters, because no later write could undo that.
         Objection?[] objections =
         [
             healthy < majority
@@ -133,8 +132,8 @@ public static class MemberGuards
         );
     }
 
-    /// <summary>Whether a removal depends on voters of which only the leader says that they live: it calls a dead one
-    /// active for up to 20 s.</summary>
+    /// <summary>Whether a removal's safety depends on voters that only the leader reports as alive. The leader reports
+    /// a dead voter as active for up to 20 s.</summary>
     public static bool DependsOnUnseen(ClusterAnalysis analysis, ulong id)
     {
         if (PeerLookup.Find(analysis, id) is { } peer && peer.IsHeard && !IsReached(analysis, peer))
@@ -147,19 +146,20 @@ public static class MemberGuards
             && rest.Count(voter => voter is { IsHeard: true, Follows: true }) < majority;
     }
 
-    /// <summary>False if a configured member that does not answer may be this one.</summary>
+    /// <summary>Returns false if the peer may be one of the configured members that do not respond.</summary>
     private static bool IsReached(ClusterAnalysis analysis, PeerView peer) =>
         peer.Member is { Up: true }
         || analysis.Snapshot.Members.All(member => member.Up || (member.NodeId is { } other && other != peer.Row.Id));
 
-    /// <summary>The second address reads as a member that does not answer for itself, whose removal is then tried.
-    /// </summary>
+    /// <summary>Finds a duplicate configuration entry for a member. A duplicate looks like a failed member, which may
+    /// tempt an operator to remove a healthy one.</summary>
     private static MemberRecord? FindSecondAddress(ClusterSnapshot snapshot, ulong id) =>
         snapshot.Members.FirstOrDefault(member =>
             MemberIdentity.FindSameMember(snapshot, member, member.Forwarded)?.NodeId == id
         );
 
-    /// <summary>Returns why the member cannot be added, forced or not.</summary>
+    /// <summary>Returns an error if the new member's ID or raft address is in use, or null. --force cannot override
+    /// it.</summary>
     private static string? FindDuplicate(ClusterAnalysis analysis, NewMember member)
     {
         if (PeerLookup.Find(analysis, member.Id) is { } known)
@@ -205,8 +205,9 @@ public static class MemberGuards
     private static bool IsLoopback(string address) =>
         MemberUrl.ParseAddress($"http://{address}", out _) is { IsLoopback: true };
 
-    /// <summary>The server takes any address, and a member that the others cannot reach is a voter all the same.
-    /// Silence is no sign: the process is started afterwards.</summary>
+    /// <summary>Returns an error if the raft and HTTP addresses appear swapped, or null. clustermgr accepts any
+    /// address, and an unreachable member still counts as a voter. No response is normal, because the member is started
+    /// later.</summary>
     private static string? FindWrongAddress(
         ClusterAnalysis analysis,
         NewMember member,

@@ -1,6 +1,6 @@
 namespace Clustermgr.Admin;
 
-/// <summary>Looks up peers by node id and formats them for messages.</summary>
+/// <summary>Looks up raft peers by node ID and formats them for messages.</summary>
 public static class PeerLookup
 {
     public static PeerView? Find(ClusterAnalysis analysis, ulong id) =>
@@ -16,7 +16,8 @@ public static class PeerLookup
 
     public static List<PeerView> GetVoters(ClusterAnalysis analysis) => [.. analysis.Peers.Where(peer => peer.IsVoter)];
 
-    /// <summary>Voters that can be relied upon now. One look cannot smooth the leader's active flag.</summary>
+    /// <summary>Counts the healthy voters. Uses the leader's raw active flag, because one poll cannot smooth
+    /// it.</summary>
     public static int CountHealthy(ClusterAnalysis analysis, IEnumerable<PeerView> voters) =>
         QuorumRules.CountHealthy(analysis.Snapshot, [.. voters.Where(voter => voter.IsHeard)]).Sure;
 

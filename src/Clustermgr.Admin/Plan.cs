@@ -1,12 +1,12 @@
 namespace Clustermgr.Admin;
 
 /// <summary>A reason not to send a write.</summary>
-/// <param name="Forcible">True when --force overrides the objection. False when the write would have no effect or would
-/// do too much damage.</param>
+/// <param name="Forcible">True if --force overrides the objection. False if the write would be ineffective or too
+/// damaging.</param>
 public sealed record Objection(string Text, bool Forcible = false)
 {
-    /// <summary>Identifies the objection when the cluster is read again: its text, unless that has a figure that
-    /// changes all the time.</summary>
+    /// <summary>Identifies the objection across polls. Set this if the text contains a number that keeps
+    /// changing.</summary>
     public string Key { get; init; } = Text;
 }
 
@@ -14,45 +14,46 @@ public sealed record GuardResult(ImmutableArray<Objection> Objections, Immutable
 {
     public static readonly GuardResult Allowed = new([], []);
 
-    /// <param name="warning">"" for none.</param>
+    /// <summary>Adds a warning, unless it is empty.</summary>
     public GuardResult WithWarning(string warning) =>
         warning.Length == 0 ? this : this with { Warnings = Warnings.Add(warning) };
 
     public static GuardResult Refused(string text, bool forcible = false) => new([new Objection(text, forcible)], []);
 }
 
-/// <summary>What to send, and how to verify its effect.</summary>
+/// <summary>The write requests of an admin command, with the guard results and the means to verify the
+/// effect.</summary>
 public sealed record Plan
 {
-    /// <summary>The current state of the cluster, one line each.</summary>
+    /// <summary>Lines that describe the current state of the cluster to the user.</summary>
     public required ImmutableArray<string> Facts { get; init; }
 
-    /// <summary>What the write is about, in its present state, which may change while somebody decides; "" for nothing
-    /// more.</summary>
+    /// <summary>An extra line about the write's target, which may change without a new confirmation; "" to omit
+    /// it.</summary>
     public string Subject { get; init; } = "";
 
-    /// <summary>Sent one after the other; empty if there is nothing to send.</summary>
+    /// <summary>The requests, which are sent in order. Empty if there is nothing to send.</summary>
     public required ImmutableArray<WriteRequest> Writes { get; init; }
 
     public required GuardResult Guards { get; init; }
 
-    /// <summary>Why nothing has to be sent; null when the write is needed.</summary>
+    /// <summary>The reason why no write is needed; null if a write is needed.</summary>
     public string? NoOpReason { get; init; }
 
-    /// <summary>Reads the cluster again and reports whether the result was reached, or how far it is.</summary>
+    /// <summary>Polls the cluster again and reports whether the write has taken effect.</summary>
     public required Func<ClusterView, CancellationToken, Task<Observation>> Verify { get; init; }
 
-    /// <summary>What the user has to do next; "" for nothing.</summary>
+    /// <summary>The instruction that is printed after a successful write; "" to print nothing.</summary>
     public string NextStep { get; init; } = "";
 
-    /// <summary>The verb that shows the result, for example "member list".</summary>
+    /// <summary>The subcommand with which the user can check the result, such as "member list".</summary>
     public required string FollowUpVerb { get; init; }
 }
 
-/// <param name="Reached">The cluster shows the result.</param>
-/// <param name="Sentence">What the cluster shows, as a sentence without its final full stop.</param>
+/// <param name="Reached">Whether the write has taken effect.</param>
+/// <param name="Sentence">A description of the observed state, without a final period.</param>
 public sealed record Observation(bool Reached, string Sentence);
 
-/// <summary>Checks a write against a cluster that was just read.</summary>
-/// <param name="probe">The switch that was read with a linearizable read, which showed that there is a quorum.</param>
+/// <summary>Plans a write and checks it against a cluster that was just polled.</summary>
+/// <param name="probe">The task switch whose linearizable read verified the quorum.</param>
 public delegate Task<Plan> Planner(ClusterView view, SwitchReading probe, CancellationToken ct);

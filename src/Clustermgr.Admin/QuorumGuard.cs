@@ -1,13 +1,14 @@
 namespace Clustermgr.Admin;
 
-/// <summary>Refuses writes to a cluster that has no quorum to store them.</summary>
+/// <summary>Refuses writes to a cluster that has no quorum to commit them.</summary>
 public static class QuorumGuard
 {
     private const string TwoClustersHint = "they belong to two clusters; name members of one only";
 
     private const string ElectionHint = $"an election just now, so try again in 20 s, or {TwoClustersHint}";
 
-    /// <summary>Returns null when a majority has just answered.</summary>
+    /// <summary>Returns null if the linearizable read succeeded, which proves a quorum; otherwise an
+    /// objection.</summary>
     public static Objection? Check(Answer<SwitchReading> probe) =>
         probe.Outcome switch
         {
@@ -19,11 +20,11 @@ public static class QuorumGuard
             _ => new Objection($"it is unknown whether there is a quorum ({probe.Detail})"),
         };
 
-    /// <summary>Returns null when the last look found the leader and its list of peers.</summary>
+    /// <summary>Returns null if the last refresh allows writes and found the leader's peer list.</summary>
     public static Objection? CheckPeerList(ClusterView view) =>
         view.WriteRefusal is { } refusal ? new Objection(refusal) : CheckPeerList(view.Analysis);
 
-    /// <summary>Returns null when the leader answered with its list of peers.</summary>
+    /// <summary>Returns null if the leader responded with its peer list; otherwise an objection.</summary>
     public static Objection? CheckPeerList(ClusterAnalysis analysis)
     {
         if (analysis is { Leader.Up: true, Peers.IsEmpty: false })
@@ -43,14 +44,14 @@ public static class QuorumGuard
         );
     }
 
-    /// <summary>Returns a sentence when the members' answers cannot come from one cluster, so that a write could reach
-    /// either; else null.</summary>
+    /// <summary>Returns an error if the configured members appear to belong to different clusters, or null. A write
+    /// could otherwise reach the wrong cluster.</summary>
     public static string? DetectTwoClusters(ClusterAnalysis analysis) =>
         FindConflictingPeers(analysis)
         ?? FindConflictingCommits(analysis.Snapshot)
         ?? DescribeForeignFollower(analysis);
 
-    /// <summary>Two members list the same node with different addresses.</summary>
+    /// <summary>Returns an error if two members list the same node ID with different addresses, or null.</summary>
     private static string? FindConflictingPeers(ClusterAnalysis analysis)
     {
         var hosts = new Dictionary<ulong, (string Host, string Member)>();
@@ -69,20 +70,18 @@ public static class QuorumGuard
         return null;
     }
 
-    /// <summary>Clusters number their nodes alike, so that a leader and a member may agree by chance on who leads in
-    /// which term; not on what is committed.</summary>
+    /// <summary>Returns an error if a member's commit index contradicts the leader's, or null. Two clusters can have
+    /// the same leader ID and term by chance, but not the same commits.</summary>
     private static string? FindConflictingCommits(ClusterSnapshot snapshot) =>
         snapshot.Commits.FirstOrDefault(pair => pair.Value.ContradictsSince is not null)
             is { Key: { Leader: { } leader, Member: var member } }
             ? $"{member} has another address for its leader than {leader}, and other metadata: {TwoClustersHint}"
             : null;
 
-    /// <summary>
-    /// A member follows another leader than the one that answers. A removed member that still runs, and a learner that
-    /// missed an election, follow their last leader for ever; they are no sign of two clusters when another follower is
-    /// on the leader's list. The address by which a member names its leader is none either: each has it from its own
-    /// file.
-    /// </summary>
+    /// <summary>Returns an error if a member follows a different leader than the responding one, or null. A removed
+    /// member that still runs, or a learner that missed an election, follows its old leader forever; this is accepted
+    /// if another follower is in the leader's list. Leader addresses are not compared, because each member reads them
+    /// from its own configuration.</summary>
     private static string? DescribeForeignFollower(ClusterAnalysis analysis)
     {
         var followers = analysis

@@ -1,6 +1,6 @@
 namespace Clustermgr.Admin;
 
-/// <summary>Checks whether a switch may be set. The server stores any value under any key.</summary>
+/// <summary>Checks whether a task switch may be set. clustermgr itself stores any value under any key.</summary>
 public static class TaskGuards
 {
     public static GuardResult Set(string key, bool enable)
@@ -28,7 +28,7 @@ public static class TaskGuards
             : GuardResult.Allowed;
     }
 
-    /// <summary>What the configuration has against the new state; "" for nothing.</summary>
+    /// <summary>Returns a warning if the exporter's configuration expects the opposite switch state, or "".</summary>
     public static string DescribeExpectation(string key, bool enable, ClusterAnalysis analysis) =>
         analysis.Snapshot.Switches.FirstOrDefault(entry => entry.Key == key)?.Expected is { } expected
         && expected != enable
@@ -36,7 +36,7 @@ public static class TaskGuards
                 + "or the ticket TaskSwitchUnexpected follows"
             : "";
 
-    /// <summary>What stands still without a task; "" for nothing.</summary>
+    /// <summary>Returns a warning about the disk repairs or drops that disabling a task would stall, or "".</summary>
     public static string DescribeWaitingDisks(string key, ClusterAnalysis analysis)
     {
         var idcs = analysis.LeaderStat?.Blobnodes?.Idcs ?? [];
@@ -50,7 +50,7 @@ public static class TaskGuards
         };
     }
 
-    /// <summary>Which versions read a switch; "" when all do.</summary>
+    /// <summary>Describes which CubeFS versions read a switch; "" if all versions do.</summary>
     public static string DescribeVersions(string key) =>
         key switch
         {

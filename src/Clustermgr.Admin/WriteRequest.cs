@@ -3,8 +3,7 @@ using System.Text.Encodings.Web;
 
 namespace Clustermgr.Admin;
 
-/// <summary>One write as it goes to the server.</summary>
-/// <param name="Body">JSON.</param>
+/// <summary>A POST request to clustermgr, with its JSON body.</summary>
 public sealed record WriteRequest(string Path, string Body)
 {
     private const int LearnerType = 1,
@@ -13,7 +12,7 @@ public sealed record WriteRequest(string Path, string Body)
     public static WriteRequest ConfigSet(string key, string value) =>
         new("/config/set", $$"""{"key":{{Quote(key)}},"value":{{Quote(value)}}}""");
 
-    /// <summary>Includes node_host, which the documentation omits and the server requires.</summary>
+    /// <summary>Includes node_host, which the CubeFS documentation omits but the server requires.</summary>
     public static WriteRequest MemberAdd(NewMember member) =>
         new(
             "/member/add",
@@ -27,7 +26,7 @@ public sealed record WriteRequest(string Path, string Body)
     public static WriteRequest LeadershipTransfer(ulong target) =>
         new("/leadership/transfer", $$"""{"peer_id":{{target}}}""");
 
-    /// <summary>Status 2 is broken. Blobnodes and shardnodes number their disks separately.</summary>
+    /// <summary>Status 2 means broken. Blobnodes and shardnodes have separate disk IDs and endpoints.</summary>
     public static WriteRequest DiskBroken(ulong disk, bool isOfShardnode) =>
         new(isOfShardnode ? "/shardnode/disk/set" : "/disk/set", $$"""{"disk_id":{{disk}},"status":2}""");
 
@@ -36,23 +35,22 @@ public sealed record WriteRequest(string Path, string Body)
 
     public static WriteRequest DiskDrop(ulong disk) => new("/disk/drop", $$"""{"disk_id":{{disk}}}""");
 
-    /// <summary>The body is shown to the user before it is sent, so only what JSON requires is escaped.</summary>
+    /// <summary>Escapes only what JSON requires, because the body is shown to the user before it is sent.</summary>
     private static string Quote(string text) =>
         $"\"{JsonEncodedText.Encode(text, JavaScriptEncoder.UnsafeRelaxedJsonEscaping)}\"";
 }
 
-/// <param name="RaftHost">host:port.</param>
-/// <param name="NodeHost">host:port of its HTTP side.</param>
+/// <param name="RaftHost">The host:port of the member's raft transport.</param>
+/// <param name="NodeHost">The host:port of the member's HTTP API.</param>
 public sealed record NewMember(ulong Id, string RaftHost, string NodeHost, bool Learner);
 
-/// <summary>The body of a write. It records whether it was sent and is never sent twice, even if a transport
-/// retries.</summary>
+/// <summary>A request body that can be sent only once, even if the HTTP handler retries.</summary>
 internal sealed class SendOnceContent(string json) : StringContent(json, new MediaTypeHeaderValue("application/json"))
 {
     private int _taken;
 
     /// <summary>Prevents the body from being sent from now on.</summary>
-    /// <returns>True when no byte was handed to a connection, so that no server can act on it.</returns>
+    /// <returns>True if sending had not begun, so that no server can have acted on the request.</returns>
     public bool Withdraw() => Interlocked.Exchange(ref _taken, 1) == 0;
 
     protected override Task SerializeToStreamAsync(Stream stream, TransportContext? context) =>

@@ -1,8 +1,8 @@
 namespace Clustermgr.Admin.Disks;
 
-/// <summary>Checks whether disks may be taken out of use. clustermgr itself sets a healthy disk broken, and does not
-/// ask whether its units fit elsewhere.</summary>
-/// <param name="call">Returns a command line of this program for the same cluster, given a verb.</param>
+/// <summary>Checks whether disks can safely be taken out of use. clustermgr has no such checks: it marks a healthy disk
+/// as broken on request, even if the disk's volume units fit nowhere else.</summary>
+/// <param name="call">Builds the full command line for a subcommand on the same cluster.</param>
 public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
 {
     private const int MaxNames = 20;
@@ -12,13 +12,13 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
 
     private DiskReading First => _targets[0].Disk;
 
-    /// <summary>Clients cannot read such disks, so marking them broken takes no redundancy away.</summary>
+    /// <summary>Whether all target disks are failed or hung, so that marking them broken costs no redundancy.</summary>
     private bool AreTargetsDead => _targets.All(disk => disk.Measured.Health is DiskHealth.Failed or DiskHealth.Hung);
 
     private string Subject => _order.Disk is { } disk ? $"{disk}" : $"--host={ShellText.Quote(_order.Host)}";
 
-    /// <summary>Why it is not clear which disks are meant, or why none of them can be changed; null if all is
-    /// clear.</summary>
+    /// <summary>Returns an error if the disk selection is ambiguous, or matches no changeable disk; otherwise
+    /// null.</summary>
     public string? FindMistake()
     {
         var (kind, other) = _order.IsOfShardnode is true ? ("shardnode", "blobnode") : ("blobnode", "shardnode");
@@ -46,8 +46,8 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
             : null;
     }
 
-    /// <param name="task">The switch of <see cref="DiskOrder.Task"/>.</param>
-    /// <param name="units">Null if the volumes could not be scanned, or need not be.</param>
+    /// <param name="task">The switch of the background task that would move the disks' units.</param>
+    /// <param name="units">The effect on volumes; null if the scan failed or was not needed.</param>
     public GuardResult Check(SwitchReading task, UnitOutlook? units)
     {
         string?[] forcible =
@@ -76,7 +76,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
     private IEnumerable<string> DescribeUnchangeable() =>
         survey
             .Named.Where(one => !one.IsInUse && !_order.IsDone(one.State))
-            // Repaired and dropped disks stay registered with their host for ever.
+            // clustermgr lists repaired and dropped disks forever, so mention them only if no other disk matches.
             .Where(one => _targets.IsEmpty || one.State is not (DiskState.Repaired or DiskState.Dropped))
             .GroupBy(one => one.State.Name, StringComparer.Ordinal)
             .Select(same => $"{DiskSurvey.NameWithVerb([.. same])} {same.Key}, and that cannot be taken back");
@@ -152,8 +152,8 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
         return FindBlockedHeartbeats(survey.Analysis) is { } doubt ? $"{First.Host} may be running: {doubt}" : null;
     }
 
-    /// <summary>Without a probe, an expired heartbeat proves something only if each voter follows the leader
-    /// or refuses connections.</summary>
+    /// <summary>Returns why a member may be blocking heartbeats, or null. Without a probe, an expired heartbeat proves
+    /// that a host is down only if every voter follows the leader or refuses connections.</summary>
     private static string? FindBlockedHeartbeats(ClusterAnalysis analysis)
     {
         var members = analysis.Snapshot.Members;
@@ -179,8 +179,8 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
             : null;
     }
 
-    /// <summary>Each IDC takes its share of a stripe: on as many hosts with host_aware, else on as many disks.
-    /// Only those with a free chunk count.</summary>
+    /// <summary>Returns an objection if the change would stop writes, or null. Each IDC needs a host with a free chunk
+    /// for each of its units of a stripe; without host_aware, a disk for each unit is enough.</summary>
     private string? FindStoppedWrites()
     {
         if (
@@ -226,7 +226,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
             yield return new("the volumes cannot be listed, so it is not known what they would lose; try again");
             yield break;
         }
-        // A disk that is dropped is read until it is empty.
+        // Only marking a disk broken can lose data: a disk that is being dropped stays readable until it is empty.
         if (
             _order.Change == DiskChange.Broken
             && units.Unreadable.Except(_order.LostVolumes).ToList() is { Count: > 0 } lost
@@ -251,7 +251,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
                 Forcible: true
             );
         }
-        // Its figures change while clients write.
+        // This objection has a fixed key, because the numbers in its text change while clients write.
         if (units.WithoutTarget.Count > 0 || units.CountUsableChunks(First.Idc) < units.Units + units.Waiting)
         {
             var why =

@@ -8,27 +8,28 @@ public enum DiskChange
     Drop,
 }
 
-/// <summary>What a person wants done with one disk, or with all of a host.</summary>
-/// <param name="Disk">Null for all of <paramref name="Host"/>.</param>
-/// <param name="Host">A URL, host:port or the host alone; "" for one disk.</param>
+/// <summary>A requested change to one disk, or to all disks of a host.</summary>
+/// <param name="Disk">The disk ID; null for all disks of <paramref name="Host"/>.</param>
+/// <param name="Host">A URL, host:port or host name; "" if a disk ID is given.</param>
 public sealed record DiskOrder(DiskChange Change, ulong? Disk, string Host)
 {
-    /// <summary>Null if the person did not say: then a blobnode is meant.</summary>
+    /// <summary>Whether --node-type selects a shardnode. Null if the flag is absent, which implies a
+    /// blobnode.</summary>
     public bool? IsOfShardnode { get; init; }
 
-    /// <summary>Volumes whose data may be lost.</summary>
+    /// <summary>The volumes whose data loss the user has accepted with --lose-volumes.</summary>
     public ImmutableHashSet<ulong> LostVolumes { get; init; } = [];
 
-    /// <summary>Whether the units on the disks have to go elsewhere.</summary>
+    /// <summary>Whether the change makes the scheduler move the volume units to other disks.</summary>
     public bool MovesUnits => Change is DiskChange.Broken or DiskChange.Drop;
 
-    /// <summary>The switch of the task that moves them.</summary>
+    /// <summary>The name of the background task that moves the volume units off the disks.</summary>
     public string Task =>
         Change == DiskChange.Drop ? TaskReading.DiskDrop
         : IsOfShardnode is true ? TaskReading.ShardDiskRepair
         : TaskReading.DiskRepair;
 
-    /// <summary>The state that the disks are to have.</summary>
+    /// <summary>The state of the disks after the change.</summary>
     public DiskState Goal =>
         Change switch
         {
@@ -41,7 +42,7 @@ public sealed record DiskOrder(DiskChange Change, ulong? Disk, string Host)
     public bool Means(ListedDisk listed) =>
         Disk is { } id ? listed.Disk.Id == id : RemovalImpact.IsHost(listed.Disk.Host, Host);
 
-    /// <summary>Whether a disk has that state, or one that follows it.</summary>
+    /// <summary>Whether a disk state is the requested state or a later one, such as repaired after broken.</summary>
     public bool IsDone(DiskState state) =>
         state == Goal
         || (Change == DiskChange.Broken && state is DiskState.Repairing or DiskState.Repaired)

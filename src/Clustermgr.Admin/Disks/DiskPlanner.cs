@@ -1,17 +1,18 @@
 namespace Clustermgr.Admin.Disks;
 
-/// <summary>Plans an order: one request for each disk.</summary>
-/// <param name="call">Returns a command line of this program for the same cluster, given a verb.</param>
-/// <param name="say">Receives a line now and then while the volumes are scanned.</param>
+/// <summary>Plans a disk change, with one write request per disk.</summary>
+/// <param name="call">Builds the full command line for a subcommand on the same cluster.</param>
+/// <param name="say">Receives progress messages during the volume scan.</param>
 public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Action<string> say)
 {
-    /// <summary>A host that reboots is back by then.</summary>
+    /// <summary>A host that has been down for less than this may just be rebooting.</summary>
     private static readonly TimeSpan RebootTime = TimeSpan.FromMinutes(15);
 
-    /// <summary>Asked once: a figure that grows is no change of the cluster.</summary>
+    /// <summary>The exporter's response is cached, so that a growing downtime does not count as a changed
+    /// plan.</summary>
     private Task<ExporterKnowledge?>? _exporter;
 
-    /// <param name="task">The switch of <see cref="DiskOrder.Task"/>.</param>
+    /// <param name="task">The switch of the background task that would move the disks' units.</param>
     public async Task<Plan> PlanAsync(ClusterView view, SwitchReading task, CancellationToken ct)
     {
         var plan = new Plan
@@ -112,7 +113,7 @@ public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Acti
         {
             return new(false, "the disks cannot be listed");
         }
-        // A disk that is not listed any more has left the state normal.
+        // Only disks in use are listed, so a missing disk means that it is broken or dropped.
         var left = targets.RemoveAll(target =>
             disks.FirstOrDefault(one => one.Disk.Id == target.Disk.Id) is { } now
                 ? order.IsDone(now.State)

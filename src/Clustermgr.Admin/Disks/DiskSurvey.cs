@@ -1,7 +1,7 @@
 namespace Clustermgr.Admin.Disks;
 
-/// <summary>The disks of a cluster, as they were read for an order.</summary>
-/// <param name="Analysis">With the services and the code modes.</param>
+/// <summary>The disks of a cluster, read in preparation for a disk change.</summary>
+/// <param name="Analysis">The cluster's analysis, including its services and code modes.</param>
 public sealed record DiskSurvey(
     DiskOrder Order,
     ClusterAnalysis Analysis,
@@ -9,20 +9,20 @@ public sealed record DiskSurvey(
     ImmutableArray<ListedDisk> OfShardnodes
 )
 {
-    /// <summary>All disks of the kind of node that the order is about.</summary>
+    /// <summary>All disks of the selected node type: blobnode or shardnode.</summary>
     public ImmutableArray<ListedDisk> All => Order.IsOfShardnode is true ? OfShardnodes : OfBlobnodes;
 
-    /// <summary>Those that the order names, by id.</summary>
+    /// <summary>The disks that the user selected, sorted by ID.</summary>
     public ImmutableArray<ListedDisk> Named => [.. All.Where(Order.Means).OrderBy(one => one.Disk.Id)];
 
-    /// <summary>Those of them that have to be changed, and can be.</summary>
+    /// <summary>The selected disks that can be changed and are not yet in the requested state.</summary>
     public ImmutableArray<ListedDisk> Targets => Named.RemoveAll(one => !one.IsInUse || Order.IsDone(one.State));
 
-    /// <summary>A disk of the other kind of node that the order could name as well.</summary>
+    /// <summary>A disk of the other node type that also matches the selection; null if there is none.</summary>
     public ListedDisk? Namesake =>
         (Order.IsOfShardnode is true ? OfBlobnodes : OfShardnodes).FirstOrDefault(Order.Means);
 
-    /// <returns>Null unless all disks, and which hosts are live, could be read.</returns>
+    /// <returns>Null if the disk lists or the service list could not be read completely.</returns>
     public static async Task<DiskSurvey?> ReadAsync(
         DiskOrder order,
         ClusterView view,
@@ -62,14 +62,14 @@ public sealed record DiskSurvey(
         );
     }
 
-    /// <summary>"disk 5", "disks 4, 5, 6".</summary>
+    /// <summary>Formats disks, as in "disk 5" or "disks 4, 5, 6".</summary>
     public static string Name(IEnumerable<ListedDisk> disks)
     {
         var ids = disks.Select(one => one.Disk.Id).ToList();
         return $"{(ids.Count == 1 ? "disk" : "disks")} {string.Join(", ", ids)}";
     }
 
-    /// <summary>"disk 5 is", "disks 4, 5, 6 are".</summary>
+    /// <summary>Formats disks as the start of a sentence, as in "disk 5 is" or "disks 4, 5, 6 are".</summary>
     public static string NameWithVerb(IReadOnlyCollection<ListedDisk> disks) =>
         $"{Name(disks)} {(disks.Count == 1 ? "is" : "are")}";
 }

@@ -1,6 +1,6 @@
 namespace Clustermgr.Admin.Disks;
 
-/// <summary>What becomes of the units of volumes that are on disks which go out of use.</summary>
+/// <summary>Predicts the effect on volumes when disks are taken out of use.</summary>
 public sealed class UnitOutlook
 {
     private const int MaxFailures = 3;
@@ -10,7 +10,7 @@ public sealed class UnitOutlook
     private readonly Dictionary<ulong, ListedDisk> _disks;
     private readonly HashSet<ulong> _leaving;
 
-    /// <summary>Disks that can take a unit, by IDC.</summary>
+    /// <summary>The remaining disks that have a free chunk for a moved unit, by IDC.</summary>
     private readonly ILookup<string, ListedDisk> _open;
 
     private readonly string _idc;
@@ -28,23 +28,25 @@ public sealed class UnitOutlook
 
     public long Units { get; private set; }
 
-    /// <summary>Units of the same IDC that wait for their repair or drop, and need free chunks too.</summary>
+    /// <summary>The number of units in the same IDC that already await a repair or drop, and also need free
+    /// chunks.</summary>
     public long Waiting { get; private set; }
 
-    /// <summary>Volumes of which too few units are left without these disks to read them.</summary>
+    /// <summary>The volumes that would have too few units left to be read.</summary>
     public SortedSet<ulong> Unreadable { get; } = [];
 
-    /// <summary>Volumes whose unit fits nowhere.</summary>
+    /// <summary>The volumes for whose moved unit no eligible disk has a free chunk.</summary>
     public SortedSet<ulong> WithoutTarget { get; } = [];
 
-    /// <summary>Volumes of which it is not known how many units they need.</summary>
+    /// <summary>The volumes with an unknown code mode, whose required number of units is therefore unknown.</summary>
     public SortedSet<ulong> OfUnknownCodeMode { get; } = [];
 
     public double CountUsableChunks(string idc) => _open[idc].Sum(one => (double)one.UsableChunks!.Value);
 
-    /// <summary>Reads the volumes on these disks, or scans all where hosts for their units are scarce.</summary>
-    /// <param name="say">Receives a line now and then.</param>
-    /// <returns>Null if the list did not end.</returns>
+    /// <summary>Reads the volumes on the target disks, or scans all volumes if few hosts can take their
+    /// units.</summary>
+    /// <param name="say">Receives progress messages during a scan.</param>
+    /// <returns>Null if the volumes could not be read completely.</returns>
     public static async Task<UnitOutlook?> ReadAsync(
         DiskSurvey survey,
         ClusterCollector collector,
@@ -100,7 +102,7 @@ public sealed class UnitOutlook
         Units += leaving.Count;
         if (volume.CodeMode == CodeMode.Unread)
         {
-            return; // no code mode would suffer
+            return; // The code mode was not read, because the volume is safe under any code mode.
         }
         var left = _analysis.Evaluate(volume, unit => _leaving.Contains(unit.DiskId)).DataLeft;
         if (left is null or < 0)
@@ -108,7 +110,7 @@ public sealed class UnitOutlook
             (left is null ? OfUnknownCodeMode : Unreadable).Add(volume.Id);
         }
 
-        // clustermgr does not tell whether host_aware is on; two units on one host show that it is not.
+        // clustermgr does not report whether host_aware is on. Two units on one host prove that it is off.
         var isHostAware = volume.Units.DistinctBy(unit => unit.Host).Count() == volume.Units.Length;
         var places = _open[_idc]
             .Where(one =>

@@ -2,11 +2,9 @@ using ClustermgrExporter.Exposition.Families;
 
 namespace ClustermgrExporter.Exposition;
 
-/// <summary>Every family of a cluster, in the order of the page. Those of the exporter itself are in
-/// Telemetry.</summary>
+/// <summary>The metric families of a cluster, in output order. The exporter's own families are in Telemetry.</summary>
 internal static class Catalogue
 {
-    /// <summary>The families of each cluster; their first label is always cluster.</summary>
     public static readonly ImmutableArray<FamilyRenderer<ClusterAnalysis>> Cluster =
     [
         .. MemberFamilies.All,

@@ -5,14 +5,14 @@ internal enum MetricType
     Gauge,
     Counter,
 
-    /// <summary>The labels carry the information; the value is always 1. Written as a gauge in text format 0.0.4, which
-    /// has no info type.</summary>
+    /// <summary>A metric whose value is always 1. Prometheus text format 0.0.4 has no info type and uses a
+    /// gauge.</summary>
     Info,
 
     Histogram,
 }
 
-/// <summary>One metric family: its metadata, and the bytes of its headers and lines that never change.</summary>
+/// <summary>A metric family: its metadata, and the pre-encoded constant parts of its output.</summary>
 internal sealed class Family
 {
     private readonly byte[] _text;
@@ -20,12 +20,11 @@ internal sealed class Family
     private readonly byte[][] _beforeLabel;
     private readonly byte[] _beforeValue;
 
-    /// <param name="name">Name of its samples; for a histogram without their suffixes.</param>
-    /// <param name="labels">In the order in which they are written, separated by spaces.</param>
-    /// <param name="help">One sentence, for the HELP line: what it is, with its unit. Without characters that need an
-    /// escape.</param>
-    /// <param name="notes">For docs/metrics.md only: the source field, when the series is absent, and caveats.</param>
-    /// <param name="type">Null for the type that the suffix of the name says.</param>
+    /// <param name="name">The metric name; for a histogram, without suffixes such as _bucket.</param>
+    /// <param name="labels">The label names in output order, separated by spaces.</param>
+    /// <param name="help">The HELP text. It must not contain characters that need escaping.</param>
+    /// <param name="notes">Text for docs/metrics.md: the source field, when the series is absent, and caveats.</param>
+    /// <param name="type">Null to derive the type from the suffix of the name.</param>
     public Family(string name, string labels, string help, string notes, MetricType? type = null)
     {
         (Type, Bare) =
@@ -54,7 +53,7 @@ internal sealed class Family
 
     public string Name { get; }
 
-    /// <summary>The name of the family in OpenMetrics: without the suffix that its type requires.</summary>
+    /// <summary>The family name in OpenMetrics: the metric name without _total or _info.</summary>
     public string Bare { get; }
 
     public MetricType Type { get; }
@@ -63,19 +62,17 @@ internal sealed class Family
     public string Help { get; }
     public string Notes { get; }
 
-    /// <summary>"seconds", "bytes", or "" for a plain count or a state.</summary>
+    /// <summary>The OpenMetrics unit: "seconds", "bytes", or "" for a metric without a unit.</summary>
     public string Unit { get; }
 
-    /// <summary>The lines that stand before its first sample.</summary>
+    /// <summary>Returns the HELP, TYPE and UNIT lines.</summary>
     public ReadOnlySpan<byte> Header(MetricsFormat format) =>
         format == MetricsFormat.OpenMetrics1 ? _openMetrics : _text;
 
-    /// <summary>What stands before the value of one label: <c>name{first="</c>, then <c>",next="</c>.</summary>
+    /// <summary>Returns the text before a label value: <c>name{first="</c> or <c>",next="</c>.</summary>
     public ReadOnlySpan<byte> BeforeLabel(int index) => _beforeLabel[index];
 
-    /// <summary>What stands before the value of the sample.</summary>
     public ReadOnlySpan<byte> BeforeValue => _beforeValue;
 }
 
-/// <summary>A family, and the function that writes its lines from a <typeparamref name="T"/>.</summary>
 internal sealed record FamilyRenderer<T>(Family Family, Action<LineWriter, T> Write);

@@ -2,21 +2,21 @@ using System.Buffers;
 
 namespace ClustermgrExporter.Exposition;
 
-/// <param name="labels">With the leading one, in the order of the family.</param>
+/// <param name="labels">All labels of the sample, including "cluster", in the order of the family.</param>
 internal delegate void SampleObserver(string metric, KeyValuePair<string, string>[] labels, double value);
 
-/// <summary>Writes the sample lines of one family of one cluster after the other, into a buffer.</summary>
-/// <param name="observer">Receives the samples, of which no lines are written then.</param>
+/// <summary>Renders sample lines into a reusable buffer, one metric family at a time.</summary>
+/// <param name="observer">If set, samples are passed to the observer instead of being rendered.</param>
 internal sealed class LineWriter(string? cluster = null, SampleObserver? observer = null)
 {
     private readonly ArrayBufferWriter<byte> _lines = new();
     private Family? _family;
 
-    /// <summary>The first label of the lines that follow; null for the exporter's own, which have none.</summary>
+    /// <summary>The value of the "cluster" label. Null for the exporter's own metrics, which lack that label.</summary>
     public string? Cluster { get; set; } = cluster;
 
-    /// <summary>Writes the lines of one family; they are valid until the next call.</summary>
-    /// <param name="fault">Called if they cannot be written; the family then has none. Null to throw.</param>
+    /// <summary>Renders the samples of one family. The result is valid until the next call.</summary>
+    /// <param name="fault">Receives an exception from rendering; the result is then empty. Null to rethrow.</param>
     public ReadOnlySpan<byte> Render<T>(FamilyRenderer<T> family, T source, RenderFault? fault = null)
     {
         _lines.ResetWrittenCount();
@@ -25,7 +25,7 @@ internal sealed class LineWriter(string? cluster = null, SampleObserver? observe
         {
             family.Write(this, source);
         }
-        // Only the lines of one family are lost, not the page of every cluster.
+        // A bug in one metric family must not fail the whole scrape.
         catch (Exception e) when (fault is not null)
         {
             _lines.ResetWrittenCount();
@@ -34,9 +34,8 @@ internal sealed class LineWriter(string? cluster = null, SampleObserver? observe
         return _lines.WrittenSpan;
     }
 
-    /// <summary>Writes one line of the current family, or none if the value is absent.</summary>
-    /// <param name="value">The sample's value.</param>
-    /// <param name="labels">Values for the family's labels, without the cluster.</param>
+    /// <summary>Writes one sample of the current family, unless the value is absent.</summary>
+    /// <param name="labels">The values of the family's labels, excluding "cluster".</param>
     public void Add(SampleValue value, params ReadOnlySpan<string> labels)
     {
         if (value.IsAbsent)
@@ -69,8 +68,7 @@ internal sealed class LineWriter(string? cluster = null, SampleObserver? observe
         _lines.Write("\n"u8);
     }
 
-    /// <summary>Writes one line of the current family with the value 1 and additional labels, whose names must be
-    /// valid.</summary>
+    /// <summary>Writes an info sample (value 1) with extra labels. The caller must validate the label names.</summary>
     public void AddInfo(IEnumerable<KeyValuePair<string, string>> labels)
     {
         if (observer is not null)
@@ -89,13 +87,13 @@ internal sealed class LineWriter(string? cluster = null, SampleObserver? observe
         _lines.Write("1\n"u8);
     }
 
-    /// <summary>Half a surrogate pair becomes U+FFFD: otherwise a strict reader would reject the whole page.</summary>
+    /// <summary>Encodes an unpaired surrogate as U+FFFD, because strict parsers reject invalid UTF-8.</summary>
     private void AppendLabel(string value) => Encoding.UTF8.GetBytes(LabelText.Escape(value), _lines);
 }
 
 internal static class LabelText
 {
-    /// <summary>A label value as both formats want it, and a string of PromQL, between its quotes.</summary>
+    /// <summary>Escapes a label value for the Prometheus text format, OpenMetrics, or a quoted PromQL string.</summary>
     public static string Escape(string value) =>
         !value.AsSpan().ContainsAny('\\', '"', '\n')
             ? value

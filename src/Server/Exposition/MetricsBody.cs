@@ -1,13 +1,10 @@
 namespace ClustermgrExporter.Exposition;
 
-/// <summary>
-/// One exposition: every cluster's lines of a family stand together under one header, as the formats demand.
-/// </summary>
-/// <param name="clusters">In output order.</param>
-/// <param name="exporterLines">The exporter's own series, which end the page.</param>
+/// <summary>The body of a /metrics response. Samples of all clusters are grouped by metric family, as the exposition
+/// formats require. The exporter's own metrics come last.</summary>
 internal sealed class MetricsBody(ImmutableArray<ClusterPage> clusters, ExporterLines exporterLines)
 {
-    /// <summary>Writes the whole exposition in many small pieces.</summary>
+    /// <summary>Makes many small writes, so a stream with costly writes should be buffered.</summary>
     public void WriteTo(Stream target, MetricsFormat format)
     {
         var lines = new LineWriter();
@@ -31,20 +28,18 @@ internal sealed class MetricsBody(ImmutableArray<ClusterPage> clusters, Exporter
     }
 }
 
-/// <summary>The exporter's own series, rendered. Immutable.</summary>
-/// <param name="text">Text format 0.0.4.</param>
-/// <param name="openMetrics">OpenMetrics 1.0.0, with its end mark.</param>
+/// <summary>The exporter's own metrics, rendered in both exposition formats.</summary>
+/// <param name="openMetrics">The OpenMetrics text, including the final "# EOF".</param>
 internal sealed class ExporterLines(byte[] text, byte[] openMetrics)
 {
     public byte[] GetText(MetricsFormat format) => format == MetricsFormat.OpenMetrics1 ? openMetrics : text;
 }
 
-/// <summary>The two formats of an exposition. Their sample lines are the same bytes; their headers differ.</summary>
+/// <summary>The exposition formats: Prometheus text 0.0.4 and OpenMetrics 1.0.0. Sample lines are the same in
+/// both.</summary>
 internal enum MetricsFormat
 {
-    /// <summary>Prometheus text format 0.0.4.</summary>
     Text004,
 
-    /// <summary>OpenMetrics 1.0.0.</summary>
     OpenMetrics1,
 }

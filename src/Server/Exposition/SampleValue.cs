@@ -1,12 +1,10 @@
 namespace ClustermgrExporter.Exposition;
 
-/// <summary>
-/// The value of a sample; an absent value has no line. Integers are written exactly, so that a term above 2^53 is not
-/// rounded.
-/// </summary>
+/// <summary>The value of a sample, which may be absent. Integers are not converted to double, so that a raft term above
+/// 2^53 is not rounded.</summary>
 internal readonly struct SampleValue(Int128? integer, double? real)
 {
-    /// <summary>The longest text of any value: a double such as -2.2250738585072014E-308.</summary>
+    /// <summary>A buffer size that fits any formatted value, such as -2.2250738585072014E-308.</summary>
     public const int MaxLength = 32;
 
     public bool IsAbsent => integer is null && real is null;
@@ -19,14 +17,13 @@ internal readonly struct SampleValue(Int128? integer, double? real)
 
     public static implicit operator SampleValue(bool? value) => new(value is { } known ? (known ? 1 : 0) : null, null);
 
-    /// <summary>Seconds since 1970, to the millisecond.</summary>
+    /// <summary>Converts a time to Unix seconds with millisecond precision.</summary>
     public static SampleValue Time(DateTimeOffset? at) => at?.ToUnixTimeMilliseconds() / 1000.0;
 
-    /// <summary>The value as Prometheus keeps it. It must not be absent.</summary>
+    /// <summary>Converts the value to a double. Throws if the value is absent.</summary>
     public double ToDouble() => real ?? (double)integer!.Value;
 
-    /// <summary>Writes a value that is not absent; <paramref name="target"/> holds at least
-    /// <see cref="MaxLength"/> bytes.</summary>
+    /// <summary>Formats a present value into a buffer of <see cref="MaxLength"/> bytes. Returns the length.</summary>
     public int Write(Span<byte> target)
     {
         int written;

@@ -3,11 +3,9 @@ using ClustermgrExporter.Web.Access;
 
 namespace ClustermgrExporter.Hosting;
 
-/// <summary>
-/// The current configuration. It is read from three sources; a new content is applied if it is valid, one at a time:
-/// the settings, on request only; the files that they name, also when these change; and the web configuration, the
-/// same. DNS answers apply the current settings again.
-/// </summary>
+/// <summary>Holds the active configuration and applies valid changes one at a time. The main configuration is reloaded
+/// on request only. The files that it references (secrets, certificates, rules) and the web configuration are also
+/// reloaded when they change. Newly discovered members cause the active configuration to be applied again.</summary>
 [SuppressMessage(
     "Design",
     "CA2213",
@@ -45,9 +43,9 @@ internal sealed class ActiveConfig : IAsyncDisposable
         static () => Task.CompletedTask;
     private volatile ConfigState _state;
 
-    /// <param name="config">The initial configuration; <see cref="StartAsync"/> applies it.</param>
-    /// <param name="descriptors">How many files the process may open; null for no limit.</param>
-    /// <param name="storage">Folder for what is kept over a restart; null for none.</param>
+    /// <param name="config">The initial configuration, which <see cref="StartAsync"/> applies.</param>
+    /// <param name="descriptors">The file descriptor limit of the process; null if there is none.</param>
+    /// <param name="storage">The directory for state that survives a restart; null to store nothing.</param>
     public ActiveConfig(
         ExporterConfig config,
         ClusterRegistry registry,
@@ -63,7 +61,7 @@ internal sealed class ActiveConfig : IAsyncDisposable
         _time = time;
         _log = log;
         _discovery = new MemberDiscovery(
-            // Not the resolver of the polls: names that do not resolve must not delay members.
+            // Use a separate resolver, so that failing discovery lookups do not delay the polls.
             new DnsLookup(ResolverSettings.ReadSystem, new NameResolver().ResolveAsync).ResolveAsync,
             RediscoverAsync,
             time,
@@ -79,7 +77,7 @@ internal sealed class ActiveConfig : IAsyncDisposable
 
     public PeerDiscovery Peers { get; }
 
-    /// <summary>The state that the metrics report.</summary>
+    /// <summary>The configuration status that the exporter's own metrics report.</summary>
     public ConfigState State =>
         _state.WithoutExpired(_time.GetUtcNow()) with
         {
@@ -87,19 +85,18 @@ internal sealed class ActiveConfig : IAsyncDisposable
             NamesFailing = _discovery.Failing,
         };
 
-    /// <param name="reload">Reads the settings again, for renewed secrets and certificates; null if there is nothing to
-    /// read.</param>
+    /// <param name="reload">Re-reads referenced files such as secrets; null if there are none to re-read.</param>
     /// <exception cref="InvalidDataException">A certificate cannot be read.</exception>
     public async Task StartAsync(Func<ConfigResult>? reload)
     {
         _reload = reload;
-        // Before names are resolved, which may take seconds: a secret may be renewed meanwhile.
+        // Start watching first: DNS resolution can take seconds, and a secret may be rotated meanwhile.
         _watchers.Add(new FileWatcher(GetWatchedFiles, ReadFilesAsync, _time));
         await _registry.ApplyAsync(await ExpandAsync(_config));
     }
 
-    /// <param name="prepare">Checks the rules and the section, or throws InvalidDataException; its result applies
-    /// them.</param>
+    /// <param name="prepare">Validates the rules and the alerting configuration, and returns a function that applies
+    /// them. Throws InvalidDataException if they are invalid.</param>
     public async Task StartAlertingAsync(
         AlertingConfig? alerting,
         Func<ExporterConfig, AlertingConfig?, Func<Task>> prepare
@@ -110,8 +107,7 @@ internal sealed class ActiveConfig : IAsyncDisposable
         _prepareAlerting = prepare;
     }
 
-    /// <summary>Watches the web configuration, and reads it with the rest from now on.</summary>
-    /// <param name="file">Its path; null for none.</param>
+    /// <summary>Reloads the web configuration file, if there is one, when it changes and on every reload.</summary>
     public void WatchWebConfig(string? file, AccessGate access)
     {
         if (file is not null)
@@ -123,8 +119,8 @@ internal sealed class ActiveConfig : IAsyncDisposable
 
     public void StopWatching() => _watchers.ForEach(watcher => watcher.Dispose());
 
-    /// <summary>Waits for a reload in flight. Later reloads do nothing, so that none starts polls after the
-    /// end.</summary>
+    /// <summary>Waits for a running reload. Later reloads are ignored, so that no poller starts after
+    /// shutdown.</summary>
     public async ValueTask DisposeAsync()
     {
         StopWatching();
@@ -136,17 +132,15 @@ internal sealed class ActiveConfig : IAsyncDisposable
         await Peers.DisposeAsync();
     }
 
-    /// <summary>Applies the configuration that <paramref name="load"/> returns if it is valid; otherwise the current
-    /// one stays. The web configuration is read in the same way.</summary>
-    /// <returns>Whether both were valid; false during shutdown, when nothing is applied.</returns>
+    /// <summary>Reloads the main and the web configuration. An invalid one is rejected and the old one stays.</summary>
+    /// <returns>True if both were valid. False during shutdown, when nothing is applied.</returns>
     public async Task<bool> ReloadAsync(Func<ConfigResult> load)
     {
         var isValid = await ReadAsync(_settings, () => ApplyAsync(load(), isWhole: true), isRequest: true);
         return await ReadWebAsync(isRequest: true) && isValid && !_disposed;
     }
 
-    /// <summary>All files that the configuration depends on besides its own. Files that appear or disappear count
-    /// too.</summary>
+    /// <summary>Lists the files that the configuration references. Patterns are expanded anew on each call.</summary>
     private IEnumerable<string> GetWatchedFiles() =>
         _config
             .SecretFiles()
@@ -154,8 +148,7 @@ internal sealed class ActiveConfig : IAsyncDisposable
             .Concat(_alerting?.Files() ?? [])
             .Concat(_config.Rules is { } rules ? [rules.Path] : []);
 
-    /// <summary>Applies the current settings with the present content of the files that they name: those that are
-    /// current when its turn comes.</summary>
+    /// <summary>Applies the active configuration again, with the current content of the files it references.</summary>
     private Task<bool> ReadFilesAsync() =>
         _reload is null
             ? Task.FromResult(true)
@@ -164,8 +157,8 @@ internal sealed class ActiveConfig : IAsyncDisposable
     private Task<bool> ReadWebAsync(bool isRequest) =>
         _readWeb is { } read ? ReadAsync(_web, () => Task.FromResult(read()), isRequest) : Task.FromResult(true);
 
-    /// <summary>Reads a source, and logs what came of it. Errors that a retry finds again are logged once.</summary>
-    /// <returns>Whether it was valid.</returns>
+    /// <summary>Reloads a configuration source and logs the result. Automatic retries do not repeat errors.</summary>
+    /// <returns>Whether the source was valid.</returns>
     private async Task<bool> ReadAsync(Source source, Func<Task<Reading>> read, bool isRequest)
     {
         var isValid = false;
@@ -206,9 +199,9 @@ internal sealed class ActiveConfig : IAsyncDisposable
         }
     }
 
-    /// <summary>Makes one change at a time, and none after the end. Nobody awaits a change that a signal or a timer
-    /// started: its exceptions are logged here or nowhere.</summary>
-    /// <param name="what">What is done, as the log says it: "reloaded".</param>
+    /// <summary>Serializes configuration changes, and skips them after disposal. Exceptions are logged here because no
+    /// caller awaits a change that a signal or a timer started.</summary>
+    /// <param name="what">The action for the log message, in the past tense: "reloaded".</param>
     private async Task RunExclusiveAsync(string what, Func<Task> change)
     {
         await _reloading.WaitAsync();
@@ -229,7 +222,7 @@ internal sealed class ActiveConfig : IAsyncDisposable
         }
     }
 
-    /// <param name="isWhole">False if only the files that the settings name were read again.</param>
+    /// <param name="isWhole">True for a full reload; false if only referenced files were re-read.</param>
     private async Task<Reading> ApplyAsync(ConfigResult result, bool isWhole)
     {
         if (result.Config is not { } config)
@@ -258,7 +251,7 @@ internal sealed class ActiveConfig : IAsyncDisposable
         _reload = isWhole ? result.Reload : _reload;
         var state = new ConfigState(true, _time.GetUtcNow(), config.Clusters.Length) { Share = config.Share };
         _state = state.WithRemoved(_state, change.Unwatched, config);
-        // A reload changes the set of watched files, which triggers a renewal that may change nothing.
+        // A reload changes the set of watched files and so triggers a re-read. Log that only if it had an effect.
         var more =
             (config.Rules == rules ? "" : "; other rules apply")
             + (
@@ -273,7 +266,7 @@ internal sealed class ActiveConfig : IAsyncDisposable
         return new(result.Warnings, []) { Done = done.Length > 0 ? $"{done}{change}{more}" : "" };
     }
 
-    /// <returns>What changed; null, with errors, if nothing was applied.</returns>
+    /// <returns>The cluster changes, or null and the errors if the configuration was rejected.</returns>
     private async Task<(RegistryChange? Change, ImmutableArray<string> Errors)> TryApplyAsync(
         ExporterConfig config,
         AlertingConfig? alerting
@@ -282,7 +275,7 @@ internal sealed class ActiveConfig : IAsyncDisposable
         var kept = _config;
         try
         {
-            // All that can fail comes first: no half of a configuration is applied.
+            // Run the steps that can fail first, so that a configuration is never partly applied.
             var expanded = await ExpandAsync(config);
             var applyAlerting = _prepareAlerting(config, alerting);
             var change = await _registry.ApplyAsync(expanded);
@@ -311,7 +304,7 @@ internal sealed class ActiveConfig : IAsyncDisposable
         return expanded;
     }
 
-    /// <summary>Applies the current configuration with the members that are known now.</summary>
+    /// <summary>Applies the active configuration again after discovery has changed the member list.</summary>
     private Task RediscoverAsync() =>
         RunExclusiveAsync(
             "added members that it found",
@@ -329,7 +322,7 @@ internal sealed class ActiveConfig : IAsyncDisposable
         {
             return new(read.Warnings, read.Errors);
         }
-        // A file that is being written is empty for a moment, which must not open the server to everybody.
+        // A file is briefly empty while it is rewritten. That must not turn authentication off.
         var objection =
             config.IsBlank && !access.Config.IsBlank
                 ? "is empty now; restart the exporter to serve without any of its settings"
@@ -342,20 +335,19 @@ internal sealed class ActiveConfig : IAsyncDisposable
         return new(read.Warnings, []) { Done = "web configuration read again" };
     }
 
-    /// <param name="What">What is done when it is read, as the log says it.</param>
-    /// <param name="Hint">Follows its errors.</param>
+    /// <param name="What">The reload action for log messages, in the past tense.</param>
+    /// <param name="Hint">The remediation that is logged after the errors of a failed reload.</param>
     private sealed record Source(string What, string Hint)
     {
-        /// <summary>Whether its last content was applied.</summary>
+        /// <summary>Whether the last reload of this source succeeded.</summary>
         public bool IsValid { get; set; } = true;
 
         public ImmutableArray<string> Errors { get; set; } = [];
     }
 
-    /// <summary>What came of reading a source.</summary>
     private readonly record struct Reading(ImmutableArray<string> Warnings, ImmutableArray<string> Errors)
     {
-        /// <summary>"" when there is nothing to tell.</summary>
+        /// <summary>The success message for the log; "" to log nothing.</summary>
         public string Done { get; init; } = "";
     }
 }

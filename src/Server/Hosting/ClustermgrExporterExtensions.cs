@@ -10,10 +10,10 @@ namespace ClustermgrExporter.Hosting;
 
 public static class ClustermgrExporterExtensions
 {
-    /// <summary>Polls the clusters of <paramref name="options"/> while the host runs. Secrets and certificates are read
-    /// again when their files change.</summary>
-    /// <exception cref="InvalidOperationException">The options are invalid; the message lists all errors, one per line.
-    /// Or the exporter was already added.</exception>
+    /// <summary>Adds a hosted service that polls the configured clusters. Secrets and certificates are reloaded when
+    /// their files change.</summary>
+    /// <exception cref="InvalidOperationException">The options are invalid (the message lists one error per line), or
+    /// the exporter was already added.</exception>
     public static IHostApplicationBuilder AddClustermgrExporter(
         this IHostApplicationBuilder builder,
         ClustermgrExporterOptions options
@@ -53,8 +53,8 @@ public static class ClustermgrExporterExtensions
         }
     }
 
-    /// <summary>Serves the metrics, the status page, the API, the runbooks and the health checks, at the same paths as
-    /// the standalone program, below that of a group.</summary>
+    /// <summary>Maps the metrics, the status page, the API, the runbooks and the health checks at the same paths as in
+    /// the standalone program. In a route group, the paths are below the group's prefix.</summary>
     /// <exception cref="InvalidOperationException"><see cref="AddClustermgrExporter"/> was not called.</exception>
     public static IEndpointConventionBuilder MapClustermgrExporter(this IEndpointRouteBuilder endpoints)
     {
@@ -71,7 +71,6 @@ public static class ClustermgrExporterExtensions
         return group;
     }
 
-    /// <summary>Polls while the host runs.</summary>
     private sealed class HostedExporter(ClustermgrExporterOptions options, Func<Task<RunningExporter>> start)
         : IHostedService
     {
@@ -89,7 +88,7 @@ public static class ClustermgrExporterExtensions
             }
         }
 
-        /// <param name="pattern">Of the page, without the path of its group.</param>
+        /// <param name="pattern">The route pattern that matched, without the prefix of its route group.</param>
         public Task AnswerAsync(HttpContext context, string pattern)
         {
             if (_running is not { } running)
@@ -104,7 +103,7 @@ public static class ClustermgrExporterExtensions
             var path = request.Path.Value!;
             if (pattern == PagePaths.Status && !path.EndsWith('/'))
             {
-                // Links of the page are relative to its folder.
+                // The status page uses relative links, so its URL must end with a slash.
                 context.Response.Redirect($"{request.PathBase}{request.Path}/{request.QueryString}");
                 return Task.CompletedTask;
             }
@@ -112,7 +111,7 @@ public static class ClustermgrExporterExtensions
             var own = pattern.Replace($"{{**{PageRouter.Rest}}}", rest, StringComparison.Ordinal).Length;
             if (own > path.Length || path[^own] != '/')
             {
-                // The host's router takes /metrics/ for /metrics.
+                // ASP.NET Core routing also matches a trailing slash, such as /metrics/. The exporter does not.
                 return PlainText.WriteAsync(context, StatusCodes.Status404NotFound, "there is no such page\n");
             }
             request.PathBase = request.PathBase.Add(path[..^own]);

@@ -2,44 +2,43 @@ using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Hosting;
 
-/// <summary>Options of an exporter inside another program.</summary>
+/// <summary>Options for embedding the exporter in another ASP.NET Core application.</summary>
 public sealed class ClustermgrExporterOptions
 {
     /// <summary>Path of a configuration file (see exporter.example.yaml); null to use <see cref="Members"/>.</summary>
     public string? ConfigurationFile { get; set; }
 
-    /// <summary>URLs (scheme://host:port) of the members of one cluster. A single URL is taken for one member of a
-    /// larger cluster (sidecar), as with --clustermgr.url: the exporter finds the others. A cluster with a single
-    /// member needs a configuration file.</summary>
+    /// <summary>The URLs (scheme://host:port) of the members of one cluster. With a single URL the exporter runs as a
+    /// sidecar and discovers the other members, as with --clustermgr.url. A single-member cluster needs a configuration
+    /// file.</summary>
     public IList<string> Members { get; } = [];
 
-    /// <summary>Value of the label cluster for <see cref="Members"/>.</summary>
+    /// <summary>The value of the "cluster" label when <see cref="Members"/> is used.</summary>
     public string Cluster { get; set; } = "clustermgr";
 
-    /// <summary>Path of the metrics; begins with a slash.</summary>
+    /// <summary>The URL path of the metrics endpoint. It must begin with a slash.</summary>
     public string TelemetryPath { get; set; } = Configuration.TelemetryPath.Default;
 
-    /// <summary>Receives one line per change of state. If neither this nor Serilog's global logger is set, the log of
-    /// the host does.</summary>
+    /// <summary>The logger for state changes. Default: Serilog's global logger if set, else the host's
+    /// logging.</summary>
     public ILogger Logger
     {
         get => OwnLogger ?? Log.Logger;
         set => OwnLogger = value;
     }
 
-    /// <summary>URL of the status page, as browsers and Prometheus reach it: links in alerts that the exporter sends
-    /// lead there, and so do the targets of /sd.</summary>
+    /// <summary>The URL at which browsers and Prometheus reach the status page. It is used for links in alerts and for
+    /// the targets of /sd.</summary>
     public Uri? ExternalUrl { get; set; }
 
-    /// <summary>Null if the log of the host is to be used.</summary>
+    /// <summary>The Serilog logger to use; null to use the logging of the host application.</summary>
     internal ILogger? OwnLogger
     {
         get => field ?? (Log.Logger == Serilog.Core.Logger.None ? null : Log.Logger);
         private set;
     }
 
-    /// <summary>Loads with the readers of the standalone program's file and flags, and with the environment of the
-    /// process.</summary>
+    /// <summary>Validates the options and loads the configuration with the standalone program's loaders.</summary>
     internal ConfigResult Load()
     {
         List<string> errors = [];

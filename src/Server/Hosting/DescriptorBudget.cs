@@ -2,34 +2,30 @@ using System.Runtime.InteropServices;
 
 namespace ClustermgrExporter.Hosting;
 
-/// <summary>
-/// Divides the file descriptors that the process may open. Polls come first: a poll without a descriptor would report a
-/// healthy member as down. The rest is for scrapes and pages.
-/// </summary>
+/// <summary>Divides the file descriptor limit between polls and incoming connections. Polls have priority, because a
+/// poll that cannot open a socket would report a healthy member as down.</summary>
 internal static partial class DescriptorBudget
 {
-    /// <summary>For the runtime, the log, the listener, watched files and running lookups: 17 were observed, the rest
-    /// is a reserve.</summary>
+    /// <summary>Descriptors for the runtime, log, listener, watched files and DNS: 17 measured, plus
+    /// headroom.</summary>
     public const int ForProcess = 64;
 
-    /// <summary>For the polls of one member: one connection for /stat, and a share of those for linearizable reads,
-    /// which go to the leader. With a thousand clusters 1.7 to 2.4 per member were observed.</summary>
+    /// <summary>Descriptors per member: one for /stat, plus a share of the linearizable reads from the leader. With
+    /// 1,000 clusters, 1.7 to 2.4 per member were measured.</summary>
     public const int PerMember = 3;
 
-    /// <summary>For the polls of one scheduler, which use one connection.</summary>
     public const int PerScheduler = 1;
 
     private const int TypicalMembers = 5;
 
-    /// <summary>Enough for two Prometheus servers, a person and an orchestrator's probes, with room to reconnect before
-    /// old connections are closed.</summary>
+    /// <summary>Enough incoming connections for two Prometheus servers, a browser and health checks, with room to
+    /// reconnect before old connections are closed.</summary>
     public const int MinScrapes = 16;
 
-    /// <summary>Upper limit; more are never useful.</summary>
     public const int MaxScrapes = 1024;
 
-    /// <summary>Raises the soft limit of this process to the hard one, as Go programs do.</summary>
-    /// <returns>The limit; null if there is none, or it cannot be read.</returns>
+    /// <summary>Raises the soft file descriptor limit to the hard limit, as Go programs do.</summary>
+    /// <returns>The resulting limit; null if there is none or it cannot be read.</returns>
     public static long? RaiseLimit()
     {
         const int OpenFiles = 7;
@@ -40,10 +36,10 @@ internal static partial class DescriptorBudget
         return ProcessReading.Read()?.MaxFds;
     }
 
-    /// <summary>The most that the configuration needs, with the minimum for scrapes.</summary>
+    /// <summary>Returns the descriptors needed for all polls and the minimum number of scrapes.</summary>
     public static long GetRequired(ExporterConfig config) => ForProcess + ForPolls(config) + MinScrapes;
 
-    /// <summary>Warns that the limit may be too low for the configuration; null if it is not.</summary>
+    /// <summary>Returns a warning if the descriptor limit is too low for the configuration, otherwise null.</summary>
     public static string? FindProblem(ExporterConfig config, long? limit)
     {
         var members = CountMembers(config);
@@ -63,7 +59,7 @@ internal static partial class DescriptorBudget
         );
     }
 
-    /// <summary>How many connections to its own server may be open at once.</summary>
+    /// <summary>Returns the maximum number of concurrent connections to the exporter's HTTP server.</summary>
     public static int ForScrapes(ExporterConfig config, long? limit) =>
         limit is not { } most
             ? MaxScrapes
@@ -83,12 +79,12 @@ internal static partial class DescriptorBudget
     private static long CountSchedulers(ExporterConfig config) =>
         config.SchedulerInterval > TimeSpan.Zero ? config.Clusters.Length : 0;
 
-    /// <summary>An unresolved DNS name counts as the members of a typical cluster.</summary>
+    /// <summary>Counts the members of all clusters, and assumes a typical count for each unresolved DNS name.</summary>
     private static long CountMembers(ExporterConfig config) =>
         config.Clusters.Sum(cluster =>
             cluster.Members.Length + (cluster.Resolved ? 0 : TypicalMembers * (long)cluster.Sources.Length)
         );
 
-    /// <summary>struct rlimit.</summary>
+    /// <summary>The layout of libc's <c>struct rlimit</c>.</summary>
     private readonly record struct ResourceLimit(ulong Soft, ulong Hard);
 }

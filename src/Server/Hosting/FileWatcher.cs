@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Hosting;
 
-/// <summary>Checks every ten seconds whether files of secrets or certificates have changed. Kubernetes updates a
-/// mounted secret by switching a symbolic link, which file system watchers do not report.</summary>
+/// <summary>Polls files such as secrets and certificates for changes. File system notifications are not used: they miss
+/// the symbolic link swap with which Kubernetes updates a mounted secret.</summary>
 internal sealed class FileWatcher : IDisposable
 {
     public static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
@@ -12,9 +12,8 @@ internal sealed class FileWatcher : IDisposable
     private (string, DateTime, long)[]? _seen;
     private int _checking;
 
-    /// <param name="files">Files of the current configuration.</param>
-    /// <param name="reload">Reads the files again; returns whether they are valid. If they are not, it is called at
-    /// every check: a missing file may not be among the watched ones.</param>
+    /// <param name="reload">Reloads the files and returns whether they are valid. After a failure it is retried at
+    /// every check, because the missing file may not be among the watched files.</param>
     public FileWatcher(Func<IEnumerable<string>> files, Func<Task<bool>> reload, TimeProvider time)
     {
         _files = files;
@@ -29,7 +28,7 @@ internal sealed class FileWatcher : IDisposable
     {
         if (Interlocked.Exchange(ref _checking, 1) == 1)
         {
-            return; // the previous check still runs, as with a file on a share that hangs
+            return; // The previous check is still running, for example on a hung network mount.
         }
         try
         {
@@ -38,7 +37,7 @@ internal sealed class FileWatcher : IDisposable
             {
                 return;
             }
-            _seen = now; // recorded before reading: a change meanwhile is seen at the next check
+            _seen = now; // Set before the reload, so that the next check detects a concurrent change.
             if (!await _reload())
             {
                 _seen = null;
@@ -62,7 +61,7 @@ internal sealed class FileWatcher : IDisposable
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            return (path, default, -1); // missing, a loop of links, or no permission
+            return (path, default, -1); // The file is missing, inaccessible, or a symbolic link loop.
         }
     }
 }

@@ -5,7 +5,7 @@ using Serilog.Extensions.Logging;
 
 namespace ClustermgrExporter.Hosting;
 
-/// <summary>Passes log lines on to the host of the exporter, which decides what it keeps.</summary>
+/// <summary>Forwards Serilog events of all levels to the host application's logger, which filters them.</summary>
 internal sealed class HostLog(Microsoft.Extensions.Logging.ILogger log) : ILogEventSink
 {
     public static Serilog.ILogger Create(ILoggerFactory factory) =>

@@ -1,10 +1,9 @@
 namespace ClustermgrExporter.Hosting;
 
-/// <summary>Name lookups block thread-pool threads, and the pool adds threads slowly: its minimum must leave threads
-/// for polls and scrapes while all lookups block.</summary>
+/// <summary>DNS lookups block thread pool threads, and the pool grows slowly. Raising its minimum size keeps threads
+/// available for polls and scrapes while all lookups are blocked.</summary>
 internal static class LookupThreads
 {
-    /// <summary>Raises the minimum of the thread pool. Call it once, at the start.</summary>
     public static void Reserve()
     {
         ThreadPool.GetMinThreads(out var workers, out var completions);

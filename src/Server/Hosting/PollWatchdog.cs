@@ -1,8 +1,7 @@
 namespace ClustermgrExporter.Hosting;
 
-/// <summary>Detects stalled polls: a process that serves but no longer polls would show old answers forever.</summary>
-/// <param name="clusters">For each cluster, the time of its last answer or failure, by any clock, and its poll
-/// interval.</param>
+/// <summary>Detects stalled polling, which would make the exporter serve stale data forever.</summary>
+/// <param name="clusters">Returns each cluster's poll interval and the time at which its last poll completed.</param>
 internal sealed class PollWatchdog(
     Func<IEnumerable<(DateTimeOffset HeardAt, TimeSpan Interval)>> clusters,
     TimeProvider time
@@ -11,8 +10,7 @@ internal sealed class PollWatchdog(
     public PollWatchdog(ClusterRegistry registry, TimeProvider time)
         : this(() => registry.Clusters.Select(cluster => (cluster.Publication.Snapshot.At, cluster.Interval)), time) { }
 
-    /// <summary>In poll intervals of the slowest cluster; <see cref="MinTolerance"/> is added for a busy
-    /// machine.</summary>
+    /// <summary>Polling counts as stalled after this many of the longest poll interval, plus MinTolerance.</summary>
     private const int MissedIntervals = 3;
 
     private static readonly TimeSpan MinTolerance = TimeSpan.FromMinutes(1);
@@ -20,8 +18,7 @@ internal sealed class PollWatchdog(
     private DateTimeOffset? _newest;
     private long _progressAt = time.GetTimestamp();
 
-    /// <summary>Returns false if no cluster has had an answer or a failure for too long. Call it
-    /// periodically.</summary>
+    /// <summary>Returns false if no poll of any cluster has completed for too long. Call this periodically.</summary>
     public bool CheckProgress()
     {
         var polled = clusters().ToList();

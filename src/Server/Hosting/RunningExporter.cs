@@ -6,7 +6,7 @@ using ClustermgrExporter.Web.Access;
 
 namespace ClustermgrExporter.Hosting;
 
-/// <summary>A running exporter: polls, serves and sends alerts until it is disposed.</summary>
+/// <summary>Polls the clusters, serves HTTP and sends alerts until it is disposed.</summary>
 internal sealed class RunningExporter : IAsyncDisposable
 {
     private readonly ExporterTelemetry _telemetry;
@@ -44,28 +44,26 @@ internal sealed class RunningExporter : IAsyncDisposable
         Site = new PageRouter(options, Registry, _exporterPage, time, () => Reload?.Invoke() ?? Task.FromResult(false));
     }
 
-    /// <summary>URL of its own server; only valid if it has one.</summary>
+    /// <summary>The URL of the built-in HTTP server. Throws if the exporter was started without a listen
+    /// address.</summary>
     public Uri Url => _server!.Url;
 
-    /// <summary>Addresses on which it listens; a Unix socket as unix:/path.</summary>
+    /// <summary>The listen addresses. A Unix socket has the form unix:/path.</summary>
     public IEnumerable<string> Addresses => _server!.Addresses;
 
-    /// <summary>Handles a reload request; null if there is nothing to reload.</summary>
+    /// <summary>The handler of POST /-/reload; null if the configuration cannot be reloaded.</summary>
     public Func<Task<bool>>? Reload { get; set; }
 
     public ClusterRegistry Registry { get; }
 
     public PageRouter Site { get; }
 
-    /// <summary>Polls, and serves if the options name an address to listen on. Without one the caller serves the
-    /// <see cref="Site"/>.</summary>
-    /// <param name="descriptors">How many files the process may open; null for no limit. The configuration needs no
-    /// more (<see cref="DescriptorBudget.FindProblem"/>).</param>
-    /// <exception cref="IOException">The listen address cannot be bound.</exception>
-    /// <param name="reload">Reads the settings in force once more, for other secrets and certificates; null for a demo,
-    /// which has none.</param>
-    /// <param name="web">The web configuration, as read from the file that the options name.</param>
+    /// <summary>Starts polling, and starts the HTTP server if the options have a listen address. Without an address,
+    /// the caller must serve <see cref="Site"/>.</summary>
+    /// <param name="descriptors">The file descriptor limit of the process; null if there is none.</param>
+    /// <param name="reload">Re-reads secrets and certificates; null in the demo, which has none.</param>
     /// <param name="alerting">Null to send no alerts.</param>
+    /// <exception cref="IOException">The listen address cannot be bound.</exception>
     public static async Task<RunningExporter> StartAsync(
         ExporterConfig config,
         ServerOptions options,
@@ -89,7 +87,7 @@ internal sealed class RunningExporter : IAsyncDisposable
                 running._storage is { } storage ? new(storage) : null
             );
             var connections = options.MaxConnections ?? DescriptorBudget.ForScrapes(config, descriptors);
-            // Before alerting starts: its links lead there.
+            // Start the server before alerting, because alerts link to the server's URL.
             var page = options.Listen.IsEmpty
                 ? options.ExternalUrl
                 : await running.ServeAsync(options, web ?? WebConfig.None, connections, log);
@@ -118,7 +116,7 @@ internal sealed class RunningExporter : IAsyncDisposable
                 : Array.Empty<(string, string)>(),
         ];
 
-    /// <returns>URL of the pages, for links.</returns>
+    /// <returns>The URL of the status page, for links in alerts.</returns>
     private async Task<Uri> ServeAsync(ServerOptions options, WebConfig web, int connections, ILogger log)
     {
         var access = new AccessGate(web, options.HealthWithoutAuth);
@@ -129,10 +127,9 @@ internal sealed class RunningExporter : IAsyncDisposable
         return options.GetPageUrl(_server.Url);
     }
 
-    /// <inheritdoc cref="ActiveConfig.ReloadAsync"/>
     public Task<bool> ReloadAsync(Func<ConfigResult> load) => _config.ReloadAsync(load);
 
-    /// <summary>Lets scrapes in flight finish, then ends the polls.</summary>
+    /// <summary>Lets running scrapes finish, then stops polling.</summary>
     public async ValueTask DisposeAsync()
     {
         _config.StopWatching();

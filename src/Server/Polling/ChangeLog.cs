@@ -2,14 +2,13 @@ using Clustermgr.Timing;
 
 namespace ClustermgrExporter.Polling;
 
-/// <summary>
-/// Writes one log line per change of state of a cluster, and none per poll. A subject that keeps changing, such as a
-/// flapping member, is logged once per <see cref="WindowLength"/> after its first <see cref="BurstSize"/> changes,
-/// until it has been stable for that long.
-/// </summary>
+/// <summary>Logs the state changes of one cluster. A flapping subject, such as a member or a disk, is throttled: after
+/// <see cref="BurstSize"/> changes it is logged once per <see cref="WindowLength"/>, until it has been stable for a
+/// whole window.</summary>
 internal sealed class ChangeLog(ILogger log, string cluster, SteadyClock clock)
 {
-    /// <summary>Enough for a member to go down and come back three times.</summary>
+    /// <summary>Changes of one subject that are logged before throttling begins: three outages and
+    /// recoveries.</summary>
     public const int BurstSize = 6;
 
     private static readonly TimeSpan WindowLength = TimeSpan.FromMinutes(10);
@@ -51,9 +50,8 @@ internal sealed class ChangeLog(ILogger log, string cluster, SteadyClock clock)
         }
     }
 
-    /// <summary>Logs the held changes that are due. Called after every poll.</summary>
-    /// <param name="ends">This is the last call: every held change is due, so that the last line of each subject is
-    /// correct.</param>
+    /// <summary>Logs the throttled changes whose window has ended. Called after every poll.</summary>
+    /// <param name="ends">True at shutdown, to flush all throttled changes so that the final state is logged.</param>
     public void LogHeld(bool ends = false)
     {
         lock (_lock)
@@ -82,7 +80,8 @@ internal sealed class ChangeLog(ILogger log, string cluster, SteadyClock clock)
         }
     }
 
-    /// <summary>Logs a fault once per metric family; otherwise every scrape would repeat it.</summary>
+    /// <summary>Logs a rendering exception once per metric family, so that it is not repeated on every
+    /// scrape.</summary>
     public void LogFault(string family, Exception fault)
     {
         lock (_lock)
@@ -112,19 +111,17 @@ internal sealed class ChangeLog(ILogger log, string cluster, SteadyClock clock)
         }
     }
 
-    /// <summary>The changes of one subject in the current window.</summary>
+    /// <summary>The throttling state of one subject, such as a member or a disk.</summary>
     private sealed class SubjectWindow(DateTimeOffset began)
     {
-        /// <summary>Start of the window.</summary>
         public DateTimeOffset Start { get; set; } = began;
 
         public int Changes { get; set; }
 
-        /// <summary>Changes logged before this window; in the first window, those that were logged one by
-        /// one.</summary>
+        /// <summary>The number of changes that earlier log lines have already accounted for.</summary>
         public int Logged { get; set; } = BurstSize;
 
-        /// <summary>The newest change that is not logged yet.</summary>
+        /// <summary>The newest change that throttling has suppressed; null if there is none.</summary>
         public ClusterChange? Held { get; set; }
     }
 }

@@ -2,40 +2,37 @@ using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Polling;
 
-/// <summary>Reports that the lines of a family are missing because of a bug in this program.</summary>
+/// <summary>Reports an exception that prevented a metric family from being rendered.</summary>
 internal delegate void RenderFault(string family, Exception fault);
 
-/// <summary>What is known of one cluster at a moment: the facts, what is broken, and the alerts. Immutable, so nobody
-/// sees half of a poll.</summary>
-/// <param name="Analysis">Rendered anew by every scrape: of a dozen analyses between two scrapes only one is
-/// read.</param>
-/// <param name="Fault">Called for a family that could not be written.</param>
+/// <summary>An immutable view of one cluster's analysis and alerts, so that readers never see a partial update. Metrics
+/// are rendered per scrape, because most analyses are replaced before any scrape reads them.</summary>
 internal sealed record ClusterPage(ClusterAnalysis Analysis, RenderFault? Fault = null)
 {
-    /// <summary>What the rules say; null until they were evaluated.</summary>
+    /// <summary>The result of the last evaluation of the alert rules; null before the first.</summary>
     public AlertList? Evaluated { get; init; }
 
     public ClusterSnapshot Snapshot => Analysis.Snapshot;
 
     public ImmutableArray<Incident> Incidents => Analysis.Incidents;
 
-    /// <summary>Pending and firing, worst first; none before every member was polled, since partial data looks like a
-    /// fault.</summary>
+    /// <summary>The pending and firing alerts, worst first. Empty until every member has been polled, because partial
+    /// data would look like a failure.</summary>
     public ImmutableArray<Alert> Alerts => IsJudged ? Evaluated!.Alerts : [];
 
     public ClusterVerdict Verdict => ClusterVerdict.FromPage(this);
 
-    /// <summary>The verdict for people; before the first one it says so.</summary>
+    /// <summary>The cluster's status as text, or a "not polled yet" message before the first evaluation.</summary>
     public Message VerdictMessage => IsJudged ? Verdict.Words : Messages.NotPolledYet;
 
     public string VerdictText => $"{VerdictMessage}";
 
-    /// <summary>How many alerts wake somebody, now or soon.</summary>
+    /// <summary>The number of pending or firing alerts with the severity "page".</summary>
     public int Pages => Alerts.Count(alert => alert.Severity == Severity.Page);
 
     public int FiringPages => Alerts.Count(alert => alert is { Severity: Severity.Page, FiresAt: null });
 
-    /// <summary>Whether nothing is broken any more, and only alerts are still firing.</summary>
+    /// <summary>Whether the cluster has recovered while its alerts are still firing.</summary>
     public bool IsOver =>
         Incidents.IsEmpty
         && Alerts.Where(alert => alert.FiresAt is null).ToList() is { Count: > 0 } firing
@@ -45,8 +42,8 @@ internal sealed record ClusterPage(ClusterAnalysis Analysis, RenderFault? Fault 
             && Analysis.GetState(condition) == ConditionState.No
         );
 
-    /// <summary>Orders clusters by whom it hurts, and then by how much is broken; 0 for a healthy one. One that cannot
-    /// be judged may be hurt.</summary>
+    /// <summary>A sort key that ranks clusters by impact, then by the number of alerts; 0 if healthy. A cluster whose
+    /// state is unknown ranks as if its clients were at risk.</summary>
     public int Urgency
     {
         get
@@ -72,7 +69,7 @@ internal sealed record ClusterPage(ClusterAnalysis Analysis, RenderFault? Fault 
 
     public static int GetUrgency(Impact impact) => 1000 * (1 + (int)Impact.None - (int)impact);
 
-    /// <summary>Those that are not due for hours, and follow from no incident: they share one line.</summary>
+    /// <summary>Ticket alerts that are hours from firing and belong to no incident. Views collapse them.</summary>
     public ImmutableArray<Alert> DistantTickets =>
         [
             .. Alerts.Where(alert =>
@@ -82,7 +79,7 @@ internal sealed record ClusterPage(ClusterAnalysis Analysis, RenderFault? Fault 
             ),
         ];
 
-    /// <summary>"3 tickets pending, the first fires in 23 h: TaskSwitchOff (blob_delete, …)".</summary>
+    /// <summary>Summarizes tickets, as in "3 tickets pending, the first fires in 23 h: TaskSwitchOff (…)".</summary>
     public Message DescribeDistant(ImmutableArray<Alert> tickets) =>
         Messages.DistantTickets(
             Message.ForCount(tickets.Length, "ticket", Pluralizer.Count(tickets.Length, "ticket")),
@@ -97,7 +94,8 @@ internal sealed record ClusterPage(ClusterAnalysis Analysis, RenderFault? Fault 
             )
         );
 
-    /// <summary>The text of an alert, where the title and the advice of its incident are shown too.</summary>
+    /// <summary>Returns an alert's text without the incident's title and remediation, which are shown
+    /// separately.</summary>
     public string GetDetail(Alert alert)
     {
         if (

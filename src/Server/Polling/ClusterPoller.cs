@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Polling;
 
-/// <summary>Schedules the reads of one cluster. Each member's /stat has its own loop, and so has each read of the
-/// other sources. A loop never overlaps itself, and no loop waits for another.</summary>
+/// <summary>Schedules the polls of one cluster. Each member's /stat and each other data source has its own loop, so a
+/// slow request never delays another loop.</summary>
 internal sealed class ClusterPoller(
     ClusterConfig cluster,
     ExporterConfig config,
@@ -17,15 +17,14 @@ internal sealed class ClusterPoller(
 
     public ClusterPublication Publication => publication;
 
-    /// <summary>Whether every member has answered or failed at least once.</summary>
+    /// <summary>Whether a poll of every member has completed, successfully or not.</summary>
     public bool PolledOnce => Publication.Snapshot.PolledOnce;
 
-    /// <summary>Whether a configuration asks for exactly what this poller does.</summary>
+    /// <summary>Whether this poller can keep running unchanged under a new configuration.</summary>
     public bool Matches(ClusterConfig other, ExporterConfig otherConfig) =>
         cluster.Matches(other) && config.ToPollSettings() == otherConfig.ToPollSettings();
 
-    /// <summary>Polls until cancelled. The members of a cluster share one phase, so that they are polled at the same
-    /// time.</summary>
+    /// <summary>Polls until cancelled. All members of the cluster are polled at the same moment.</summary>
     public Task RunAsync(PollPhase phase, CancellationToken ct)
     {
         var heard = new TaskCompletionSource();
@@ -55,8 +54,8 @@ internal sealed class ClusterPoller(
 
     private bool MajorityIsUp => Publication.Snapshot.Members.Count(member => member.Up) * 2 > cluster.Members.Length;
 
-    /// <summary>The other reads go to the leader, or else to the next member. They start once a leader and a majority
-    /// have answered, or once every member was polled.</summary>
+    /// <summary>Starts the reads other than /stat. They prefer the leader, so they wait until a leader and a majority
+    /// have responded, or until every member has been polled.</summary>
     private async Task ReadAfterFirstAnswersAsync(Task firstAnswers, PollPhase phase, CancellationToken ct)
     {
         await firstAnswers.WaitAsync(ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -64,15 +63,15 @@ internal sealed class ClusterPoller(
         {
             return;
         }
-        // Later than the polls of /stat, whose answers say what to read, and of whom.
+        // Start these reads after the /stat polls, whose responses determine what to read and from which member.
         var begin = phase.GetTickFrom(time.GetElapsedTime(phase.Since));
         await Task.WhenAll(new ReadSchedule(collector, config).GetRepeatedReads().Select(RepeatAsync));
 
         Task RepeatAsync(RepeatedRead read)
         {
             var tick = read.Interval < config.PollInterval ? read.Interval : config.PollInterval;
-            // The first reads of all clusters run at the start. Later reads are spread over the whole interval, as the
-            // polls are spread over the poll interval.
+            // All clusters do their first read at startup. Shorten the first wait by the cluster's phase, so that later
+            // reads are spread over the read interval.
             var first = read.Interval * (1 - (phase.Offset / config.PollInterval));
             var due = new ScheduledRead(read, first, tick / 2, time);
             return scheduler.RunAsync(tick, begin, due.TickAsync, ct, phase.Since);

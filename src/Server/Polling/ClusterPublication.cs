@@ -2,23 +2,18 @@ using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Polling;
 
-/// <summary>
-/// The published state of one cluster, replaced by one volatile write: readers take the newest page and never wait for
-/// a poll. Every answer is published immediately, so the page is never older than the last answer.
-/// </summary>
-/// <param name="start">What is already known about the cluster.</param>
-/// <param name="history">Records changes and samples.</param>
-/// <param name="changes">Logs each change once.</param>
+/// <summary>Publishes the latest state of one cluster with a single volatile write, so that readers never wait for a
+/// poll. Also records each change in the history and the log.</summary>
 internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory history, ChangeLog changes)
 {
     private readonly Lock _publishing = new();
     private volatile ClusterPage _page = new(start, changes.LogFault);
     private volatile bool _hasChanged = true;
 
-    /// <summary>The result of the last evaluation that was no preview.</summary>
+    /// <summary>The alerts of the last rule evaluation, not counting previews.</summary>
     private AlertList? _evaluated;
 
-    /// <summary>That of the poller before a reload: what the rules said still holds, and is not new.</summary>
+    /// <summary>Takes over the alerts from before a configuration reload, so that they are not logged as new.</summary>
     public ClusterPublication? Previous
     {
         init
@@ -28,7 +23,8 @@ internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory h
         }
     }
 
-    /// <summary>Whether most clusters of this exporter fell silent together.</summary>
+    /// <summary>Returns whether most clusters became unreachable together, which suggests a local network
+    /// fault.</summary>
     public Func<bool> IsExporterPartitioned { private get; init; } = () => false;
 
     public ClusterPage Page => _page;
@@ -39,7 +35,7 @@ internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory h
 
     public ClusterHistory History => history;
 
-    /// <summary>Publishes an analysis. Calls must not overlap.</summary>
+    /// <summary>Publishes a new analysis. Not safe for concurrent calls.</summary>
     public void Publish(ClusterAnalysis before, ClusterAnalysis after)
     {
         var found = ClusterChanges.Between(before, after).ToList();
@@ -67,7 +63,8 @@ internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory h
         History.Add(after);
     }
 
-    /// <summary>Whether a member, the leader, a disk or a switch has changed since the last call.</summary>
+    /// <summary>Returns whether a member, the leader, a disk or a task switch has changed since the last
+    /// call.</summary>
     public bool TakeChanged()
     {
         var changed = _hasChanged;
@@ -75,8 +72,8 @@ internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory h
         return changed;
     }
 
-    /// <summary>Publishes what the rules say of the cluster.</summary>
-    /// <param name="isPreview">Whether the alerts may be others at the next evaluation: no change is recorded.</param>
+    /// <summary>Publishes the result of a rule evaluation.</summary>
+    /// <param name="isPreview">True for a provisional result, which is shown but not logged or recorded.</param>
     public void Publish(AlertList alerts, bool isPreview)
     {
         lock (_publishing)
@@ -91,10 +88,9 @@ internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory h
         }
     }
 
-    /// <summary>Called after each poll.</summary>
     public void FlushChanges() => changes.LogHeld();
 
-    /// <summary>Called after the last poll.</summary>
+    /// <summary>Flushes all throttled log lines. Called after the last poll.</summary>
     public void Close() => changes.LogHeld(ends: true);
 
     private void Record(IEnumerable<ClusterChange> found)

@@ -5,10 +5,9 @@ using ClustermgrExporter.Logging;
 
 namespace ClustermgrExporter.Polling;
 
-/// <summary>All clusters that are polled now. A new configuration touches only the clusters that it changes.</summary>
-/// <param name="transport">Creates the transport of a cluster. The registry disposes it with the cluster.</param>
-/// <param name="requestObserver">Called after every request; null for none.</param>
-/// <param name="canaryTransport">Creates the connections of a canary; null to run none.</param>
+/// <summary>Runs a poller for each configured cluster. A reload restarts only the pollers that it changes.</summary>
+/// <param name="transport">Creates a cluster's HTTP handler, which the registry disposes with the poller.</param>
+/// <param name="canaryTransport">Creates the HTTP handler of a canary; null to run no canaries.</param>
 internal sealed class ClusterRegistry(
     Func<ClusterConfig, ExporterConfig, HttpMessageHandler> transport,
     TimeProvider time,
@@ -17,14 +16,15 @@ internal sealed class ClusterRegistry(
     Func<CanaryConfig, HttpMessageHandler>? canaryTransport = null
 )
 {
-    /// <summary>Time between the first polls of two members, so that a thousand clusters are not polled at the same
-    /// moment.</summary>
+    /// <summary>Poll start times are spread over this duration per member, so that clusters are not all polled at
+    /// once.</summary>
     private static readonly TimeSpan MemberSpacing = TimeSpan.FromMilliseconds(5);
 
-    /// <summary>Granularity of the ticks where there are many.</summary>
+    /// <summary>In a large fleet, poll start times are rounded to this step to reduce timer wake-ups.</summary>
     private static readonly TimeSpan PhaseStep = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>Fewer may share a rack.</summary>
+    /// <summary>Fewer unreachable clusters than this may just share a rack, so the exporter's network is not
+    /// blamed.</summary>
     private const int MinSilentTogether = 3;
 
     private readonly PollScheduler _scheduler = new(time, log);
@@ -33,18 +33,18 @@ internal sealed class ClusterRegistry(
     private volatile CutOff? _cutOff;
     private volatile OrderedDictionary<string, RunningPoller> _pollers = [];
 
-    /// <summary>In the order of the configuration.</summary>
+    /// <summary>The pollers, in configuration order.</summary>
     public IEnumerable<ClusterPoller> Clusters => _pollers.Values.Select(polled => polled.Poller);
 
-    /// <summary>The longest poll interval of all clusters. Reading more often shows nothing new.</summary>
+    /// <summary>The longest poll interval of all clusters.</summary>
     public TimeSpan Interval =>
         Clusters
             .Select(poller => poller.Interval)
             .DefaultIfEmpty(new ExporterConfig { Clusters = [] }.PollInterval)
             .Max();
 
-    /// <summary>Whether most clusters fell silent within the same minute, which points to the exporter's own network.
-    /// Kept for a second, since each silent cluster asks after each poll.</summary>
+    /// <summary>Whether most clusters became unreachable within one minute, which suggests that the exporter itself is
+    /// partitioned. Cached for a second, because every unreachable cluster checks this after every poll.</summary>
     public bool IsPartitioned
     {
         get
@@ -68,10 +68,10 @@ internal sealed class ClusterRegistry(
 
     public IncidentArchive Incidents { get; } = new(time);
 
-    /// <summary>Links of the current configuration.</summary>
+    /// <summary>The configured URLs of Grafana, Prometheus and Alertmanager.</summary>
     public PageLinks Links { get; private set; } = new();
 
-    /// <summary>Problems of the exporter itself that its polls show.</summary>
+    /// <summary>Lists local failures of the exporter that prevent it from probing hosts.</summary>
     public IEnumerable<(string Problem, string Reason)> FindProblems() =>
         Clusters
             .SelectMany(poller => poller.Publication.Snapshot.Hosts.Suspects)
@@ -79,18 +79,17 @@ internal sealed class ClusterRegistry(
             .Select(host => ("probes", $"Hosts cannot be probed: {host.Probes.LocalReason}"))
             .Distinct();
 
-    /// <summary>The cluster of that name; null where none is configured.</summary>
     public ClusterPoller? Find(string name) => _pollers.GetValueOrDefault(name)?.Poller;
 
-    /// <param name="listing">Where all are listed, if none is near.</param>
+    /// <param name="listing">A hint on where to find all cluster names, shown if no name is similar.</param>
     public string DescribeUnknown(string name, string listing) =>
         $"no cluster {Quoted.From(name)} is configured"
         + WordSuggestion.Hint(name, Clusters.Select(poller => poller.Cluster.Name), listing);
 
-    /// <summary>The newest page of every cluster, in the order of the configuration.</summary>
+    /// <summary>The latest state of every cluster, in configuration order.</summary>
     public ImmutableArray<ClusterPage> Pages => [.. Clusters.Select(poller => poller.Publication.Page)];
 
-    /// <summary>The newest events of one cluster, or of all clusters, after a given event ID; newest first.</summary>
+    /// <summary>Returns the events after an event ID, newest first. A null poller selects all clusters.</summary>
     public ImmutableArray<ClusterEvent> Events(ClusterPoller? one, ulong after, int limit)
     {
         lock (_events.Gate)
@@ -105,10 +104,9 @@ internal sealed class ClusterRegistry(
         }
     }
 
-    /// <summary>Starts new clusters, stops removed ones, and leaves unchanged ones alone. A cluster that keeps its name
-    /// and most of its members keeps its state.</summary>
-    /// <returns>Completes with the changes once the new clusters are being polled.</returns>
-    /// <exception cref="InvalidDataException">A certificate cannot be read; then nothing has changed.</exception>
+    /// <summary>Starts pollers for new clusters, restarts changed ones and stops removed ones. A cluster keeps its
+    /// state if it keeps its name and most of its members.</summary>
+    /// <exception cref="InvalidDataException">A certificate cannot be read. Nothing has changed.</exception>
     public async Task<RegistryChange> ApplyAsync(ExporterConfig config)
     {
         var old = _pollers;
@@ -121,8 +119,8 @@ internal sealed class ClusterRegistry(
         var transports = CreateTransports(config, config.Clusters.Where(cluster => !kept.Contains(cluster.Name)));
         var members = config.Clusters.Sum(cluster => cluster.Members.Length);
         var spread = TimeSpan.FromTicks(Math.Min(config.PollInterval.Ticks, MemberSpacing.Ticks * members));
-        // Stop changed and removed clusters first, then start their successors from the last state, so that no answer
-        // is folded into two states. Meanwhile scrapes see the last known state.
+        // Stop the old pollers before their replacements copy their state, so that no response is applied twice.
+        // Scrapes see the last published state meanwhile.
         var ended = old.Values.Where(polled => !kept.Contains(polled.Poller.Cluster.Name)).ToList();
         await Task.WhenAll(ended.Select(polled => polled.StopAsync()));
         var since = time.GetTimestamp();
@@ -154,12 +152,13 @@ internal sealed class ClusterRegistry(
         return change with { Unwatched = [.. unwatched.Select(last => last.Snapshot.Cluster)] };
     }
 
-    /// <summary>Connections to members of a cluster that are not polled. The caller disposes them.</summary>
+    /// <summary>Creates an HTTP handler for requests outside the regular polls. The caller disposes it.</summary>
     public HttpMessageHandler Connect(ClusterConfig cluster, ExporterConfig config) => transport(cluster, config);
 
     public Task StopAsync() => Task.WhenAll(_pollers.Values.Select(polled => polled.StopAsync()));
 
-    /// <summary>All or none: a certificate that cannot be read must not leave half a configuration running.</summary>
+    /// <summary>Creates all HTTP handlers or none, so that an unreadable certificate rejects the whole
+    /// reload.</summary>
     private Dictionary<string, Transports> CreateTransports(ExporterConfig config, IEnumerable<ClusterConfig> clusters)
     {
         var made = new Dictionary<string, Transports>(StringComparer.Ordinal);
@@ -182,7 +181,7 @@ internal sealed class ClusterRegistry(
         }
     }
 
-    /// <summary>The alerts of a removed cluster end although nothing was fixed. The warning says so.</summary>
+    /// <summary>Warns that the alerts of a removed cluster will resolve although nothing was fixed.</summary>
     private void LogUnwatched(ClusterPage last)
     {
         log.ForContext("cluster", last.Snapshot.Cluster)
@@ -193,7 +192,7 @@ internal sealed class ClusterRegistry(
             );
     }
 
-    /// <param name="before">Previous poller of the cluster; null if the cluster is new.</param>
+    /// <param name="before">The cluster's previous poller; null if the cluster is new.</param>
     private RunningPoller StartPoller(
         ClusterConfig cluster,
         ExporterConfig config,
@@ -233,7 +232,7 @@ internal sealed class ClusterRegistry(
         return new RunningPoller(poller, connections, stop, running);
     }
 
-    /// <summary>Tries an access service until cancelled, and then deletes what was written.</summary>
+    /// <summary>Runs the canary against an access service until cancelled, then deletes its test blobs.</summary>
     private async Task RunCanaryAsync(Canary canary, TimeSpan interval, PollPhase phase, CancellationToken ct)
     {
         await Task.WhenAll(
@@ -243,8 +242,8 @@ internal sealed class ClusterRegistry(
         await canary.CleanUpAsync();
     }
 
-    /// <summary>Offset of a cluster's ticks within the spread. It depends on the name only, so it is the same after
-    /// every restart.</summary>
+    /// <summary>Derives a cluster's poll offset from a hash of its name, so that it is stable across
+    /// restarts.</summary>
     private static PollPhase ComputePhase(string cluster, TimeSpan spread, long since)
     {
         var hash = Encoding.UTF8.GetBytes(cluster).Aggregate(uint.MaxValue, BitOperations.Crc32C);
@@ -254,7 +253,6 @@ internal sealed class ClusterRegistry(
             : new PollPhase(since, offset, TimeSpan.Zero);
     }
 
-    /// <param name="Canary">Null without one.</param>
     private sealed record Transports(HttpMessageHandler Members, HttpMessageHandler? Canary) : IDisposable
     {
         public void Dispose()
@@ -264,7 +262,7 @@ internal sealed class ClusterRegistry(
         }
     }
 
-    /// <param name="At">Timestamp of the clock.</param>
+    /// <summary>The cached result of <see cref="IsPartitioned"/>, with the timestamp of its computation.</summary>
     private sealed record CutOff(long At, bool Holds);
 
     private sealed record RunningPoller(

@@ -7,20 +7,20 @@ internal enum VerdictKind
     Healthy,
     Findings,
 
-    /// <summary>Not every member was polled yet, none answers, or a rule could not be evaluated.</summary>
+    /// <summary>The state is unknown: polls are incomplete, no member responds, or an alert rule failed.</summary>
     Unknown,
 }
 
-/// <summary>The verdict on one cluster, as a value for scripts and as text for people.</summary>
+/// <summary>The overall status of one cluster, as a value for scripts and as text for people.</summary>
 internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
 {
-    /// <summary>For the command line, which is not translated.</summary>
+    /// <summary>Creates a verdict with untranslated text, for the command line.</summary>
     public ClusterVerdict(VerdictKind kind, string text)
         : this(kind, Message.Verbatim(text)) { }
 
     public string Text => $"{Words}";
 
-    /// <summary>Whether a cluster can be judged is a fact, whatever the rules say.</summary>
+    /// <summary>Derives the verdict. Missing data makes it unknown, regardless of which alerts fire.</summary>
     public static ClusterVerdict FromPage(ClusterPage page)
     {
         var analysis = page.Analysis;
@@ -69,7 +69,7 @@ internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
 
     private static Message Pending(int alerts) => Messages.AlertsPending(Counted(alerts, "alert"));
 
-    /// <summary>Why the cluster cannot be judged; null if it can.</summary>
+    /// <summary>Returns why the cluster's status cannot be determined, or null if it can.</summary>
     private static Message? FindDoubt(ClusterPage page, bool sidecar, bool isNothingFound) =>
         page.Analysis.Snapshot.IsBlind ? (sidecar ? Messages.MemberDoesNotAnswer : Messages.NoMemberAnswers)
         : !page.Snapshot.PolledOnce ? Messages.NotPolledInTime

@@ -1,13 +1,12 @@
 namespace ClustermgrExporter.Polling;
 
-/// <summary>When the polls of one cluster tick: at this offset after a start that it shares with others.</summary>
-/// <param name="Since">Timestamp of the common start.</param>
-/// <param name="Offset">Less than the poll interval.</param>
-/// <param name="Step">Granularity of all ticks; zero for none. Of a thousand clusters some twenty members share a step:
-/// their timers and answers then wake this program once, where each alone would wake it several times.</param>
+/// <summary>The timing of one cluster's polls, as an offset from a start time shared by all clusters.</summary>
+/// <param name="Since">The timestamp of the shared start.</param>
+/// <param name="Step">The granularity of poll times; zero for no rounding. With 1,000 clusters about 20 members share a
+/// step, so their timers and responses cause one wake-up instead of many.</param>
 internal sealed record PollPhase(long Since, TimeSpan Offset, TimeSpan Step)
 {
-    /// <summary>The first tick at or after an instant. Both are counted from the common start.</summary>
+    /// <summary>Rounds a time since the shared start up to the next multiple of <see cref="Step"/>.</summary>
     public TimeSpan GetTickFrom(TimeSpan instant) =>
         Step == TimeSpan.Zero ? instant : Step * Math.Ceiling(instant / Step);
 }

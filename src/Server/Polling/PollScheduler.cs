@@ -1,11 +1,11 @@
 namespace ClustermgrExporter.Polling;
 
-/// <summary>Runs work at a fixed interval, without overlap and without drift. A tick during a run is skipped.</summary>
+/// <summary>Runs work at a fixed interval without drift. Ticks are skipped while the work is still running.</summary>
 internal sealed class PollScheduler(TimeProvider time, ILogger log)
 {
-    /// <param name="since">Timestamp from which the ticks are counted; null for now. Loops that start together share
-    /// one, so that their ticks coincide.</param>
-    /// <returns>Completes when <paramref name="ct"/> is cancelled; never faults.</returns>
+    /// <param name="since">The timestamp from which ticks are counted; default: now. Loops with the same timestamp tick
+    /// together.</param>
+    /// <returns>A task that completes without an exception when <paramref name="ct"/> is cancelled.</returns>
     public async Task RunAsync(
         TimeSpan interval,
         TimeSpan phase,
@@ -29,12 +29,11 @@ internal sealed class PollScheduler(TimeProvider time, ILogger log)
         }
         catch (OperationCanceledException) when (ct.IsCancellationRequested)
         {
-            // stopping
+            // Cancellation is the normal way to end the loop.
         }
     }
 
-    /// <summary>A member's failure is a value; an exception here is a bug in this program, and must not end the
-    /// polling.</summary>
+    /// <summary>Logs exceptions so that polling continues. They are bugs: failed requests do not throw.</summary>
     private async Task WorkAsync(Func<CancellationToken, Task> work, CancellationToken ct)
     {
         try

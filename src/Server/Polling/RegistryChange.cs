@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Polling;
 
-/// <summary>The clusters that a new configuration added, removed or changed, by name.</summary>
+/// <summary>The names of the clusters that a configuration reload added, removed or changed.</summary>
 internal sealed record RegistryChange(
     ImmutableArray<string> Added,
     ImmutableArray<string> Removed,
@@ -8,13 +8,12 @@ internal sealed record RegistryChange(
     int Unchanged
 )
 {
-    /// <summary>Removed clusters that had alerts: their alerts end although nothing is known to be fixed.</summary>
+    /// <summary>Removed clusters that still had alerts. Those alerts resolve although nothing was fixed.</summary>
     public ImmutableArray<string> Unwatched { get; init; } = [];
 
-    /// <summary>Whether no cluster was added, removed or changed.</summary>
     public bool IsEmpty => Added.IsEmpty && Removed.IsEmpty && Changed.IsEmpty;
 
-    // A log line lists only a few names; with a thousand clusters the count matters.
+    // Limits the cluster names in a log line, since a reload can affect a thousand clusters.
     private const int MaxNames = 5;
 
     public static RegistryChange Between(
@@ -33,7 +32,7 @@ internal sealed record RegistryChange(
         );
     }
 
-    /// <summary>1 added (prod2), 0 removed, 0 changed, 3 unchanged.</summary>
+    /// <summary>Formats the change, as in "1 added (prod2), 0 removed, 0 changed, 3 unchanged".</summary>
     public override string ToString() =>
         $"{FormatNames(Added, "added")}, {FormatNames(Removed, "removed")}, {FormatNames(Changed, "changed")}, {Unchanged} unchanged";
 

@@ -1,8 +1,9 @@
 namespace ClustermgrExporter.Polling;
 
-/// <summary>A read that costs the cluster a quorum round. It runs at its interval, or earlier if needed.</summary>
-/// <param name="first">From the start of the first read to that of the second; at most the interval.</param>
-/// <param name="slack">A tick that is early by at most this much is on time.</param>
+/// <summary>Rate-limits a read that costs the cluster a quorum round trip. The read runs at its interval, or earlier if
+/// it is due.</summary>
+/// <param name="first">The time between the first and the second read; at most the interval.</param>
+/// <param name="slack">How early a tick may be and still count as on time.</param>
 internal sealed class ScheduledRead(RepeatedRead read, TimeSpan first, TimeSpan slack, TimeProvider time)
 {
     private TimeSpan _wait = first;

@@ -3,17 +3,15 @@ using System.Security.Cryptography;
 
 namespace ClustermgrExporter.Polling;
 
-/// <summary>One of several exporters that divide the clusters of one file among themselves without communication: each
-/// cluster belongs to the shard whose hash with the cluster's name is the largest (rendezvous hashing). An additional
-/// shard takes its part from each of the others, and moves nothing else.</summary>
-/// <param name="Index">From 0.</param>
-/// <param name="Count">Number of shards.</param>
+/// <summary>One of several exporters that divide the configured clusters by rendezvous hashing, without coordination.
+/// Adding a shard moves only the clusters that the new shard takes over.</summary>
+/// <param name="Index">The zero-based number of this shard.</param>
 internal sealed record Shard(int Index, int Count)
 {
     public const int MaxCount = 1000;
 
-    /// <summary>The shard of a cluster. This must never change: all versions of this program must agree on
-    /// it.</summary>
+    /// <summary>Returns the shard that polls a cluster. Never change the hash: all exporter versions must
+    /// agree.</summary>
     public static int Owner(string cluster, int count)
     {
         var text = new byte[sizeof(uint) + Encoding.UTF8.GetByteCount(cluster)];
@@ -27,7 +25,7 @@ internal sealed record Shard(int Index, int Count)
         }
     }
 
-    /// <summary>The part of a configuration that this shard polls.</summary>
+    /// <summary>Reduces a configuration to the clusters that this shard polls.</summary>
     public ConfigResult SelectClusters(ConfigResult loaded) =>
         loaded.Config is not { } config
             ? loaded

@@ -3,10 +3,10 @@ using Microsoft.AspNetCore.Http;
 
 namespace ClustermgrExporter.Web;
 
-/// <summary>Files that are built into the program.</summary>
+/// <summary>Serves and reads the embedded resources.</summary>
 internal static class Assets
 {
-    /// <summary>Paths of those that are served as they are.</summary>
+    /// <summary>The URL paths of the resources that are served unmodified.</summary>
     public static readonly ImmutableArray<string> Paths =
     [
         .. typeof(Assets)
@@ -16,7 +16,6 @@ internal static class Assets
         ApiEndpoints.OpenApi,
     ];
 
-    /// <summary>Serves one of <see cref="Paths"/>.</summary>
     public static Task ServeAsync(HttpContext context)
     {
         var path = context.Request.Path.Value!;
@@ -31,7 +30,7 @@ internal static class Assets
         return new StaticResponse(type, Encoding.UTF8.GetBytes(ReadText(resource))).WriteAsync(context);
     }
 
-    /// <param name="of">A type of the assembly that has it; null for this one.</param>
+    /// <param name="of">A type in the assembly that embeds the resource; default: this assembly.</param>
     public static string ReadText(string resource, Type? of = null)
     {
         using var text = new StreamReader((of ?? typeof(Assets)).Assembly.GetManifestResourceStream(resource)!);

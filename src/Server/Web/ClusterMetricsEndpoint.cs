@@ -3,23 +3,21 @@ using Microsoft.Extensions.Primitives;
 
 namespace ClustermgrExporter.Web;
 
-/// <summary>
-/// Pages of metrics of some clusters: /metrics?cluster=NAME, which may be repeated, and /probe?cluster=NAME, one
-/// cluster's page with probe_success.
-/// </summary>
+/// <summary>Serves the metrics of selected clusters: /metrics?cluster=NAME (the parameter may be repeated), and
+/// /probe?cluster=NAME, which adds probe_success.</summary>
 internal sealed class ClusterMetricsEndpoint(ClusterRegistry registry, ExporterMetrics exporter, TimeProvider clock)
 {
     private const int MaxNames = 100;
 
-    /// <summary>Time before the deadline of the scrape, for the answer to arrive.</summary>
+    /// <summary>Subtracted from the scrape timeout, so that the response arrives in time.</summary>
     private static readonly TimeSpan DeadlineMargin = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>Time to wait if the scraper sends no timeout.</summary>
+    /// <summary>How long /probe waits for a cluster's first poll if the scraper sends no timeout header.</summary>
     private static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(9.5);
 
     private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>/metrics?cluster=NAME: those clusters, and the exporter's own series.</summary>
+    /// <summary>Serves /metrics?cluster=NAME: the metrics of the named clusters and of the exporter itself.</summary>
     public async Task ServeMetricsAsync(HttpContext context)
     {
         var names = context.Request.Query["cluster"];
@@ -41,8 +39,7 @@ internal sealed class ClusterMetricsEndpoint(ClusterRegistry registry, ExporterM
         }
     }
 
-    /// <summary>/probe?cluster=NAME. Waits for the first poll of a new cluster as long as the scrape timeout
-    /// allows.</summary>
+    /// <summary>Serves /probe?cluster=NAME. Waits for a new cluster's first poll, up to the scrape timeout.</summary>
     public async Task ServeProbeAsync(HttpContext context)
     {
         var names = context.Request.Query["cluster"];
@@ -66,8 +63,8 @@ internal sealed class ClusterMetricsEndpoint(ClusterRegistry registry, ExporterM
         await new MetricsEndpoint(() => Pages(names), exporter, last: () => ProbeLines(names[0]!)).InvokeAsync(context);
     }
 
-    /// <summary>The lines that end a probe's page: whether at least one member of the cluster answers for itself (of a
-    /// sidecar, its own), and where links in alerts lead.</summary>
+    /// <summary>Renders the end of a /probe response: probe_success, and the exporter's URL for links in alerts. A
+    /// sidecar's probe_success depends only on its own member.</summary>
     private ExporterLines ProbeLines(string name)
     {
         var answers =
@@ -106,7 +103,7 @@ internal sealed class ClusterMetricsEndpoint(ClusterRegistry registry, ExporterM
             ? TimeSpan.FromSeconds(known) - DeadlineMargin
             : DefaultTimeout;
 
-    /// <summary>The pages of the named clusters, each once, in the given order; without clusters that a reload has
+    /// <summary>Returns the state of the named clusters, skipping duplicates and clusters that a reload has
     /// removed.</summary>
     private ImmutableArray<ClusterPage> Pages(StringValues names) =>
         [
@@ -116,7 +113,7 @@ internal sealed class ClusterMetricsEndpoint(ClusterRegistry registry, ExporterM
                 .OfType<ClusterPage>(),
         ];
 
-    /// <summary>The first unknown name; null if all are configured.</summary>
+    /// <summary>Returns the first name that is not a configured cluster, or null.</summary>
     private string? FindUnknown(StringValues names) =>
         names.Select(name => name ?? "").FirstOrDefault(name => registry.Find(name) is null);
 

@@ -3,11 +3,11 @@ using Microsoft.AspNetCore.Connections.Features;
 
 namespace ClustermgrExporter.Web;
 
-/// <summary>Keeps room for new connections: beyond the limit the oldest one ends, after its request if it has one.
-/// Clients that leave connections open can therefore not refuse a scrape.</summary>
+/// <summary>Limits open connections by closing the oldest one, after its current request. Idle clients therefore cannot
+/// lock out a scrape.</summary>
 internal sealed class ConnectionLimit(int maxConnections)
 {
-    /// <summary>Oldest first, without those that are to end.</summary>
+    /// <summary>The open connections, oldest first, excluding those that are being closed.</summary>
     private readonly LinkedList<ConnectionContext> _open = [];
 
     public async Task RunAsync(ConnectionContext connection, ConnectionDelegate serve)

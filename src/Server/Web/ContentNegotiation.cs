@@ -3,11 +3,10 @@ using Microsoft.Net.Http.Headers;
 
 namespace ClustermgrExporter.Web;
 
-/// <summary>What a client wants, by the headers of its request.</summary>
 internal static class ContentNegotiation
 {
-    /// <summary>The format with the highest weight; where weights are equal, the one named first. If the header names
-    /// no supported format, it is text 0.0.4, which every scraper can read, rather than an error.</summary>
+    /// <summary>Chooses the format with the highest quality value in the Accept header; the first wins a tie. Falls
+    /// back to text format 0.0.4, which every scraper can read.</summary>
     public static MetricsFormat ChooseFormat(HttpRequest request) =>
         request
             .GetTypedHeaders()

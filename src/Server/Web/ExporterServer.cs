@@ -11,30 +11,28 @@ namespace ClustermgrExporter.Web;
 
 internal sealed class ExporterServer : IAsyncDisposable
 {
-    /// <summary>Time for scrapes in flight to finish at shutdown.</summary>
+    /// <summary>How long running scrapes may take to finish at shutdown.</summary>
     private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromSeconds(3);
 
-    /// <summary>Idle time of a connection; longer than the usual scrape interval.</summary>
+    /// <summary>Longer than the usual scrape interval, so that Prometheus can reuse its connection.</summary>
     private static readonly TimeSpan KeepAliveTimeout = TimeSpan.FromSeconds(90);
 
-    /// <summary>Connections beyond the limit that may be ending; further ones are refused.</summary>
+    /// <summary>Extra connections allowed above the limit while old ones are closing. Any more are refused.</summary>
     private const int MaxEnding = 16;
 
-    /// <summary>A hundred long names of clusters, in bytes.</summary>
+    /// <summary>Large enough, in bytes, for a URL with a hundred long cluster names.</summary>
     private const int MaxRequestLine = 64 * 1024;
 
-    /// <summary>From the first byte of a request to the last of its headers.</summary>
     private static readonly TimeSpan HeadersTimeout = TimeSpan.FromSeconds(5);
 
     private readonly WebApplication _app;
 
     private ExporterServer(WebApplication app) => _app = app;
 
-    /// <summary>The first address on which it listens, with the actual port for port 0; a wildcard is shown as
-    /// localhost.</summary>
+    /// <summary>The first TCP listen address, with the actual port. A wildcard address is shown as localhost.</summary>
     public Uri Url => new(Addresses.FirstOrDefault(IsTcp, "http://localhost"));
 
-    /// <summary>All of them; a unix socket as unix:/path.</summary>
+    /// <summary>All listen addresses. A Unix socket has the form unix:/path.</summary>
     public IEnumerable<string> Addresses =>
         _app.Urls.Select(address =>
             address
@@ -46,8 +44,7 @@ internal sealed class ExporterServer : IAsyncDisposable
 
     private static bool IsTcp(string address) => address.StartsWith("http", StringComparison.Ordinal);
 
-    /// <param name="access">Checks logins and limits requests.</param>
-    /// <param name="maxConnections">How many may be open at once; for a further one the oldest ends.</param>
+    /// <param name="maxConnections">The connection limit, above which the oldest connection is closed.</param>
     /// <exception cref="IOException">The address cannot be bound.</exception>
     public static async Task<ExporterServer> StartAsync(
         ServerOptions options,
@@ -58,7 +55,7 @@ internal sealed class ExporterServer : IAsyncDisposable
         ILogger log
     )
     {
-        // The empty builder: no appsettings.json of whatever folder we start in, no ASPNETCORE_ variables.
+        // The empty builder ignores appsettings.json in the working directory and ASPNETCORE_ variables.
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.Services.AddSerilog(log, dispose: false);
         builder.Services.AddSingleton<IHostLifetime, NoSignalLifetime>();
@@ -103,7 +100,7 @@ internal sealed class ExporterServer : IAsyncDisposable
     )
     {
         options.AddServerHeader = false;
-        options.Limits.MaxRequestBodySize = 0; // nothing here is written to
+        options.Limits.MaxRequestBodySize = 0; // No endpoint accepts a request body.
         options.Limits.MaxRequestLineSize = MaxRequestLine;
         options.Limits.RequestHeadersTimeout = HeadersTimeout;
         options.Limits.KeepAliveTimeout = KeepAliveTimeout;
@@ -134,9 +131,9 @@ internal sealed class ExporterServer : IAsyncDisposable
             endPoint.Protocols = HttpProtocols.Http1;
             if (access.Config.Tls is not null)
             {
-                // Each handshake decides which are offered, since the configuration may have changed by then.
+                // Enable both protocols. Each handshake offers those that the current web configuration allows.
                 endPoint.Protocols = HttpProtocols.Http1AndHttp2;
-                // At debug level ASP.NET Core logs each handshake that fails, without saying whose.
+                // Add the client address to the debug log, because ASP.NET Core logs failed handshakes without it.
                 endPoint.Use(next =>
                     async connection =>
                     {
@@ -155,8 +152,8 @@ internal sealed class ExporterServer : IAsyncDisposable
     }
 }
 
-/// <summary>Signals are handled in one place, by the running verb. The host's own lifetime would handle them too: a
-/// signal during the start of the server would make the start throw, instead of letting the verb clean up.</summary>
+/// <summary>Disables the host's signal handling, because the running command handles signals. With the default
+/// lifetime, a signal during startup would throw instead of letting the command clean up.</summary>
 internal sealed class NoSignalLifetime : IHostLifetime
 {
     public Task WaitForStartAsync(CancellationToken cancellationToken) => Task.CompletedTask;

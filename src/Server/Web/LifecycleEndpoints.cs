@@ -2,15 +2,15 @@ using Microsoft.AspNetCore.Http;
 
 namespace ClustermgrExporter.Web;
 
-/// <summary>The pages below /-/, as in Prometheus.</summary>
-/// <param name="reload">Reloads, and returns whether everything was valid.</param>
+/// <summary>The health, readiness and reload endpoints under /-/, as in Prometheus.</summary>
+/// <param name="reload">Reloads the configuration and returns whether it was valid.</param>
 internal sealed class LifecycleEndpoints(ServerOptions options, ClusterRegistry registry, Func<Task<bool>> reload)
 {
-    /// <summary>/-/healthy: the process lives.</summary>
     public static Task HealthyAsync(HttpContext context) =>
         PlainText.WriteAsync(context, StatusCodes.Status200OK, "clustermgr-exporter is healthy.\n");
 
-    /// <summary>/-/ready: every cluster was polled once, or timed out once.</summary>
+    /// <summary>Serves /-/ready, which succeeds once the first poll of every cluster has completed or timed
+    /// out.</summary>
     public Task ReadyAsync(HttpContext context)
     {
         var waiting = registry
@@ -21,7 +21,7 @@ internal sealed class LifecycleEndpoints(ServerOptions options, ClusterRegistry 
         {
             return PlainText.WriteAsync(context, StatusCodes.Status200OK, "clustermgr-exporter is ready.\n");
         }
-        // Who needs no login here may need one for the names.
+        // Do not reveal cluster names when this endpoint is exempt from authentication.
         var named = options.HealthWithoutAuth
             ? ""
             : $": {string.Join(", ", waiting.Take(10))}{(waiting.Count > 10 ? ", …" : "")}";
@@ -32,7 +32,6 @@ internal sealed class LifecycleEndpoints(ServerOptions options, ClusterRegistry 
         );
     }
 
-    /// <summary>POST /-/reload.</summary>
     public async Task ReloadAsync(HttpContext context)
     {
         if (!HttpMethods.IsPost(context.Request.Method) && !HttpMethods.IsPut(context.Request.Method))

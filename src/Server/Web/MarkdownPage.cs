@@ -9,9 +9,8 @@ using Microsoft.AspNetCore.Http;
 
 namespace ClustermgrExporter.Web;
 
-/// <summary>Serves a file of docs/ as a page. Each entry of the runbooks has the anchor that alerts link to, and is
-/// in Chinese for browsers that prefer it. ?cluster=NAME fills what is known of a cluster into the commands.</summary>
-/// <param name="file">One of <see cref="PagePaths.Documents"/>.</param>
+/// <summary>Serves a file from docs/ as HTML. The runbooks have the anchors that alerts link to, and are also available
+/// in Chinese. ?cluster=NAME fills that cluster's name and addresses into the commands.</summary>
 internal sealed partial class MarkdownPage(string file, string telemetryPath, ClusterRegistry registry)
 {
     private readonly Lazy<string> _html = new(() => Render(Assets.ReadText(file)));
@@ -51,7 +50,7 @@ internal sealed partial class MarkdownPage(string file, string telemetryPath, Cl
         };
     }
 
-    /// <summary>Back to the cluster, to all entries, and to the other language.</summary>
+    /// <summary>Renders the links to the cluster's page, to all runbooks, and to the other language.</summary>
     private Markup? Links(bool isChinese, string cluster, string member)
     {
         var query = $"cluster={Uri.EscapeDataString(cluster)}";
@@ -76,7 +75,8 @@ internal sealed partial class MarkdownPage(string file, string telemetryPath, Cl
         );
     }
 
-    /// <returns>A note about what was filled in and what was not.</returns>
+    /// <summary>Fills the cluster into the commands in the HTML. Returns its incidents and a note on what was filled
+    /// in.</summary>
     private static Markup Fill(ClusterPage page, ClusterConfig cluster, string member, ref string html)
     {
         var filler = new RunbookFiller(page.Analysis, cluster, member);
@@ -105,10 +105,11 @@ internal sealed partial class MarkdownPage(string file, string telemetryPath, Cl
         );
     }
 
-    /// <summary>Raw HTML is escaped. Links to files that are not served become plain text.</summary>
+    /// <summary>Converts Markdown to HTML. Raw HTML is escaped, and links to files that are not served become
+    /// text.</summary>
     public static string Render(string markdown)
     {
-        // The IDs of GitHub, so that the same links work here and there.
+        // Generate heading IDs as GitHub does, so that the same links work in both places.
         var pipeline = new MarkdownPipelineBuilder()
             .DisableHtml()
             .UsePipeTables()
@@ -124,13 +125,13 @@ internal sealed partial class MarkdownPage(string file, string telemetryPath, Cl
         {
             link.ReplaceBy(new ContainerInline(), copyChildren: true);
         }
-        // In a screen reader a skipped level sounds like a missing heading.
+        // Remove gaps between heading levels, which screen reader users would take for missing headings.
         var level = 0;
         foreach (var heading in document.Descendants<HeadingBlock>())
         {
             level = heading.Level = Math.Min(heading.Level, level + 1);
         }
-        // Long lines scroll inside their block, which a keyboard has to reach.
+        // Make code blocks and tables focusable, so that they can be scrolled with the keyboard.
         foreach (var code in document.Descendants<CodeBlock>())
         {
             code.GetAttributes().AddProperty("tabindex", "0");
@@ -153,7 +154,6 @@ internal sealed partial class MarkdownPage(string file, string telemetryPath, Cl
 
     private static bool IsServed(string url) => url.StartsWith('#') || PagePaths.Documents.Contains(url.Split('#')[0]);
 
-    /// <summary>The table of contents.</summary>
     private static Markup Contents(MarkdownDocument document) =>
         Markup.From(
             $"""
@@ -170,7 +170,8 @@ internal sealed partial class MarkdownPage(string file, string telemetryPath, Cl
             """
         );
 
-    /// <summary>A block, or a command in a sentence: a single word explains itself.</summary>
+    /// <summary>Matches a code block, or inline code with several words. A single word is a term, not a
+    /// command.</summary>
     [GeneratedRegex(@"(?<open><pre[^>]*><code[^>]*>|<code>(?=[^< ]+ ))(?<text>[^<]*)")]
     private static partial Regex Command();
 }

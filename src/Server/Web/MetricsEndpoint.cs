@@ -4,11 +4,9 @@ using Microsoft.AspNetCore.Http;
 
 namespace ClustermgrExporter.Web;
 
-/// <summary>GET /metrics: renders the published pages, and waits for no poll.</summary>
-/// <param name="clusters">Each cluster's newest page, in the order of the configuration.</param>
-/// <param name="exporter">Records the scrapes.</param>
-/// <param name="whole">Whether these are all clusters: there is one such endpoint.</param>
-/// <param name="last">The lines that end the page; null for the exporter's own.</param>
+/// <summary>Serves /metrics from the latest published state, without waiting for a poll.</summary>
+/// <param name="whole">True for the endpoint that serves all clusters.</param>
+/// <param name="last">Returns the final lines of the response; default: the exporter's own metrics.</param>
 internal sealed class MetricsEndpoint(
     Func<ImmutableArray<ClusterPage>> clusters,
     ExporterMetrics exporter,
@@ -16,16 +14,16 @@ internal sealed class MetricsEndpoint(
     Func<ExporterLines>? last = null
 )
 {
-    /// <summary>A slow reader must not make the server copy the whole page into the buffers of its socket.</summary>
+    /// <summary>The response is written in blocks, so that it is not buffered whole for each slow client.</summary>
     private const int BlockBytes = 64 << 10;
 
-    /// <summary>Sent by Prometheus, but not by a browser, curl or a probe: those do not evaluate rules.</summary>
+    /// <summary>Identifies scrapes by Prometheus, which evaluates alert rules. Browsers and curl do not send
+    /// it.</summary>
     private const string ScrapeHeader = "X-Prometheus-Scrape-Timeout-Seconds";
 
     private readonly Lock _gate = new();
     private readonly Dictionary<(MetricsFormat, bool), Task<ReadOnlyMemory<byte>>> _rendering = [];
 
-    /// <summary>The <see cref="RequestDelegate"/>.</summary>
     public async Task InvokeAsync(HttpContext context)
     {
         var request = context.Request;
@@ -51,7 +49,8 @@ internal sealed class MetricsEndpoint(
         }
     }
 
-    /// <summary>One page of each kind is rendered at a time; who asks meanwhile shares it.</summary>
+    /// <summary>Renders the metrics. Concurrent requests for the same format and encoding share one
+    /// rendering.</summary>
     private Task<ReadOnlyMemory<byte>> RenderAsync(MetricsFormat format, bool gzip)
     {
         lock (_gate)
@@ -67,7 +66,7 @@ internal sealed class MetricsEndpoint(
 
     private async Task<ReadOnlyMemory<byte>> RenderNewestAsync(MetricsFormat format, bool gzip)
     {
-        await Task.Yield(); // nothing is rendered under the lock
+        await Task.Yield(); // Leave the caller's lock before rendering.
         try
         {
             var lines = last?.Invoke() ?? exporter.GetCurrent();
@@ -82,14 +81,13 @@ internal sealed class MetricsEndpoint(
         }
     }
 
-    /// <summary>The bytes of a page as they are sent.</summary>
     internal static ReadOnlyMemory<byte> Render(MetricsBody page, MetricsFormat format, bool gzip)
     {
         var target = new MemoryStream();
         if (gzip)
         {
-            // Measured on a page of 1,000 clusters: a fifteenth of the plain size, in a fifth of the time that the
-            // default level takes for a twenty-fifth.
+            // Measured with 1,000 clusters: Fastest compresses 15:1. The default level reaches 25:1, but takes five
+            // times as long.
             var compressed = new GZipStream(target, CompressionLevel.Fastest, leaveOpen: true);
             using var blocks = new BufferedStream(compressed, BlockBytes);
             page.WriteTo(blocks, format);
@@ -101,7 +99,7 @@ internal sealed class MetricsEndpoint(
         return target.GetBuffer().AsMemory(0, (int)target.Length);
     }
 
-    /// <returns>False if the reader left before the end.</returns>
+    /// <returns>False if the client disconnected before the response was complete.</returns>
     private static async Task<bool> SendAsync(PipeWriter target, ReadOnlyMemory<byte> page)
     {
         for (var sent = 0; sent < page.Length; sent += BlockBytes)

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Web;
 
-/// <summary>Paths of all pages but the metrics, whose path is a setting.</summary>
+/// <summary>The fixed URL paths. The path of the metrics is configurable and is not listed here.</summary>
 internal static class PagePaths
 {
     public const string Status = "/";
@@ -11,20 +11,19 @@ internal static class PagePaths
     public const string Probe = "/probe";
     public const string ServiceDiscovery = "/sd";
 
-    /// <summary>All paths below it are the API's.</summary>
+    /// <summary>The prefix of all API paths.</summary>
     public const string Api = "/api/";
 
-    /// <summary>The file of docs/ that <see cref="Runbooks"/> shows.</summary>
     public const string RunbooksFile = "runbooks.md";
 
-    /// <summary>Long work, to which the runbooks lead.</summary>
+    /// <summary>The document with the longer procedures that the runbooks link to.</summary>
     public const string OperationsFile = "operations.md";
 
     private const string Lifecycle = "/-/";
     private const string Assets = "/assets/";
 
-    /// <summary>Files of docs/ that are served, each by its name at the root: links between them work as they do in the
-    /// repository, and the rules link to them where an exporter is their docs_url.</summary>
+    /// <summary>The files from docs/ that are served at the root under their own names. Links between them thus work as
+    /// in the repository, and an exporter can be the docs_url of the alert rules.</summary>
     public static readonly ImmutableArray<string> Documents =
     [
         RunbooksFile,
@@ -45,7 +44,7 @@ internal static class PagePaths
         ServiceDiscovery,
     ];
 
-    /// <summary>Pages that give way to the metrics at their path.</summary>
+    /// <summary>Paths that may be configured as the metrics path. The metrics then replace that page.</summary>
     private static readonly string[] Yielding =
     [
         Probe,
@@ -55,7 +54,7 @@ internal static class PagePaths
         "/operations.md",
     ];
 
-    /// <summary>Whether another page is at the path, or may come to be.</summary>
+    /// <summary>Whether a path is reserved for another page, and so cannot be the metrics path.</summary>
     public static bool IsTaken(string path) =>
         All.Except(Yielding).Contains(path)
         || ((string[])[Api, Assets, Lifecycle]).Any(prefix => path.StartsWith(prefix, StringComparison.Ordinal));

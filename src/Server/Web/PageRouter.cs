@@ -5,11 +5,11 @@ using Microsoft.AspNetCore.Routing.Patterns;
 
 namespace ClustermgrExporter.Web;
 
-/// <summary>Maps paths to pages, and to the endpoint names under which requests are measured. There are few names,
-/// whatever is requested.</summary>
+/// <summary>Maps URL paths to handlers. Endpoint names become labels of the HTTP metrics, so they come from a fixed set
+/// to bound the cardinality.</summary>
 internal sealed class PageRouter
 {
-    /// <summary>The parameter of a pattern that stands for all paths below it.</summary>
+    /// <summary>The name of the catch-all route parameter.</summary>
     public const string Rest = "rest";
 
     private readonly Dictionary<string, RouteEndpoint> _pages = new(StringComparer.Ordinal);
@@ -18,7 +18,7 @@ internal sealed class PageRouter
         _unknownApi,
         _notFound;
 
-    /// <param name="reload">Handles POST /-/reload; returns whether everything was valid.</param>
+    /// <param name="reload">Handles POST /-/reload, and returns whether the configuration was valid.</param>
     public PageRouter(
         ServerOptions options,
         ClusterRegistry registry,
@@ -57,7 +57,7 @@ internal sealed class PageRouter
         Add(ApiEndpoints.Events, api.EventsAsync);
         Add(ApiEndpoints.Incidents, new IncidentEndpoint(registry, time).ServeAsync);
         Add(ApiEndpoints.Alerts, api.AlertsAsync);
-        // Last, since another page gives way to it.
+        // Add the metrics last, so that they replace any other page at the same path.
         Add(
             telemetryPath,
             context =>
@@ -79,14 +79,12 @@ internal sealed class PageRouter
         );
     }
 
-    /// <summary>The page that is scraped.</summary>
     public RouteEndpoint Metrics { get; }
 
-    /// <summary>Patterns of all paths that are answered, for another server's routing.</summary>
+    /// <summary>Returns the route patterns that a host application must map to embed the exporter.</summary>
     public static IEnumerable<string> Patterns(string telemetryPath) =>
         [.. PagePaths.All.Append(telemetryPath).Distinct(), .. Assets.Paths, $"{PagePaths.Api}{{**{Rest}}}"];
 
-    /// <summary>A handful of fixed paths: a lookup is all the routing they need.</summary>
     public RouteEndpoint Find(PathString requested)
     {
         var path = requested.Value ?? "";
@@ -96,9 +94,8 @@ internal sealed class PageRouter
             : _notFound;
     }
 
-    /// <summary>Renders what is scraped once, before the server listens, so that everything a first request initializes
-    /// exists before descriptors can run out: a type initializer that fails once always fails. A HEAD request does not
-    /// count as a scrape.</summary>
+    /// <summary>Runs the scrape handlers once before the server listens. A type initializer that fails for lack of file
+    /// descriptors would fail forever, so all must run early. The HEAD requests do not count as scrapes.</summary>
     public async Task WarmUpMetricsAsync()
     {
         await SendAsync(Metrics, "");
@@ -132,7 +129,7 @@ internal sealed class PageRouter
             context.Response.Headers.Allow = "GET, HEAD";
             if (HttpMethods.IsOptions(context.Request.Method))
             {
-                return Task.CompletedTask; // the check of HAProxy, unless it is told otherwise
+                return Task.CompletedTask; // HAProxy health checks use OPTIONS by default.
             }
             const int status = StatusCodes.Status405MethodNotAllowed;
             return context.Request.Path.Value!.StartsWith(PagePaths.Api, StringComparison.Ordinal)

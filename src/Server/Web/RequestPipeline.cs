@@ -8,12 +8,12 @@ using Serilog.Events;
 
 namespace ClustermgrExporter.Web;
 
-/// <summary>From a request to its page: the prefix, who is let in, what is measured and logged.</summary>
+/// <summary>The HTTP middleware: route prefix, access control, request logging and request metrics.</summary>
 internal static class RequestPipeline
 {
-    /// <summary>Adds the pages, with metrics about requests. Scrapes are not measured: the scraper does that, and they
-    /// may come thousands of times a second. At debug level every request is logged.</summary>
-    /// <param name="prefix">Prefix of all paths; "" for none.</param>
+    /// <summary>Adds the middleware and the pages. Scrapes are left out of the request metrics, because the scraper
+    /// measures them and they can arrive thousands of times per second.</summary>
+    /// <param name="prefix">The route prefix of all paths; "" for no prefix.</param>
     public static void Configure(
         IApplicationBuilder app,
         PageRouter site,
@@ -45,8 +45,8 @@ internal static class RequestPipeline
                 measured
                     .UseHttpMetrics(options =>
                     {
-                        options.CaptureMetricsUrl = true; // a page that is called /metrics and is not the scraped one
-                        options.RequestCount.Enabled = false; // the histogram counts
+                        options.CaptureMetricsUrl = true; // Measure /metrics too, if scrapes use another path.
+                        options.RequestCount.Enabled = false; // The duration histogram already has a count.
                         options.RequestDuration.Histogram = telemetry.HttpDuration;
                         options.InProgress.Gauge = telemetry.HttpInProgress;
                     })
@@ -59,7 +59,7 @@ internal static class RequestPipeline
                             }
                             catch when (!context.Response.HasStarted)
                             {
-                                // The server would set the status only after the request was measured as a 200.
+                                // Set the status now. Kestrel sets it too late, after the metrics have recorded a 200.
                                 context.Response.StatusCode = StatusCodes.Status500InternalServerError;
                                 throw;
                             }
@@ -69,7 +69,8 @@ internal static class RequestPipeline
         app.Run(static context => context.GetEndpoint()!.RequestDelegate!(context));
     }
 
-    /// <summary>Measures refused requests here, since they reach no page.</summary>
+    /// <summary>Applies access control. Rejected requests are measured here, as they never reach the HTTP
+    /// metrics.</summary>
     private static async Task CheckAccessAsync(
         AccessGate access,
         HttpContext context,
@@ -88,7 +89,7 @@ internal static class RequestPipeline
         }
     }
 
-    /// <summary>Configures the request log. Text of a client is shortened and cleaned.</summary>
+    /// <summary>Configures the request log. Client-supplied text is truncated and sanitized.</summary>
     private static void Describe(RequestLoggingOptions options, ILogger log)
     {
         options.Logger = log;
@@ -104,9 +105,9 @@ internal static class RequestPipeline
             ];
     }
 
-    /// <summary>Removes the route prefix before the page is looked up. Pages use relative addresses, so they need not
-    /// know it.</summary>
-    /// <returns>The answer to a request outside of the prefix; null inside.</returns>
+    /// <summary>Strips the route prefix from the request path. Pages use relative URLs and need not know the
+    /// prefix.</summary>
+    /// <returns>A redirect or 404 handler if the path is outside the prefix, otherwise null.</returns>
     private static RequestDelegate? AnswerOutsidePrefix(HttpContext context, string prefix)
     {
         var request = context.Request;

@@ -1,11 +1,10 @@
 namespace ClustermgrExporter.Web;
 
-/// <summary>Fills into commands of the runbooks what is known of a cluster.</summary>
-/// <param name="cluster">As configured.</param>
-/// <param name="member">The label of the member that the alert is about; "" for none.</param>
+/// <summary>Replaces the placeholders in runbook commands with a cluster's name, addresses and disks.</summary>
+/// <param name="member">The name of the member that the alert is about; "" if there is no such member.</param>
 internal sealed partial class RunbookFiller(ClusterAnalysis analysis, ClusterConfig cluster, string member)
 {
-    /// <summary>How the commands name a cluster.</summary>
+    /// <summary>The flag with which runbook commands select a cluster.</summary>
     private const string Source = "--cluster=NAME";
 
     private readonly Dictionary<string, string?> _words = new(StringComparer.Ordinal)
@@ -20,7 +19,7 @@ internal sealed partial class RunbookFiller(ClusterAnalysis analysis, ClusterCon
             ?? FindAddress(analysis.Snapshot.Members.FirstOrDefault(one => !one.Up)?.Name, cluster.Members),
         ["LEADER"] = FindAddress(analysis.DescribeLeader()?.Member, cluster.Members),
         ["SCHEDULER"] = FindAddress(analysis.Snapshot.Scheduler.Host.Split("//")[^1], []),
-        // Only if there is no other that could be meant.
+        // The following placeholders are filled in only if there is exactly one candidate.
         ["DISK"] = GetOnly(
             analysis.Snapshot.Disks.Disks.Where(disk => disk.IsUnderWay).Select(disk => $"{disk.Disk.Id}")
         ),
@@ -40,14 +39,13 @@ internal sealed partial class RunbookFiller(ClusterAnalysis analysis, ClusterCon
         ),
     };
 
-    /// <summary>Whether a shell and a query read the cluster's name as it is.</summary>
+    /// <summary>Whether the cluster name is safe to use unquoted in a shell and in PromQL.</summary>
     public bool IsPlain => PlainName().IsMatch(cluster.Name);
 
-    /// <summary>host:port of the leader; null if it is not known, or not reached by plain http without a
-    /// path.</summary>
+    /// <summary>The leader's host:port; null if it is unknown, or its URL uses HTTPS or has a path.</summary>
     public string? Leader => _words["LEADER"];
 
-    /// <param name="commands">Without markup.</param>
+    /// <param name="commands">The commands as plain text, not HTML.</param>
     public string Fill(string commands)
     {
         var call = CommandText.AddCall(commands);
@@ -63,8 +61,9 @@ internal sealed partial class RunbookFiller(ClusterAnalysis analysis, ClusterCon
     private static string? GetOnly(IEnumerable<string> candidates) =>
         candidates.Take(2).ToList() is [var only] ? only : null;
 
-    /// <summary>Host and port by which the commands reach a member; null where they would not.</summary>
-    /// <param name="name">Its label, which a person may have chosen, or its host as a follower names it.</param>
+    /// <summary>Returns the host:port of a member, or null if a plain http://host:port URL would not reach
+    /// it.</summary>
+    /// <param name="name">The member's configured name, or its address as reported by a follower.</param>
     private static string? FindAddress(string? name, ImmutableArray<MemberConfig> members)
     {
         if (string.IsNullOrEmpty(name))
@@ -79,14 +78,15 @@ internal sealed partial class RunbookFiller(ClusterAnalysis analysis, ClusterCon
         return HostAndPort().IsMatch(address) ? address : null;
     }
 
-    /// <summary>A name without characters that are special in a shell, in PromQL or in HTML.</summary>
+    /// <summary>Matches a name without characters that are special in a shell, in PromQL or in HTML.</summary>
     [GeneratedRegex(@"^[A-Za-z0-9][A-Za-z0-9._:-]*\z")]
     private static partial Regex PlainName();
 
     [GeneratedRegex(@"^[A-Za-z0-9][A-Za-z0-9.-]*:[0-9]{1,5}\z")]
     private static partial Regex HostAndPort();
 
-    /// <summary>What a request writes, and which disk a verb changes, stays for the reader to choose.</summary>
+    /// <summary>Matches the placeholders to fill in. DISK and KEY stay in commands that modify the cluster, so that the
+    /// operator chooses them deliberately.</summary>
     [GeneratedRegex(
         """\b(?:NAME|MEMBER|SILENT|LEADER|SCHEDULER|(?<=--host=)BLOBNODE"""
             + """|(?<!":"?|broken |drop |on |off )(?:DISK|KEY))\b"""

@@ -1,11 +1,11 @@
 namespace ClustermgrExporter.Web;
 
-/// <summary>The runbooks as they are built in: an entry for each alert, and long work in a file of its own.</summary>
+/// <summary>Reads the embedded runbooks, which have one section per alert.</summary>
 internal static class RunbookText
 {
     private const string Heading = "\n## ";
 
-    /// <param name="isChinese">Whether entries are in Chinese, as far as they are translated.</param>
+    /// <param name="isChinese">True for Chinese. Untranslated sections stay in English.</param>
     public static string Read(bool isChinese)
     {
         var english = Assets.ReadText(PagePaths.RunbooksFile);
@@ -13,7 +13,7 @@ internal static class RunbookText
         {
             return english;
         }
-        // Its links lead to the folder above.
+        // The Chinese file is in a subdirectory of docs/, so remove "../" from its links.
         var chinese = Assets
             .ReadText("runbooks.zh.md")
             .Replace("](../runbooks.md#", "](#", StringComparison.Ordinal)
@@ -27,7 +27,7 @@ internal static class RunbookText
             + "\n";
     }
 
-    /// <summary>The sections of the second level, with their titles, by title.</summary>
+    /// <summary>Splits Markdown into its "##" sections, keyed by title. Each value includes the title.</summary>
     public static Dictionary<string, string> GetEntries(string text) =>
         text.Split(Heading)
             .Skip(1)

@@ -3,12 +3,10 @@ using Microsoft.AspNetCore.Http;
 
 namespace ClustermgrExporter.Web;
 
-/// <summary>
-/// /sd: one target per cluster, for Prometheus' http_sd_configs. Every target is this exporter, at the requested
-/// address, with the cluster as a parameter of the scrape; the label instance distinguishes the targets. The path of a
-/// target overrides that of the job, so the request selects it: /sd?path=probe, or else the path of the metrics.
-/// </summary>
-/// <param name="options">Their external URL overrides the requested address.</param>
+/// <summary>Serves /sd for Prometheus HTTP service discovery, with one target per cluster. Each target is this exporter
+/// (at its external URL if configured, else at the requested address), with the cluster as a scrape parameter and as
+/// the instance label. A target's path overrides the job's, so /sd?path=probe selects /probe instead of the
+/// metrics.</summary>
 internal sealed class ServiceDiscovery(ClusterRegistry registry, ServerOptions options)
 {
     public Task ServeAsync(HttpContext context)
@@ -24,7 +22,7 @@ internal sealed class ServiceDiscovery(ClusterRegistry registry, ServerOptions o
                 "path is metrics or probe, as /sd?path=probe\n"
             );
         }
-        // As those outside reach it: a proxy may have another path than this server.
+        // Prefer the external URL's path, because a reverse proxy may use a different prefix than this server.
         var prefix = options.ExternalUrl?.AbsolutePath.TrimEnd('/') ?? context.Request.PathBase.Value ?? "";
         var path = asked == "probe" ? PagePaths.Probe : options.TelemetryPath;
         SdTarget[] targets =
@@ -36,7 +34,7 @@ internal sealed class ServiceDiscovery(ClusterRegistry registry, ServerOptions o
                     ["__metrics_path__"] = prefix + path,
                     ["__param_cluster"] = poller.Cluster.Name,
                     ["__scheme__"] = scheme,
-                    // Links in alerts lead there: the instance is no address.
+                    // Alerts link to this URL, because the instance label is a cluster name and not an address.
                     ["exporter_url"] = $"{scheme}://{host}{prefix}",
                     ["instance"] = poller.Cluster.Name,
                 };
@@ -51,5 +49,5 @@ internal sealed class ServiceDiscovery(ClusterRegistry registry, ServerOptions o
     }
 }
 
-/// <summary>A target in the format of Prometheus.</summary>
+/// <summary>A target group in the Prometheus HTTP service discovery format.</summary>
 internal sealed record SdTarget(string[] Targets, SortedDictionary<string, string> Labels);

@@ -1,18 +1,18 @@
 namespace ClustermgrExporter.Web;
 
-/// <summary>Removes the socket file of a killed process: nobody listens on it, and it blocks the next
-/// process.</summary>
+/// <summary>Removes a Unix socket file left by a killed process, which would prevent binding to the same
+/// path.</summary>
 internal static class StaleSocket
 {
-    /// <summary>ENXIO of Linux: a socket is not opened as a file.</summary>
+    /// <summary>The Linux error ENXIO, which results from opening a socket as a file.</summary>
     private const int NoSuchDevice = 6;
 
-    /// <summary>Deletes the file if it is a socket without a listener. Anything else at the path stays, and binding
-    /// then fails.</summary>
-    /// <exception cref="UnauthorizedAccessException">The folder is closed to this user.</exception>
+    /// <summary>Deletes the file if it is a socket without a listener. Any other file stays, and binding then
+    /// fails.</summary>
+    /// <exception cref="UnauthorizedAccessException">The directory is not writable.</exception>
     public static void Remove(string path)
     {
-        // Connecting to a file that is not a socket is refused too.
+        // Check the file type first, because connecting to a regular file is also refused.
         if (IsSocket(path) && NobodyListens(path))
         {
             File.Delete(path);

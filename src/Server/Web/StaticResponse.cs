@@ -5,26 +5,25 @@ using Microsoft.Net.Http.Headers;
 
 namespace ClustermgrExporter.Web;
 
-/// <summary>A finished response body with its ETag.</summary>
+/// <summary>Writes a complete response body, with ETag and gzip support.</summary>
 internal sealed class StaticResponse(string type, byte[] bytes)
 {
-    /// <summary>Smaller bodies are not compressed: gzip would save no packet.</summary>
+    /// <summary>Bodies below this size in bytes are not compressed, because they already fit in one packet.</summary>
     private const int WorthCompressing = 1024;
 
     private readonly string _hash = Convert.ToHexStringLower(XxHash128.Hash(bytes));
 
     public int Status { get; init; } = StatusCodes.Status200OK;
 
-    /// <summary>By default clients revalidate each time, and get 304 while nothing has changed.</summary>
+    /// <summary>By default clients revalidate on every request, and get a 304 if the body is unchanged.</summary>
     public string CacheControl { get; init; } = "no-cache";
 
-    /// <summary>Answers GET or HEAD, with 304 if the client already has these bytes.</summary>
     public async Task WriteAsync(HttpContext context)
     {
         var request = context.Request;
         var response = context.Response;
         var gzip = bytes.Length >= WorthCompressing && ContentNegotiation.AcceptsGzip(request);
-        // A strong ETag identifies the bytes as they are sent.
+        // A strong ETag must differ between the compressed and the uncompressed body.
         var tag = new EntityTagHeaderValue(gzip ? $"\"{_hash}-gzip\"" : $"\"{_hash}\"");
         response.Headers.ETag = tag.ToString();
         response.Headers.Append("Vary", "Accept-Encoding");

@@ -3,10 +3,9 @@ using Microsoft.AspNetCore.Http;
 
 namespace ClustermgrExporter.Web;
 
-/// <summary>The page at /: plain HTML with the whole content. Where scripts run, status.js fetches it periodically and
-/// updates what has changed.</summary>
-/// <param name="peers">The pages of exporters that poll other clusters.</param>
-/// <param name="exporter">Knows the state of the exporter itself.</param>
+/// <summary>Serves the status page at /. The page is complete without JavaScript; status.js only refreshes
+/// it.</summary>
+/// <param name="peers">The status pages of exporters that poll other clusters.</param>
 internal sealed class StatusPage(
     ClusterRegistry registry,
     string telemetryPath,
@@ -80,7 +79,7 @@ internal sealed class StatusPage(
         };
     }
 
-    /// <summary>What keeps this exporter from showing all that is configured.</summary>
+    /// <summary>Renders warnings about the exporter itself, such as a failed reload or rule evaluation.</summary>
     private Markup Notices()
     {
         var notices = new Markup();
@@ -127,7 +126,7 @@ internal sealed class StatusPage(
         return notices;
     }
 
-    /// <summary>Says who sends alerts; null if alerting is off.</summary>
+    /// <summary>Renders whether this exporter currently sends alerts; null if alerting is not configured.</summary>
     private Markup? Alerts()
     {
         if (exporter.Telemetry.Alerting.Current is not { Sends: { } sends } view)

@@ -2,7 +2,7 @@ using static ClustermgrExporter.Exposition.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Exposition.Families;
 
-/// <summary>What canaries got from the access services.</summary>
+/// <summary>Metrics of the canary, which writes, reads and deletes a test blob through each access service.</summary>
 internal static class CanaryFamilies
 {
     private const string Labels = "host endpoint";
@@ -46,7 +46,8 @@ internal static class CanaryFamilies
         ),
     ];
 
-    /// <summary>Of several code modes the worst counts.</summary>
+    /// <summary>Returns one row per access service and step (put, get, delete), with the last attempt of each code
+    /// mode.</summary>
     private static IEnumerable<(
         string Access,
         string Name,

@@ -22,7 +22,8 @@ internal static class ConditionFamilies
             (lines, one) => lines.Add((long)one.State, GetLabels(one))
         ),
         new(
-            // A gauge: as an info, OpenMetrics would take it for a part of the family before.
+            // Declared as a gauge: OpenMetrics strips "_info" from an info metric, so the name would collide with
+            // clustermgr_condition.
             new Family(
                 "clustermgr_condition_info",
                 $"cluster {Labels} text",
@@ -113,7 +114,6 @@ internal static class ConditionFamilies
         ),
     ];
 
-    /// <summary>Whether the series of a condition has these labels.</summary>
     public static bool HasLabels(Condition condition, IReadOnlyDictionary<string, string> labels) =>
         Labels
             .Split(' ')

@@ -1,12 +1,12 @@
 namespace ClustermgrExporter.Exposition.Families;
 
-/// <summary>The shapes that most families of a cluster have, so that each is one row of a table. Every help is one
-/// short sentence; notes say where a value comes from, and when it is absent.</summary>
+/// <summary>Builds the metric families of a cluster. <c>help</c> is the HELP line. <c>notes</c> goes into
+/// docs/metrics.md, and states the source of the value and when the series is absent.</summary>
 internal static class FamilyFactory
 {
     private const string NoOwnAnswer = "Absent while the member's own answer is missing or stale.";
 
-    /// <param name="labels">After cluster, separated by spaces.</param>
+    /// <param name="labels">The label names that follow "cluster", separated by spaces.</param>
     public static FamilyRenderer<ClusterAnalysis> Lines(
         string name,
         string labels,
@@ -15,9 +15,6 @@ internal static class FamilyFactory
         Action<LineWriter, ClusterAnalysis> write
     ) => new(new Family(name, $"cluster {labels}", help, notes), write);
 
-    /// <param name="rows">What the family has lines of, such as disks.</param>
-    /// <param name="write">Writes the lines of one.</param>
-    /// <inheritdoc cref="Lines"/>
     public static FamilyRenderer<ClusterAnalysis> Each<T>(
         string name,
         string labels,
@@ -40,7 +37,6 @@ internal static class FamilyFactory
             }
         );
 
-    /// <inheritdoc cref="Each"/>
     public static FamilyRenderer<ClusterAnalysis> Each<T>(
         string name,
         string labels,
@@ -72,7 +68,6 @@ internal static class FamilyFactory
             (lines, member) => lines.Add(value(member), member.Name)
         );
 
-    /// <summary>One line per member, from its own /stat; no line without it.</summary>
     public static FamilyRenderer<ClusterAnalysis> PerStat(
         string name,
         string help,
@@ -80,7 +75,7 @@ internal static class FamilyFactory
         Func<StatReading, SampleValue> value
     ) => EachStat(name, "member", help, notes, (lines, member, stat) => lines.Add(value(stat), member));
 
-    /// <summary>Lines for each member that answers /stat itself.</summary>
+    /// <summary>Creates a family with samples for each member that answered /stat itself, without forwarding.</summary>
     public static FamilyRenderer<ClusterAnalysis> EachStat(
         string name,
         string labels,

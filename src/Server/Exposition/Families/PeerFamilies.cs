@@ -2,7 +2,7 @@ using static ClustermgrExporter.Exposition.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Exposition.Families;
 
-/// <summary>The peers as the leader of the highest term sees them.</summary>
+/// <summary>Metrics of the raft peers, as reported by the leader with the highest term.</summary>
 internal static class PeerFamilies
 {
     private static readonly string[] States = ["probe", "replicate", "snapshot"];
@@ -83,7 +83,7 @@ internal static class PeerFamilies
 
     private const string NoLeader = "Absent while no member answers as leader.";
 
-    // Seen on real clusters: a leader calls itself inactive, or in StateProbe, and is well.
+    // On real clusters a healthy leader may report itself as inactive or in StateProbe.
     private const string NoLeaderNorOwnRow =
         "Absent while no member answers as leader, and for the leader itself: its own row says nothing about health.";
 

@@ -2,7 +2,7 @@ using static ClustermgrExporter.Exposition.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Exposition.Families;
 
-/// <summary>raft_status and read_only: each member's own view.</summary>
+/// <summary>Metrics from the fields raft_status and read_only of each member's own /stat response.</summary>
 internal static class RaftFamilies
 {
     private static readonly string[] States = ["leader", "follower"];

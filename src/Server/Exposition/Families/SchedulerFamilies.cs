@@ -2,7 +2,7 @@ using static ClustermgrExporter.Exposition.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Exposition.Families;
 
-/// <summary>The background tasks by the scheduler that leads, and how far repairs and drops are.</summary>
+/// <summary>Metrics of the scheduler's background tasks, and of the progress of disk repairs and drops.</summary>
 internal static class SchedulerFamilies
 {
     private const string Absent =

@@ -2,10 +2,8 @@ using static ClustermgrExporter.Exposition.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Exposition.Families;
 
-/// <summary>
-/// space_stat and shard_node_space_stat of the leader. Every member computes them on a timer of its own, so members
-/// differ; only the leader's count.
-/// </summary>
+/// <summary>Metrics from the leader's space_stat and shard_node_space_stat. Each member refreshes these statistics on
+/// its own timer, so members disagree; only the leader's values are exported.</summary>
 internal static class SpaceFamilies
 {
     public static readonly ImmutableArray<FamilyRenderer<ClusterAnalysis>> All =
@@ -137,7 +135,7 @@ internal static class SpaceFamilies
     private static IEnumerable<(string Type, IdcReading Idc)> GetIdcs(ClusterAnalysis analysis) =>
         GetNodeTypes(analysis).SelectMany(node => node.Space.Idcs, (node, idc) => (node.Type, idc));
 
-    // Master always answers with the block; a cluster without shardnodes would otherwise look like one that is full.
+    // CubeFS master always sends shardnode statistics. Skip them if empty, or the cluster would appear to be full.
     private static IEnumerable<(string Type, SpaceReading Space)> GetNodeTypes(ClusterAnalysis analysis) =>
         DiskFacts
             .NodeTypes(analysis.LeaderStat)

@@ -4,7 +4,7 @@ namespace ClustermgrExporter.Exposition.Families;
 
 internal static class TaskFamilies
 {
-    /// <summary>The others are present only while their value is 1.</summary>
+    /// <summary>The switch states that are also exported as 0. Any other state is exported only as 1.</summary>
     private static readonly string[] States = ["enabled", "disabled", "unknown"];
 
     public static readonly ImmutableArray<FamilyRenderer<ClusterAnalysis>> All =

@@ -2,7 +2,7 @@ using static ClustermgrExporter.Exposition.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Exposition.Families;
 
-/// <summary>How many units volumes may still lose, and which hosts have few free chunks.</summary>
+/// <summary>Metrics of the remaining redundancy of volumes, and of the free chunks of hosts.</summary>
 internal static class VolumeScanFamilies
 {
     private const string Absent =
@@ -169,8 +169,7 @@ internal static class VolumeScanFamilies
         Func<VolumeDamage, int> left
     )
     {
-        // The values that alerts use are always written, also as 0, so that an alert ends at once when its cause is
-        // gone.
+        // Always export the buckets that alert rules use, even as 0, so that an alert resolves without delay.
         var volumes = new SortedDictionary<int, long>
         {
             [-1] = 0,

@@ -3,10 +3,9 @@ using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Polling.History;
 
-/// <summary>Which alerts are told as events.</summary>
+/// <summary>Turns changes of the alert list into events for the log and the timeline.</summary>
 internal static class AlertChanges
 {
-    /// <summary>Lists what has gone wrong by the rules, and what is over.</summary>
     public static IEnumerable<ClusterChange> Between(AlertList? before, AlertList after)
     {
         var was = GetLogged(before);
@@ -40,8 +39,8 @@ internal static class AlertChanges
         }
     }
 
-    /// <summary>Alerts whose cause is an event of its own (a member, a disk, a switch), or that every election raises
-    /// and clears: they are told when they fire, all others as soon as something is wrong.</summary>
+    /// <summary>Alerts that are logged only once they fire, because their cause is already logged as an event or
+    /// because every election makes them pending. All other alerts are logged as soon as they are pending.</summary>
     private static readonly FrozenSet<string> LoggedWhenFiring = FrozenSet.Create(
         StringComparer.Ordinal,
         "AnotherDiskBroken",

@@ -1,11 +1,12 @@
 namespace ClustermgrExporter.Polling.History;
 
-/// <summary>Whether clients could write, or read: in each minute of six hours, and when they last failed.</summary>
+/// <summary>Tracks the availability of client writes or reads: one state per minute for six hours, and the last period
+/// of failures.</summary>
 internal sealed class ClientHealth(Func<CanaryTries, CanaryHistory> getTries, SavedHealth? saved)
 {
     public const int Minutes = 360;
 
-    /// <summary>What is known of a minute. Of two values, the one that is later in <see cref="Order"/> stays.</summary>
+    /// <summary>The possible states of a minute. If several apply, the last in <see cref="Order"/> wins.</summary>
     public const char NoData = '.',
         Works = 'y',
         Unobserved = '?',
@@ -14,21 +15,22 @@ internal sealed class ClientHealth(Func<CanaryTries, CanaryHistory> getTries, Sa
 
     private const string Order = ".y?sn";
 
-    /// <summary>Failures that are closer together count as one period.</summary>
+    /// <summary>Client failures less than this far apart are merged into one period.</summary>
     private static readonly TimeSpan ReturnsWithin = TimeSpan.FromMinutes(1);
 
     private readonly char[] _minutes = (saved?.Minutes ?? "").PadLeft(Minutes, NoData)[^Minutes..].ToCharArray();
     private ClientCan _answer;
     private DateTimeOffset? _failedAt;
 
-    /// <summary>The last period of failures; null before the first.</summary>
+    /// <summary>The most recent period of client failures; null if there has been none.</summary>
     public TimeRange? Failure { get; private set; } = saved?.Failure;
 
     public bool IsFailing { get; private set; } = saved?.Failure is not null;
 
     public SavedHealth Save() => new(new(_minutes), IsFailing ? Failure : null);
 
-    /// <summary>Moves on by some minutes; back if the clock was set back.</summary>
+    /// <summary>Shifts the per-minute history. <paramref name="minutes"/> is negative if the clock was set
+    /// back.</summary>
     public void Advance(long minutes, bool isObserved)
     {
         var moved = (int)Math.Min(Math.Abs(minutes), Minutes);
@@ -47,12 +49,13 @@ internal sealed class ClientHealth(Func<CanaryTries, CanaryHistory> getTries, Sa
         }
     }
 
-    /// <summary>After a long time without data, a failure is a new one.</summary>
+    /// <summary>Ends the current failure period after a long gap in the data, so the next failure starts a new
+    /// one.</summary>
     public void Interrupt() => IsFailing = false;
 
-    /// <param name="minutes">How many have begun since the last call.</param>
-    /// <param name="since">Since when the cluster is observed without interruption.</param>
-    /// <returns>Whether the answer is another than the last known one.</returns>
+    /// <param name="minutes">The number of minutes that have begun since the last call.</param>
+    /// <param name="since">The time since which the cluster has been observed without a gap.</param>
+    /// <returns>Whether client availability differs from the last known value.</returns>
     public bool Observe(
         ClientAnswer? answer,
         ClusterSnapshot snapshot,
@@ -92,9 +95,9 @@ internal sealed class ClientHealth(Func<CanaryTries, CanaryHistory> getTries, Sa
         return changed;
     }
 
-    /// <summary>By the canary's own requests where there is one, since its verdict follows two requests later: a change
-    /// is put halfway between a request that worked and one that failed. They say nothing while the exporter reaches
-    /// nothing.</summary>
+    /// <summary>Determines whether client requests fail, and since when. Prefers the canary's raw results, because the
+    /// canary's verdict lags two requests behind. A change is dated halfway between a successful and a failed request.
+    /// Unanswered requests are ignored while no member is reachable either.</summary>
     private (bool? Fails, DateTimeOffset Since) FindFailure(
         ClientAnswer? answer,
         ClusterSnapshot snapshot,
@@ -135,6 +138,6 @@ internal sealed class ClientHealth(Func<CanaryTries, CanaryHistory> getTries, Sa
     }
 }
 
-/// <param name="Minutes">A character for each, the oldest first.</param>
-/// <param name="Failure">The one that has not ended.</param>
+/// <param name="Minutes">One <see cref="ClientHealth"/> state character per minute, oldest first.</param>
+/// <param name="Failure">The ongoing period of client failures; null if there is none.</param>
 internal sealed record SavedHealth(string Minutes, TimeRange? Failure = null);

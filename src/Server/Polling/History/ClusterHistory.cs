@@ -1,15 +1,14 @@
 namespace ClustermgrExporter.Polling.History;
 
-/// <summary>Recent samples and events of one cluster. A sample is stored once a minute, an event when something
-/// changes.</summary>
+/// <summary>The recent events of one cluster, and one sample of its statistics per minute.</summary>
 internal sealed class ClusterHistory(string cluster, EventSequence sequence, IncidentRecorder? incidents = null)
 {
-    /// <summary>Six hours.</summary>
+    /// <summary>Six hours of samples, at one per minute.</summary>
     public const int MaxSamples = 360;
 
     public const int MaxEvents = 200;
 
-    // A sentence may quote a member's answer, which can have any length.
+    // Event texts are truncated because they may quote a server response of any length.
     private const int MaxSubjectLength = 120,
         MaxSentenceLength = 480;
 
@@ -19,10 +18,10 @@ internal sealed class ClusterHistory(string cluster, EventSequence sequence, Inc
 
     public IncidentRecorder Incidents { get; } = incidents ?? new(cluster, _ => { });
 
-    /// <summary>Difference between the wall clock and the steady clock of the stored instants.</summary>
+    /// <summary>The offset that converts the stored monotonic times to wall-clock time.</summary>
     private TimeSpan _wallOffset;
 
-    /// <param name="at">Steady time of the snapshot.</param>
+    /// <param name="at">The time of the change on the monotonic clock.</param>
     public void Add(ClusterChange change, DateTimeOffset at)
     {
         var kept = change with
@@ -62,10 +61,10 @@ internal sealed class ClusterHistory(string cluster, EventSequence sequence, Inc
         }
     }
 
-    /// <summary>Time of the first sample; null before it, and once it was dropped.</summary>
+    /// <summary>The time at which sampling began; null before the first sample and once the buffer is full.</summary>
     public DateTimeOffset? Began => Samples() is { Length: > 0 and < MaxSamples } samples ? samples[0].At : null;
 
-    /// <summary>Oldest first, in wall-clock time.</summary>
+    /// <summary>Returns the samples, oldest first, with wall-clock times.</summary>
     public ImmutableArray<Sample> Samples()
     {
         lock (sequence.Gate)
@@ -74,7 +73,7 @@ internal sealed class ClusterHistory(string cluster, EventSequence sequence, Inc
         }
     }
 
-    /// <summary>Those after an event ID; oldest first, in wall-clock time.</summary>
+    /// <summary>Returns the events after an event ID, oldest first, with wall-clock times.</summary>
     public ImmutableArray<ClusterEvent> Events(ulong after = 0)
     {
         lock (sequence.Gate)

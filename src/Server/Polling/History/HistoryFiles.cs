@@ -1,9 +1,9 @@
 namespace ClustermgrExporter.Polling.History;
 
-/// <summary>A line of a history file. Each stands alone, so that damage costs only the lines that it hits.</summary>
+/// <summary>One JSON line of a history file. Lines are independent, so corruption affects only its own lines.</summary>
 internal sealed record HistoryLine(int Version, IncidentRecord? Incident = null, SavedCluster? Cluster = null)
 {
-    /// <returns>A line of version 0 if the text is not understood.</returns>
+    /// <returns>The parsed line, or a line with version 0 if the JSON is invalid.</returns>
     public static HistoryLine Parse(byte[] text)
     {
         try
@@ -19,8 +19,8 @@ internal sealed record HistoryLine(int Version, IncidentRecord? Incident = null,
     public byte[] Serialize() => JsonSerializer.SerializeToUtf8Bytes(this, HistoryJson.Default.HistoryLine);
 }
 
-/// <summary>Keeps the archive across restarts, off the path of polls and alerts. Finished incidents change seldom, and
-/// have a separate file from what changes every minute.</summary>
+/// <summary>Saves the incident archive in the background and restores it at startup. Finished incidents rarely change,
+/// so they are in a separate file from the state that changes every minute.</summary>
 internal sealed class HistoryFiles(StorageDirectory storage, IncidentArchive archive, TimeProvider time, ILogger log)
     : IAsyncDisposable
 {
@@ -39,15 +39,16 @@ internal sealed class HistoryFiles(StorageDirectory storage, IncidentArchive arc
 
     private readonly Lock _writing = new();
 
-    /// <summary>By file, the lines that are damaged or of another version; they are written back unchanged. A file has
-    /// an entry only once it was read under the lock, and must not be written before.</summary>
+    /// <summary>The corrupt or unknown-version lines of each file, which are written back unchanged. A file must not be
+    /// written until it has an entry here, which is added when the file is read under the directory lock.</summary>
     private readonly Dictionary<string, List<byte[]>> _unknownLines = [];
 
     private ImmutableArray<ArchivedIncident> _saved = [];
     private (long At, DateTimeOffset Change) _savedCurrent;
     private ITimer? _timer;
 
-    /// <summary>Restores the archive, and saves it from now on whenever the directory's lock is held.</summary>
+    /// <summary>Restores the archive, then saves it periodically whenever this process holds the directory
+    /// lock.</summary>
     public void Start()
     {
         var isLocked = storage.TryLock();
@@ -79,12 +80,13 @@ internal sealed class HistoryFiles(StorageDirectory storage, IncidentArchive arc
         }
         try
         {
-            // The previous exporter may have added incidents, or a file may have become readable.
+            // Load the files not yet read under the lock: the previous process may have added incidents, or an
+            // unreadable file may have become readable.
             foreach (var file in (string[])[.. new[] { FinishedFile, CurrentFile }.Except(_unknownLines.Keys)])
             {
                 Load(file, isLocked: true);
             }
-            // In this order, an incident that ends meanwhile is in at least one file.
+            // Read open incidents before finished ones, so that an incident that ends meanwhile is not lost.
             var change = archive.Recorders.Select(recorder => recorder.ChangedAt).DefaultIfEmpty().Max();
             var isDue =
                 isFinal || change != _savedCurrent.Change || time.GetElapsedTime(_savedCurrent.At) >= SaveInterval;
@@ -94,7 +96,7 @@ internal sealed class HistoryFiles(StorageDirectory storage, IncidentArchive arc
             {
                 _saved = finished;
             }
-            // Incidents that their own file cannot take survive a restart in the other one.
+            // If the file of finished incidents could not be written, save the missing ones in the other file.
             var lines = clusters
                 ?.OfType<SavedCluster>()
                 .Select(cluster => new HistoryLine(Version, Cluster: cluster).Serialize())

@@ -3,10 +3,10 @@ using System.Runtime.InteropServices;
 
 namespace ClustermgrExporter.Polling.History;
 
-/// <param name="Line">Its line in the history file, with any fields that only a later release knows.</param>
+/// <param name="Line">The original JSON line, kept so that fields from newer releases are preserved.</param>
 internal sealed record ArchivedIncident(IncidentRecord Record, byte[] Line);
 
-/// <summary>The incidents of all clusters, also of those that have left the configuration.</summary>
+/// <summary>The incidents of all clusters, including clusters that were removed from the configuration.</summary>
 internal sealed class IncidentArchive(TimeProvider time)
 {
     public const int MaxBytes = 8 << 20,
@@ -17,8 +17,8 @@ internal sealed class IncidentArchive(TimeProvider time)
     private readonly ConcurrentDictionary<string, IncidentRecorder> _recorders = [];
     private readonly Lock _adding = new();
 
-    /// <summary>In the order in which they ended. Their age is no reason to drop them: the wall clock may be
-    /// wrong.</summary>
+    /// <summary>Finished incidents, in the order in which they ended. Age alone never evicts an incident, because the
+    /// wall clock may be wrong.</summary>
     public ImmutableArray<ArchivedIncident> Finished { get; private set; } = [];
 
     public IEnumerable<IncidentRecorder> Recorders => _recorders.Values;
@@ -26,7 +26,7 @@ internal sealed class IncidentArchive(TimeProvider time)
     public IncidentRecorder GetRecorder(string cluster) => _recorders.GetOrAdd(cluster, name => new(name, Add));
 
     public void Restore(SavedCluster saved) =>
-        // A kill between the writes of the two files leaves an incident in both.
+        // A crash between writing the two history files can leave an incident both open and finished.
         _recorders[saved.Name] = new(
             saved.Name,
             Add,
@@ -36,7 +36,7 @@ internal sealed class IncidentArchive(TimeProvider time)
             }
         );
 
-    /// <summary>Ends the incidents of all other clusters.</summary>
+    /// <summary>Keeps recording the given clusters, and closes the open incidents of all others.</summary>
     public void Keep(IEnumerable<string> clusters)
     {
         foreach (var gone in _recorders.Keys.Except(clusters))
@@ -46,8 +46,7 @@ internal sealed class IncidentArchive(TimeProvider time)
         }
     }
 
-    /// <summary>Finished and ongoing ones, the newest first.</summary>
-    /// <param name="cluster">Null for all.</param>
+    /// <summary>Lists finished and ongoing incidents, newest first. A null cluster selects all clusters.</summary>
     public IEnumerable<IncidentRecord> List(string? cluster = null) =>
         Finished
             .Select(incident => incident.Record)
@@ -62,8 +61,8 @@ internal sealed class IncidentArchive(TimeProvider time)
     public void Add(IncidentRecord record) =>
         Add([new(record, new HistoryLine(HistoryFiles.Version, record).Serialize())]);
 
-    /// <summary>Adds the incidents that are not known yet. Where there is no room, those that are too old to be listed
-    /// go first, then the oldest with the least impact: a flapping cluster must not push out an outage.</summary>
+    /// <summary>Adds new incidents. When the archive is full, expired incidents are evicted first, then the oldest with
+    /// the least impact, so that a flapping cluster cannot evict the record of an outage.</summary>
     public void Add(IEnumerable<ArchivedIncident> incidents)
     {
         lock (_adding)

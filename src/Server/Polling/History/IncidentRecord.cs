@@ -2,14 +2,14 @@ using System.Text.Json.Serialization;
 
 namespace ClustermgrExporter.Polling.History;
 
-/// <summary>A fault with its recovery, as it is stored, served and printed, in wall-clock time.</summary>
-/// <param name="Cause">That of <paramref name="Title"/>.</param>
-/// <param name="Title">When it first was at its worst.</param>
-/// <param name="Impact">The worst, also during its recovery.</param>
-/// <param name="End">When it was first seen to be over; else when it was last observed.</param>
-/// <param name="Causes">All that were found, in that order.</param>
-/// <param name="Unobserved">When the exporter was stopped or frozen, or its clock jumped.</param>
-/// <param name="Omitted">How many entries are missing in the middle of lists that grew too long.</param>
+/// <summary>A fault and its recovery, as stored and as served by the API. All times are wall-clock times.</summary>
+/// <param name="Cause">The cause that <paramref name="Title"/> describes.</param>
+/// <param name="Title">The title at the time when the incident first reached its worst impact.</param>
+/// <param name="Impact">The worst impact, including the recovery phase.</param>
+/// <param name="End">When the incident was first seen to be over, or else when it was last observed.</param>
+/// <param name="Causes">All causes, in the order of their detection.</param>
+/// <param name="Unobserved">The periods in which the exporter was stopped or frozen, or its clock jumped.</param>
+/// <param name="Omitted">The number of entries dropped from the middle of lists that grew too long.</param>
 internal sealed record IncidentRecord(
     string Id,
     string Cluster,
@@ -29,7 +29,8 @@ internal sealed record IncidentRecord(
     int Omitted
 )
 {
-    /// <summary>The title in all languages; after a restart in English.</summary>
+    /// <summary>The translatable title. It is not stored, so after a restart only the English title is
+    /// available.</summary>
     [JsonIgnore]
     public Message Headline
     {
@@ -44,7 +45,7 @@ internal sealed record FiredAlert(string Name, DateTimeOffset At);
 
 internal sealed record TimelineEntry(DateTimeOffset At, string Text);
 
-/// <summary>/api/v1/incidents, the newest first.</summary>
+/// <summary>The response of /api/v1/incidents, newest incident first.</summary>
 internal sealed record IncidentList(ImmutableArray<IncidentRecord> Incidents);
 
 [JsonSourceGenerationOptions(

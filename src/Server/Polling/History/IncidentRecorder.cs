@@ -2,19 +2,20 @@ using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Polling.History;
 
-/// <summary>Turns the causes that come and go in one cluster into incidents. A cause that begins while another has
-/// client impact, or within a minute of its last change, belongs to the same incident: so a fault and its recovery are
-/// one, and a disk that has been broken for days is no part of today's outage.</summary>
-/// <param name="finish">Takes each incident that is over.</param>
-/// <param name="saved">What was known before a restart.</param>
+/// <summary>Groups the faults of one cluster into recorded incidents. A new cause joins an open incident if that
+/// incident has client impact or changed within the last minute. A fault and its recovery thus form one incident, while
+/// a disk that broke days ago stays separate from today's outage.</summary>
+/// <param name="finish">Receives each incident when it ends.</param>
+/// <param name="saved">The state that was saved before a restart.</param>
 internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> finish, SavedCluster? saved = null)
 {
     private static readonly TimeSpan Settles = TimeSpan.FromMinutes(1);
 
-    /// <summary>What is found after a shorter gap, such as a restart, continues what was before.</summary>
+    /// <summary>After a gap in observation up to this long, such as a restart, new faults join open
+    /// incidents.</summary>
     private static readonly TimeSpan MaxBridgedGap = TimeSpan.FromMinutes(5);
 
-    /// <summary>After a restart, the slowest condition (a stalled repair) is decided again within this time.</summary>
+    /// <summary>The time needed after a restart to detect the slowest condition, a stalled repair, again.</summary>
     private static readonly TimeSpan RediscoveredWithin = Thresholds.StalledAfter + (2 * Settles);
 
     private readonly Lock _lock = new();
@@ -28,13 +29,12 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
     private TimeRange? _gap;
     private bool _isRestarted = saved is not null;
 
-    /// <summary>The longest time between two polls; beyond it, nobody has observed the cluster.</summary>
+    /// <summary>The longest expected time between polls. A longer pause is recorded as a gap in observation.</summary>
     public TimeSpan MaxInterval { get; set; } = TimeSpan.FromSeconds(15);
 
-    /// <summary>When an open incident last changed.</summary>
     public DateTimeOffset ChangedAt { get; private set; }
 
-    /// <summary>Null before the first poll.</summary>
+    /// <summary>Returns the state to save across restarts; null before the first poll.</summary>
     public SavedCluster? Save()
     {
         lock (_lock)
@@ -45,8 +45,8 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
         }
     }
 
-    /// <summary>Takes each analysis, and reads only what is cheap.</summary>
-    /// <returns>What has changed for clients.</returns>
+    /// <summary>Tracks client availability. Runs for every analysis, so it must avoid expensive properties.</summary>
+    /// <returns>The changes in whether clients can write and read.</returns>
     public ImmutableArray<ClusterChange> Observe(ClusterAnalysis analysis)
     {
         lock (_lock)
@@ -77,7 +77,7 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
         }
     }
 
-    /// <summary>Takes each evaluation of the rules.</summary>
+    /// <summary>Opens, updates and closes incidents. Called after each evaluation of the alert rules.</summary>
     public void Record(ClusterAnalysis analysis, ImmutableArray<Alert> alerts, ClusterHistory history)
     {
         lock (_lock)
@@ -103,11 +103,11 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
             }
             _open.ForEach(open => open.AddEvents(history));
             ChangedAt = _open.Max(open => open.ChangedAt);
-            // An outage may hide the other faults.
+            // Close no incident during an outage, because the outage may hide faults that still exist.
             if (!current.IsUrgent)
             {
                 Close(open => now - open.QuietSince >= Settles && !MayContinue(open));
-                // A lesser fault that outlasts an outage continues as a separate incident.
+                // Close an outage once it is over. A remaining minor fault then becomes a separate incident.
                 Close(open => now - open.OutageEndedAt >= Settles && !open.IsUnconfirmed);
             }
 
@@ -119,7 +119,7 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
         }
     }
 
-    /// <summary>The cluster has left the configuration.</summary>
+    /// <summary>Closes all open incidents, when the cluster is removed from the configuration.</summary>
     public void CloseAll()
     {
         lock (_lock)
@@ -147,7 +147,8 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
 
     private OpenIncident? Find(string? cause) => _open.FindLast(open => open.Record.Causes.Contains(cause!));
 
-    /// <param name="since">When its conditions began. If long ago, it explains an incident of that time.</param>
+    /// <summary>Finds the open incident that a new cause belongs to, or null. A cause that began over a minute ago
+    /// joins an incident that was already open around that time.</summary>
     private OpenIncident? Join(DateTimeOffset since, DateTimeOffset now) =>
         _open.FindLast(open =>
             now - since > Settles
@@ -194,7 +195,7 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
     }
 }
 
-/// <summary>The bars of a cluster, and its incidents that are not over.</summary>
+/// <summary>The state of a cluster that survives a restart: client availability and open incidents.</summary>
 internal sealed record SavedCluster(
     string Name,
     DateTimeOffset ObservedAt,

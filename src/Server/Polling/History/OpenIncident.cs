@@ -2,14 +2,14 @@ using System.Numerics;
 
 namespace ClustermgrExporter.Polling.History;
 
-/// <summary>An incident that is being recorded. However long it flaps, its lists stay short.</summary>
+/// <summary>An incident that is still being recorded. Its lists are bounded, however long the fault flaps.</summary>
 internal sealed class OpenIncident(IncidentRecord record)
 {
     private const int MaxEvents = 60,
         MaxItems = 20,
         MaxText = 200;
 
-    /// <summary>The first signs, such as a failed poll, come before a cause is found.</summary>
+    /// <summary>Events this long before an incident belong to it, because symptoms precede the diagnosis.</summary>
     private static readonly TimeSpan Prelude = TimeSpan.FromSeconds(15);
 
     private ImmutableArray<Incident> _present = [];
@@ -17,17 +17,17 @@ internal sealed class OpenIncident(IncidentRecord record)
 
     public IncidentRecord Record { get; private set; } = record;
 
-    /// <summary>When a cause last began or ended, or its impact changed.</summary>
+    /// <summary>When one of the incident's causes last began, ended or changed its impact.</summary>
     public DateTimeOffset ChangedAt { get; set; } = record.End;
 
-    /// <summary>Since when nothing of it is observed.</summary>
+    /// <summary>The last time at which a cause or a client failure of this incident was observed.</summary>
     public DateTimeOffset QuietSince { get; set; } = record.End;
 
-    /// <summary>Whether none of its causes was found since the exporter last started or paused.</summary>
+    /// <summary>Whether none of the incident's causes has been detected since the exporter last started or
+    /// paused.</summary>
     public bool IsUnconfirmed { get; private set; } = true;
 
-    /// <summary>When its outage was last observed; null while the cause in its title lasts, or without an outage.
-    /// </summary>
+    /// <summary>When the outage ended; null while it lasts, or if the incident is not an outage.</summary>
     public DateTimeOffset? OutageEndedAt { get; private set; }
 
     public bool IsUrgent => _present.Any(incident => incident.IsUrgent);
@@ -62,7 +62,7 @@ internal sealed class OpenIncident(IncidentRecord record)
         );
     }
 
-    /// <param name="present">Its causes that are found now, worst first.</param>
+    /// <param name="present">The incident's currently detected causes, worst first.</param>
     public void Update(ImmutableArray<Incident> present, DateTimeOffset now)
     {
         var news = present.RemoveAll(one =>
@@ -99,13 +99,12 @@ internal sealed class OpenIncident(IncidentRecord record)
         _present = present;
     }
 
-    /// <param name="history">Has the events of the cluster.</param>
     public void AddEvents(ClusterHistory history)
     {
         foreach (var (id, at, _, change) in history.Events(_lastEvent))
         {
             _lastEvent = id;
-            // Alerts and client impact have their own lists.
+            // Skip alert and client events: the incident record has separate lists for them.
             if (at >= Record.Begin - Prelude && change.Kind is not (ClusterChange.Alert or ClusterChange.Clients))
             {
                 var subject =
@@ -179,7 +178,7 @@ internal sealed class OpenIncident(IncidentRecord record)
         Record = Record with { Events = events };
     }
 
-    /// <summary>Keeps the first and the last ones.</summary>
+    /// <summary>Appends an item. A full list drops its middle item, so that the oldest and newest items stay.</summary>
     private ImmutableArray<T> Append<T>(ImmutableArray<T> items, T item, int most)
     {
         if (items.Length < most)

@@ -1,9 +1,8 @@
 namespace ClustermgrExporter.Polling.History;
 
-/// <summary>The plotted figures of a cluster at one instant. Null if unknown.</summary>
-/// <param name="At">To the second.</param>
-/// <param name="LagEntries">Lag of the voter that is furthest behind, as the leader sees it.</param>
-/// <param name="TotalBytes">Counts blobnodes only, as does <paramref name="WritableBytes"/>.</param>
+/// <summary>The statistics that the status page plots, at one point in time. Unknown values are null.</summary>
+/// <param name="LagEntries">The lag of the slowest voter, as reported by the leader.</param>
+/// <param name="TotalBytes">The capacity of blobnodes. All byte counts exclude shardnodes.</param>
 internal readonly record struct Sample(
     DateTimeOffset At,
     ulong? Term,

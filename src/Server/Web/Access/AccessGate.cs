@@ -3,21 +3,18 @@ using Microsoft.AspNetCore.Http;
 
 namespace ClustermgrExporter.Web.Access;
 
-/// <summary>
-/// Checks logins, limits requests and adds headers, according to the current web configuration. The configuration can
-/// be replaced at runtime, except that TLS cannot be switched on or off.
-/// </summary>
+/// <summary>Applies the web configuration to requests: basic authentication, rate limit and extra headers. The
+/// configuration can be replaced at runtime, but TLS cannot be turned on or off.</summary>
 [SuppressMessage("Design", "CA1001", Justification = "It lives as long as the process.")]
 internal sealed class AccessGate
 {
     private readonly bool _healthWithoutAuth;
 
-    /// <summary>Null as long as there were no users: without it OpenSSL, which takes 4 MiB, is not loaded.</summary>
+    /// <summary>Created only once users are configured, because it loads OpenSSL, which takes 4 MiB.</summary>
     private PasswordCheck? _passwords;
     private TokenBucketRateLimiter? _limiter;
 
-    /// <param name="healthWithoutAuth">/-/healthy and /-/ready are answered without a password: load balancers cannot
-    /// log in.</param>
+    /// <param name="healthWithoutAuth">Exempts /-/healthy and /-/ready from authentication, for load balancers.</param>
     public AccessGate(WebConfig config, bool healthWithoutAuth)
     {
         _healthWithoutAuth = healthWithoutAuth;
@@ -26,7 +23,7 @@ internal sealed class AccessGate
 
     public WebConfig Config { get; private set; } = WebConfig.None;
 
-    /// <summary>Returns "" or why the configuration cannot be applied at runtime.</summary>
+    /// <summary>Returns why the configuration cannot be applied without a restart, or "" if it can.</summary>
     public string Validate(WebConfig config) =>
         (Config.Tls, config.Tls) switch
         {
@@ -36,8 +33,8 @@ internal sealed class AccessGate
             _ => "",
         };
 
-    /// <summary>Returns what no longer restricts who is let in; null for nothing. A file that is half written, or empty
-    /// on a full disk, must not let everybody in.</summary>
+    /// <summary>Returns the access restriction that the new configuration would remove, or null. A partly written or
+    /// truncated file must not open the server to everyone.</summary>
     private string? FindLifted(WebConfig config) =>
         config.Users.IsEmpty && !Config.Users.IsEmpty ? "passwords"
         : (Config.Tls, config.Tls) is not ({ } before, { } after) ? null
@@ -47,10 +44,10 @@ internal sealed class AccessGate
         : after.AllowedNames.IsEmpty && !before.AllowedNames.IsEmpty ? "client_allowed_sans"
         : null;
 
-    /// <summary>Applies a configuration from the next request and the next handshake on.</summary>
+    /// <summary>Applies a configuration to subsequent requests and TLS handshakes.</summary>
     public void Apply(WebConfig config)
     {
-        // An unchanged limit keeps its bucket.
+        // Keep the token bucket if the rate limit is unchanged.
         if (config.RateLimit != Config.RateLimit)
         {
             var before = _limiter;
@@ -65,7 +62,7 @@ internal sealed class AccessGate
     {
         var config = Config;
         var open = _healthWithoutAuth && context.Request.Path.Value is PagePaths.Healthy or PagePaths.Ready;
-        // A flood of requests must not get the process restarted by a failing health check.
+        // Open health checks bypass the rate limit, so that a request flood cannot get the process restarted.
         if (!open && !TryAcquire())
         {
             await TooManyAsync(
@@ -76,12 +73,12 @@ internal sealed class AccessGate
         }
         if (!config.Headers.IsEmpty)
         {
-            // Set after the page's own headers, which they replace.
+            // Set the configured headers last, so that they override the headers of the page.
             context.Response.OnStarting(
                 static state =>
                 {
                     var (response, headers) = ((HttpResponse, WebConfig))state;
-                    // Browsers ignore this header where the policy names the frames.
+                    // Browsers ignore X-Frame-Options if the CSP has frame-ancestors, so relax the CSP too.
                     if (
                         headers.Headers.Any(header =>
                             header.Key == "X-Frame-Options"
@@ -130,7 +127,7 @@ internal sealed class AccessGate
             ? await _passwords!.CheckAsync(config.Users, user, password, context.RequestAborted)
             : LoginResult.Refused;
 
-    /// <summary>Null if there are none, or they cannot be read.</summary>
+    /// <summary>Parses a Basic Authorization header. Returns null if it is missing or malformed.</summary>
     private static (string User, string Password)? Credentials(string? authorization)
     {
         const string Scheme = "Basic ";
@@ -158,7 +155,7 @@ internal sealed class AccessGate
         }
         catch (ObjectDisposedException)
         {
-            return true; // replaced at this moment
+            return true; // A concurrent reload has just replaced the limiter.
         }
     }
 

@@ -9,19 +9,18 @@ internal enum LoginResult
     Accepted,
     Refused,
 
-    /// <summary>Too many logins already wait; the client may retry.</summary>
+    /// <summary>Too many password checks are queued. The client may retry.</summary>
     Busy,
 }
 
-/// <summary>
-/// Checks passwords against bcrypt hashes, one at a time: a check takes a core for a tenth of a second, and a flood of
-/// wrong passwords must not take the cores from the polls. Accepted logins are remembered by a keyed hash, so that a
-/// scrape needs no second check; rejected ones are not, so that nobody can fill the memory or learn from it.
-/// </summary>
+/// <summary>Verifies passwords against bcrypt hashes, one at a time: a check takes 0.1 s of CPU, and a flood of wrong
+/// passwords must not starve the polls. Successful logins are cached by HMAC, so that scrapes skip bcrypt. Failed
+/// logins are not cached, because that would let an attacker fill the memory or exploit timing.</summary>
 [SuppressMessage("Design", "CA1001", Justification = "It lives as long as the process.")]
 internal sealed class PasswordCheck
 {
-    /// <summary>A browser requests several files at once; the last of so many waits for some seconds.</summary>
+    /// <summary>The limit on queued password checks. Browsers send several requests at once; a full queue takes
+    /// seconds.</summary>
     private const int MaxPending = 64;
 
     private readonly byte[] _key = RandomNumberGenerator.GetBytes(32);
@@ -30,11 +29,11 @@ internal sealed class PasswordCheck
         new ConcurrencyLimiterOptions { PermitLimit = 1, QueueLimit = MaxPending }
     );
 
-    /// <summary>Number of bcrypt checks so far.</summary>
+    /// <summary>The number of bcrypt verifications so far.</summary>
     public long Checks { get; private set; }
 
-    /// <param name="users">Current hashes by user name.</param>
-    /// <param name="ct">Cancelled when the client has left: then nothing is checked.</param>
+    /// <param name="users">The bcrypt hashes by user name.</param>
+    /// <param name="ct">Cancelled when the client disconnects, so that its queued check is skipped.</param>
     public async ValueTask<LoginResult> CheckAsync(
         ImmutableDictionary<string, string> users,
         string user,
@@ -43,7 +42,7 @@ internal sealed class PasswordCheck
     )
     {
         var known = users.TryGetValue(user, out var hash);
-        // Checking an unknown user takes as long as checking a known one.
+        // Verify unknown users against a dummy hash, so that timing does not reveal which users exist.
         hash ??= BcryptHash.CreateUnmatchable(CostFor(users, user));
         var mark = ComputeKey(user, hash, password);
         if (known && _accepted.ContainsKey(mark))
@@ -72,12 +71,12 @@ internal sealed class PasswordCheck
         }
         catch (Exception e) when (e is BCrypt.Net.SaltParseException or ArgumentException)
         {
-            return false; // a password that bcrypt cannot take, as one with a NUL
+            return false; // bcrypt rejects some passwords, such as those with a NUL character.
         }
     }
 
-    /// <summary>The keyed hash of a login. It covers the length of each part, so that no two logins share
-    /// one.</summary>
+    /// <summary>Computes the cache key of a login. Each part is length-prefixed, so that logins cannot
+    /// collide.</summary>
     private string ComputeKey(string user, string hash, string password)
     {
         using var hmac = IncrementalHash.CreateHMAC(HashAlgorithmName.SHA256, _key);
@@ -90,8 +89,8 @@ internal sealed class PasswordCheck
         return Convert.ToHexString(hmac.GetHashAndReset());
     }
 
-    /// <summary>The bcrypt cost for an unknown user: that of some known user, always the same for a name. Otherwise the
-    /// time of a check would reveal which names exist.</summary>
+    /// <summary>Chooses the bcrypt cost for an unknown user: the cost of a real user, stable for each name. Otherwise
+    /// timing would reveal which users exist.</summary>
     private int CostFor(ImmutableDictionary<string, string> users, string user)
     {
         var costs = users.Values.Select(hash => BcryptHash.ParseCost(hash)!.Value).Order().ToList();

@@ -3,8 +3,7 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace ClustermgrExporter.Web.Access;
 
-/// <summary>Reads the subject alternative names of a certificate (RFC 5280): DNS names, mail addresses, IP addresses
-/// and URIs.</summary>
+/// <summary>Reads a certificate's subject alternative names (RFC 5280): DNS names, emails, IPs and URIs.</summary>
 internal static class SubjectAlternativeNames
 {
     private const string SubjectAlternativeName = "2.5.29.17";
@@ -14,7 +13,8 @@ internal static class SubjectAlternativeNames
         Uri = 6,
         Ip = 7;
 
-    /// <summary>Returns none if there is no such extension, or it cannot be read.</summary>
+    /// <summary>Returns an empty list if the certificate has no such extension, or the extension is
+    /// malformed.</summary>
     public static IEnumerable<string> Read(X509Certificate2 certificate)
     {
         var names = new List<string>();

@@ -19,7 +19,7 @@ internal static class TlsHandshake
             ClientCertificateRequired = tls.Clients != ClientCertificates.NoClientCert,
             RemoteCertificateValidationCallback = (_, certificate, chain, _) =>
                 IsAccepted(tls, certificate as X509Certificate2, chain),
-            // A client's certificate must not make this server fetch URLs.
+            // A client certificate must not be able to make this server fetch URLs.
             CertificateChainPolicy = new X509ChainPolicy
             {
                 DisableCertificateDownloads = true,
@@ -60,8 +60,7 @@ internal static class TlsHandshake
     private static bool HasAllowedName(ServerTls tls, X509Certificate2 certificate) =>
         SubjectAlternativeNames.Read(certificate).Any(tls.AllowedNames.Contains);
 
-    /// <summary>Whether the certificate leads to one of the configured authorities, or of the system's if none are
-    /// configured.</summary>
+    /// <summary>Whether the certificate chains to a configured CA, or to a system CA if none is configured.</summary>
     private static bool IsTrusted(ServerTls tls, X509Certificate2 certificate, X509Chain? presented)
     {
         using var chain = new X509Chain();
@@ -79,7 +78,7 @@ internal static class TlsHandshake
         chain.ChainPolicy.TrustMode = X509ChainTrustMode.CustomRootTrust;
         chain.ChainPolicy.CustomTrustStore.AddRange(tls.ClientAuthorities);
         chain.ChainPolicy.ExtraStore.AddRange(tls.ClientAuthorities);
-        _ = chain.Build(certificate); // false for a chain that ends at an intermediate authority of the file
+        _ = chain.Build(certificate); // Ignore the result: it is false if the configured CA is an intermediate.
         return CertificateTrust.IsTrusted(chain, tls.ClientAuthorities);
     }
 }

@@ -5,11 +5,9 @@ using Microsoft.AspNetCore.Http;
 
 namespace ClustermgrExporter.Web.Api;
 
-/// <summary>
-/// The JSON of the API and of the command line, in one dialect: camelCase; what is not known is there and null; ids,
-/// terms and indexes are strings, since a number of JavaScript would lose the digits beyond 2^53; times are UTC to the
-/// millisecond.
-/// </summary>
+/// <summary>The JSON conventions of the API and the command line: names are camelCase, unknown values are null, and
+/// times are UTC with milliseconds. IDs, terms and indexes are strings, because JavaScript rounds numbers above
+/// 2^53.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Serialization,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase
@@ -22,9 +20,9 @@ namespace ClustermgrExporter.Web.Api;
 [JsonSerializable(typeof(SdTarget[]))]
 internal sealed partial class ApiJsonContext : JsonSerializerContext;
 
-/// <summary>/api/v1/clusters.</summary>
-/// <param name="At">Time of the newest answer of all clusters; null if there is none.</param>
-/// <param name="Reports">What status shows of each; null unless it is asked for.</param>
+/// <summary>The response of /api/v1/clusters.</summary>
+/// <param name="At">The time of the newest poll of any cluster; null if there is no cluster.</param>
+/// <param name="Reports">The reports for the <c>status</c> command; null unless requested.</param>
 internal sealed record ClusterListDocument(
     string? At,
     string Version,
@@ -34,11 +32,11 @@ internal sealed record ClusterListDocument(
     IEnumerable<ClusterReportDocument>? Reports
 );
 
-/// <summary>One cluster as status shows it.</summary>
+/// <summary>One cluster, with the report that the <c>status</c> command prints.</summary>
 internal sealed record ClusterReportDocument(ClusterWithHistory Cluster, ReportDocument Report);
 
-/// <summary>/api/v1/clusters/NAME.</summary>
-/// <param name="Report">What status shows; null unless it is asked for.</param>
+/// <summary>The response of /api/v1/clusters/NAME.</summary>
+/// <param name="Report">The report for the <c>status</c> command; null unless requested.</param>
 internal sealed record ClusterPageDocument(
     string At,
     double PollIntervalSeconds,
@@ -55,7 +53,7 @@ internal sealed record DiskHealthDocument(
     long? BadShards
 )
 {
-    /// <returns>Null unless the disks are listed and measured.</returns>
+    /// <returns>The health of each disk; null until the disks have been listed and measured.</returns>
     public static IEnumerable<DiskHealthDocument>? List(DiskAnalysis analysis) =>
         analysis.Snapshot is { HostChunks: { } chunks, DiskIo.BeganAt: not null }
             ? from host in chunks.Hosts.Values
@@ -72,15 +70,15 @@ internal sealed record DiskHealthDocument(
             : null;
 }
 
-/// <summary>/api/v1/events, the newest first.</summary>
+/// <summary>The response of /api/v1/events, newest event first.</summary>
 internal sealed record EventListDocument(string? At, ImmutableArray<EventDocument> Events);
 
-/// <summary>/api/v1/alerts.</summary>
-/// <param name="At">Time of the evaluation; null before the first.</param>
-/// <param name="Sends">Null if alerting is off.</param>
+/// <summary>The response of /api/v1/alerts.</summary>
+/// <param name="At">The time of the last rule evaluation; null before the first.</param>
+/// <param name="Sends">Whether this exporter currently sends alerts; null if alerting is not configured.</param>
 internal sealed record AlertListDocument(string? At, bool? Sends, ImmutableArray<AlertDocument> Alerts)
 {
-    /// <summary>The alerts of one cluster, and those of the exporter itself.</summary>
+    /// <summary>Returns the alerts of one cluster, plus the alerts about the exporter itself.</summary>
     public IEnumerable<AlertDocument> Of(string cluster) =>
         Alerts.Where(alert =>
             alert.Labels.All(label => label.Name != "cluster")
@@ -119,7 +117,7 @@ internal sealed record ErrorDocument(string Error);
 
 internal static class ApiDocument
 {
-    /// <summary>Sends an answer that must not be cached. A client that has the ETag sends it by itself.</summary>
+    /// <summary>Writes an uncacheable JSON response. Clients can still send its ETag explicitly to get a 304.</summary>
     public static Task WriteAsync<T>(
         HttpContext context,
         T document,

@@ -14,13 +14,13 @@ internal sealed class ApiEndpoints(ClusterRegistry registry, string telemetryPat
         Alerts = Version + "alerts",
         OpenApi = Version + "openapi.yaml";
 
-    /// <summary>Parameter of a request for one cluster or all: adds what status shows.</summary>
+    /// <summary>The query parameter that adds the report of the <c>status</c> command to a cluster response.</summary>
     public const string Report = "report";
 
-    /// <summary>Parameter of a request for one cluster: adds the health of every disk.</summary>
+    /// <summary>The query parameter that adds the health of every disk to the response for one cluster.</summary>
     public const string Disks = "disks";
 
-    /// <summary>Relative to the page at the root.</summary>
+    /// <summary>The prefix of runbook links, relative to the status page.</summary>
     private const string Runbooks = "runbooks#";
 
     public Task AlertsAsync(HttpContext context) =>
@@ -129,7 +129,7 @@ internal sealed class ApiEndpoints(ClusterRegistry registry, string telemetryPat
             registry.DescribeUnknown(name, $"{Clusters} lists them all")
         );
 
-    /// <summary>The cluster name from the raw request: in the decoded path a slash in a name would look like a
+    /// <summary>Reads the cluster name from the raw URL, because a decoded slash would look like a path
     /// separator.</summary>
     private static string GetName(HttpContext context)
     {

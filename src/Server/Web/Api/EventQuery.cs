@@ -2,14 +2,13 @@ using Microsoft.AspNetCore.Http;
 
 namespace ClustermgrExporter.Web.Api;
 
-/// <summary>The query of a request for events.</summary>
-/// <param name="Cluster">Null for all.</param>
+/// <summary>The query parameters of /api/v1/events. A null cluster selects all clusters.</summary>
 internal sealed record EventQuery(string? Cluster, ulong After, int Limit)
 {
     private const int MaxLimit = 1000,
         DefaultLimit = 100;
 
-    /// <param name="error">What to change, where the result is null.</param>
+    /// <returns>The query, or null with an error message if a parameter is invalid.</returns>
     public static EventQuery? Parse(IQueryCollection query, out string? error)
     {
         error = FindUnknownParameter(query, "cluster", "after", "limit");
@@ -41,7 +40,8 @@ internal sealed record EventQuery(string? Cluster, ulong After, int Limit)
             : null;
     }
 
-    /// <summary>Rejects unknown parameters: ignoring a misspelt one would answer a different question.</summary>
+    /// <summary>Returns an error for an unknown parameter, or null. Ignoring a typo would return misleading
+    /// results.</summary>
     public static string? FindUnknownParameter(IQueryCollection query, params string[] known) =>
         query.Keys.FirstOrDefault(key => !known.Contains(key, StringComparer.OrdinalIgnoreCase)) is { } key
             ? $"no parameter is called {Quoted.From(key)}{WordSuggestion.Hint(key, known)}"

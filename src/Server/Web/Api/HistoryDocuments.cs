@@ -2,8 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace ClustermgrExporter.Web.Api;
 
-/// <summary>One cluster with its history.</summary>
-/// <param name="history">Null to leave it out.</param>
+/// <param name="history">The cluster's samples and events; null to omit them from the JSON document.</param>
 internal sealed class ClusterWithHistory(ClusterPage page, ClusterHistory? history, string runbooks)
     : ClusterDetail(page, runbooks)
 {
@@ -11,12 +10,12 @@ internal sealed class ClusterWithHistory(ClusterPage page, ClusterHistory? histo
     public HistoryDocument? History =>
         history is null ? null : new(StepSeconds: 60, history.Samples().Select(sample => new SampleDocument(sample)));
 
-    /// <summary>Newest first.</summary>
+    /// <summary>The cluster's events, newest first.</summary>
     [JsonPropertyOrder(2)]
     public IEnumerable<EventDocument>? Events => history?.Events().Reverse().Select(entry => new EventDocument(entry));
 }
 
-/// <summary>The figures of the last hours that are worth a plot, oldest first.</summary>
+/// <summary>The per-minute samples of the last hours, oldest first.</summary>
 internal sealed record HistoryDocument(int StepSeconds, IEnumerable<SampleDocument> Points);
 
 internal sealed class SampleDocument(Sample sample)
@@ -28,7 +27,6 @@ internal sealed class SampleDocument(Sample sample)
     public long? WritableBytes => sample.WritableBytes;
 }
 
-/// <summary>What happened to a cluster.</summary>
 internal sealed class EventDocument(ClusterEvent entry)
 {
     public string Id => JsonText.FormatId(entry.Id);

@@ -2,10 +2,11 @@ using Microsoft.AspNetCore.Http;
 
 namespace ClustermgrExporter.Web.Api;
 
-/// <summary>Past and ongoing incidents.</summary>
+/// <summary>Serves /api/v1/incidents: past and ongoing incidents.</summary>
 internal sealed class IncidentEndpoint(ClusterRegistry registry, TimeProvider time)
 {
-    /// <summary>Returns null with an error that continues the name of the parameter.</summary>
+    /// <summary>Parses a duration. On failure returns null and an error, to which the caller prepends the parameter
+    /// name.</summary>
     public static TimeSpan? ParseSince(string text, out string error)
     {
         var since = DurationText.ParseUnbounded(text);

@@ -1,8 +1,8 @@
-// Shows the age of the page. When the page is no longer kept up to date, it turns grey, and the tab says so too.
+// Shows the time of the page's data. When updates stop, greys out the page and marks the browser tab as stale.
 
 import { clock, pick, span } from './times.js';
 
-/** Without new data for this many poll intervals, and at least this time, the exporter itself has a problem. */
+/** The data counts as stale once it is older than both this many poll intervals and this many milliseconds. */
 const [LATE_INTERVALS, LATE_MS] = [4, 60_000];
 
 export class Connection {
@@ -14,7 +14,7 @@ export class Connection {
   #feed = null;
   #at = NaN;
   #failure = null;
-  /** Whether the last answer was old already. */
+  /** Whether the data in the last response was already stale. */
   #late = false;
 
   constructor(announce) {
@@ -22,14 +22,14 @@ export class Connection {
     setInterval(() => document.hidden || this.#show(), 1000);
   }
 
-  /** Sets the title and icon of the tab, shown while the page is up to date, and the time of the page. */
+  /** Sets the tab's title and icon, which are shown while the data is fresh, and the time of the data. */
   entitle(title, icon, at) {
     this.#shown = { title, icon };
     this.#at = at;
     this.#tab();
   }
 
-  /** Takes the result of the last read and its time. */
+  /** Updates the freshness display with the result of a fetch. */
   heard(result, feed) {
     this.#feed = feed;
     if (result.page) this.#at = result.page.at;

@@ -1,15 +1,15 @@
-// Copies text to the clipboard: commands for a shell, a cluster's state for a ticket.
+// Copies text to the clipboard: shell commands, or a cluster's status for a ticket.
 
 const SAID_MS = 2000;
 
-/** Returns whether it was copied. Pages loaded over plain http can only copy by selecting text. */
+/** Returns whether the text was copied. Over plain HTTP there is no Clipboard API, so a text selection is used. */
 export async function writeToClipboard(text) {
   if (navigator.clipboard) {
     try {
       await navigator.clipboard.writeText(text);
       return true;
     } catch {
-      // refused: the other way may work
+      // The browser denied the Clipboard API, so fall back to execCommand.
     }
   }
   const field = document.createElement('textarea');
@@ -36,8 +36,8 @@ export function say(button, word) {
   }, SAID_MS);
 }
 
-/** A cluster's page as plain text: the verdict, the findings with their times, the figures.
- *  @param stale why the page is out of date; empty if it is not */
+/** Formats a cluster's page as plain text: status, incidents, alerts and key statistics.
+ *  @param stale the reason why the page is out of date, or '' if it is current */
 export function textOf(main, address, stale) {
   const text = element => element.textContent.replace(/\s+/g, ' ').trim();
   const lines = [`${text(main.querySelector('h1'))}: ${text(main.querySelector('.words, .incident h2'))}`];

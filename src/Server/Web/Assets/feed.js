@@ -1,18 +1,18 @@
-// Fetches one page repeatedly: only when it has changed, and rarely while the tab is hidden.
+// Polls one page with conditional requests, and less often while the tab is hidden.
 
 import { pick } from './times.js';
 
 const RETRY_SECONDS = 5;
-/** A hidden tab still shows the state in its title and icon. */
+/** A hidden tab is still refreshed, because its title and icon show the status. */
 const HIDDEN_SECONDS = 60;
 const DEADLINE_SECONDS = 15;
-/** Rules are evaluated this often, whatever the poll interval. */
+/** The exporter evaluates alert rules this often, regardless of the poll interval. */
 const LONGEST_WAIT_SECONDS = 10;
 
-/** The exporter's clock, since this machine's may be wrong by hours; null before the first answer. */
+/** The exporter's clock, used because the browser's clock may be hours off. Null before the first response. */
 let clock = null;
 
-/** The result of a read is { page } if it is new, { same: true } if it is not, or { failure } with the reason. */
+/** Passes each result to a callback: { page } if changed, { same: true } if unchanged, or { failure } with a reason. */
 export class Feed {
   #address;
   #heard;
@@ -21,7 +21,7 @@ export class Feed {
   #reading = null;
   #looksAt = () => this.#look();
 
-  /** Seconds between two reads; set by the exporter. */
+  /** The exporter's poll interval in seconds, taken from the fetched page. */
   seconds = RETRY_SECONDS;
 
   constructor(address, heard) {
@@ -29,9 +29,9 @@ export class Feed {
     this.#heard = heard;
   }
 
-  /** The exporter's time; null before the first answer. */
+  /** The current time on the exporter's clock; null before the first response. */
   get now() {
-    // performance.now() may stand still while the machine sleeps, and Date.now() may be set back.
+    // Use both clocks: performance.now() may pause while the machine sleeps, and Date.now() may be set back.
     return clock === null ? null : clock.at + Math.max(performance.now() - clock.heard, Date.now() - clock.wall);
   }
 
@@ -67,7 +67,7 @@ export class Feed {
       result = { failure: pick('Cannot reach the exporter.', '无法连接 exporter。') };
     }
     clearTimeout(deadline);
-    if (this.#reading !== reading) return; // stopped or restarted meanwhile
+    if (this.#reading !== reading) return; // The feed was stopped or restarted during the request.
     this.#reading = null;
     const wait = result.failure ? Math.min(this.seconds, RETRY_SECONDS) : Math.min(this.seconds, LONGEST_WAIT_SECONDS);
     this.#timer = setTimeout(() => this.#look(), wait * 1000);
@@ -77,12 +77,12 @@ export class Feed {
   async #ask(signal) {
     const answer = await fetch(this.#address, {
       signal,
-      cache: 'no-store', // the ETag is sent by this script
+      cache: 'no-store', // This script sends the ETag itself, bypassing the browser cache.
       headers: this.#tag === null ? {} : { 'If-None-Match': this.#tag },
     });
     if (answer.status === 304) return this.#told(answer, { same: true });
     const page = readPage(await answer.text());
-    // A page of the exporter itself says if there is no such cluster; a proxy in between may answer anything.
+    // Accept the exporter's own error pages, such as "no such cluster", but not a proxy's error page.
     if (page === null) return { failure: answer.ok ? pick('Something else answers than the exporter.', '应答的不是 exporter。') : pick(`The exporter answers with ${answer.status}.`, `exporter 返回 ${answer.status}。`) };
     this.#tag = answer.ok ? answer.headers.get('ETag') : null;
     this.seconds = page.every;
@@ -91,13 +91,13 @@ export class Feed {
 
   #told(answer, result) {
     const at = Date.parse(answer.headers.get('Date') ?? '');
-    // The header has whole seconds, so this is wrong by at most half a second.
+    // The Date header is truncated to seconds, so adding 500 ms limits the error to half a second.
     if (!Number.isNaN(at)) clock = { at: at + 500, heard: performance.now(), wall: Date.now() };
     return result;
   }
 }
 
-/** Returns null if it is not a page of the exporter. */
+/** Parses a fetched page. Returns null if the HTML is not from the exporter. */
 function readPage(html) {
   const fetched = new DOMParser().parseFromString(html, 'text/html');
   const main = fetched.querySelector('main#status[data-every]');

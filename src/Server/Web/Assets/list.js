@@ -1,7 +1,7 @@
-// The search above the list of clusters: the exporter searches, and this asks it while somebody types.
+// The search box of the cluster list. The server does the search; this script requests it as the user types.
 
 const PAUSE_MS = 200;
-/** For this long after the pointer moved over the rows, no row moves by itself. */
+/** Refreshes do not reorder the rows for this long after the pointer has moved over them. */
 const HOLD_MS = 5000;
 
 export class List {
@@ -10,10 +10,10 @@ export class List {
   #later = null;
   #pointed = -Infinity;
 
-  /** The address has a new search when search is called. */
+  /** The search callback is invoked after the new search terms have been written to the URL. */
   constructor(main, search) {
     [this.#main, this.#search] = [main, search];
-    // Until the script has loaded the page once, the form works as it does without one.
+    // Until the script has fetched the page once, leave the form to the browser.
     const live = () => document.documentElement.classList.contains('live');
     main.addEventListener('input', ({ target }) => live() && target.closest('.search') && this.#typed());
     main.addEventListener('submit', event => live() && event.preventDefault());
@@ -38,12 +38,12 @@ export class List {
     text.select();
   }
 
-  /** Writes a search that still waits to the address. Returns whether there was one. */
+  /** Writes a pending (debounced) search to the URL. Returns whether the URL was updated. */
   remember() {
     if (this.#later === null) return false;
     this.forget();
     const asked = new URLSearchParams(location.search);
-    // The address may already be that of a cluster whose page has not been loaded yet.
+    // The URL may already point to a cluster whose page is still loading.
     if (!this.isShown || asked.get('cluster')) return false;
     const [text, only] = [this.#main.querySelector('#q').value.trim(), this.#main.querySelector('#findings').checked];
     for (const [name, value] of [['page', ''], ['q', text], ['findings', only ? '1' : '']]) {
@@ -59,7 +59,7 @@ export class List {
     this.#later = null;
   }
 
-  /** While somebody points at the rows, those of a fetched list keep their places. */
+  /** Sorts a fetched list into the displayed order while the pointer is over the rows, so that they do not jump. */
   hold(fresh) {
     const body = fresh.querySelector('.clusters tbody');
     if (body === null || performance.now() - this.#pointed > HOLD_MS) return;
@@ -68,7 +68,7 @@ export class List {
     body.append(...[...body.rows].sort((one, other) => place(one) - place(other)));
   }
 
-  /** What the list shows, for a screen reader. */
+  /** Describes the list's row count and sort order for a screen reader. */
   describe() {
     const [shown, sorted] = ['#shown', 'th[aria-sort]'].map(name => this.#main.querySelector(name));
     return [`${shown.textContent}.`, `Sorted by ${sorted.textContent}, ${sorted.getAttribute('aria-sort')}.`];

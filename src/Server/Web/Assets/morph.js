@@ -1,7 +1,7 @@
-// Makes the page look like the fetched one, and does not touch elements that already do: focus, selection and the
-// position of a screen reader are kept. Siblings with a data-key are identified by it.
+// Updates the DOM to match a fetched page. Unchanged elements are left alone, which preserves focus, selection and a
+// screen reader's position. Siblings are matched by their data-key attribute.
 
-/** A row that moves loses the focus inside it; this restores it. */
+/** Runs a DOM update and restores the focus, which is lost when the focused row is moved. */
 export function keepingFocus(act) {
   const focused = document.activeElement;
   act();
@@ -17,7 +17,7 @@ export function morph(old, fresh) {
     if (old.data !== fresh.data) old.data = fresh.data;
     return old;
   }
-  if (old.dataset?.key !== undefined && old.isEqualNode(fresh)) return old; // fast path for most rows of a long list
+  if (old.dataset?.key !== undefined && old.isEqualNode(fresh)) return old; // Most list rows are unchanged.
   for (const { name } of [...old.attributes]) if (!fresh.hasAttribute(name)) old.removeAttribute(name);
   for (const { name, value } of fresh.attributes) if (old.getAttribute(name) !== value) old.setAttribute(name, value);
   morphChildren(old, [...fresh.childNodes]);
@@ -28,7 +28,7 @@ function morphChildren(parent, fresh) {
   const byKey = new Map([...parent.children].filter(child => child.dataset.key !== undefined).map(child => [child.dataset.key, child]));
   const kept = new Set(fresh.map(next => next.dataset?.key));
   for (const [key, gone] of byKey) {
-    // Removed first, so that the following elements stay in place and keep focus and scroll position.
+    // Remove obsolete elements first, so that the others need not move and keep their focus and scroll position.
     if (!kept.has(key)) gone.remove();
   }
   let at = parent.firstChild;

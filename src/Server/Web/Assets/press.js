@@ -1,7 +1,7 @@
-// Postpones changes of the page while a pointer is pressed: a browser drops the click if its target moves away between
-// press and release.
+// Postpones page updates while a pointer is pressed, because a browser drops a click whose target moves between press
+// and release.
 
-/** A release that the browser does not report, as after a context menu, must not stop the page. */
+/** The longest delay of an update. Browsers may not report a release, for example after a context menu. */
 const MOST_MS = 1000;
 
 export class Press {
@@ -14,17 +14,17 @@ export class Press {
       this.#pressed = true;
       this.#releaseIn(MOST_MS);
     }, true);
-    // The click event comes after these.
+    // Release with a zero timeout, so that the click event that follows is dispatched first.
     for (const end of ['pointerup', 'pointercancel']) addEventListener(end, () => this.#releaseIn(0), true);
   }
 
-  /** Runs the change now, or when the pointer is released. A later change replaces one that waits. */
+  /** Runs a page update now, or when the pointer is released. A newer update replaces a postponed one. */
   after(change) {
     if (this.#pressed) this.#postponed = change;
     else change();
   }
 
-  /** Forgets the change that waits: it is of a page that was left. */
+  /** Discards the postponed update, after navigation to another page. */
   drop() {
     this.#postponed = null;
   }

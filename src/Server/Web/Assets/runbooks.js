@@ -3,11 +3,11 @@
 import { say, writeToClipboard } from './copy.js';
 import { pick } from './times.js';
 
-// Grafana cannot write an alert's name in lower case.
+// Anchors are lower case, but Grafana links contain the alert name in its original case.
 const anchor = location.hash.toLowerCase();
 if (anchor !== location.hash && document.getElementById(anchor.slice(1))) location.replace(anchor);
 
-// The other language shows the same entry.
+// Keep the current runbook entry when the user switches the language.
 for (const link of document.querySelectorAll('.up a[lang]')) {
   link.addEventListener('click', () => { link.hash = location.hash; });
 }

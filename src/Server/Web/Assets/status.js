@@ -1,4 +1,4 @@
-// Keeps the page up to date without a reload: fetches the exporter's HTML, and applies the differences.
+// Keeps the status page current without a reload: fetches the HTML and applies the differences.
 
 import { Connection } from './connection.js';
 import { say, textOf, writeToClipboard } from './copy.js';
@@ -17,22 +17,22 @@ const connection = new Connection(announce);
 const list = new List(main, () => go({ refines: true }));
 const press = new Press();
 
-let source = null; // the requested page
-let shown = null; // the displayed page; null while it is still the one of the loaded document
+let source = null; // The query string of the requested page.
+let shown = null; // The query string of the displayed page; null until the first fetch has been applied.
 let feed = null;
-let refines = false; // the requested page is the same list with another search, order or page
-let left = { address: './' }; // the list as it was left
-let named = null; // title, icon and navigation of the displayed page
-const first = sourceOf(location); // the page of the loaded document
+let refines = false; // Whether the requested page is the same list with another search, order or page number.
+let left = { address: './' }; // The saved state of the cluster list, restored when the user returns.
+let named = null; // The title, icon and navigation of the displayed page.
+const first = sourceOf(location); // The query string of the page that the browser loaded.
 
 function sourceOf(address) {
   return new URL(address).search || './';
 }
 
-/** The cluster of a page; null for the list. */
+/** Returns the name of the cluster that a page shows; null for the cluster list. */
 const clusterOf = page => page.querySelector('.detail')?.dataset.key ?? null;
 
-/** Goes to the page of the address. The current page stays until the new one is loaded. */
+/** Navigates to the current URL. The old page stays visible until the new one has loaded. */
 function go({ back = false, refines: same = false } = {}) {
   feed?.stop();
   source = sourceOf(location);
@@ -42,7 +42,7 @@ function go({ back = false, refines: same = false } = {}) {
   feed = new Feed(source, result => press.after(() => {
     connection.heard(result, feed);
     if (result.page) show(result.page, back);
-    else tellTimes(main, feed.now); // updates the ages
+    else tellTimes(main, feed.now); // The page is unchanged, so update only the displayed ages.
   }));
   feed.start();
 }
@@ -51,7 +51,7 @@ function show({ main: fresh, nav, title, icon }, back) {
   tellTimes(fresh, feed.now);
   const up = fresh.querySelector('.up a');
   if (up !== null) up.setAttribute('href', left.address);
-  // A different range of the plots is the same page.
+  // Update in place if the same cluster or list is shown, even with a different plot range.
   const [one, other] = [clusterOf(main), clusterOf(fresh)];
   const refreshes = shown === source || (shown === null && source === first);
   if (one === other && (one !== null || refreshes || refines)) {
@@ -84,7 +84,7 @@ function enter(nodes, page, back) {
   (again && left.link?.isConnected ? left.link : main.querySelector('h1')).focus({ preventScroll: true });
 }
 
-/** The changed verdicts, which are announced. */
+/** Returns a screen reader announcement for each cluster whose status has changed. */
 function changes(fresh) {
   const before = new Map([...main.querySelectorAll('[data-verdict]')].map(element => [element.dataset.key, element.dataset.verdict]));
   return [...fresh.querySelectorAll('[data-verdict]')]
@@ -121,7 +121,7 @@ document.addEventListener('click', event => {
   const to = new URL(link.href);
   if (to.origin !== location.origin || to.pathname !== location.pathname || to.hash !== '') return;
   event.preventDefault();
-  // Columns and pages of the list.
+  // Sorting and paging links only refine the list; a link to a cluster leaves it.
   leaveTo(to, list.isShown && main.contains(link) && !to.searchParams.has('cluster'));
 });
 

@@ -1,9 +1,9 @@
-// Converts the exporter's times to ages: "4 s ago", "for 4 s" for a state, or the time of day.
+// Formats the exporter's timestamps as an age ("4 s ago"), a duration ("for 4 s") or a time of day.
 
-/** The text in the language of the page. */
+/** Returns the text for the language of the page. */
 export const pick = (english, chinese) => (document.documentElement.lang === 'zh' ? chinese : english);
 
-/** Converts all times below an element, using the exporter's clock; does nothing while that is unknown. */
+/** Reformats all time elements under root. now is the exporter's time; if it is null, nothing is changed. */
 export function tellTimes(root, now) {
   if (now === null) return;
   for (const time of root.querySelectorAll('time[data-told]')) {
@@ -28,7 +28,7 @@ export function span(milliseconds) {
   return `${Math.floor(hours / 24)} ${days}`;
 }
 
-/** 21:30:05, or Nov 23 21:30 on another day; in UTC, as in logs. */
+/** Formats a time in UTC, as in the logs: "21:30:05" for today, otherwise "Nov 23 21:30". */
 export function clock(at, now) {
   const [time, other] = [new Date(at), new Date(now)];
   const day = time.toISOString().slice(0, 10);

@@ -2,14 +2,13 @@ using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>Alerts worst first, each with its entry in the runbooks.</summary>
+/// <summary>Renders alerts as HTML list items, each with a link to its runbook.</summary>
 internal static class AlertItems
 {
     public static readonly Markup CopyButton = Markup.From(
         $"""<button type="button" class="hint copy-command">{Messages.Copy}</button>"""
     );
 
-    /// <summary>The lines of a list, one for each alert.</summary>
     public static Markup Render(ClusterPage page, IEnumerable<Alert> alerts)
     {
         var html = new Markup();
@@ -50,7 +49,7 @@ internal static class AlertItems
     private static Message Describe(Alert alert, Markup time) =>
         alert.FiresAt is null ? Messages.FiringFor(time) : Messages.PendingFor(time);
 
-    /// <summary>Other languages have a summary of the alert, so they offer its sentence too.</summary>
+    /// <summary>Offers the English alert text on translated pages, which show only a summary of the alert.</summary>
     private static Message RenderOriginal(string sentence) =>
         Messages
             .Original(
@@ -60,7 +59,7 @@ internal static class AlertItems
             )
             .WithEnglish("");
 
-    /// <summary>Says when a pending alert begins to fire: "will page in 9 min".</summary>
+    /// <summary>Renders when a pending alert will fire, as in "will page in 9 min".</summary>
     public static Markup RenderPending(Alert alert, DateTimeOffset at, DateTimeOffset now)
     {
         var isPage = alert.Severity == Severity.Page;
@@ -70,7 +69,7 @@ internal static class AlertItems
                 ? Messages.Minutes(Math.Round(left.TotalMinutes))
                 : Messages.Hours(Math.Round(left.TotalHours));
         var text =
-            // Prometheus may have watched it for longer.
+            // The condition may predate the exporter's start, so Prometheus may fire the alert sooner.
             alert.MayBeOlder
                 ? Messages.BeganEarlier
             : left < TimeSpan.FromMinutes(1) ? (isPage ? Messages.WillPageSoon : Messages.WillFireSoon)
@@ -87,7 +86,7 @@ internal static class AlertItems
             """
         );
 
-    /// <summary>The link names the cluster and the member, which are filled into the commands there.</summary>
+    /// <summary>Builds the runbook link. The runbook page fills the cluster and the member into its commands.</summary>
     private static string Runbook(ClusterSnapshot snapshot, Alert alert)
     {
         var member = alert.Member.Length > 0 ? $"&member={Uri.EscapeDataString(alert.Member)}" : "";

@@ -1,13 +1,13 @@
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>Bars on a common scale. Only values that add up share a bar; any other value gets its own, from the same
-/// zero. The values are also given as text beside the bars.</summary>
+/// <summary>Renders a horizontal stacked bar as SVG. Only stack values that add up; give any other value its own bar.
+/// Screen readers skip the bar, so callers also show the values as text.</summary>
 internal static class Bar
 {
     private const double Width = 1000;
 
-    /// <param name="className">The class bar, with modifiers.</param>
-    /// <param name="parts">Consecutive parts, each with its colour class; the shares add up to at most 1.</param>
+    /// <param name="className">The CSS class "bar", optionally with modifiers.</param>
+    /// <param name="parts">The segments from left to right. Their shares add up to at most 1.</param>
     public static Markup Render(string className, params ReadOnlySpan<(double Share, string Class)> parts)
     {
         var html = new Markup();

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>Whether clients could write and read in the last hours: a bar each.</summary>
+/// <summary>Renders two timeline bars that show whether clients could write and read in the last six hours.</summary>
 internal static class ClientBars
 {
     public static Markup? Render(SavedCluster? cluster) =>
@@ -13,7 +13,7 @@ internal static class ClientBars
             )
             : null;
 
-    /// <returns>Null if nothing is known.</returns>
+    /// <returns>Null if there is no data for any minute.</returns>
     private static Markup? Row(Message name, string minutes)
     {
         var parts = new List<(double Share, string Class)>();

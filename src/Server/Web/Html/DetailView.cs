@@ -4,10 +4,9 @@ internal static class DetailView
 {
     public static Message Title(ClusterPage page) => Messages.TabTitle(page.VerdictMessage, page.Snapshot.Cluster);
 
-    /// <param name="incidents">The newest first.</param>
-    /// <param name="alone">No other cluster is watched: there is no list to go back to.</param>
-    /// <param name="range">What the plots show.</param>
-    /// <param name="host">The blobnode whose disks are shown; "" for none.</param>
+    /// <param name="incidents">The cluster's recorded incidents, newest first.</param>
+    /// <param name="alone">True if this is the only cluster, which hides the link to the cluster list.</param>
+    /// <param name="host">The blobnode whose disks are listed; "" to list no disks.</param>
     public static Markup Render(
         ClusterPage page,
         ClusterHistory history,
@@ -38,16 +37,16 @@ internal static class DetailView
         );
     }
 
-    /// <summary>Buttons that need the script.</summary>
+    /// <summary>Buttons that are shown only when JavaScript is enabled.</summary>
     private static readonly Markup Tools = Markup.From(
         $"""<p class="tools hint"><button type="button" class="ticket-text">{Messages.CopyAsText}</button></p>"""
     );
 
-    /// <summary>Shows the age of the page where scripts do not run; where they do, the header shows it.</summary>
+    /// <summary>Renders the time of the data for browsers without JavaScript. Otherwise the header shows it.</summary>
     public static Markup RenderAge(ClusterSnapshot snapshot) =>
         Markup.From($"""<p class="quiet plain">{Messages.AsOf(TimeText.At(snapshot.WallClockAt))}</p>""");
 
-    /// <summary>The script announces a change of this; empty before the first poll.</summary>
+    /// <summary>Returns a value that status.js compares to announce status changes; "" before the first poll.</summary>
     private static string GetVerdict(ClusterPage page) =>
         page.Snapshot.PolledOnce ? $"{VerdictText.GetLevel(page)} {page.Pages} {page.Alerts.Length - page.Pages}" : "";
 

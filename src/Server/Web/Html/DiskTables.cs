@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>Disks by IDC and state. States overlap, so each is drawn from zero on the same scale: only usable and
-/// expired, which are the two halves of available, share a bar.</summary>
+/// <summary>Renders disk counts by IDC and state. States overlap, so each state has its own bar. Only usable and
+/// expired disks share a bar, because together they are the available disks.</summary>
 internal static class DiskTables
 {
     private static readonly (string State, Func<IdcReading, long?> Count, string Class)[] OtherStates =
@@ -22,7 +22,7 @@ internal static class DiskTables
             : Markup.Join(types.Where(IsInUse).Select(node => ByIdc(analysis, node.Type, node.Space)));
     }
 
-    /// <summary>Whether the cluster has such nodes; most clusters have no shardnodes.</summary>
+    /// <summary>Whether the cluster has nodes of this type. Most clusters have no shardnodes.</summary>
     public static bool IsInUse((string Type, SpaceReading Space) node) =>
         node.Type == "blobnode" || node.Space is { Nodes: > 0 } or { Disks: > 0 } or { Total: > 0 };
 
@@ -37,7 +37,7 @@ internal static class DiskTables
         return Markup.From($"""<div data-key="health">{rows}<p class="none">{counts}</p></div>""");
     }
 
-    /// <summary>Null if there is nothing to show.</summary>
+    /// <summary>Renders the progress of disk repairs and drops; null if there are none.</summary>
     public static Markup? Progress(ClusterAnalysis analysis) =>
         DiskReports.Progress(analysis) is { Rows.IsEmpty: false } table
             ? Markup.From($"""<div data-key="progress">{Table.Render(Messages.DisksToRepairOrDrop, table)}</div>""")
@@ -132,7 +132,8 @@ internal static class DiskTables
         double Share(long? disks) => (double)(disks ?? 0) / total;
     }
 
-    /// <summary>The same as text. Unknown values are shown, zeros are left out.</summary>
+    /// <summary>Renders the legend of an IDC's disk bars. Unknown counts are shown, and zero counts are
+    /// omitted.</summary>
     private static Markup RenderAsText(IdcReading idc, IdcReserve? reserve)
     {
         var usable = DiskFacts.Usable(idc);

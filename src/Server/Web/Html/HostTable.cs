@@ -1,11 +1,11 @@
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>How full the blobnodes are, the fullest first, and the disks of one of them.</summary>
+/// <summary>Renders the blobnodes (unhealthy first, then by usage) and the disks of the selected blobnode.</summary>
 internal static class HostTable
 {
     private const int MaxHosts = 30;
 
-    /// <param name="chosen">URL of the host whose disks are shown; "" for none.</param>
+    /// <param name="chosen">The URL of the blobnode whose disks are listed; "" to list no disks.</param>
     public static Markup Render(DiskAnalysis analysis, string chosen)
     {
         var snapshot = analysis.Snapshot;
@@ -80,7 +80,7 @@ internal static class HostTable
             ? ReportCell.From(Message.ForState(LabelNames.ToLabel(known)), isOdd: known != Liveness.Healthy)
             : ReportCell.Unknown;
 
-    /// <summary>Not those that wait for their first probe.</summary>
+    /// <summary>Renders the number of blobnodes that no probe could verify, excluding those not yet probed.</summary>
     private static Markup? RenderUnverified(HostAnalysis analysis) =>
         analysis.Snapshot.Hosts.All.Count(host =>
             host.IsBlobnode

@@ -2,35 +2,35 @@ using Microsoft.AspNetCore.Http;
 
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>The layout of all pages. Every address is relative, since a proxy may add a prefix.</summary>
+/// <summary>The common layout of all HTML pages. URLs are relative, because a proxy may add a path prefix.</summary>
 internal sealed class HtmlPage(string telemetryPath)
 {
-    /// <summary>No external and no inline resources.</summary>
+    /// <summary>The Content-Security-Policy, which forbids external and inline resources.</summary>
     private const string Policy =
         "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src 'self'; "
         + "base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
 
-    /// <summary>Begins with the state, since a tab shows no more.</summary>
+    /// <summary>The page title. It should begin with the status, because browser tabs truncate titles.</summary>
     public required Message Title { get; init; }
 
     public required Markup Main { get; init; }
 
-    /// <summary>That of a document; null for the one that the request prefers.</summary>
+    /// <summary>The fixed language of the page; null to negotiate it from the request.</summary>
     public Language? Language { get; init; }
 
-    /// <summary>Class of the main element.</summary>
+    /// <summary>The CSS class of the main element.</summary>
     public string Class { get; init; } = "";
 
-    /// <summary>Data for the script that keeps the page current; null for a page that never changes.</summary>
+    /// <summary>The auto-refresh settings; null for a static page.</summary>
     public PageRefresh? Refresh { get; init; }
 
-    /// <summary>The state that the icon of the tab shows by its shape and colour; null if the page has none.</summary>
+    /// <summary>The status that the favicon shows; null for the neutral icon.</summary>
     public StatusLevel? Level { get; init; }
 
-    /// <summary>Links to the same cluster in other programs.</summary>
+    /// <summary>Navigation links to other exporters, Grafana, Prometheus and Alertmanager.</summary>
     public Markup? Links { get; init; }
 
-    /// <summary>Script in the directory of assets.</summary>
+    /// <summary>The file name of the page's script in the Assets directory.</summary>
     public string Script { get; init; } = "status.js";
 
     public int Status { get; init; } = StatusCodes.Status200OK;
@@ -90,9 +90,9 @@ internal sealed class HtmlPage(string telemetryPath)
         );
 }
 
-/// <summary>How a page keeps itself current: by its script, or else by reloading itself.</summary>
-/// <param name="At">Time of its data; null if it has none.</param>
-/// <param name="Interval">Time between two polls.</param>
+/// <summary>The auto-refresh settings of a page. Without JavaScript, a meta tag reloads the page instead.</summary>
+/// <param name="At">The time of the data on the page; null if the page shows no polled data.</param>
+/// <param name="Interval">The poll interval.</param>
 internal sealed record PageRefresh(DateTimeOffset? At, TimeSpan Interval)
 {
     public static readonly Markup WithoutScript = Markup.FromHtml(
@@ -101,7 +101,7 @@ internal sealed record PageRefresh(DateTimeOffset? At, TimeSpan Interval)
 
     public static readonly Markup Freshness = Markup.FromHtml("""<p class="freshness"></p>""");
 
-    /// <summary>Filled by the script when the exporter no longer answers.</summary>
+    /// <summary>A hidden banner that connection.js shows when the page can no longer be refreshed.</summary>
     public static readonly Markup Banner = Markup.FromHtml(
         """<aside class="lost" aria-label="Connection" hidden></aside>"""
     );

@@ -1,7 +1,6 @@
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>Formats values for people, as markup. An unknown value is shown as such, neither as 0 nor as
-/// blank.</summary>
+/// <summary>Formats values as HTML. An unknown value is shown as a dash, never as 0 or blank.</summary>
 internal static class HtmlText
 {
     public static readonly Markup Unknown = Markup.From(
@@ -10,21 +9,21 @@ internal static class HtmlText
         """
     );
 
-    /// <summary>1,234; a minus as wide as a digit.</summary>
+    /// <summary>Formats a number with thousands separators and a typographic minus sign.</summary>
     public static string Count<T>(T number)
         where T : struct, IFormattable => number.ToString("#,0", CultureInfo.InvariantCulture).Replace('-', '−');
 
     public static Markup Count<T>(T? number)
         where T : struct, IFormattable => OrUnknown(number, Count);
 
-    /// <summary>1 disk, 1,234 disks.</summary>
+    /// <summary>Formats a count with its noun: "1 disk", "1,234 disks".</summary>
     public static Message Counted(long number, string noun) =>
         Message.ForCount(Count(number), noun, $"{Count(number)} {noun}{(number == 1 ? "" : "s")}");
 
-    /// <summary>95.3 TiB.</summary>
     public static Markup Bytes(long? bytes) => OrUnknown(bytes, ByteSizeText.Format);
 
-    /// <summary>Rounded down, so that 99.9 % is not shown as 100 %; less than 1 % is shown as such.</summary>
+    /// <summary>Formats a percentage, rounded down so that 99.9 % is not shown as 100 %. Null if the whole is
+    /// 0.</summary>
     public static string? Percent(double part, double whole)
     {
         if (whole <= 0)
@@ -45,13 +44,12 @@ internal static class HtmlText
 
     public static Markup OrUnknown(Message? text) => text is null ? Unknown : Markup.FromText(text);
 
-    /// <summary>A narrow screen breaks it before the port, not inside.</summary>
+    /// <summary>Renders host:port so that a narrow screen wraps it before the port.</summary>
     public static Markup Address(string name) =>
         name.LastIndexOf(':') is var colon and > 0
             ? Markup.From($"{name[..colon]}<wbr>{name[colon..]}")
             : Markup.FromText(name);
 
-    /// <summary>Highlights a value that needs attention.</summary>
     public static Markup Highlight(bool highlight, Markup value) =>
         highlight ? Markup.From($"""<span class="odd">{value}</span>""") : value;
 
@@ -62,19 +60,19 @@ internal static class HtmlText
     public static Markup Quiet(Message text) => Markup.From($"""<span class="quiet">{text}</span>""");
 }
 
-/// <summary>Points in time by the exporter's clock, in UTC as in logs. The script turns them into ages and keeps those
+/// <summary>Renders times in UTC, as in the logs. In the browser, times.js rewrites them and keeps ages
 /// current.</summary>
 internal static class TimeText
 {
-    /// <summary>2026-11-24 21:30:05 UTC, or "4 s ago".</summary>
+    /// <summary>Renders a time that the browser shows as an age, such as "4 s ago".</summary>
     public static Markup Ago(DateTimeOffset time) => Element(time, "ago", Message.Verbatim(""));
 
     public static Markup Ago(DateTimeOffset? time) => HtmlText.OrUnknown(time, Ago);
 
-    /// <summary>The start of a state: "since 2026-11-24 21:30:05 UTC", or "for 4 s".</summary>
+    /// <summary>Renders the start of a state, which the browser shows as a duration, such as "for 4 s".</summary>
     public static Markup For(DateTimeOffset time) => Element(time, "for", Messages.SinceTime);
 
-    /// <summary>2026-11-24 21:30:05 UTC, or the time of the day where it is today.</summary>
+    /// <summary>Renders a time that the browser shows as a time of day, with the date unless it is today.</summary>
     public static Markup At(DateTimeOffset time) => Element(time, "at", Message.Verbatim(""));
 
     private static Markup Element(DateTimeOffset time, string form, Message before)

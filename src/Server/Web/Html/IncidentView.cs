@@ -2,10 +2,10 @@ using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>What is broken, its impact and what to do: the first words on a cluster's page.</summary>
+/// <summary>Renders the top of a cluster's page: current incidents, their impact and their remediation.</summary>
 internal static class IncidentView
 {
-    /// <param name="last">The last one with client impact; null if there was none for a day.</param>
+    /// <param name="last">The latest incident with client impact; null if there was none in the last day.</param>
     public static Markup Render(ClusterPage page, IncidentRecord? last)
     {
         var analysis = page.Analysis;
@@ -24,7 +24,7 @@ internal static class IncidentView
             .Where(alert => analysis.FindIncident(alert.FindCondition(analysis)) is null)
             .Except(distant)
             .ToImmutableArray();
-        // An alert that began later is about something else.
+        // Show "recovered" only if an alert dates from the last incident. Later alerts have another cause.
         var isOver = page.IsOver && alerts.Any(alert => alert.Since <= last?.End);
         return Markup.From(
             $"""
@@ -56,7 +56,7 @@ internal static class IncidentView
             """
         );
 
-    /// <summary>Beside an entry of the runbooks.</summary>
+    /// <summary>Renders an incident without its alerts, for the runbook page.</summary>
     public static Markup RenderAlone(ClusterPage page, Incident incident) =>
         Render(page, incident, explained: [], isFirst: false);
 
@@ -118,13 +118,13 @@ internal static class IncidentView
             """
         );
 
-    /// <summary>" · paged 15:18", " · will page in 4 min".</summary>
+    /// <summary>Renders when the incident paged or will page: " · paged 15:18", " · will page in 4 min".</summary>
     private static Markup? DescribePage(ClusterPage page, ImmutableArray<Alert> explained)
     {
         var pages = explained.Where(alert => alert.Severity == Severity.Page).ToList();
         return pages.Min(page => page.FiredAt) is { } fired ? Markup.From($" {Messages.Paged(TimeText.At(fired))}")
             : pages.MinBy(page => page.FiresAt) is { FiresAt: { } fires } next
-            // ClientsCannotWrite comes sooner, and is never pending.
+            // Omit the countdown if writes fail: ClientsCannotWrite will page sooner, and is never pending.
             && !page.Analysis.Holds(ConditionKind.ClientsCannotWrite)
                 ? Markup.From($" {AlertItems.RenderPending(next, fires, page.Snapshot.WallClockAt)}")
             : null;

@@ -4,12 +4,13 @@ internal static class KeyFigures
 {
     private static readonly TimeSpan RateWindow = TimeSpan.FromHours(1);
 
-    /// <summary>Not enough to buy disks.</summary>
+    /// <summary>Free space that lasts less than this is highlighted, as there is too little time to buy
+    /// disks.</summary>
     private static readonly TimeSpan ShortTime = TimeSpan.FromDays(14);
 
     private static readonly TimeSpan MaxTimeLeft = TimeSpan.FromDays(365);
 
-    /// <param name="samples">Oldest first.</param>
+    /// <param name="samples">The cluster's recent samples, oldest first.</param>
     public static Markup Render(ClusterAnalysis analysis, ImmutableArray<Sample> samples)
     {
         var (up, members) = analysis.CountMembers();
@@ -42,7 +43,8 @@ internal static class KeyFigures
         );
     }
 
-    /// <summary>Whether the margin is a problem. A margin of 0 is normal for a single member.</summary>
+    /// <summary>Whether the cluster cannot tolerate another member failure. That is normal with a single
+    /// member.</summary>
     public static bool IsMarginLow(int? margin, int members) => margin <= 0 && members > 1;
 
     private static Markup Clients(Message label, ClusterAnalysis analysis, ClientAnswer? answer) =>
@@ -128,8 +130,8 @@ internal static class KeyFigures
         );
     }
 
-    /// <summary>Time until no user data fits, by the rate of the last hour as the rules calculate it; null without an
-    /// hour of figures, and while nothing is filled.</summary>
+    /// <summary>Estimates the time until the cluster is full from the last hour's growth, as the alert rules do. Null
+    /// with less than an hour of samples, or if usage is not growing.</summary>
     public static TimeSpan? GetTimeLeft(ClusterAnalysis analysis, ImmutableArray<Sample> samples)
     {
         var from = analysis.Snapshot.WallClockAt - RateWindow;

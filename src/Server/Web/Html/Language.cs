@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>A language of the pages, with its table of <see cref="Messages"/>.</summary>
+/// <summary>A language of the web pages, with its translations of <see cref="Messages"/>.</summary>
 internal sealed class Language
 {
     public static readonly Language English = new("en", () => []);
@@ -24,18 +24,18 @@ internal sealed class Language
 
     public string Code { get; }
 
-    /// <summary>Composite formats by key.</summary>
+    /// <summary>The translated format strings, by message key.</summary>
     public IReadOnlyDictionary<string, string> Table => _table.Value;
 
-    /// <summary>The one that the address asks for, which a cookie then keeps; else the browser's first choice among
-    /// those that exist.</summary>
+    /// <summary>Chooses the language from ?lang= (which also sets a cookie), then the cookie, then
+    /// Accept-Language.</summary>
     public static Language Negotiate(HttpContext context)
     {
         const string Cookie = "clustermgr_lang";
         context.Response.Headers.Vary = "Accept-Language, Cookie";
         if (Find(context.Request.Query["lang"]) is { } asked)
         {
-            // Without a path it holds for this directory, whatever prefix a proxy adds.
+            // Omit Path, so that the cookie applies to the current directory under any proxy prefix.
             context.Response.Headers.SetCookie = $"{Cookie}={asked.Code}; Max-Age=31536000; SameSite=Lax; HttpOnly";
             return asked;
         }
@@ -53,7 +53,7 @@ internal sealed class Language
             : null;
     }
 
-    /// <summary>An item of a list that links to the same page in the other language.</summary>
+    /// <summary>Renders the navigation item that links to the same page in the other language.</summary>
     public Markup RenderSwitch(HttpRequest request)
     {
         var (code, name) = this == Chinese ? (English.Code, "English") : (Chinese.Code, "中文");

@@ -2,9 +2,9 @@ namespace ClustermgrExporter.Web.Html;
 
 internal static class LinkList
 {
-    /// <summary>Items of a list.</summary>
-    /// <param name="peers">The pages of exporters that poll other clusters.</param>
-    /// <param name="cluster">Null for all.</param>
+    /// <summary>Renders the navigation items that link to other exporters and to the monitoring tools.</summary>
+    /// <param name="peers">The status pages of exporters that poll other clusters.</param>
+    /// <param name="cluster">The cluster that the links select; null for all clusters.</param>
     public static Markup Render(PageLinks links, ImmutableArray<Uri> peers, string? cluster) =>
         Markup.Join([
             .. peers.Select(peer => Markup.From($"""<li><a href="{peer.AbsoluteUri}">{peer.Authority}</a></li> """)),
@@ -23,13 +23,13 @@ internal static class LinkList
     private static string Dashboard(string? cluster) =>
         cluster is null ? "d/clustermgr-fleet" : $"d/clustermgr-cluster?var-cluster={Uri.EscapeDataString(cluster)}";
 
-    /// <summary>Query for the firing and pending alerts of the cluster.</summary>
+    /// <summary>Builds the PromQL query for firing and pending alerts. A null cluster selects all clusters.</summary>
     private static string CreateFiringQuery(string? cluster) =>
         $"ALERTS{{alertname=~\"Clustermgr.+\"{(cluster is null ? "" : $",cluster={Literal(cluster)}")}}}";
 
     private static string Filter(string? cluster) =>
         cluster is null ? "" : $"?filter={Uri.EscapeDataString($"{{cluster={Literal(cluster)}}}")}";
 
-    /// <summary>A quoted string of PromQL and of Alertmanager's matchers.</summary>
+    /// <summary>Quotes a string for PromQL or for an Alertmanager matcher.</summary>
     private static string Literal(string text) => $"\"{LabelText.Escape(text)}\"";
 }

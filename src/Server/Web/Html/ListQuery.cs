@@ -2,12 +2,11 @@ using Microsoft.AspNetCore.Http;
 
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>Which clusters the list shows, and in which order. Invalid values are ignored, not errors, since people
-/// edit the address.</summary>
-/// <param name="Text">Words that all stand somewhere in <see cref="ListRow.GetVisibleText"/> or
-/// <see cref="ListRow.GetHiddenText"/>, in any case; "" for all.</param>
-/// <param name="OnlyFindings">Only those that are not healthy.</param>
-/// <param name="Page">From 1; <see cref="All"/> for all on one page.</param>
+/// <summary>The filter, sort order and page of the cluster list. Invalid values are ignored, because people edit URLs
+/// by hand.</summary>
+/// <param name="Text">Search terms that must all match, ignoring case; "" matches every cluster.</param>
+/// <param name="OnlyFindings">True to list only unhealthy clusters.</param>
+/// <param name="Page">The page number from 1, or <see cref="All"/> to disable paging.</param>
 internal sealed record ListQuery(string Text, bool OnlyFindings, int Page)
 {
     public const int PageSize = 100,
@@ -15,10 +14,9 @@ internal sealed record ListQuery(string Text, bool OnlyFindings, int Page)
 
     private const string AllPages = "all";
 
-    /// <summary>The column by which the rows are sorted.</summary>
     public ListColumn SortColumn { get; init; } = ListRow.Verdict;
 
-    /// <summary>The opposite of the column's default direction.</summary>
+    /// <summary>True to sort against the column's default direction.</summary>
     public bool Reversed { get; init; }
 
     public ImmutableArray<string> SearchTerms =>
@@ -34,8 +32,8 @@ internal sealed record ListQuery(string Text, bool OnlyFindings, int Page)
         };
     }
 
-    /// <summary>The matching clusters of all pages, in display order. Equal ones keep the configured order; those with
-    /// an unknown value come last in either direction.</summary>
+    /// <summary>Filters and sorts the clusters, without paging. The sort is stable, and unknown values come
+    /// last.</summary>
     public ImmutableArray<ClusterPage> Apply(ImmutableArray<ClusterPage> clusters)
     {
         var words = SearchTerms;
@@ -59,7 +57,8 @@ internal sealed record ListQuery(string Text, bool OnlyFindings, int Page)
     public string Address(int page) =>
         $"?{string.Join('&', [.. Parts(), $"page={(page == All ? AllPages : page.ToString(CultureInfo.InvariantCulture))}"])}";
 
-    /// <summary>The address of the list sorted by a column, or reversed if it already is.</summary>
+    /// <summary>Returns the URL that sorts the list by a column, or reverses the order if already sorted by
+    /// it.</summary>
     public string Address(ListColumn column)
     {
         var other = this with { SortColumn = column, Reversed = column == SortColumn && !Reversed };
@@ -67,7 +66,7 @@ internal sealed record ListQuery(string Text, bool OnlyFindings, int Page)
         return parts.Count == 0 ? "./" : $"?{string.Join('&', parts)}";
     }
 
-    /// <summary>The order as the value of ?sort=; null for the default order.</summary>
+    /// <summary>The value of the ?sort= parameter; null for the default order.</summary>
     public string? Sort =>
         Reversed ? $"-{SortColumn.Key}"
         : SortColumn == ListRow.Verdict ? null

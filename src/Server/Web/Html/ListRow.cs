@@ -2,7 +2,7 @@ using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>What a row is sorted by in one column: a number or a text.</summary>
+/// <summary>The sort key of a table cell: a number or a text.</summary>
 internal readonly record struct SortValue(double Number, string Text)
 {
     public static SortValue? From(double? number) => number is { } known ? new(known, "") : null;
@@ -10,10 +10,10 @@ internal readonly record struct SortValue(double Number, string Text)
     public static SortValue? From(string? text) => text is null ? null : new(0, text.ToLowerInvariant());
 }
 
-/// <summary>A column by which the list can be sorted.</summary>
-/// <param name="Key">In ?sort=.</param>
-/// <param name="Descending">Default direction, with the most relevant rows on top.</param>
-/// <param name="GetValue">Null if unknown.</param>
+/// <summary>A sortable column of the cluster list.</summary>
+/// <param name="Key">The column's name in the ?sort= parameter.</param>
+/// <param name="Descending">The default direction, which puts the most relevant rows first.</param>
+/// <param name="GetValue">Returns a cluster's sort key, or null if the value is unknown.</param>
 internal sealed record ListColumn(
     string Key,
     ReportColumn Column,
@@ -21,7 +21,7 @@ internal sealed record ListColumn(
     Func<ClusterPage, SortValue?> GetValue
 );
 
-/// <summary>One cluster in the list.</summary>
+/// <summary>Renders one row of the cluster list.</summary>
 internal static class ListRow
 {
     private const int MaxIncidents = 3;
@@ -81,7 +81,7 @@ internal static class ListRow
 
     private static readonly ImmutableArray<ReportColumn> TableColumns = [.. Columns.Select(column => column.Column)];
 
-    /// <summary>Searchable text that the row shows.</summary>
+    /// <summary>Returns the searchable text that the cluster's row displays.</summary>
     public static IEnumerable<string> GetVisibleText(ClusterPage page) =>
         [
             page.Snapshot.Cluster,
@@ -91,11 +91,11 @@ internal static class ListRow
             .. GetFurther(page).Select(incident => incident.Title),
         ];
 
-    /// <summary>Searchable text that the row does not show: its members and alerts.</summary>
+    /// <summary>Returns the searchable text that the cluster's row does not display: its members and alerts.</summary>
     public static IEnumerable<string> GetHiddenText(ClusterPage page) =>
         page.Snapshot.Members.Select(member => member.Name).Concat(Texts(page.Alerts)).Except(GetVisibleText(page));
 
-    /// <param name="words">Words of the search.</param>
+    /// <param name="words">The search terms that the user entered.</param>
     public static Markup Render(ClusterPage page, ImmutableArray<string> words)
     {
         var name = page.Snapshot.Cluster;
@@ -155,7 +155,7 @@ internal static class ListRow
         ];
     }
 
-    /// <summary>Null for a cluster without labels.</summary>
+    /// <summary>Renders the cluster's configured labels; null if it has none.</summary>
     public static Markup? RenderLabels(ClusterSnapshot snapshot) =>
         !GetLabels(snapshot).Any()
             ? null
@@ -164,7 +164,7 @@ internal static class ListRow
     private static IEnumerable<string> GetLabels(ClusterSnapshot snapshot) =>
         snapshot.Settings.Labels.Remove("simulated").Select(label => $"{label.Key}: {label.Value}");
 
-    /// <summary>Explains why a row is found that does not show the searched words.</summary>
+    /// <summary>Shows which hidden text matched, for search terms that are not visible in the row.</summary>
     private static Message DescribeMatch(ClusterPage page, ImmutableArray<string> words)
     {
         var seen = string.Join('\n', GetVisibleText(page)).ToLowerInvariant();
@@ -173,7 +173,7 @@ internal static class ListRow
         return matches.Count == 0 ? Message.Verbatim("") : Messages.Matches(string.Join(", ", matches));
     }
 
-    /// <summary>The verdict names the first one.</summary>
+    /// <summary>Returns the incidents after the first, which the row already shows as its status.</summary>
     private static ImmutableArray<Incident> GetFurther(ClusterPage page) =>
         [.. page.Incidents.Skip(1).Take(MaxIncidents)];
 

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>The list of clusters, of any length; a hundred per page unless all are requested.</summary>
+/// <summary>Renders the cluster list with its search form and paging.</summary>
 internal static class ListView
 {
     private static readonly (StatusLevel Level, Message Words)[] LevelTexts =
@@ -11,7 +11,7 @@ internal static class ListView
         (StatusLevel.Good, Messages.Healthy),
     ];
 
-    /// <summary>2 of 40 clusters not healthy.</summary>
+    /// <summary>Returns the page title, such as "2 of 40 clusters not healthy".</summary>
     public static Message Title(ImmutableArray<ClusterPage> clusters)
     {
         if (clusters.IsEmpty)
@@ -66,7 +66,7 @@ internal static class ListView
         );
     }
 
-    /// <summary>Why there is no row.</summary>
+    /// <summary>Renders the message that explains why the cluster list is empty.</summary>
     private static Markup None(ImmutableArray<ClusterPage> clusters, ListQuery query)
     {
         var reason =

@@ -4,9 +4,8 @@ using System.Text.Unicode;
 
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>HTML from interpolated strings: their literal parts are markup; interpolated values are escaped, in content
-/// as well as in quoted attributes, unless they are markup themselves. Messages are kept until the
-/// language is known.</summary>
+/// <summary>Builds HTML from interpolated strings. Literal parts are trusted; interpolated values are escaped unless
+/// they are Markup. Messages are translated later, when the language of the request is known.</summary>
 internal sealed class Markup
 {
     private static readonly HtmlEncoder FormatEncoder = HtmlEncoder.Create(UnicodeRanges.All);
@@ -16,7 +15,7 @@ internal sealed class Markup
 
     public static Markup From(AppendInterpolatedStringHandler html) => html.Markup;
 
-    /// <param name="html">Trusted markup.</param>
+    /// <summary>Wraps trusted HTML without escaping it.</summary>
     public static Markup FromHtml(string html)
     {
         var markup = new Markup();
@@ -24,12 +23,11 @@ internal sealed class Markup
         return markup;
     }
 
-    /// <summary>A text, escaped.</summary>
     public static Markup FromText(string text) => From($"{text}");
 
     public static Markup FromText(Message text) => From($"{text}");
 
-    /// <summary>The parts that are not null, one after the other.</summary>
+    /// <summary>Concatenates the parts, skipping nulls.</summary>
     public static Markup Join(IEnumerable<Markup?> parts, string separator = "")
     {
         var markup = new Markup();
@@ -48,10 +46,10 @@ internal sealed class Markup
         return markup;
     }
 
-    /// <summary>The class attribute with a leading space; null for no class.</summary>
+    /// <summary>Renders a class attribute with a leading space; null if the name is empty.</summary>
     public static Markup? Class(string name) => name.Length > 0 ? From($" class=\"{name}\"") : null;
 
-    // the handler has already written to this
+    // The method has nothing to do: the interpolated string handler has already appended to this instance.
     public Markup Add([InterpolatedStringHandlerArgument("")] AppendInterpolatedStringHandler _) => this;
 
     public void Add(Markup? part)
@@ -88,8 +86,7 @@ internal sealed class Markup
             _ => HtmlEncoder.Default.Encode(string.Create(CultureInfo.InvariantCulture, $"{value}")),
         };
 
-    /// <summary>Handles interpolated strings: writes to new markup, or to that of
-    /// <see cref="Add(AppendInterpolatedStringHandler)"/>.</summary>
+    /// <summary>Appends an interpolated string to a new Markup, or to the Markup on which Add was called.</summary>
     [InterpolatedStringHandler]
     public readonly struct AppendInterpolatedStringHandler
     {
@@ -102,7 +99,6 @@ internal sealed class Markup
 
         public void AppendLiteral(string markup) => Markup._html.Append(markup);
 
-        /// <summary>Null writes nothing.</summary>
         public void AppendFormatted(Markup? part) => Markup.Add(part);
 
         public void AppendFormatted(IEnumerable<Markup?> parts) => Markup.Add(Join(parts));

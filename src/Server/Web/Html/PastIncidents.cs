@@ -4,7 +4,7 @@ internal static class PastIncidents
 {
     private const int MaxListed = 10;
 
-    /// <param name="incidents">Those of one cluster, the newest first.</param>
+    /// <param name="incidents">The incidents of one cluster, newest first.</param>
     public static Markup RenderList(ImmutableArray<IncidentRecord> incidents)
     {
         var finished = incidents.RemoveAll(incident => incident.Ongoing);
@@ -24,7 +24,7 @@ internal static class PastIncidents
     public static Markup RenderLink(IncidentRecord incident) =>
         Markup.From($"""<a href="?incident={incident.Id}">{incident.Headline}</a>""");
 
-    /// <summary>As Markdown, to be pasted into a post-mortem.</summary>
+    /// <summary>Renders an incident as Markdown source that can be pasted into a post-mortem.</summary>
     public static Markup RenderOne(IncidentRecord incident) =>
         Markup.From(
             $"""

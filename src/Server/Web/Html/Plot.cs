@@ -1,11 +1,10 @@
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>One line of a plot.</summary>
-/// <param name="Value">Null if unknown.</param>
+/// <param name="Value">Returns the value to plot for a sample, or null if it is unknown.</param>
 internal sealed record PlotLine(Message Name, string Class, Func<Sample, double?> Value);
 
-/// <summary>A small plot over time. An unknown value leaves a gap: the points around it are not connected.</summary>
-/// <param name="samples">Oldest first; the last one is from the last poll.</param>
+/// <summary>A small SVG time series plot. An unknown value leaves a gap in the line.</summary>
+/// <param name="samples">The samples, oldest first. The last sample is from the latest poll.</param>
 internal sealed class Plot(Message title, ImmutableArray<Sample> samples, params PlotLine[] lines)
 {
     private const double Width = 1000,
@@ -13,15 +12,15 @@ internal sealed class Plot(Message title, ImmutableArray<Sample> samples, params
 
     private static readonly TimeSpan MinSpan = TimeSpan.FromMinutes(10);
 
-    /// <summary>Samples that are further apart are not connected.</summary>
+    /// <summary>Samples further apart than this are not connected by a line.</summary>
     private static readonly TimeSpan MaxJoinedGap = TimeSpan.FromSeconds(150);
 
     public required Func<double, string> Format { get; init; }
 
-    /// <summary>The axis begins at zero, else at the least value.</summary>
+    /// <summary>True to start the y axis at zero instead of at the smallest value.</summary>
     public bool FromZero { get; init; }
 
-    /// <summary>Draws steps: a value holds until the next one.</summary>
+    /// <summary>True to draw a step line instead of interpolating between samples.</summary>
     public bool Stairs { get; init; }
 
     public Markup Render()
@@ -74,7 +73,7 @@ internal sealed class Plot(Message title, ImmutableArray<Sample> samples, params
 
         (string X, string Y) Place(DateTimeOffset at, double value)
         {
-            // What never changed is drawn in the middle, what was always 0 at the bottom.
+            // Draw a constant value in the middle, or at the bottom if the axis starts at zero.
             var y =
                 most > least ? Height - ((value - least) / (most - least) * Height)
                 : FromZero ? Height
@@ -85,7 +84,6 @@ internal sealed class Plot(Message title, ImmutableArray<Sample> samples, params
 
     private static string Round(double place) => place.ToString("0.#", CultureInfo.InvariantCulture);
 
-    /// <summary>20 min, 3 h or 3 h 5 min.</summary>
     private static Message FormatSpan(TimeSpan span) =>
         span.TotalHours < 1 ? Messages.Minutes(span.Minutes)
         : span.Minutes > 0 ? Messages.HoursAndMinutes(span.Hours, span.Minutes)
@@ -104,7 +102,7 @@ internal sealed class Plot(Message title, ImmutableArray<Sample> samples, params
             : $"{line.Name} between {Format(seen.Min())} and {Format(seen.Max())}, now {FormatLatest(line)}";
     }
 
-    /// <summary>Lines between neighbours; a dot where each begins, so that one without a neighbour shows too.</summary>
+    /// <summary>Draws a line, with a dot at the start of each segment so that isolated samples are visible.</summary>
     private Markup Line(PlotLine line, Func<DateTimeOffset, double, (string X, string Y)> place)
     {
         var path = new StringBuilder();

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>How far back the plots of a page go.</summary>
+/// <summary>The time range of the plots on a cluster's page.</summary>
 internal sealed record PlotRange(string Key, Message Words, TimeSpan Span)
 {
     private static readonly PlotRange Whole = new("6h", Messages.Hours(6), TimeSpan.FromHours(6));
@@ -12,13 +12,13 @@ internal sealed record PlotRange(string Key, Message Words, TimeSpan Span)
         Whole,
     ];
 
-    /// <summary>Parses ?range=; any other value selects all samples.</summary>
+    /// <summary>Parses the ?range= parameter. An unknown value selects the full six hours.</summary>
     public static PlotRange Parse(string text) => Array.Find(All, range => range.Key == text) ?? Whole;
 
     public ImmutableArray<Sample> Filter(ImmutableArray<Sample> samples, DateTimeOffset now) =>
         samples.RemoveAll(sample => now - sample.At > Span);
 
-    /// <summary>Links to the ranges.</summary>
+    /// <summary>Renders the links with which the user selects a time range.</summary>
     public Markup Choice(string cluster) =>
         Markup.From(
             $"""

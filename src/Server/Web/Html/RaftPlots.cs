@@ -4,7 +4,7 @@ internal static class RaftPlots
 {
     public static Markup Render(ImmutableArray<Sample> samples)
     {
-        // Terms have 64 bits: the plot draws the difference to the smallest term, and its text has the term itself.
+        // A double cannot hold every 64-bit term, so plot the offset from the smallest term and label the real term.
         var least = samples.Min(sample => sample.Term) ?? 0;
         var term = new Plot(
             Messages.Term,

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>Space as gauges, and over time as a plot.</summary>
+/// <summary>Renders the storage usage of a cluster as gauges and as a plot over time.</summary>
 internal static class SpacePlots
 {
     public static Markup Gauges(ClusterAnalysis analysis)
@@ -32,11 +32,11 @@ internal static class SpacePlots
             Format = bytes => ByteSizeText.Format((long)bytes),
         }.Render();
 
-    /// <summary>Used, free and read-only are parts of the whole; writable is what data may take of what is free. Each
-    /// has its own bar.</summary>
+    /// <summary>Renders a separate bar for each statistic, because they overlap: writable space is part of free
+    /// space.</summary>
     private static Markup Gauge(ClusterAnalysis analysis, string type, SpaceReading space, bool named)
     {
-        // User data cannot fill what parity takes.
+        // Writable space is shown relative to the capacity for user data, which excludes parity.
         var fillable = type == "blobnode" ? DiskFacts.GetCapacity(analysis) : space.Total;
         (Message Name, long? Bytes, string Class, bool Always)[] figures =
         [

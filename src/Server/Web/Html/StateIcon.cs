@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>Icons that distinguish states by shape as well as by colour; the text beside them says the same.</summary>
+/// <summary>Status icons. They differ in shape as well as in colour, and always accompany a text.</summary>
 internal static class StateIcon
 {
     public static readonly Markup Good = CreateIcon(
@@ -27,7 +27,7 @@ internal static class StateIcon
 
     public static readonly Markup Event = CreateIcon("event", """<circle cx="8" cy="8" r="3"></circle>""");
 
-    /// <summary>The icon of a member: up, down, or not polled yet.</summary>
+    /// <summary>Returns the icon of a member that is up, down, or not polled yet (null).</summary>
     public static Markup GetIcon(bool? up) =>
         up switch
         {
@@ -51,7 +51,7 @@ internal static class StateIcon
         );
 }
 
-/// <summary>The state of a cluster, worst first.</summary>
+/// <summary>The status levels of a cluster, worst first.</summary>
 internal enum StatusLevel
 {
     Page,
@@ -62,7 +62,8 @@ internal enum StatusLevel
 
 internal static class VerdictText
 {
-    /// <summary>Follows the harm, whichever alerts fire; without a known harm, the alerts.</summary>
+    /// <summary>Derives the status level from the worst incident's impact, or from the alerts if there is no
+    /// incident.</summary>
     public static StatusLevel GetLevel(ClusterPage page) =>
         page.IsOver ? StatusLevel.Good
         : page.Incidents is [var worst, ..] ? (worst.IsUrgent ? StatusLevel.Page : StatusLevel.Ticket)

@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>Tables that become cards on narrow pages, where each cell shows the name of its column. CSS display values
-/// other than those of tables remove the table semantics for screen readers; roles restore them.</summary>
+/// <summary>Renders tables that become cards on narrow screens. The CSS for cards removes the table semantics for
+/// screen readers, so explicit ARIA roles restore them.</summary>
 internal static class Table
 {
     public static Markup Render(Message caption, ReportTable table) =>

@@ -2,8 +2,8 @@ namespace ClustermgrExporter.Web.Html;
 
 internal static class TaskTables
 {
-    /// <summary>Only the exact value true enables; stored values are shown verbatim. Unknown switches share one
-    /// line.</summary>
+    /// <summary>Renders the task switches. Switches whose state is unknown are listed in one line below the
+    /// table.</summary>
     public static Markup Switches(ClusterSnapshot snapshot)
     {
         var switches = TaskSwitches.GetPresent(snapshot).ToList();

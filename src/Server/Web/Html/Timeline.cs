@@ -1,10 +1,10 @@
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>What happened, the newest first.</summary>
+/// <summary>Renders the events of a cluster, newest first.</summary>
 internal static class Timeline
 {
-    /// <param name="events">Oldest first.</param>
-    /// <param name="began">When the exporter began to watch the cluster, if that is not long ago.</param>
+    /// <param name="events">The events, oldest first.</param>
+    /// <param name="began">When the exporter started polling the cluster; null if that was long ago.</param>
     public static Markup Render(ImmutableArray<ClusterEvent> events, DateTimeOffset? began)
     {
         var since = began is { } start ? Markup.From($" {Messages.EventsBegin(TimeText.At(start))}") : null;

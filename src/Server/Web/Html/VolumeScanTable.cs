@@ -2,7 +2,7 @@ namespace ClustermgrExporter.Web.Html;
 
 internal static class VolumeScanTable
 {
-    /// <summary>Null if there was no scan, or no volume.</summary>
+    /// <summary>Renders the result of the last volume scan; null without a scan or without volumes.</summary>
     public static Markup? Render(ClusterSnapshot snapshot)
     {
         if (snapshot.VolumeScan is not { Volumes: > 0 } scan)

@@ -3,7 +3,7 @@ using ClustermgrExporter.Web.Api;
 
 namespace ClustermgrExporter.Web.Reports;
 
-/// <summary>The alerts that a running exporter reports as firing or pending, with the time left.</summary>
+/// <summary>Builds the table of a running exporter's firing and pending alerts.</summary>
 internal static class AlertGrid
 {
     public static ReportTable Create(IEnumerable<AlertDocument> alerts, string? at) =>

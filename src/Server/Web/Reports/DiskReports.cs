@@ -71,7 +71,7 @@ internal static class DiskReports
     public static ReportCell Health(DiskHealth health) =>
         ReportCell.From(Message.ForState(LabelNames.ToLabel(health)), isOdd: health < DiskHealth.Ok);
 
-    /// <summary>The progress of each disk that is being repaired or dropped.</summary>
+    /// <summary>Builds the progress table of the disks that are being repaired or dropped.</summary>
     public static ReportTable Progress(ClusterAnalysis analysis) =>
         new(
             "repairs and drops",
@@ -90,7 +90,7 @@ internal static class DiskReports
     {
         var still = ProgressFacts.IsStalled(analysis, disk);
         var share = disk.Total == 0 ? 0 : (double)disk.Done / disk.Total;
-        // How many had moved before the first poll is not known.
+        // Units moved before the first poll are unknown, so show only the remainder until progress is seen.
         var moved =
             disk.Done == 0
                 ? Messages.Left(HtmlText.Count(disk.Total))
@@ -116,7 +116,7 @@ internal static class DiskReports
         );
     }
 
-    /// <summary>Volumes that lack units, by what they may still lose.</summary>
+    /// <summary>Builds the table of scanned volumes, grouped by code mode and missing units.</summary>
     public static ReportTable Volumes(VolumeScan? scan) =>
         new(
             "scanned volumes",
@@ -143,8 +143,8 @@ internal static class DiskReports
             ]
         );
 
-    /// <summary>How many more units may be lost.</summary>
-    /// <param name="gone">What has happened when even fewer are left.</param>
+    /// <summary>Formats the number of units that a volume can still lose.</summary>
+    /// <param name="gone">The text for a negative number, such as "may be lost".</param>
     public static ReportCell Left(int? left, string gone) =>
         left switch
         {

@@ -23,7 +23,7 @@ internal static class MemberReports
             [.. analysis.Snapshot.Members.Select((member, i) => Member(analysis, member, analysis.SafeToRestart[i]))]
         );
 
-    /// <summary>Empty when no leader answered.</summary>
+    /// <summary>Builds the table of the leader's raft peers. It is empty if no leader responded.</summary>
     public static ReportTable Peers(ClusterAnalysis analysis) =>
         new(
             "peers",
@@ -75,7 +75,8 @@ internal static class MemberReports
         };
     }
 
-    /// <summary>"hangs" of "cm-1 hangs".</summary>
+    /// <summary>Returns the incident's description without the leading member name, which the row already
+    /// shows.</summary>
     private static Message GetReason(Incident incident, string member) =>
         (incident.Fault ?? Message.Verbatim("")).WithEnglish(
             incident.What.StartsWith($"{member} ", StringComparison.Ordinal)
@@ -97,7 +98,7 @@ internal static class MemberReports
             ? new($"{role}") { Html = Markup.From($"""<span class="strong">{role}</span>""") }
             : ReportCell.From(role);
 
-    /// <summary>The index, and how many committed entries it has not reached.</summary>
+    /// <summary>Formats the applied index, with its distance from the commit index if it lags.</summary>
     private static ReportCell Applied(RaftReading? raft) =>
         ReportCell.Id(raft?.Applied) with
         {

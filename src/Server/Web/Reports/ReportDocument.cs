@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Web.Reports;
 
-/// <param name="At">Time of the answers.</param>
+/// <param name="At">The time of the poll that the report is based on.</param>
 internal sealed record ReportDocument(
     string Cluster,
     DateTimeOffset At,

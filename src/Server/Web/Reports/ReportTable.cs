@@ -3,7 +3,7 @@ using ClustermgrExporter.Web.Html;
 
 namespace ClustermgrExporter.Web.Reports;
 
-/// <summary>The meaning of a text's colour in a terminal; nothing is said by colour alone.</summary>
+/// <summary>Selects the colour of terminal text. Colour is never the only carrier of information.</summary>
 internal enum TextStyle
 {
     None,
@@ -13,18 +13,17 @@ internal enum TextStyle
     Page,
 }
 
-/// <summary>The text of a cell. May hold anything: it is escaped when it is printed.</summary>
+/// <summary>A table cell. The text may be untrusted, because it is escaped on output.</summary>
 internal readonly record struct ReportCell(string Text, TextStyle Style = TextStyle.None)
 {
-    /// <summary>The text of an unknown value: never 0, and never empty, which would shift the columns for
-    /// awk.</summary>
+    /// <summary>The text of an unknown value. An empty cell would shift the columns for tools such as awk.</summary>
     public const string Unknown = "-";
 
-    /// <summary>What the status page shows, if not the text alone.</summary>
+    /// <summary>The content for the status page; null to show the plain text.</summary>
     [JsonIgnore]
     public Markup? Html { get; init; }
 
-    /// <summary>A terminal shows it after the text, in its own time zone.</summary>
+    /// <summary>A time that the terminal output appends to the text, in the local time zone.</summary>
     public DateTimeOffset? Time { get; init; }
 
     public static implicit operator ReportCell(string text) => new(text);
@@ -40,10 +39,10 @@ internal readonly record struct ReportCell(string Text, TextStyle Style = TextSt
     public static ReportCell FromAddress(string? address) =>
         string.IsNullOrEmpty(address) ? Unknown : new ReportCell(address) { Html = HtmlText.Address(address) };
 
-    /// <summary>A number that identifies something; without separators.</summary>
+    /// <summary>Formats an ID or an index, without thousands separators.</summary>
     public static ReportCell Id(ulong? id) => id?.ToString(CultureInfo.InvariantCulture) ?? Unknown;
 
-    /// <summary>A number of something.</summary>
+    /// <summary>Formats a count, with thousands separators on the status page only.</summary>
     public static ReportCell Count<T>(T? number)
         where T : struct, IFormattable =>
         number is { } known
@@ -55,7 +54,6 @@ internal readonly record struct ReportCell(string Text, TextStyle Style = TextSt
 
     public static ReportCell Bytes(long? bytes) => bytes is { } known ? ByteSizeText.Format(known) : Unknown;
 
-    /// <summary>Yes, or a highlighted no.</summary>
     public static ReportCell YesNo(bool? flag) =>
         flag switch
         {
@@ -64,24 +62,23 @@ internal readonly record struct ReportCell(string Text, TextStyle Style = TextSt
             false => From(Messages.No, isOdd: true),
         };
 
-    /// <summary>A time, which the status page alone shows.</summary>
+    /// <summary>Creates a cell that shows an age on the status page, and no value in a terminal.</summary>
     public static ReportCell Ago(DateTimeOffset? time) => new(Unknown) { Html = TimeText.Ago(time) };
 }
 
-/// <param name="Key">What the row is about, to find it again in the next report.</param>
+/// <param name="Key">Identifies the row across successive reports.</param>
 internal sealed record ReportRow(string Key, ImmutableArray<ReportCell> Cells)
 {
-    /// <summary>CSS class of the row on the status page.</summary>
+    /// <summary>The CSS class of the row on the status page.</summary>
     [JsonIgnore]
     public string Class { get; init; } = "";
 }
 
-/// <param name="Title">"" in a table without headings.</param>
-/// <param name="IsNumeric">Aligned to the right on the status page.</param>
-/// <param name="DropOrder">0: always shown. Otherwise left out when a terminal has no room, the highest first.</param>
-/// <param name="IsVolatile">True when it changes all the time in a healthy cluster, so that a change is not
-/// marked.</param>
-/// <param name="IsForPageOnly">Not shown in a terminal.</param>
+/// <param name="Title">The heading; "" in a table without headings.</param>
+/// <param name="IsNumeric">True to right-align the column on the status page.</param>
+/// <param name="DropOrder">A narrow terminal omits the columns with the highest value first; 0 for never.</param>
+/// <param name="IsVolatile">True if values change constantly in a healthy cluster, so changes are not marked.</param>
+/// <param name="IsForPageOnly">True to omit the column in a terminal.</param>
 internal sealed record ReportColumn(
     string Title,
     [property: JsonIgnore] bool IsNumeric = false,
@@ -90,7 +87,7 @@ internal sealed record ReportColumn(
     [property: JsonIgnore] bool IsForPageOnly = false
 )
 {
-    /// <summary>A column whose title is translated on the status page.</summary>
+    /// <summary>Creates a column whose title is translated on the status page.</summary>
     public static ReportColumn From(
         Message title,
         bool isNumeric = false,
@@ -107,11 +104,11 @@ internal sealed record ReportColumn(
     }
 }
 
-/// <summary>A table, for the status page and for status.</summary>
-/// <param name="Name">What the rows are, in the plural: members.</param>
+/// <summary>A table that both the status page and the <c>status</c> command can render.</summary>
+/// <param name="Name">The name of the table, usually a plural such as "members".</param>
 internal sealed record ReportTable(string Name, ImmutableArray<ReportColumn> Columns, ImmutableArray<ReportRow> Rows)
 {
-    /// <summary>True when a row that disappeared since the last report is shown too.</summary>
+    /// <summary>True to also show rows that have disappeared since the previous report.</summary>
     public bool ShowsRemovedRows { get; init; }
 
     [JsonIgnore]
@@ -120,7 +117,7 @@ internal sealed record ReportTable(string Name, ImmutableArray<ReportColumn> Col
     public static ImmutableArray<ReportColumn> CreateColumns(params IEnumerable<string> titles) =>
         [.. titles.Select(title => new ReportColumn(title))];
 
-    /// <summary>Without the columns that only the status page has.</summary>
+    /// <summary>Returns the table without the columns that are only for the status page.</summary>
     public ReportTable ForTerminal()
     {
         var shown = Columns.Index().Where(column => !column.Item.IsForPageOnly).Select(column => column.Index).ToList();

@@ -3,22 +3,22 @@ using ClustermgrExporter.Web.Api;
 
 namespace ClustermgrExporter.Web.Reports;
 
-/// <summary>The report on one cluster: the verdict, the alerts with the worst first, the essentials, and then all
+/// <summary>Builds the report of the <c>status</c> command for one cluster: verdict, alerts, summary and
 /// details.</summary>
 internal static class StatusDocument
 {
-    /// <summary>The grid with the essentials; the grids before it show what is wrong.</summary>
+    /// <summary>The name of the summary table. The tables before it describe problems.</summary>
     public const string Essentials = "essentials";
 
-    /// <summary>The first cell of its rows about what could not be asked.</summary>
+    /// <summary>The first cell of the summary rows that explain what could not be queried.</summary>
     public const string Note = "note";
 
     private const string NoHeading = "";
 
-    /// <param name="alerts">Those of an exporter; null if they are not known.</param>
-    /// <param name="notes">Sentences about what could not be asked.</param>
-    /// <param name="impact">The effect of a removal; null when none was to be simulated.</param>
-    /// <param name="showsSince">Whether it is known since when alerts hold.</param>
+    /// <param name="alerts">The alerts of a running exporter; null if they are not available.</param>
+    /// <param name="notes">Sentences that explain what could not be queried.</param>
+    /// <param name="impact">The effect of a simulated removal of disks or hosts; null without a simulation.</param>
+    /// <param name="showsSince">Whether the start times of the alerts are known and should be shown.</param>
     public static ReportDocument Create(
         ClusterPage page,
         ReportCell verdict,
@@ -31,7 +31,7 @@ internal static class StatusDocument
         var analysis = page.Analysis;
         var snapshot = analysis.Snapshot;
         var leader = analysis.LeaderStat;
-        // Each alert is listed once: a firing one with its text, a pending one with the time that is left.
+        // List each alert once: firing alerts with their text, and pending alerts with the time until they fire.
         var grid = (alerts?.Of(snapshot.Cluster) ?? [])
             .Where(listed => listed.FiresAt is not null || !page.Alerts.Any(listed.Is))
             .ToList();
@@ -59,7 +59,7 @@ internal static class StatusDocument
                 StorageGrids.Space(leader),
                 StorageGrids.Volumes(leader),
                 DiskReports.Volumes(snapshot.VolumeScan),
-                // When no switch is known, a line above says so, and no row is shown.
+                // Omit all rows if no switch could be read. The summary already reports that.
                 TaskReports
                     .Switches(
                         snapshot,
@@ -73,7 +73,7 @@ internal static class StatusDocument
         );
     }
 
-    /// <param name="isPaging">Whether a page is among what is wrong.</param>
+    /// <param name="isPaging">Whether the cluster has an alert with the severity "page".</param>
     public static TextStyle GetStyle(VerdictKind verdict, bool isPaging) =>
         verdict switch
         {
@@ -82,11 +82,11 @@ internal static class StatusDocument
             _ => TextStyle.Page,
         };
 
-    // There may be several notes, so their text is the key.
+    // There may be several notes, so a note's row is keyed by its text instead of its label.
     private static ReportRow Fact((string Word, string Text) fact) =>
         new(fact.Word == Note ? fact.Text : fact.Word, [fact.Word, fact.Text]);
 
-    /// <summary>What to do about the worst, and what else is broken.</summary>
+    /// <summary>Builds the table of current incidents and their remediation steps.</summary>
     private static ReportTable Now(ClusterAnalysis analysis)
     {
         var rows = new List<(string Word, string Text)>();

@@ -1,6 +1,7 @@
 namespace ClustermgrExporter.Web.Reports;
 
-/// <summary>Disks, space and volumes, from the leader's figures; empty when no leader answers.</summary>
+/// <summary>Builds the disk, space and volume tables from the leader's statistics. Without a leader they are
+/// empty.</summary>
 internal static class StorageGrids
 {
     public static IEnumerable<ReportTable> Disks(DiskAnalysis analysis) =>
@@ -21,7 +22,7 @@ internal static class StorageGrids
 
     public static ReportTable Space(StatReading? leader)
     {
-        // Master always sends the block of the shardnodes: without a disk it would look full.
+        // CubeFS master always sends shardnode statistics. Skip them without disks, or they would look full.
         var types = DiskFacts
             .NodeTypes(leader)
             .Where(node => node.Type == "blobnode" || !node.Space.Idcs.IsEmpty)
@@ -50,7 +51,7 @@ internal static class StorageGrids
         );
     }
 
-    /// <summary>The effect of a removal on the volumes, by code mode.</summary>
+    /// <summary>Builds the table of how a simulated removal of disks affects the volumes, by code mode.</summary>
     public static ReportTable CreateImpactGrid(RemovalImpact? impact) =>
         new(
             "volumes without it",
@@ -69,7 +70,7 @@ internal static class StorageGrids
             ]
         );
 
-    /// <summary>The volumes that would have nothing left.</summary>
+    /// <summary>Builds the table of the volumes that a simulated removal would leave without redundancy.</summary>
     public static ReportTable Worst(RemovalImpact? impact) =>
         new(
             "worst volumes without it",
@@ -115,7 +116,7 @@ internal static class StorageGrids
                 : []
         );
 
-    /// <summary>The states overlap; usable are those that take writes.</summary>
+    /// <summary>Builds the table of disk counts by IDC. The states overlap; "usable" disks accept writes.</summary>
     private static ReportTable Disks(
         string type,
         string title,

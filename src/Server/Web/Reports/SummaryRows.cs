@@ -1,13 +1,13 @@
 namespace ClustermgrExporter.Web.Reports;
 
-/// <summary>The essentials of a cluster: whether clients can write, leader, voters, margin, reads, disks and
+/// <summary>Builds the summary of a cluster for <c>status</c>: client access, leader, quorum, disks and
 /// switches.</summary>
 internal static class SummaryRows
 {
     private const string NotKnown = "unknown";
 
-    /// <summary>Pairs of a word and its text; without the essentials when no member answers.</summary>
-    /// <param name="notes">Sentences about what could not be asked.</param>
+    /// <summary>Returns the rows as label and text. Most rows are omitted if no member responds.</summary>
+    /// <param name="notes">Sentences that explain what could not be queried.</param>
     public static IEnumerable<(string Word, string Text)> List(ClusterAnalysis analysis, ImmutableArray<string> notes)
     {
         var snapshot = analysis.Snapshot;
@@ -57,7 +57,7 @@ internal static class SummaryRows
         }
     }
 
-    /// <summary>"yes, tried 12 s ago in 18 ms".</summary>
+    /// <summary>Describes whether clients can write or read, as in "yes, tried 12 s ago in 18 ms".</summary>
     private static string Describe(ClientAnswer answer, ClusterSnapshot snapshot) =>
         answer is { Obstacle: null, Tried: { } tried }
             ? string.Create(
@@ -109,7 +109,8 @@ internal static class SummaryRows
             + AppendList("; not read: ", unread);
     }
 
-    /// <summary>The misspelled key is not a switch: it should be unset, and is a finding when it is set.</summary>
+    /// <summary>Summarizes the task switches. Ignores the key vol_inspect, which CubeFS documents but never
+    /// reads.</summary>
     private static string Switches(IEnumerable<SwitchRecord> switches)
     {
         var states = switches

@@ -4,7 +4,8 @@ namespace ClustermgrExporter.Web.Reports;
 
 internal static class TaskReports
 {
-    /// <summary>With the value as it is stored: only the exact word true enables.</summary>
+    /// <summary>Builds the table of task switches. It shows raw values, because only the exact value "true" enables a
+    /// task.</summary>
     public static ReportTable Switches(ClusterSnapshot snapshot, IEnumerable<SwitchRecord> switches) =>
         new(
             "switches",
@@ -18,7 +19,7 @@ internal static class TaskReports
             [.. switches.Select(entry => Switch(snapshot, entry))]
         );
 
-    /// <summary>A line for each service, its IDCs in it.</summary>
+    /// <summary>Builds the table of registered services, with instance counts per IDC.</summary>
     public static ReportTable Services(HostAnalysis analysis) =>
         new(
             "services",
@@ -69,7 +70,7 @@ internal static class TaskReports
             ]
         )
         {
-            // A phone shows the state alone.
+            // On narrow screens the CSS class "usual" hides the details of a switch that is enabled as expected.
             Class = !odd && state == SwitchState.Enabled ? "usual" : "",
         };
     }
@@ -103,7 +104,7 @@ internal static class TaskReports
         );
     }
 
-    /// <returns>Null if there is none in any IDC.</returns>
+    /// <returns>The counts per IDC; null if all are zero.</returns>
     private static ReportCell? CountByIdc(List<ServiceCount> idcs, Func<ServiceCount, long> count)
     {
         var some = idcs.Where(idc => count(idc) > 0).ToList();
