@@ -37,17 +37,17 @@ public sealed class AdminOperation(
                     return exit;
                 }
                 var seen = _shown.Count;
-                if (Announce(plan, target) is { } ended)
+                if (Announce(plan, target) is { } exitCode)
                 {
-                    return ended;
+                    return exitCode;
                 }
                 if (_shown.Count == seen)
                 {
                     return await SendAsync(view, plan, target, ct);
                 }
-                if (await ConfirmAsync(again: seen > 0, plan, ct) is { } no)
+                if (await ConfirmAsync(again: seen > 0, plan, ct) is { } refusal)
                 {
-                    return Refuse(no);
+                    return Refuse(refusal);
                 }
             }
         }
@@ -118,9 +118,9 @@ public sealed class AdminOperation(
     private async Task<(Plan?, int Exit)> PlanAsync(ClusterView view, Planner planner, CancellationToken ct)
     {
         await view.RefreshAsync(ct);
-        if (view.UnreachableReason is { } silence)
+        if (view.UnreachableReason is { } reason)
         {
-            return (null, session.Fail(silence));
+            return (null, session.Fail(reason));
         }
         var read = await view.ReadSwitchAsync(probe, ct);
         var objection = QuorumGuard.Check(read) ?? FindObjection();
@@ -146,25 +146,24 @@ public sealed class AdminOperation(
 
     /// <summary>Returns whether an objection blocks the write despite --force, and if so prints the
     /// objections.</summary>
-    public bool ReportRefusal(GuardResult judgement) =>
-        GetUnforcedObjections(judgement).Any() && ReportObjections(judgement);
+    public bool ReportRefusal(GuardResult guards) => GetUnforcedObjections(guards).Any() && ReportObjections(guards);
 
-    private bool ReportObjections(GuardResult judgement)
+    private bool ReportObjections(GuardResult guards)
     {
-        var standing = GetUnforcedObjections(judgement).ToList();
-        foreach (var objection in judgement.Objections.Except(standing))
+        var blocking = GetUnforcedObjections(guards).ToList();
+        foreach (var objection in guards.Objections.Except(blocking))
         {
             Show($"forced: {objection.Text}", session.WriteError, objection.Key);
         }
-        foreach (var objection in standing)
+        foreach (var objection in blocking)
         {
             session.WriteError($"refused: {objection.Text}{(objection.Forcible ? "; --force sends it" : "")}");
         }
-        return standing.Count > 0;
+        return blocking.Count > 0;
     }
 
-    private IEnumerable<Objection> GetUnforcedObjections(GuardResult judgement) =>
-        judgement.Objections.Where(objection => !(objection.Forcible && options.Force));
+    private IEnumerable<Objection> GetUnforcedObjections(GuardResult guards) =>
+        guards.Objections.Where(objection => !(objection.Forcible && options.Force));
 
     /// <summary>Returns null if the user confirms the write, otherwise the reason for not sending it.</summary>
     /// <param name="again">True if the cluster has changed since the user last confirmed.</param>

@@ -4,31 +4,31 @@ namespace Clustermgr.Admin;
 
 /// <summary>Reads one cluster on demand for the admin commands, with the same collectors as <c>serve</c>.</summary>
 /// <param name="transport">The HTTP handler, which this view disposes.</param>
-/// <param name="say">Receives a progress message before a long wait.</param>
+/// <param name="reportProgress">Receives a progress message before a long wait.</param>
 public sealed class ClusterView(
     ClusterConfig cluster,
     ExporterConfig config,
     HttpMessageHandler transport,
     CollectorFactory collectors,
     TimeProvider time,
-    Action<string> say
+    Action<string> reportProgress
 ) : IDisposable
 {
     /// <summary>The delay before polling again: a leader sometimes reports a healthy peer as inactive for about 1
     /// s.</summary>
-    private static readonly TimeSpan Flicker = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan RecheckDelay = TimeSpan.FromSeconds(2);
 
     /// <summary>How long a leader may take to notice a dead peer: two election timeouts, plus a second.</summary>
-    private static readonly TimeSpan NoticesWithin = TimeSpan.FromSeconds(21);
+    private static readonly TimeSpan FailureDetectionTime = TimeSpan.FromSeconds(21);
 
     /// <summary>The trusted members: the configured ones, plus a sidecar's peers once all of them are
     /// discovered.</summary>
     private ClusterConfig _configured = cluster;
 
     /// <summary>The node ID and term of the leader, if it was discovered instead of configured.</summary>
-    private (ulong Node, ulong Term)? _found;
+    private (ulong Node, ulong Term)? _discoveredLeader;
 
-    private DateTimeOffset _deathsNoticedAt;
+    private DateTimeOffset _failuresDetectedAt;
 
     /// <exception cref="InvalidDataException">A certificate cannot be read.</exception>
     public ClusterView(ClusterConfig cluster, ExporterConfig config, AdminSession session)
@@ -84,7 +84,7 @@ public sealed class ClusterView(
         await PollAsync(ct);
         WriteRefusal = null;
         // Start again from the configured members if a previously discovered leader is no longer confirmed.
-        if (!LeadsStill() && !LeaderLocator.IsStillProven(_configured, Cluster, Analysis.Snapshot))
+        if (!IsDiscoveredLeaderCurrent() && !LeaderLocator.IsStillProven(_configured, Cluster, Analysis.Snapshot))
         {
             Collector = await ReadAsync(_configured, ct);
             Cluster = _configured;
@@ -104,7 +104,7 @@ public sealed class ClusterView(
         if (ForeignMembers.DescribeDoubt(Analysis.Snapshot) is not null)
         {
             // The members may just use different addresses for the same leader. Poll again to compare commit indexes.
-            await Task.Delay(Flicker, time, ct);
+            await Task.Delay(RecheckDelay, time, ct);
             await PollAsync(ct);
         }
         WriteRefusal ??= QuorumGuard.DetectTwoClusters(Analysis);
@@ -121,7 +121,7 @@ public sealed class ClusterView(
             leader => collectors.CreateClient(leader, _configured, config, transport),
             ct
         );
-        (WriteRefusal, _found) = (found.WriteRefusal, null);
+        (WriteRefusal, _discoveredLeader) = (found.WriteRefusal, null);
         if (found.Leader is { } leader)
         {
             var cluster = _configured with { Members = _configured.Members.Add(leader) };
@@ -130,7 +130,7 @@ public sealed class ClusterView(
             {
                 (Cluster, Collector) = (cluster, collector);
                 var raft = Analysis.Snapshot.Members[^1].Reading!.Raft;
-                _found = (raft.NodeId, raft.Term);
+                _discoveredLeader = (raft.NodeId, raft.Term);
             }
             else
             {
@@ -178,7 +178,7 @@ public sealed class ClusterView(
     private async Task UseAsync(ImmutableArray<MemberConfig> members, bool isComplete, CancellationToken ct)
     {
         Cluster = Cluster with { Members = members, Sidecar = !isComplete };
-        (_configured, _found) = isComplete ? (Cluster, null) : (_configured, _found);
+        (_configured, _discoveredLeader) = isComplete ? (Cluster, null) : (_configured, _discoveredLeader);
         Collector = await ReadAsync(Cluster, ct);
     }
 
@@ -195,7 +195,7 @@ public sealed class ClusterView(
         {
             return Analysis;
         }
-        await Task.Delay(Flicker, time, ct);
+        await Task.Delay(RecheckDelay, time, ct);
         return await RefreshAsync(ct);
     }
 
@@ -204,17 +204,20 @@ public sealed class ClusterView(
     public async Task<ClusterAnalysis> PollBeforeRemovalAsync(ulong peer, CancellationToken ct)
     {
         var analysis = await PollTwiceAsync(ct);
-        if (time.GetUtcNow() - _deathsNoticedAt < NoticesWithin || !MemberGuards.DependsOnUnseen(analysis, peer))
+        if (
+            time.GetUtcNow() - _failuresDetectedAt < FailureDetectionTime
+            || !MemberGuards.DependsOnUnseen(analysis, peer)
+        )
         {
             return analysis;
         }
-        say(
-            $"waiting {NoticesWithin.TotalSeconds} s: not every voter that must remain answers here, and a leader "
+        reportProgress(
+            $"waiting {FailureDetectionTime.TotalSeconds} s: not every voter that must remain answers here, and a leader "
                 + "notices a dead one only after so long"
         );
-        await Task.Delay(NoticesWithin, time, ct);
+        await Task.Delay(FailureDetectionTime, time, ct);
         await RefreshAsync(ct);
-        _deathsNoticedAt = time.GetUtcNow();
+        _failuresDetectedAt = time.GetUtcNow();
         return await PollTwiceAsync(ct);
     }
 
@@ -278,10 +281,10 @@ public sealed class ClusterView(
 
     /// <summary>Whether the discovered leader still leads in the same term. A term has only one leader, so no
     /// confirmation is needed from the member that reported it, which may have been removed since.</summary>
-    private bool LeadsStill() =>
-        _found is not null
+    private bool IsDiscoveredLeaderCurrent() =>
+        _discoveredLeader is not null
         && Analysis.Snapshot.Members[^1] is { Up: true, Reading.Raft: { State: RaftState.Leader } raft }
-        && _found == (raft.NodeId, raft.Term);
+        && _discoveredLeader == (raft.NodeId, raft.Term);
 
     private async Task<ClusterCollector> ReadAsync(ClusterConfig cluster, CancellationToken ct)
     {

@@ -24,10 +24,10 @@ public static class LeaderGuards
         {
             return GuardResult.Refused(refusal);
         }
-        var silence = DescribeSilence(analysis, peer);
+        var unresponsive = DescribeUnresponsive(analysis, peer);
         Objection?[] objections =
         [
-            silence is null ? null : new Objection($"{name} {silence}", Forcible: true),
+            unresponsive is null ? null : new Objection($"{name} {unresponsive}", Forcible: true),
             FindLag(peer, name),
             analysis.Leader?.Reading?.Raft.Transferee is { } other and not 0
                 ? new Objection(
@@ -66,11 +66,11 @@ public static class LeaderGuards
             .Peers.Where(peer => Transfer(analysis, peer.Row.Id).Objections.IsEmpty)
             .OrderBy(peer => (peer.LagEntries, peer.Row.Id));
 
-    private static string? DescribeSilence(ClusterAnalysis analysis, PeerView peer) =>
+    private static string? DescribeUnresponsive(ClusterAnalysis analysis, PeerView peer) =>
         peer switch
         {
-            { Member: null } => QuorumRules.FindUnidentified(analysis.Snapshot).FirstOrDefault() is { } perhaps
-                ? $"is none of the members that answer; perhaps it is {perhaps.Name}: {perhaps.Detail}"
+            { Member: null } => QuorumRules.FindUnidentified(analysis.Snapshot).FirstOrDefault() is { } candidate
+                ? $"is none of the members that answer; perhaps it is {candidate.Name}: {candidate.Detail}"
                 : null,
             { Member.Up: false } => $"does not answer: {peer.Member.Detail}",
             { Follows: false } => "answers, and follows no leader",

@@ -95,7 +95,7 @@ public static class MemberGuards
         var rest = PeerLookup.GetVoters(analysis).FindAll(voter => voter.Row.Id != id);
         var majority = Leadership.MajorityOf(rest.Count);
         var healthy = PeerLookup.CountHealthy(analysis, rest);
-        var heard = rest.Count(voter => voter.IsHeard);
+        var active = rest.Count(voter => voter.IsHeard);
         // --force may override the check if voters only lag or are unreachable from here. It may not if the leader
         // would lose its majority of active voters, because no later write could undo that.
         Objection?[] objections =
@@ -105,11 +105,11 @@ public static class MemberGuards
                     $"{Pluralizer.Count(rest.Count, "voter")} would remain, of which {majority} must be healthy "
                         + $"and {healthy} {(healthy == 1 ? "is" : "are")}: "
                         + (
-                            heard < majority
+                            active < majority
                                 ? "the cluster would stop, and the member could not be added again"
                                 : "it would depend on voters that lag or do not answer"
                         ),
-                    Forcible: heard >= majority
+                    Forcible: active >= majority
                 )
                 : null,
             peer.IsHeard && !IsReached(analysis, peer)
@@ -216,7 +216,7 @@ public static class MemberGuards
     )
     {
         var (raftPort, httpPort) = (GetPort(member.RaftHost), GetPort(member.NodeHost));
-        var sign =
+        var evidence =
             raftHostStatus is 200 or 403 ? $"{member.RaftHost} answers /stat, as only an HTTP address does"
             : nodeHostStatus is 404 ? $"{member.NodeHost} answers and has no /stat, as a raft address does"
             : raftPort != httpPort
@@ -224,7 +224,7 @@ public static class MemberGuards
             && analysis.Snapshot.Members.All(other => GetPort(other.Address) == raftPort)
                 ? $"the other members have the raft port {httpPort} and the HTTP port {raftPort}"
             : null;
-        return sign is null ? null : $"{sign}: --host is the raft address, --node-host the HTTP address";
+        return evidence is null ? null : $"{evidence}: --host is the raft address, --node-host the HTTP address";
     }
 
     private static string GetPort(string address) => address[(address.LastIndexOf(':') + 1)..];

@@ -19,7 +19,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
 
     /// <summary>Returns an error if the disk selection is ambiguous, or matches no changeable disk; otherwise
     /// null.</summary>
-    public string? FindMistake()
+    public string? FindSelectionError()
     {
         var (kind, other) = _order.IsOfShardnode is true ? ("shardnode", "blobnode") : ("blobnode", "shardnode");
         var what = _order.Disk is { } id ? $"disk {id}" : $"the address {_order.Host}";
@@ -37,11 +37,11 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
                 + $"{named[0].Disk.Host} and shardnode "
                 + $"{namesake.Disk.Host}; say --node-type=blobnode or --node-type=shardnode";
         }
-        if (named.Select(one => one.Disk.Host).Distinct().ToList() is { Count: > 1 } hosts)
+        if (named.Select(listed => listed.Disk.Host).Distinct().ToList() is { Count: > 1 } hosts)
         {
             return $"{_order.Host} has several {kind}s; name one: {string.Join(", ", hosts)}";
         }
-        return _targets.IsEmpty && !named.Any(one => _order.IsDone(one.State))
+        return _targets.IsEmpty && !named.Any(listed => _order.IsDone(listed.State))
             ? string.Join("; ", DescribeUnchangeable())
             : null;
     }
@@ -75,10 +75,10 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
 
     private IEnumerable<string> DescribeUnchangeable() =>
         survey
-            .Named.Where(one => !one.IsInUse && !_order.IsDone(one.State))
+            .Named.Where(listed => !listed.IsInUse && !_order.IsDone(listed.State))
             // clustermgr lists repaired and dropped disks forever, so mention them only if no other disk matches.
-            .Where(one => _targets.IsEmpty || one.State is not (DiskState.Repaired or DiskState.Dropped))
-            .GroupBy(one => one.State.Name, StringComparer.Ordinal)
+            .Where(listed => _targets.IsEmpty || listed.State is not (DiskState.Repaired or DiskState.Dropped))
+            .GroupBy(listed => listed.State.Name, StringComparer.Ordinal)
             .Select(same => $"{DiskSurvey.NameWithVerb([.. same])} {same.Key}, and that cannot be taken back");
 
     private IEnumerable<string> DescribeConsequences()
@@ -106,7 +106,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
     {
         if (
             _order.Change == DiskChange.Drop
-            && _targets.RemoveAll(one => one.State != DiskState.Normal) is { IsEmpty: false } writable
+            && _targets.RemoveAll(target => target.State != DiskState.Normal) is { IsEmpty: false } writable
         )
         {
             yield return new(
@@ -136,7 +136,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
         {
             return host switch
             {
-                { Liveness: Liveness.DiskLost } when _targets.All(one => one.IsExpired) => null,
+                { Liveness: Liveness.DiskLost } when _targets.All(target => target.IsExpired) => null,
                 { Liveness: Liveness.Down or Liveness.HostDown, ExpiredSince: not null } => null,
                 { Liveness: Liveness.Foreign } =>
                     $"{First.Host} sends heartbeats, and another process answers at its address",
@@ -149,7 +149,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
             };
         }
 
-        return FindBlockedHeartbeats(survey.Analysis) is { } doubt ? $"{First.Host} may be running: {doubt}" : null;
+        return FindBlockedHeartbeats(survey.Analysis) is { } reason ? $"{First.Host} may be running: {reason}" : null;
     }
 
     /// <summary>Returns why a member may be blocking heartbeats, or null. Without a probe, an expired heartbeat proves
@@ -191,10 +191,14 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
         {
             return null;
         }
-        var before = survey.All.Where(one => one.UsableChunks is not 0 && one.Disk.Idc == First.Idc).ToList();
+        var before = survey.All.Where(listed => listed.UsableChunks is not 0 && listed.Disk.Idc == First.Idc).ToList();
         var after = before.Except(_targets).ToList();
         var (what, had, left) = DiskFacts.GetSpareHosts(survey.Analysis).Any()
-            ? ("host", before.DistinctBy(one => one.Disk.Host).Count(), after.DistinctBy(one => one.Disk.Host).Count())
+            ? (
+                "host",
+                before.DistinctBy(listed => listed.Disk.Host).Count(),
+                after.DistinctBy(listed => listed.Disk.Host).Count()
+            )
             : ("disk", before.Count, after.Count);
         return had >= mode.HostsPerIdc && left < mode.HostsPerIdc
             ? $"{First.Idc} would keep {Pluralizer.Count(left, $"writable {what}")}, and {mode.Name} needs "
@@ -210,8 +214,10 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
 
     private string? FindBrokenElsewhere() =>
         survey
-            .All.Where(one => one.State is DiskState.Broken or DiskState.Repairing && one.Disk.Idc != First.Idc)
-            .Select(one => one.Disk.Idc)
+            .All.Where(listed =>
+                listed.State is DiskState.Broken or DiskState.Repairing && listed.Disk.Idc != First.Idc
+            )
+            .Select(listed => listed.Disk.Idc)
             .Distinct()
             .Order()
             .ToList()

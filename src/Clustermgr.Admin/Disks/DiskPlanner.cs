@@ -2,8 +2,8 @@ namespace Clustermgr.Admin.Disks;
 
 /// <summary>Plans a disk change, with one write request per disk.</summary>
 /// <param name="call">Builds the full command line for a subcommand on the same cluster.</param>
-/// <param name="say">Receives progress messages during the volume scan.</param>
-public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Action<string> say)
+/// <param name="reportProgress">Receives progress messages during the volume scan.</param>
+public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Action<string> reportProgress)
 {
     /// <summary>A host that has been down for less than this may just be rebooting.</summary>
     private static readonly TimeSpan RebootTime = TimeSpan.FromMinutes(15);
@@ -23,21 +23,21 @@ public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Acti
             Verify = (_, _) => Task.FromResult(new Observation(false, "nothing was sent")),
             FollowUpVerb = "disk list",
         };
-        if (await DiskSurvey.ReadAsync(order, view, say, ct) is not { } survey)
+        if (await DiskSurvey.ReadAsync(order, view, reportProgress, ct) is not { } survey)
         {
             return plan with { Guards = GuardResult.Refused("the disks and their hosts cannot be listed; try again") };
         }
         var guards = new DiskGuards(survey, call);
-        if (guards.FindMistake() is { } mistake)
+        if (guards.FindSelectionError() is { } error)
         {
-            return plan with { Guards = GuardResult.Refused(mistake) };
+            return plan with { Guards = GuardResult.Refused(error) };
         }
         var targets = survey.Targets;
         if (targets.IsEmpty)
         {
             var done = survey
-                .Named.Where(one => order.IsDone(one.State))
-                .GroupBy(one => one.State.Name, StringComparer.Ordinal);
+                .Named.Where(disk => order.IsDone(disk.State))
+                .GroupBy(disk => disk.State.Name, StringComparer.Ordinal);
             return plan with
             {
                 NoOpReason = string.Join(
@@ -47,7 +47,7 @@ public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Acti
             };
         }
         var units = order is { MovesUnits: true, IsOfShardnode: not true }
-            ? await UnitOutlook.ReadAsync(survey, view.Collector, say, ct)
+            ? await UnitOutlook.ReadAsync(survey, view.Collector, reportProgress, ct)
             : null;
         var host = RemovalImpact.NormalizeHost(targets[0].Disk.Host);
         var (downtime, warning) =
@@ -80,10 +80,10 @@ public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Acti
         return time < RebootTime ? ([], $"{fact}; {risk}") : ([fact], "");
     }
 
-    private string Describe(ListedDisk one) =>
-        $"disk {one.Disk.Id}: {one.Disk.Path} on {(order.IsOfShardnode is true ? "shardnode" : "blobnode")} "
-        + $"{one.Disk.Host} in {one.Disk.Idc}, "
-        + $"{one.Condition}{(one.IsExpired ? ", heartbeat expired" : "")}";
+    private string Describe(ListedDisk listed) =>
+        $"disk {listed.Disk.Id}: {listed.Disk.Path} on {(order.IsOfShardnode is true ? "shardnode" : "blobnode")} "
+        + $"{listed.Disk.Host} in {listed.Disk.Idc}, "
+        + $"{listed.Condition}{(listed.IsExpired ? ", heartbeat expired" : "")}";
 
     private string DescribeNextStep(ImmutableArray<ListedDisk> targets) =>
         order switch
@@ -95,8 +95,8 @@ public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Acti
         };
 
     private static string NameToWatch(ImmutableArray<ListedDisk> targets) =>
-        targets is [var one]
-            ? $"{one.Disk.Id}"
+        targets is [var only]
+            ? $"{only.Disk.Id}"
             : $"--host={ShellText.Quote(RemovalImpact.NormalizeHost(targets[0].Disk.Host))}";
 
     private async Task<Observation> ObserveAsync(
@@ -115,7 +115,7 @@ public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Acti
         }
         // Only disks in use are listed, so a missing disk means that it is broken or dropped.
         var left = targets.RemoveAll(target =>
-            disks.FirstOrDefault(one => one.Disk.Id == target.Disk.Id) is { } now
+            disks.FirstOrDefault(current => current.Disk.Id == target.Disk.Id) is { } now
                 ? order.IsDone(now.State)
                 : order.MovesUnits
         );

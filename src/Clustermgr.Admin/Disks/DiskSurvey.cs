@@ -13,10 +13,10 @@ public sealed record DiskSurvey(
     public ImmutableArray<ListedDisk> All => Order.IsOfShardnode is true ? OfShardnodes : OfBlobnodes;
 
     /// <summary>The disks that the user selected, sorted by ID.</summary>
-    public ImmutableArray<ListedDisk> Named => [.. All.Where(Order.Means).OrderBy(one => one.Disk.Id)];
+    public ImmutableArray<ListedDisk> Named => [.. All.Where(Order.Means).OrderBy(listed => listed.Disk.Id)];
 
     /// <summary>The selected disks that can be changed and are not yet in the requested state.</summary>
-    public ImmutableArray<ListedDisk> Targets => Named.RemoveAll(one => !one.IsInUse || Order.IsDone(one.State));
+    public ImmutableArray<ListedDisk> Targets => Named.RemoveAll(disk => !disk.IsInUse || Order.IsDone(disk.State));
 
     /// <summary>A disk of the other node type that also matches the selection; null if there is none.</summary>
     public ListedDisk? Namesake =>
@@ -26,7 +26,7 @@ public sealed record DiskSurvey(
     public static async Task<DiskSurvey?> ReadAsync(
         DiskOrder order,
         ClusterView view,
-        Action<string> say,
+        Action<string> reportProgress,
         CancellationToken ct
     )
     {
@@ -45,7 +45,7 @@ public sealed record DiskSurvey(
             await probes.SweepAsync(ct);
             if (order.MovesUnits && collector.DiskIo is { } io)
             {
-                await io.MeasureAsync(TimeSpan.Zero, say, ct);
+                await io.MeasureAsync(TimeSpan.Zero, reportProgress, ct);
             }
         }
 
@@ -56,7 +56,7 @@ public sealed record DiskSurvey(
             [
                 .. inventory
                     .WithHealth(analysis.Health.Measure)
-                    .Disks.Select(one => one with { IsExpired = analysis.DiskMap.IsOffline(one.Disk) }),
+                    .Disks.Select(listed => listed with { IsExpired = analysis.DiskMap.IsOffline(listed.Disk) }),
             ],
             shardnodes.Value
         );
@@ -65,7 +65,7 @@ public sealed record DiskSurvey(
     /// <summary>Formats disks, as in "disk 5" or "disks 4, 5, 6".</summary>
     public static string Name(IEnumerable<ListedDisk> disks)
     {
-        var ids = disks.Select(one => one.Disk.Id).ToList();
+        var ids = disks.Select(listed => listed.Disk.Id).ToList();
         return $"{(ids.Count == 1 ? "disk" : "disks")} {string.Join(", ", ids)}";
     }
 

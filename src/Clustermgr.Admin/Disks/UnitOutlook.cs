@@ -8,10 +8,10 @@ public sealed class UnitOutlook
     private const int BatchesPerLine = 50;
 
     private readonly Dictionary<ulong, ListedDisk> _disks;
-    private readonly HashSet<ulong> _leaving;
+    private readonly HashSet<ulong> _targetIds;
 
     /// <summary>The remaining disks that have a free chunk for a moved unit, by IDC.</summary>
-    private readonly ILookup<string, ListedDisk> _open;
+    private readonly ILookup<string, ListedDisk> _candidates;
 
     private readonly string _idc;
     private readonly VolumeAnalysis _analysis;
@@ -19,11 +19,11 @@ public sealed class UnitOutlook
     private UnitOutlook(DiskSurvey survey)
     {
         (_idc, _analysis) = (survey.Targets[0].Disk.Idc, survey.Analysis);
-        _disks = survey.OfBlobnodes.ToDictionary(one => one.Disk.Id);
-        _leaving = [.. survey.Targets.Select(one => one.Disk.Id)];
-        _open = survey
-            .OfBlobnodes.Where(one => one.UsableChunks > 0 && !_leaving.Contains(one.Disk.Id))
-            .ToLookup(one => one.Disk.Idc, StringComparer.Ordinal);
+        _disks = survey.OfBlobnodes.ToDictionary(listed => listed.Disk.Id);
+        _targetIds = [.. survey.Targets.Select(target => target.Disk.Id)];
+        _candidates = survey
+            .OfBlobnodes.Where(listed => listed.UsableChunks > 0 && !_targetIds.Contains(listed.Disk.Id))
+            .ToLookup(listed => listed.Disk.Idc, StringComparer.Ordinal);
     }
 
     public long Units { get; private set; }
@@ -41,24 +41,24 @@ public sealed class UnitOutlook
     /// <summary>The volumes with an unknown code mode, whose required number of units is therefore unknown.</summary>
     public SortedSet<ulong> OfUnknownCodeMode { get; } = [];
 
-    public double CountUsableChunks(string idc) => _open[idc].Sum(one => (double)one.UsableChunks!.Value);
+    public double CountUsableChunks(string idc) => _candidates[idc].Sum(disk => (double)disk.UsableChunks!.Value);
 
     /// <summary>Reads the volumes on the target disks, or scans all volumes if few hosts can take their
     /// units.</summary>
-    /// <param name="say">Receives progress messages during a scan.</param>
+    /// <param name="reportProgress">Receives progress messages during a scan.</param>
     /// <returns>Null if the volumes could not be read completely.</returns>
     public static async Task<UnitOutlook?> ReadAsync(
         DiskSurvey survey,
         ClusterCollector collector,
-        Action<string> say,
+        Action<string> reportProgress,
         CancellationToken ct
     )
     {
         var outlook = new UnitOutlook(survey);
         var snapshot = survey.Analysis.Snapshot;
-        var hosts = outlook._open[outlook._idc].DistinctBy(one => one.Disk.Host).Count();
+        var hosts = outlook._candidates[outlook._idc].DistinctBy(listed => listed.Disk.Host).Count();
         if (
-            AffectedVolumes.Choose(survey.Analysis, outlook._leaving) is { } affected
+            AffectedVolumes.Choose(survey.Analysis, outlook._targetIds) is { } affected
             && snapshot.CodeModes.All.All(mode => hosts >= mode!.HostsPerIdc + mode.WritesThroughLosses)
         )
         {
@@ -73,7 +73,7 @@ public sealed class UnitOutlook
 
             if (scan.Batches % BatchesPerLine == 0)
             {
-                say($"{snapshot.Cluster}: {scan.Volumes} volumes scanned");
+                reportProgress($"{snapshot.Cluster}: {scan.Volumes} volumes scanned");
             }
         }
     }
@@ -88,7 +88,7 @@ public sealed class UnitOutlook
 
     private void Add(VolumeRow volume)
     {
-        var leaving = volume.Units.Where(unit => _leaving.Contains(unit.DiskId)).ToList();
+        var leaving = volume.Units.Where(unit => _targetIds.Contains(unit.DiskId)).ToList();
         var waiting = volume.Units.Count(unit =>
             _disks.GetValueOrDefault(unit.DiskId)
                 is { State: DiskState.Broken or DiskState.Repairing or DiskState.Dropping } disk
@@ -104,7 +104,7 @@ public sealed class UnitOutlook
         {
             return; // The code mode was not read, because the volume is safe under any code mode.
         }
-        var left = _analysis.Evaluate(volume, unit => _leaving.Contains(unit.DiskId)).DataLeft;
+        var left = _analysis.Evaluate(volume, unit => _targetIds.Contains(unit.DiskId)).DataLeft;
         if (left is null or < 0)
         {
             (left is null ? OfUnknownCodeMode : Unreadable).Add(volume.Id);
@@ -112,11 +112,13 @@ public sealed class UnitOutlook
 
         // clustermgr does not report whether host_aware is on. Two units on one host prove that it is off.
         var isHostAware = volume.Units.DistinctBy(unit => unit.Host).Count() == volume.Units.Length;
-        var places = _open[_idc]
-            .Where(one =>
-                !volume.Units.Any(unit => isHostAware ? unit.Host == one.Disk.Host : unit.DiskId == one.Disk.Id)
+        var places = _candidates[_idc]
+            .Where(candidate =>
+                !volume.Units.Any(unit =>
+                    isHostAware ? unit.Host == candidate.Disk.Host : unit.DiskId == candidate.Disk.Id
+                )
             )
-            .DistinctBy(one => (one.Disk.Host, isHostAware ? 0 : one.Disk.Id));
+            .DistinctBy(candidate => (candidate.Disk.Host, isHostAware ? 0 : candidate.Disk.Id));
         if (!places.Skip(leaving.Count + waiting - 1).Any())
         {
             WithoutTarget.Add(volume.Id);

@@ -36,7 +36,7 @@ internal sealed class ActiveConfig : IAsyncDisposable
     );
     private bool _disposed;
     private Func<ConfigResult>? _reload;
-    private Func<Reading>? _readWeb;
+    private Func<ReloadResult>? _readWeb;
     private ExporterConfig _config;
     private AlertingConfig? _alerting;
     private Func<ExporterConfig, AlertingConfig?, Func<Task>> _prepareAlerting = static (_, _) =>
@@ -136,7 +136,7 @@ internal sealed class ActiveConfig : IAsyncDisposable
     /// <returns>True if both were valid. False during shutdown, when nothing is applied.</returns>
     public async Task<bool> ReloadAsync(Func<ConfigResult> load)
     {
-        var isValid = await ReadAsync(_settings, () => ApplyAsync(load(), isWhole: true), isRequest: true);
+        var isValid = await ReadAsync(_settings, () => ApplyAsync(load(), isFullReload: true), isRequest: true);
         return await ReadWebAsync(isRequest: true) && isValid && !_disposed;
     }
 
@@ -152,50 +152,50 @@ internal sealed class ActiveConfig : IAsyncDisposable
     private Task<bool> ReadFilesAsync() =>
         _reload is null
             ? Task.FromResult(true)
-            : ReadAsync(_files, () => ApplyAsync(_reload!(), isWhole: false), isRequest: false);
+            : ReadAsync(_files, () => ApplyAsync(_reload!(), isFullReload: false), isRequest: false);
 
     private Task<bool> ReadWebAsync(bool isRequest) =>
         _readWeb is { } read ? ReadAsync(_web, () => Task.FromResult(read()), isRequest) : Task.FromResult(true);
 
     /// <summary>Reloads a configuration source and logs the result. Automatic retries do not repeat errors.</summary>
     /// <returns>Whether the source was valid.</returns>
-    private async Task<bool> ReadAsync(Source source, Func<Task<Reading>> read, bool isRequest)
+    private async Task<bool> ReadAsync(Source source, Func<Task<ReloadResult>> read, bool isRequest)
     {
         var isValid = false;
         await RunExclusiveAsync(
             source.What,
             async () =>
             {
-                var reading = await read();
-                isValid = reading.Errors.IsEmpty;
-                if (isValid || isRequest || !reading.Errors.SequenceEqual(source.Errors))
+                var outcome = await read();
+                isValid = outcome.Errors.IsEmpty;
+                if (isValid || isRequest || !outcome.Errors.SequenceEqual(source.Errors))
                 {
-                    Log(reading);
+                    Log(outcome);
                     if (!isValid)
                     {
                         _log.Error("{Advice:l}", source.Hint);
                     }
                 }
-                source.Errors = reading.Errors;
+                source.Errors = outcome.Errors;
             }
         );
         source.IsValid = isValid;
         return isValid;
     }
 
-    private void Log(Reading reading)
+    private void Log(ReloadResult outcome)
     {
-        foreach (var warning in reading.Warnings)
+        foreach (var warning in outcome.Warnings)
         {
             _log.Warning("{Warning:l}", warning);
         }
-        foreach (var error in reading.Errors)
+        foreach (var error in outcome.Errors)
         {
             _log.Error("{Error:l}", error);
         }
-        if (reading.Done.Length > 0)
+        if (outcome.SuccessMessage.Length > 0)
         {
-            _log.Information("{Done:l}", reading.Done);
+            _log.Information("{Done:l}", outcome.SuccessMessage);
         }
     }
 
@@ -222,8 +222,8 @@ internal sealed class ActiveConfig : IAsyncDisposable
         }
     }
 
-    /// <param name="isWhole">True for a full reload; false if only referenced files were re-read.</param>
-    private async Task<Reading> ApplyAsync(ConfigResult result, bool isWhole)
+    /// <param name="isFullReload">True for a full reload; false if only referenced files were re-read.</param>
+    private async Task<ReloadResult> ApplyAsync(ConfigResult result, bool isFullReload)
     {
         if (result.Config is not { } config)
         {
@@ -248,7 +248,7 @@ internal sealed class ActiveConfig : IAsyncDisposable
         }
         _config = config;
         _files.IsValid = true;
-        _reload = isWhole ? result.Reload : _reload;
+        _reload = isFullReload ? result.Reload : _reload;
         var state = new ConfigState(true, _time.GetUtcNow(), config.Clusters.Length) { Share = config.Share };
         _state = state.WithRemoved(_state, change.Unwatched, config);
         // A reload changes the set of watched files and so triggers a re-read. Log that only if it had an effect.
@@ -260,10 +260,10 @@ internal sealed class ActiveConfig : IAsyncDisposable
                 : "; alerts are sent"
             );
         var done =
-            isWhole ? "configuration reloaded: "
+            isFullReload ? "configuration reloaded: "
             : change.IsEmpty && more.Length == 0 && wereFilesValid ? ""
             : "files that the configuration names read again: ";
-        return new(result.Warnings, []) { Done = done.Length > 0 ? $"{done}{change}{more}" : "" };
+        return new(result.Warnings, []) { SuccessMessage = done.Length > 0 ? $"{done}{change}{more}" : "" };
     }
 
     /// <returns>The cluster changes, or null and the errors if the configuration was rejected.</returns>
@@ -311,11 +311,13 @@ internal sealed class ActiveConfig : IAsyncDisposable
             async () =>
             {
                 var (change, errors) = await TryApplyAsync(_config, _alerting);
-                Log(new([], errors) { Done = change is { IsEmpty: false } ? $"members found: {change}" : "" });
+                Log(
+                    new([], errors) { SuccessMessage = change is { IsEmpty: false } ? $"members found: {change}" : "" }
+                );
             }
         );
 
-    private Reading ReadWeb(string file, AccessGate access)
+    private ReloadResult ReadWeb(string file, AccessGate access)
     {
         var read = WebConfigReader.Load(file, _time);
         if (read.Config is not { } config)
@@ -323,16 +325,16 @@ internal sealed class ActiveConfig : IAsyncDisposable
             return new(read.Warnings, read.Errors);
         }
         // A file is briefly empty while it is rewritten. That must not turn authentication off.
-        var objection =
+        var error =
             config.IsBlank && !access.Config.IsBlank
                 ? "is empty now; restart the exporter to serve without any of its settings"
                 : access.Validate(config);
-        if (objection.Length > 0)
+        if (error.Length > 0)
         {
-            return new(read.Warnings, [$"{file}: {objection}"]);
+            return new(read.Warnings, [$"{file}: {error}"]);
         }
         access.Apply(config);
-        return new(read.Warnings, []) { Done = "web configuration read again" };
+        return new(read.Warnings, []) { SuccessMessage = "web configuration read again" };
     }
 
     /// <param name="What">The reload action for log messages, in the past tense.</param>
@@ -345,9 +347,9 @@ internal sealed class ActiveConfig : IAsyncDisposable
         public ImmutableArray<string> Errors { get; set; } = [];
     }
 
-    private readonly record struct Reading(ImmutableArray<string> Warnings, ImmutableArray<string> Errors)
+    private readonly record struct ReloadResult(ImmutableArray<string> Warnings, ImmutableArray<string> Errors)
     {
         /// <summary>The success message for the log; "" to log nothing.</summary>
-        public string Done { get; init; } = "";
+        public string SuccessMessage { get; init; } = "";
     }
 }

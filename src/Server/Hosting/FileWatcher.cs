@@ -9,7 +9,7 @@ internal sealed class FileWatcher : IDisposable
     private readonly Func<IEnumerable<string>> _files;
     private readonly Func<Task<bool>> _reload;
     private readonly ITimer _timer;
-    private (string, DateTime, long)[]? _seen;
+    private (string, DateTime, long)[]? _lastStates;
     private int _checking;
 
     /// <param name="reload">Reloads the files and returns whether they are valid. After a failure it is retried at
@@ -18,7 +18,7 @@ internal sealed class FileWatcher : IDisposable
     {
         _files = files;
         _reload = reload;
-        _seen = GetStates();
+        _lastStates = GetStates();
         _timer = time.CreateTimer(_ => _ = CheckAsync(), null, Interval, Interval);
     }
 
@@ -33,14 +33,14 @@ internal sealed class FileWatcher : IDisposable
         try
         {
             var now = GetStates();
-            if (_seen is not null && now.AsSpan().SequenceEqual(_seen))
+            if (_lastStates is not null && now.AsSpan().SequenceEqual(_lastStates))
             {
                 return;
             }
-            _seen = now; // Set before the reload, so that the next check detects a concurrent change.
+            _lastStates = now; // Set before the reload, so that the next check detects a concurrent change.
             if (!await _reload())
             {
-                _seen = null;
+                _lastStates = null;
             }
         }
         finally

@@ -15,7 +15,7 @@ internal sealed class ChangeLog(ILogger log, string cluster, SteadyClock clock)
 
     private readonly ILogger _log = log.ForContext("cluster", cluster);
     private readonly Dictionary<(string Kind, string Subject, string Part), SubjectWindow> _windows = [];
-    private readonly HashSet<string> _faulty = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _failedFamilies = new(StringComparer.Ordinal);
     private readonly Lock _lock = new();
 
     public void LogChange(ClusterChange change)
@@ -23,20 +23,20 @@ internal sealed class ChangeLog(ILogger log, string cluster, SteadyClock clock)
         lock (_lock)
         {
             var now = clock.Now;
-            ref var course = ref System.Runtime.InteropServices.CollectionsMarshal.GetValueRefOrAddDefault(
+            ref var window = ref System.Runtime.InteropServices.CollectionsMarshal.GetValueRefOrAddDefault(
                 _windows,
                 (change.Kind, change.Subject, change.Part),
                 out _
             );
-            if (course is null || (course.Held is null && now - course.Start >= WindowLength))
+            if (window is null || (window.Suppressed is null && now - window.Start >= WindowLength))
             {
-                course = new SubjectWindow(now);
+                window = new SubjectWindow(now);
             }
-            if (++course.Changes < BurstSize)
+            if (++window.Changes < BurstSize)
             {
                 Write(change, "");
             }
-            else if (course.Changes == BurstSize)
+            else if (window.Changes == BurstSize)
             {
                 Write(
                     change,
@@ -45,14 +45,14 @@ internal sealed class ChangeLog(ILogger log, string cluster, SteadyClock clock)
             }
             else
             {
-                course.Held = change;
+                window.Suppressed = change;
             }
         }
     }
 
     /// <summary>Logs the throttled changes whose window has ended. Called after every poll.</summary>
-    /// <param name="ends">True at shutdown, to flush all throttled changes so that the final state is logged.</param>
-    public void LogHeld(bool ends = false)
+    /// <param name="isFinal">True at shutdown, to flush all throttled changes so that the final state is logged.</param>
+    public void LogSuppressed(bool isFinal = false)
     {
         lock (_lock)
         {
@@ -61,21 +61,21 @@ internal sealed class ChangeLog(ILogger log, string cluster, SteadyClock clock)
                 return;
             }
             var now = clock.Now;
-            foreach (var (subject, course) in _windows)
+            foreach (var (subject, window) in _windows)
             {
-                if (!ends && now - course.Start < WindowLength)
+                if (!isFinal && now - window.Start < WindowLength)
                 {
                     continue;
                 }
-                if (course.Held is null)
+                if (window.Suppressed is null)
                 {
                     _windows.Remove(subject);
                     continue;
                 }
-                Write(course.Held, $"; the last of {course.Changes - course.Logged} changes within ten minutes");
-                course.Start = now;
-                course.Logged = course.Changes;
-                course.Held = null;
+                Write(window.Suppressed, $"; the last of {window.Changes - window.Logged} changes within ten minutes");
+                window.Start = now;
+                window.Logged = window.Changes;
+                window.Suppressed = null;
             }
         }
     }
@@ -86,7 +86,7 @@ internal sealed class ChangeLog(ILogger log, string cluster, SteadyClock clock)
     {
         lock (_lock)
         {
-            if (!_faulty.Add(family))
+            if (!_failedFamilies.Add(family))
             {
                 return;
             }
@@ -98,16 +98,16 @@ internal sealed class ChangeLog(ILogger log, string cluster, SteadyClock clock)
         );
     }
 
-    private void Write(ClusterChange change, string more)
+    private void Write(ClusterChange change, string suffix)
     {
         var line = change.Subject.Length > 0 ? _log.ForContext(change.Kind, change.Subject) : _log;
         if (change.Bad)
         {
-            line.Warning("{Sentence:l}{More:l}", change.Sentence, more);
+            line.Warning("{Sentence:l}{More:l}", change.Sentence, suffix);
         }
         else
         {
-            line.Information("{Sentence:l}{More:l}", change.Sentence, more);
+            line.Information("{Sentence:l}{More:l}", change.Sentence, suffix);
         }
     }
 
@@ -122,6 +122,6 @@ internal sealed class ChangeLog(ILogger log, string cluster, SteadyClock clock)
         public int Logged { get; set; } = BurstSize;
 
         /// <summary>The newest change that throttling has suppressed; null if there is none.</summary>
-        public ClusterChange? Held { get; set; }
+        public ClusterChange? Suppressed { get; set; }
     }
 }

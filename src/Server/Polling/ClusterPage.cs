@@ -18,12 +18,12 @@ internal sealed record ClusterPage(ClusterAnalysis Analysis, RenderFault? Fault 
 
     /// <summary>The pending and firing alerts, worst first. Empty until every member has been polled, because partial
     /// data would look like a failure.</summary>
-    public ImmutableArray<Alert> Alerts => IsJudged ? Evaluated!.Alerts : [];
+    public ImmutableArray<Alert> Alerts => IsEvaluated ? Evaluated!.Alerts : [];
 
     public ClusterVerdict Verdict => ClusterVerdict.FromPage(this);
 
     /// <summary>The cluster's status as text, or a "not polled yet" message before the first evaluation.</summary>
-    public Message VerdictMessage => IsJudged ? Verdict.Words : Messages.NotPolledYet;
+    public Message VerdictMessage => IsEvaluated ? Verdict.Words : Messages.NotPolledYet;
 
     public string VerdictText => $"{VerdictMessage}";
 
@@ -65,7 +65,7 @@ internal sealed record ClusterPage(ClusterAnalysis Analysis, RenderFault? Fault 
         }
     }
 
-    private bool IsJudged => Snapshot.PolledOnce && Evaluated is not null;
+    private bool IsEvaluated => Snapshot.PolledOnce && Evaluated is not null;
 
     public static int GetUrgency(Impact impact) => 1000 * (1 + (int)Impact.None - (int)impact);
 

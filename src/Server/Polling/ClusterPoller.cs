@@ -27,28 +27,28 @@ internal sealed class ClusterPoller(
     /// <summary>Polls until cancelled. All members of the cluster are polled at the same moment.</summary>
     public Task RunAsync(PollPhase phase, CancellationToken ct)
     {
-        var heard = new TaskCompletionSource();
+        var firstResponses = new TaskCompletionSource();
         var loops = Enumerable
             .Range(0, cluster.Members.Length)
             .Select(member =>
                 scheduler.RunAsync(
                     config.PollInterval,
                     phase.Offset,
-                    stop => CollectStatAsync(member, heard, stop),
+                    stop => CollectStatAsync(member, firstResponses, stop),
                     ct,
                     phase.Since
                 )
             );
-        return Task.WhenAll([.. loops, ReadAfterFirstAnswersAsync(heard.Task, phase, ct)]);
+        return Task.WhenAll([.. loops, ReadAfterFirstResponsesAsync(firstResponses.Task, phase, ct)]);
     }
 
-    private async Task CollectStatAsync(int member, TaskCompletionSource firstAnswers, CancellationToken ct)
+    private async Task CollectStatAsync(int member, TaskCompletionSource firstResponses, CancellationToken ct)
     {
         await collector.CollectStatAsync(member, ct);
         publication.FlushChanges();
         if (PolledOnce || (Publication.Analysis.Leader is not null && MajorityIsUp))
         {
-            firstAnswers.TrySetResult();
+            firstResponses.TrySetResult();
         }
     }
 
@@ -56,9 +56,9 @@ internal sealed class ClusterPoller(
 
     /// <summary>Starts the reads other than /stat. They prefer the leader, so they wait until a leader and a majority
     /// have responded, or until every member has been polled.</summary>
-    private async Task ReadAfterFirstAnswersAsync(Task firstAnswers, PollPhase phase, CancellationToken ct)
+    private async Task ReadAfterFirstResponsesAsync(Task firstResponses, PollPhase phase, CancellationToken ct)
     {
-        await firstAnswers.WaitAsync(ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await firstResponses.WaitAsync(ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (ct.IsCancellationRequested)
         {
             return;

@@ -88,10 +88,10 @@ internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory h
         }
     }
 
-    public void FlushChanges() => changes.LogHeld();
+    public void FlushChanges() => changes.LogSuppressed();
 
     /// <summary>Flushes all throttled log lines. Called after the last poll.</summary>
-    public void Close() => changes.LogHeld(ends: true);
+    public void Close() => changes.LogSuppressed(isFinal: true);
 
     private void Record(IEnumerable<ClusterChange> found)
     {

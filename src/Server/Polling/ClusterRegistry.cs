@@ -25,12 +25,12 @@ internal sealed class ClusterRegistry(
 
     /// <summary>Fewer unreachable clusters than this may just share a rack, so the exporter's network is not
     /// blamed.</summary>
-    private const int MinSilentTogether = 3;
+    private const int MinUnreachableClusters = 3;
 
     private readonly PollScheduler _scheduler = new(time, log);
     private readonly CollectorFactory _collectors = new(time, requestObserver + RequestLog.CreateObserver(log));
     private readonly EventSequence _events = new();
-    private volatile CutOff? _cutOff;
+    private volatile PartitionCheck? _partitionCheck;
     private volatile OrderedDictionary<string, RunningPoller> _pollers = [];
 
     /// <summary>The pollers, in configuration order.</summary>
@@ -50,19 +50,19 @@ internal sealed class ClusterRegistry(
         get
         {
             var now = time.GetTimestamp();
-            if (_cutOff is { } known && time.GetElapsedTime(known.At, now) < TimeSpan.FromSeconds(1))
+            if (_partitionCheck is { } known && time.GetElapsedTime(known.At, now) < TimeSpan.FromSeconds(1))
             {
                 return known.Holds;
             }
             var clusters = Clusters.Select(poller => poller.Publication.Snapshot).ToList();
-            var silent = clusters
+            var unreachableSince = clusters
                 .Where(cluster => cluster.Members.All(member => member is { Up: false, Since: not null }))
                 .Select(cluster => cluster.Members.Max(member => member.Since!.Value))
                 .ToList();
-            var newest = silent.DefaultIfEmpty().Max();
-            var together = silent.Count(since => newest - since <= TimeSpan.FromMinutes(1));
-            _cutOff = new(now, together >= MinSilentTogether && together * 2 > clusters.Count);
-            return _cutOff.Holds;
+            var newest = unreachableSince.DefaultIfEmpty().Max();
+            var together = unreachableSince.Count(since => newest - since <= TimeSpan.FromMinutes(1));
+            _partitionCheck = new(now, together >= MinUnreachableClusters && together * 2 > clusters.Count);
+            return _partitionCheck.Holds;
         }
     }
 
@@ -90,13 +90,13 @@ internal sealed class ClusterRegistry(
     public ImmutableArray<ClusterPage> Pages => [.. Clusters.Select(poller => poller.Publication.Page)];
 
     /// <summary>Returns the events after an event ID, newest first. A null poller selects all clusters.</summary>
-    public ImmutableArray<ClusterEvent> Events(ClusterPoller? one, ulong after, int limit)
+    public ImmutableArray<ClusterEvent> Events(ClusterPoller? selected, ulong after, int limit)
     {
         lock (_events.Gate)
         {
             return
             [
-                .. (one is null ? Clusters : [one])
+                .. (selected is null ? Clusters : [selected])
                     .SelectMany(poller => poller.Publication.History.Events(after))
                     .OrderByDescending(entry => entry.Id)
                     .Take(limit),
@@ -145,7 +145,7 @@ internal sealed class ClusterRegistry(
         Incidents.Keep(_pollers.Keys);
         var change = RegistryChange.Between(old.Keys, config.Clusters.Select(cluster => cluster.Name), kept);
         var unwatched = change
-            .Removed.Select(gone => old[gone].Poller.Publication.Page)
+            .Removed.Select(removed => old[removed].Poller.Publication.Page)
             .Where(last => last.Alerts.Any(alert => alert is { FiresAt: null } or { Severity: Severity.Page }))
             .ToList();
         unwatched.ForEach(LogUnwatched);
@@ -161,19 +161,19 @@ internal sealed class ClusterRegistry(
     /// reload.</summary>
     private Dictionary<string, Transports> CreateTransports(ExporterConfig config, IEnumerable<ClusterConfig> clusters)
     {
-        var made = new Dictionary<string, Transports>(StringComparer.Ordinal);
+        var created = new Dictionary<string, Transports>(StringComparer.Ordinal);
         try
         {
             foreach (var cluster in clusters)
             {
                 var canary = cluster.Canary is { } wanted ? canaryTransport?.Invoke(wanted) : null;
-                made.Add(cluster.Name, new(transport(cluster, config), canary));
+                created.Add(cluster.Name, new(transport(cluster, config), canary));
             }
-            return made;
+            return created;
         }
         catch
         {
-            foreach (var transports in made.Values)
+            foreach (var transports in created.Values)
             {
                 transports.Dispose();
             }
@@ -263,7 +263,7 @@ internal sealed class ClusterRegistry(
     }
 
     /// <summary>The cached result of <see cref="IsPartitioned"/>, with the timestamp of its computation.</summary>
-    private sealed record CutOff(long At, bool Holds);
+    private sealed record PartitionCheck(long At, bool Holds);
 
     private sealed record RunningPoller(
         ClusterPoller Poller,

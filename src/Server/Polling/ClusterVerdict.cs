@@ -30,9 +30,9 @@ internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
             !rules.IsOneOffCheck && alert.IsDistant(analysis.Snapshot.WallClockAt)
         );
         var worst = analysis.Incidents is [var first, ..] ? first.Headline.WithEnglish(first.InSentence) : null;
-        if (FindDoubt(page, sidecar, alerts.IsEmpty) is { } doubt)
+        if (FindUnknownReason(page, sidecar, alerts.IsEmpty) is { } reason)
         {
-            return new(VerdictKind.Unknown, worst ?? Messages.CannotTell(doubt));
+            return new(VerdictKind.Unknown, worst ?? Messages.CannotTell(reason));
         }
         if (alerts.IsEmpty && analysis.Holding.All(condition => condition.Kind.HasAlert))
         {
@@ -70,7 +70,7 @@ internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
     private static Message Pending(int alerts) => Messages.AlertsPending(Counted(alerts, "alert"));
 
     /// <summary>Returns why the cluster's status cannot be determined, or null if it can.</summary>
-    private static Message? FindDoubt(ClusterPage page, bool sidecar, bool isNothingFound) =>
+    private static Message? FindUnknownReason(ClusterPage page, bool sidecar, bool isNothingFound) =>
         page.Analysis.Snapshot.IsBlind ? (sidecar ? Messages.MemberDoesNotAnswer : Messages.NoMemberAnswers)
         : !page.Snapshot.PolledOnce ? Messages.NotPolledInTime
         : page.Evaluated is not { } rules ? Messages.RulesNotEvaluated

@@ -67,13 +67,13 @@ internal sealed class ClusterMetricsEndpoint(ClusterRegistry registry, ExporterM
     /// sidecar's probe_success depends only on its own member.</summary>
     private ExporterLines ProbeLines(string name)
     {
-        var answers =
+        var isUp =
             registry.Find(name)?.Publication is { Snapshot.PolledOnce: true } polled
             && polled.Analysis.Scraped.MembersUp > 0;
         var text = $"""
             # HELP probe_success 1 if at least one member of the cluster answers for itself, 0 if none does.
             # TYPE probe_success gauge
-            probe_success {(answers ? 1 : 0)}
+            probe_success {(isUp ? 1 : 0)}
 
             """;
         if (exporter.Telemetry.Url is { } url)
@@ -86,10 +86,10 @@ internal sealed class ClusterMetricsEndpoint(ClusterRegistry registry, ExporterM
     private async Task WaitForFirstPollAsync(HttpContext context, string name)
     {
         var began = clock.GetTimestamp();
-        var patience = ParseTimeout(context.Request.Headers["X-Prometheus-Scrape-Timeout-Seconds"]);
+        var timeout = ParseTimeout(context.Request.Headers["X-Prometheus-Scrape-Timeout-Seconds"]);
         while (
             registry.Find(name) is { PolledOnce: false }
-            && clock.GetElapsedTime(began) < patience
+            && clock.GetElapsedTime(began) < timeout
             && !context.RequestAborted.IsCancellationRequested
         )
         {

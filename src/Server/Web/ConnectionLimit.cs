@@ -12,11 +12,11 @@ internal sealed class ConnectionLimit(int maxConnections)
 
     public async Task RunAsync(ConnectionContext connection, ConnectionDelegate serve)
     {
-        LinkedListNode<ConnectionContext> place;
+        LinkedListNode<ConnectionContext> node;
         ConnectionContext? oldest = null;
         lock (_open)
         {
-            place = _open.AddLast(connection);
+            node = _open.AddLast(connection);
             if (_open.Count > maxConnections)
             {
                 oldest = _open.First!.Value;
@@ -32,9 +32,9 @@ internal sealed class ConnectionLimit(int maxConnections)
         {
             lock (_open)
             {
-                if (place.List is not null)
+                if (node.List is not null)
                 {
-                    _open.Remove(place);
+                    _open.Remove(node);
                 }
             }
         }

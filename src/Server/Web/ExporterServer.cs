@@ -18,7 +18,7 @@ internal sealed class ExporterServer : IAsyncDisposable
     private static readonly TimeSpan KeepAliveTimeout = TimeSpan.FromSeconds(90);
 
     /// <summary>Extra connections allowed above the limit while old ones are closing. Any more are refused.</summary>
-    private const int MaxEnding = 16;
+    private const int MaxClosingConnections = 16;
 
     /// <summary>Large enough, in bytes, for a URL with a hundred long cluster names.</summary>
     private const int MaxRequestLine = 64 * 1024;
@@ -64,7 +64,7 @@ internal sealed class ExporterServer : IAsyncDisposable
             .WebHost.UseKestrelCore()
             .ConfigureKestrel(kestrel =>
             {
-                kestrel.Limits.MaxConcurrentConnections = maxConnections + MaxEnding;
+                kestrel.Limits.MaxConcurrentConnections = maxConnections + MaxClosingConnections;
                 Listen(kestrel, options, access, new ConnectionLimit(maxConnections));
             });
         if (access.Config.Tls is not null)

@@ -23,17 +23,17 @@ internal sealed partial class MarkdownPage(string file, string telemetryPath, Cl
     {
         var query = context.Request.Query;
         var isChinese = Language.Negotiate(context) == Language.Chinese && file == PagePaths.RunbooksFile;
-        var wanted = query["cluster"].ToString();
-        return Page(isChinese, wanted, query["member"].ToString()).WriteAsync(context);
+        var clusterName = query["cluster"].ToString();
+        return Page(isChinese, clusterName, query["member"].ToString()).WriteAsync(context);
     }
 
-    private HtmlPage Page(bool isChinese, string wanted, string member)
+    private HtmlPage Page(bool isChinese, string clusterName, string member)
     {
         var html = (isChinese ? _chinese : _html).Value;
         var note =
-            wanted.Length == 0 || !HasCommands ? null
-            : registry.Find(wanted) is { } poller ? Fill(poller.Publication.Page, poller.Cluster, member, ref html)
-            : Markup.From($"""<p class="quiet">{Messages.ClusterNotConfigured(Quoted.From(wanted))}.</p>""");
+            clusterName.Length == 0 || !HasCommands ? null
+            : registry.Find(clusterName) is { } poller ? Fill(poller.Publication.Page, poller.Cluster, member, ref html)
+            : Markup.From($"""<p class="quiet">{Messages.ClusterNotConfigured(Quoted.From(clusterName))}.</p>""");
         return new(telemetryPath)
         {
             Title = file switch
@@ -44,7 +44,7 @@ internal sealed partial class MarkdownPage(string file, string telemetryPath, Cl
                 _ => Message.Verbatim("Metrics reference"),
             },
             Language = isChinese ? Language.Chinese : Language.English,
-            Main = Markup.From($"{Links(isChinese, wanted, member)}{note}{Markup.FromHtml(html)}"),
+            Main = Markup.From($"{Links(isChinese, clusterName, member)}{note}{Markup.FromHtml(html)}"),
             Class = file == PagePaths.RunbooksFile ? "runbooks entries" : "runbooks",
             Script = "runbooks.js",
         };
@@ -80,7 +80,10 @@ internal sealed partial class MarkdownPage(string file, string telemetryPath, Cl
     private static Markup Fill(ClusterPage page, ClusterConfig cluster, string member, ref string html)
     {
         var filler = new RunbookFiller(page.Analysis, cluster, member);
-        var (name, members) = (cluster.Name, string.Join(", ", cluster.Members.Select(one => one.Address)));
+        var (name, members) = (
+            cluster.Name,
+            string.Join(", ", cluster.Members.Select(configured => configured.Address))
+        );
         if (!filler.IsPlain)
         {
             return Markup.From($"""<p class="quiet">{Messages.ReplaceName}</p>""");

@@ -45,7 +45,7 @@ internal static class PagePaths
     ];
 
     /// <summary>Paths that may be configured as the metrics path. The metrics then replace that page.</summary>
-    private static readonly string[] Yielding =
+    private static readonly string[] Replaceable =
     [
         Probe,
         ServiceDiscovery,
@@ -56,6 +56,6 @@ internal static class PagePaths
 
     /// <summary>Whether a path is reserved for another page, and so cannot be the metrics path.</summary>
     public static bool IsTaken(string path) =>
-        All.Except(Yielding).Contains(path)
+        All.Except(Replaceable).Contains(path)
         || ((string[])[Api, Assets, Lifecycle]).Any(prefix => path.StartsWith(prefix, StringComparison.Ordinal));
 }

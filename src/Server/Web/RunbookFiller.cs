@@ -7,16 +7,16 @@ internal sealed partial class RunbookFiller(ClusterAnalysis analysis, ClusterCon
     /// <summary>The flag with which runbook commands select a cluster.</summary>
     private const string Source = "--cluster=NAME";
 
-    private readonly Dictionary<string, string?> _words = new(StringComparer.Ordinal)
+    private readonly Dictionary<string, string?> _placeholders = new(StringComparer.Ordinal)
     {
         ["NAME"] = cluster.Name,
         ["MEMBER"] =
             FindAddress(member, cluster.Members)
-            ?? FindAddress(analysis.Snapshot.Members.FirstOrDefault(one => one.Up)?.Name, cluster.Members)
+            ?? FindAddress(analysis.Snapshot.Members.FirstOrDefault(polled => polled.Up)?.Name, cluster.Members)
             ?? FindAddress(cluster.Members[0].Name, cluster.Members),
         ["SILENT"] =
             FindAddress(member, cluster.Members)
-            ?? FindAddress(analysis.Snapshot.Members.FirstOrDefault(one => !one.Up)?.Name, cluster.Members),
+            ?? FindAddress(analysis.Snapshot.Members.FirstOrDefault(polled => !polled.Up)?.Name, cluster.Members),
         ["LEADER"] = FindAddress(analysis.DescribeLeader()?.Member, cluster.Members),
         ["SCHEDULER"] = FindAddress(analysis.Snapshot.Scheduler.Host.Split("//")[^1], []),
         // The following placeholders are filled in only if there is exactly one candidate.
@@ -24,10 +24,10 @@ internal sealed partial class RunbookFiller(ClusterAnalysis analysis, ClusterCon
             analysis.Snapshot.Disks.Disks.Where(disk => disk.IsUnderWay).Select(disk => $"{disk.Disk.Id}")
         ),
         ["BLOBNODE"] = GetOnly(
-            analysis.Hosts.GetOut(ServiceRecord.Blobnode).Select(one => RemovalImpact.NormalizeHost(one.Url))
+            analysis.Hosts.GetOut(ServiceRecord.Blobnode).Select(host => RemovalImpact.NormalizeHost(host.Url))
         )
-            is { } silent
-            ? FindAddress(silent, [])
+            is { } unavailable
+            ? FindAddress(unavailable, [])
             : null,
         ["KEY"] = GetOnly(
             TaskSwitches
@@ -43,7 +43,7 @@ internal sealed partial class RunbookFiller(ClusterAnalysis analysis, ClusterCon
     public bool IsPlain => PlainName().IsMatch(cluster.Name);
 
     /// <summary>The leader's host:port; null if it is unknown, or its URL uses HTTPS or has a path.</summary>
-    public string? Leader => _words["LEADER"];
+    public string? Leader => _placeholders["LEADER"];
 
     /// <param name="commands">The commands as plain text, not HTML.</param>
     public string Fill(string commands)
@@ -54,7 +54,7 @@ internal sealed partial class RunbookFiller(ClusterAnalysis analysis, ClusterCon
                 cluster.CommandFlags.Length > 0
                     ? call.Replace(Source, cluster.CommandFlags, StringComparison.Ordinal)
                     : call,
-                word => _words[word.Value] ?? word.Value
+                word => _placeholders[word.Value] ?? word.Value
             );
     }
 
@@ -70,7 +70,7 @@ internal sealed partial class RunbookFiller(ClusterAnalysis analysis, ClusterCon
         {
             return null;
         }
-        var address = members.FirstOrDefault(one => one.Name == name) is { Url: var url }
+        var address = members.FirstOrDefault(configured => configured.Name == name) is { Url: var url }
             ? url is { Scheme: "http", AbsolutePath: "/" }
                 ? url.Authority
                 : ""

@@ -13,13 +13,13 @@ internal static class StaleSocket
     public static void Remove(string path)
     {
         // Check the file type first, because connecting to a regular file is also refused.
-        if (IsSocket(path) && NobodyListens(path))
+        if (IsSocket(path) && HasNoListener(path))
         {
             File.Delete(path);
         }
     }
 
-    private static bool NobodyListens(string path)
+    private static bool HasNoListener(string path)
     {
         using var probe = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
         try

@@ -9,7 +9,7 @@ namespace ClustermgrExporter.Web;
 internal sealed class StaticResponse(string type, byte[] bytes)
 {
     /// <summary>Bodies below this size in bytes are not compressed, because they already fit in one packet.</summary>
-    private const int WorthCompressing = 1024;
+    private const int MinCompressedBytes = 1024;
 
     private readonly string _hash = Convert.ToHexStringLower(XxHash128.Hash(bytes));
 
@@ -22,14 +22,14 @@ internal sealed class StaticResponse(string type, byte[] bytes)
     {
         var request = context.Request;
         var response = context.Response;
-        var gzip = bytes.Length >= WorthCompressing && ContentNegotiation.AcceptsGzip(request);
+        var gzip = bytes.Length >= MinCompressedBytes && ContentNegotiation.AcceptsGzip(request);
         // A strong ETag must differ between the compressed and the uncompressed body.
         var tag = new EntityTagHeaderValue(gzip ? $"\"{_hash}-gzip\"" : $"\"{_hash}\"");
         response.Headers.ETag = tag.ToString();
         response.Headers.Append("Vary", "Accept-Encoding");
         response.Headers.CacheControl = CacheControl;
         response.Headers.XContentTypeOptions = "nosniff";
-        if (Status == StatusCodes.Status200OK && Has(request, tag))
+        if (Status == StatusCodes.Status200OK && MatchesETag(request, tag))
         {
             response.StatusCode = StatusCodes.Status304NotModified;
             return;
@@ -48,7 +48,7 @@ internal sealed class StaticResponse(string type, byte[] bytes)
         }
     }
 
-    private static bool Has(HttpRequest request, EntityTagHeaderValue tag) =>
+    private static bool MatchesETag(HttpRequest request, EntityTagHeaderValue tag) =>
         EntityTagHeaderValue.TryParseList(request.Headers.IfNoneMatch, out var known)
         && known.Any(entry => entry.Tag == "*" || entry.Compare(tag, useStrongComparison: false));
 

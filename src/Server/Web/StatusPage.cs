@@ -16,15 +16,15 @@ internal sealed class StatusPage(
     public Task ServeAsync(HttpContext context)
     {
         var clusters = registry.Clusters.ToImmutableArray();
-        var wanted = context.Request.Query["cluster"].ToString();
-        var one =
-            wanted.Length > 0 ? registry.Find(wanted)
+        var requested = context.Request.Query["cluster"].ToString();
+        var selected =
+            requested.Length > 0 ? registry.Find(requested)
             : clusters.Length == 1 ? clusters[0]
             : null;
         var page =
             (string?)context.Request.Query["incident"] is { } id ? CreateIncidentPage(id)
-            : one is not null ? Detail(one, clusters.Length == 1, context.Request.Query)
-            : wanted.Length > 0 ? CreateUnknownPage(clusters, wanted)
+            : selected is not null ? Detail(selected, clusters.Length == 1, context.Request.Query)
+            : requested.Length > 0 ? CreateUnknownPage(clusters, requested)
             : List(clusters, ListQuery.Parse(context.Request.Query));
         return page.WriteAsync(context);
     }
@@ -66,7 +66,7 @@ internal sealed class StatusPage(
 
     private HtmlPage CreateIncidentPage(string id)
     {
-        var incident = registry.Incidents.List().FirstOrDefault(one => one.Id == id);
+        var incident = registry.Incidents.List().FirstOrDefault(record => record.Id == id);
         return new(telemetryPath)
         {
             Title = incident?.Headline ?? Messages.NoSuchIncident,
@@ -133,19 +133,19 @@ internal sealed class StatusPage(
         {
             return null;
         }
-        var who = sends ? Messages.SendsAlerts : Messages.SendsNoAlerts;
+        var role = sends ? Messages.SendsAlerts : Messages.SendsNoAlerts;
         return Markup.From(
             $"""
 
-            <p class="alerting">{who} {Messages.OwnEvaluation(view.Firing, view.Alerts.Length - view.Firing)}
+            <p class="alerting">{role} {Messages.OwnEvaluation(view.Firing, view.Alerts.Length - view.Firing)}
             (<a href="api/v1/alerts">JSON</a>).</p>
             """
         );
     }
 
-    private HtmlPage CreateUnknownPage(ImmutableArray<ClusterPoller> clusters, string wanted)
+    private HtmlPage CreateUnknownPage(ImmutableArray<ClusterPoller> clusters, string requested)
     {
-        var nearest = WordSuggestion.Find(wanted, clusters.Select(poller => poller.Cluster.Name));
+        var nearest = WordSuggestion.Find(requested, clusters.Select(poller => poller.Cluster.Name));
         var hint = nearest is null
             ? null
             : Markup.From($"""<a href="?cluster={Uri.EscapeDataString(nearest)}">{nearest}</a>""");
@@ -156,9 +156,9 @@ internal sealed class StatusPage(
             Main = Markup.From(
                 $"""
                 <p class="up"><a href="./">{Messages.AllClusters}</a></p>
-                <h1 tabindex="-1">{Messages.ClusterNotConfigured(Quoted.From(wanted))}</h1>
+                <h1 tabindex="-1">{Messages.ClusterNotConfigured(Quoted.From(requested))}</h1>
                 {(hint is null ? null : Markup.From($"<p>{Messages.DidYouMean(hint)}</p>"))}
-                {(peers.IsEmpty ? null : Elsewhere(wanted))}
+                {(peers.IsEmpty ? null : Elsewhere(requested))}
                 """
             ),
             Status = StatusCodes.Status404NotFound,
@@ -166,10 +166,12 @@ internal sealed class StatusPage(
         };
     }
 
-    private Markup Elsewhere(string wanted)
+    private Markup Elsewhere(string requested)
     {
         var links = peers.Select(peer =>
-            Markup.From($"""<a href="{peer.AbsoluteUri}?cluster={Uri.EscapeDataString(wanted)}">{peer.Authority}</a>""")
+            Markup.From(
+                $"""<a href="{peer.AbsoluteUri}?cluster={Uri.EscapeDataString(requested)}">{peer.Authority}</a>"""
+            )
         );
         return Markup.From($"""<p>{Messages.PolledElsewhere(Markup.Join(links, ", "))}</p>""");
     }

@@ -16,10 +16,12 @@ internal static class ConditionFamilies
                 + "know better, the least value is the best view; other conditions are absent while they do not hold. "
                 + "All are absent before every member was polled.",
             analysis =>
-                analysis.Conditions.Where(one =>
-                    one.State != ConditionState.No || one.Subject != Subject.Cluster || one.Kind.IsAlwaysExported
+                analysis.Conditions.Where(condition =>
+                    condition.State != ConditionState.No
+                    || condition.Subject != Subject.Cluster
+                    || condition.Kind.IsAlwaysExported
                 ),
-            (lines, one) => lines.Add((long)one.State, GetLabels(one))
+            (lines, condition) => lines.Add((long)condition.State, GetLabels(condition))
         ),
         new(
             // Declared as a gauge: OpenMetrics strips "_info" from an info metric, so the name would collide with
@@ -31,19 +33,21 @@ internal static class ConditionFamilies
                 "Absent while nothing is. If it is not known any more, the last text, with its time.",
                 MetricType.Gauge
             ),
-            (lines, seen) =>
+            (lines, scraped) =>
             {
-                var analysis = seen.Whole;
-                foreach (var one in analysis.Holding.Where(one => !one.Sentences.IsEmpty))
+                var analysis = scraped.Whole;
+                foreach (var condition in analysis.Holding.Where(condition => !condition.Sentences.IsEmpty))
                 {
-                    lines.Add(true, [.. GetLabels(one), analysis.Describe(one)]);
+                    lines.Add(true, [.. GetLabels(condition), analysis.Describe(condition)]);
                 }
-                foreach (var (one, _, at) in analysis.NoLongerKnown.Where(past => !past.Condition.Sentences.IsEmpty))
+                foreach (
+                    var (condition, _, at) in analysis.NoLongerKnown.Where(past => !past.Condition.Sentences.IsEmpty)
+                )
                 {
                     var time = analysis.Snapshot.ToWallClock(at).ToString("HH:mm", CultureInfo.InvariantCulture);
                     var note = $" Last confirmed at {time} UTC.";
-                    var text = Incident.Join(one.Sentences, Incident.MaxDescription - note.Length) + note;
-                    lines.Add(true, [.. GetLabels(one), text]);
+                    var text = Incident.Join(condition.Sentences, Incident.MaxDescription - note.Length) + note;
+                    lines.Add(true, [.. GetLabels(condition), text]);
                 }
             }
         ),
@@ -55,17 +59,21 @@ internal static class ConditionFamilies
                 "Absent where there is none.",
                 MetricType.Gauge
             ),
-            (lines, seen) =>
+            (lines, scraped) =>
             {
-                var analysis = seen.Whole;
-                foreach (var one in analysis.Holding.DistinctBy(one => (one.Kind.Name, one.Subject.Idc)))
+                var analysis = scraped.Whole;
+                foreach (
+                    var condition in analysis.Holding.DistinctBy(condition =>
+                        (condition.Kind.Name, condition.Subject.Idc)
+                    )
+                )
                 {
                     var verbs = analysis
-                        .FindIncident(one)
-                        ?.Remediation.Select(step => CommandText.GetVerb(step, analysis, one.Subject.Idc));
+                        .FindIncident(condition)
+                        ?.Remediation.Select(step => CommandText.GetVerb(step, analysis, condition.Subject.Idc));
                     if (verbs?.OfType<string>().FirstOrDefault() is { } verb)
                     {
-                        lines.Add(true, one.Kind.Name, one.Subject.Idc, verb);
+                        lines.Add(true, condition.Kind.Name, condition.Subject.Idc, verb);
                     }
                 }
             }
@@ -93,7 +101,13 @@ internal static class ConditionFamilies
                 + "3: clients are at risk, 2: degraded, 1: no "
                 + "client impact. One for each cause; absent while nothing is wrong.",
             analysis => analysis.Snapshot.PolledOnce ? analysis.Whole.Incidents : [],
-            (lines, one) => lines.Add(ToNumber(one.Impact), one.Cause, LabelNames.ToLabel(one.Impact), one.Title)
+            (lines, incident) =>
+                lines.Add(
+                    ToNumber(incident.Impact),
+                    incident.Cause,
+                    LabelNames.ToLabel(incident.Impact),
+                    incident.Title
+                )
         ),
         Each(
             "clustermgr_named_leader_info",

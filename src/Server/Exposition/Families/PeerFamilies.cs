@@ -34,7 +34,7 @@ internal static class PeerFamilies
                 + "exporter, absent for up to 15 s if only the leader calls the peer inactive.",
             peer => peer.Active
         ),
-        PerOther(
+        PerFollower(
             "clustermgr_raft_peer_paused",
             "1 while the leader holds back entries for the peer.",
             "peers[].paused.",
@@ -46,19 +46,19 @@ internal static class PeerFamilies
             "peers[].is_learner.",
             peer => peer.Row.Learner
         ),
-        PerOther(
+        PerFollower(
             "clustermgr_raft_peer_inflight_messages",
             "Messages sent to the peer and not yet acknowledged.",
             "peers[].inflight_count.",
             row => row.InflightMessages
         ),
-        PerOther(
+        PerFollower(
             "clustermgr_raft_peer_inflight_full",
             "1 if the limit of unacknowledged messages is reached.",
             "peers[].is_inflight_full.",
             row => row.InflightFull
         ),
-        PerOther(
+        PerFollower(
             "clustermgr_raft_peer_pending_snapshot_index",
             "Log index of the snapshot that is being sent to the peer.",
             "peers[].pending_snapshot. Absent if there is none.",
@@ -69,13 +69,13 @@ internal static class PeerFamilies
             "peer host state",
             "State set: the replication state of the peer is 1, the others 0.",
             $"peers[].state. unknown is present only while its value is 1. {NoLeaderNorOwnRow}",
-            GetOthers,
+            GetFollowers,
             (lines, row) =>
             {
                 var state = LabelNames.ToLabel(row.State);
-                foreach (var each in States.Contains(state) ? States : [.. States, state])
+                foreach (var candidate in States.Contains(state) ? States : [.. States, state])
                 {
-                    lines.Add(each == state, $"{row.Id}", row.Host, each);
+                    lines.Add(candidate == state, $"{row.Id}", row.Host, candidate);
                 }
             }
         ),
@@ -103,13 +103,13 @@ internal static class PeerFamilies
             (lines, peer) => lines.Add(value(peer), $"{peer.Row.Id}", peer.Row.Host)
         );
 
-    private static FamilyRenderer<ClusterAnalysis> PerOther(
+    private static FamilyRenderer<ClusterAnalysis> PerFollower(
         string name,
         string help,
         string notes,
         Func<PeerReading, SampleValue> value
     ) => PerPeer(name, help, notes, peer => peer.IsLeader ? default : value(peer.Row), NoLeaderNorOwnRow);
 
-    private static IEnumerable<PeerReading> GetOthers(ClusterAnalysis analysis) =>
+    private static IEnumerable<PeerReading> GetFollowers(ClusterAnalysis analysis) =>
         analysis.Peers.Where(peer => !peer.IsLeader).Select(peer => peer.Row);
 }

@@ -35,7 +35,7 @@ internal static class QuorumFamilies
         PerCluster(
             "clustermgr_cluster_quorum_margin",
             "Fault tolerance: voters that answer and are not partitioned, minus the majority.",
-            $"Negative: no quorum. {AbsentToo}",
+            $"Negative: no quorum. {AbsentWithoutMembers}",
             analysis => analysis.QuorumMargin
         ),
         PerCluster(
@@ -67,7 +67,7 @@ internal static class QuorumFamilies
                 + "3 s, and writes only if read_only is false and writable_space is above 0. Absent while the member "
                 + "does not answer or reports no disk.",
             analysis => analysis.Snapshot.Members.Zip(analysis.WritesByMember),
-            (lines, asked) => lines.Add(asked.Second?.CanWrite, asked.First.Name)
+            (lines, memberWrites) => lines.Add(memberWrites.Second?.CanWrite, memberWrites.First.Name)
         ),
         PerCluster(
             "clustermgr_cluster_can_write",
@@ -96,13 +96,13 @@ internal static class QuorumFamilies
                 + "no_volume (there is none, or all are locked), or read_only. idc says where hosts or disks are "
                 + "missing, a line for each. Absent while clients can write.",
             analysis => analysis.Snapshot.Members.Zip(analysis.WritesByMember),
-            (lines, asked) =>
+            (lines, memberWrites) =>
             {
-                if (asked.Second is { CanWrite: false, Obstacle: { } obstacle, Idcs: var idcs })
+                if (memberWrites.Second is { CanWrite: false, Obstacle: { } obstacle, Idcs: var idcs })
                 {
                     foreach (var idc in idcs.DefaultIfEmpty(""))
                     {
-                        lines.Add(true, asked.First.Name, LabelNames.ToLabel(obstacle), idc);
+                        lines.Add(true, memberWrites.First.Name, LabelNames.ToLabel(obstacle), idc);
                     }
                 }
             }
@@ -122,5 +122,5 @@ internal static class QuorumFamilies
     private const string Absent =
         "Absent until a leader has listed the voters. A sidecar has it only while that member leads.";
 
-    private const string AbsentToo = Absent + " Also absent while no member answers.";
+    private const string AbsentWithoutMembers = Absent + " Also absent while no member answers.";
 }

@@ -17,9 +17,9 @@ internal static class RaftFamilies
             (lines, member, stat) =>
             {
                 var state = LabelNames.ToLabel(stat.Raft.State);
-                foreach (var each in States.Contains(state) ? States : [.. States, state])
+                foreach (var candidate in States.Contains(state) ? States : [.. States, state])
                 {
-                    lines.Add(each == state, member, each);
+                    lines.Add(candidate == state, member, candidate);
                 }
             }
         ),

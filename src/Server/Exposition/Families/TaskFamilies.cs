@@ -24,9 +24,9 @@ internal static class TaskFamilies
             (lines, record) =>
             {
                 var state = LabelNames.ToLabel(TaskSwitches.GetState(record.Key, record.Reading));
-                foreach (var each in state == "unknown" ? [state] : States.Union([state]))
+                foreach (var candidate in state == "unknown" ? [state] : States.Union([state]))
                 {
-                    lines.Add(each == state, record.Key, each);
+                    lines.Add(candidate == state, record.Key, candidate);
                 }
             }
         ),

@@ -180,9 +180,9 @@ internal static class VolumeScanFamilies
         {
             volumes[left(damage)] = volumes.GetValueOrDefault(left(damage)) + count;
         }
-        foreach (var (still, count) in volumes)
+        foreach (var (unitsLeft, count) in volumes)
         {
-            lines.Add(count, mode, of, $"{still}");
+            lines.Add(count, mode, of, $"{unitsLeft}");
         }
     }
 }

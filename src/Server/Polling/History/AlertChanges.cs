@@ -8,9 +8,9 @@ internal static class AlertChanges
 {
     public static IEnumerable<ClusterChange> Between(AlertList? before, AlertList after)
     {
-        var was = GetLogged(before);
-        var isNow = GetLogged(after);
-        foreach (var (key, alert) in isNow.Where(one => !was.ContainsKey(one.Key)))
+        var previous = GetLogged(before);
+        var current = GetLogged(after);
+        foreach (var (key, alert) in current.Where(entry => !previous.ContainsKey(entry.Key)))
         {
             yield return new(
                 ClusterChange.Alert,
@@ -22,7 +22,7 @@ internal static class AlertChanges
                 Part = key.Key,
             };
         }
-        foreach (var (key, alert) in was.Where(one => !isNow.ContainsKey(one.Key)))
+        foreach (var (key, alert) in previous.Where(entry => !current.ContainsKey(entry.Key)))
         {
             var subject = alert.Subject.Length > 0 ? $": {alert.Subject}" : "";
             yield return new(

@@ -16,7 +16,7 @@ internal sealed class ClientHealth(Func<CanaryTries, CanaryHistory> getTries, Sa
     private const string Order = ".y?sn";
 
     /// <summary>Client failures less than this far apart are merged into one period.</summary>
-    private static readonly TimeSpan ReturnsWithin = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan MaxFailureGap = TimeSpan.FromMinutes(1);
 
     private readonly char[] _minutes = (saved?.Minutes ?? "").PadLeft(Minutes, NoData)[^Minutes..].ToCharArray();
     private ClientCan _answer;
@@ -68,7 +68,7 @@ internal sealed class ClientHealth(Func<CanaryTries, CanaryHistory> getTries, Sa
         at = at < since ? since : at;
         if (fails is true)
         {
-            var continues = Failure is { } last && (IsFailing || (at - last.To).Duration() < ReturnsWithin);
+            var continues = Failure is { } last && (IsFailing || (at - last.To).Duration() < MaxFailureGap);
             Failure = new(continues ? Failure!.From : at, now);
         }
         else if (fails is false && IsFailing && Failure!.To >= since)
@@ -106,7 +106,7 @@ internal sealed class ClientHealth(Func<CanaryTries, CanaryHistory> getTries, Sa
     {
         var tries = snapshot.Canaries.IsEmpty ? null : snapshot.CanaryTries.Select(getTries).ToList();
         var tried = tries
-            ?.Select(one => one.Last)
+            ?.Select(history => history.Last)
             .OfType<CanaryAttempt>()
             .Where(last => last.IsAnswered || !snapshot.IsBlind)
             .ToList();
@@ -114,7 +114,7 @@ internal sealed class ClientHealth(Func<CanaryTries, CanaryHistory> getTries, Sa
         {
             var began = failed.Min(last => last.At - last.Took);
             _failedAt = failed.Max(last => last.At);
-            return (true, Between(tries!.Select(one => one.LastSuccess).Where(at => at <= began).Max(), began));
+            return (true, Between(tries!.Select(history => history.LastSuccess).Where(at => at <= began).Max(), began));
         }
         if (tries is null or [])
         {

@@ -39,9 +39,9 @@ internal sealed class IncidentArchive(TimeProvider time)
     /// <summary>Keeps recording the given clusters, and closes the open incidents of all others.</summary>
     public void Keep(IEnumerable<string> clusters)
     {
-        foreach (var gone in _recorders.Keys.Except(clusters))
+        foreach (var removed in _recorders.Keys.Except(clusters))
         {
-            _recorders.TryRemove(gone, out var recorder);
+            _recorders.TryRemove(removed, out var recorder);
             recorder?.CloseAll();
         }
     }
@@ -53,8 +53,8 @@ internal sealed class IncidentArchive(TimeProvider time)
             .Where(record => (cluster ?? record.Cluster) == record.Cluster && time.GetUtcNow() - record.End < MaxAge)
             .Concat(
                 _recorders
-                    .Where(one => (cluster ?? one.Key) == one.Key)
-                    .SelectMany(one => one.Value.Save()?.Incidents ?? [])
+                    .Where(recorder => (cluster ?? recorder.Key) == recorder.Key)
+                    .SelectMany(recorder => recorder.Value.Save()?.Incidents ?? [])
             )
             .OrderByDescending(record => record.Begin);
 

@@ -9,14 +9,14 @@ namespace ClustermgrExporter.Polling.History;
 /// <param name="saved">The state that was saved before a restart.</param>
 internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> finish, SavedCluster? saved = null)
 {
-    private static readonly TimeSpan Settles = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan SettleTime = TimeSpan.FromMinutes(1);
 
     /// <summary>After a gap in observation up to this long, such as a restart, new faults join open
     /// incidents.</summary>
     private static readonly TimeSpan MaxBridgedGap = TimeSpan.FromMinutes(5);
 
     /// <summary>The time needed after a restart to detect the slowest condition, a stalled repair, again.</summary>
-    private static readonly TimeSpan RediscoveredWithin = Thresholds.StalledAfter + (2 * Settles);
+    private static readonly TimeSpan RediscoveredWithin = Thresholds.StalledAfter + (2 * SettleTime);
 
     private readonly Lock _lock = new();
     private readonly ClientHealth _writes = new(tries => tries.Put, saved?.Writes),
@@ -106,16 +106,16 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
             // Close no incident during an outage, because the outage may hide faults that still exist.
             if (!current.IsUrgent)
             {
-                Close(open => now - open.QuietSince >= Settles && !MayContinue(open));
+                Close(open => now - open.QuietSince >= SettleTime && !MayContinue(open));
                 // Close an outage once it is over. A remaining minor fault then becomes a separate incident.
-                Close(open => now - open.OutageEndedAt >= Settles && !open.IsUnconfirmed);
+                Close(open => now - open.OutageEndedAt >= SettleTime && !open.IsUnconfirmed);
             }
 
             bool MayContinue(OpenIncident open) =>
                 open.IsUnconfirmed && now - _gap?.To < RediscoveredWithin && analysis.CannotRuleOut(open.Record.Cause);
 
             TimeRange? GetRecent(ClientHealth clients) =>
-                clients.Failure is { } last && now - last.To < Settles ? last : null;
+                clients.Failure is { } last && now - last.To < SettleTime ? last : null;
         }
     }
 
@@ -151,16 +151,16 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
     /// joins an incident that was already open around that time.</summary>
     private OpenIncident? Join(DateTimeOffset since, DateTimeOffset now) =>
         _open.FindLast(open =>
-            now - since > Settles
-                ? open.Record.Begin - since < Settles
-                : open.IsUrgent || now - open.ChangedAt < Settles
+            now - since > SettleTime
+                ? open.Record.Begin - since < SettleTime
+                : open.IsUrgent || now - open.ChangedAt < SettleTime
         );
 
     private OpenIncident Open(Incident first, ClusterSnapshot snapshot, DateTimeOffset now)
     {
         var open = OpenIncident.Create(cluster, first, snapshot.ToWallClock(first.Since));
         open.ChangedAt = now;
-        if (_gap is { } gap && now - gap.To < Settles)
+        if (_gap is { } gap && now - gap.To < SettleTime)
         {
             open.AddUnobserved(gap);
         }
@@ -176,7 +176,7 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
         {
             open.AddUnobserved(_gap);
             open.QuietSince = now;
-            open.ChangedAt = isBridged ? now : now - Settles;
+            open.ChangedAt = isBridged ? now : now - SettleTime;
         }
         if (!isBridged)
         {

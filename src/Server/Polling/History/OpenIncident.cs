@@ -10,7 +10,7 @@ internal sealed class OpenIncident(IncidentRecord record)
         MaxText = 200;
 
     /// <summary>Events this long before an incident belong to it, because symptoms precede the diagnosis.</summary>
-    private static readonly TimeSpan Prelude = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan LeadTime = TimeSpan.FromSeconds(15);
 
     private ImmutableArray<Incident> _present = [];
     private ulong _lastEvent;
@@ -65,14 +65,14 @@ internal sealed class OpenIncident(IncidentRecord record)
     /// <param name="present">The incident's currently detected causes, worst first.</param>
     public void Update(ImmutableArray<Incident> present, DateTimeOffset now)
     {
-        var news = present.RemoveAll(one =>
-            _present.Any(known => known.Title == one.Title && known.Subjects.SequenceEqual(one.Subjects))
+        var changed = present.RemoveAll(incident =>
+            _present.Any(known => known.Title == incident.Title && known.Subjects.SequenceEqual(incident.Subjects))
         );
-        if (!news.IsEmpty || present.Length != _present.Length)
+        if (!changed.IsEmpty || present.Length != _present.Length)
         {
             ChangedAt = now;
         }
-        foreach (var incident in news)
+        foreach (var incident in changed)
         {
             var isUnexplained = Record.Cause is "cause_unknown" or "clients_hurt" && incident.Fault is not null;
             if (!incident.IsRecovery && (incident.Impact < Record.Impact || isUnexplained))
@@ -89,7 +89,7 @@ internal sealed class OpenIncident(IncidentRecord record)
         }
         if (!present.IsEmpty || !_present.IsEmpty)
         {
-            Cover(new(now, now));
+            ExtendTo(new(now, now));
         }
         IsUnconfirmed &= present.IsEmpty;
         var isOutageOver =
@@ -105,7 +105,7 @@ internal sealed class OpenIncident(IncidentRecord record)
         {
             _lastEvent = id;
             // Skip alert and client events: the incident record has separate lists for them.
-            if (at >= Record.Begin - Prelude && change.Kind is not (ClusterChange.Alert or ClusterChange.Clients))
+            if (at >= Record.Begin - LeadTime && change.Kind is not (ClusterChange.Alert or ClusterChange.Clients))
             {
                 var subject =
                     change.Kind == ClusterChange.Disk ? $"disk {change.Subject} "
@@ -154,7 +154,7 @@ internal sealed class OpenIncident(IncidentRecord record)
         {
             return ranges;
         }
-        Cover(range);
+        ExtendTo(range);
         return Append(
             ranges.RemoveAll(known => (known.From - range.From).Duration() < TimeSpan.FromSeconds(1)),
             range,
@@ -162,7 +162,7 @@ internal sealed class OpenIncident(IncidentRecord record)
         );
     }
 
-    private void Cover(TimeRange range)
+    private void ExtendTo(TimeRange range)
     {
         QuietSince = range.To > QuietSince ? range.To : QuietSince;
         Record = Record with
@@ -179,13 +179,13 @@ internal sealed class OpenIncident(IncidentRecord record)
     }
 
     /// <summary>Appends an item. A full list drops its middle item, so that the oldest and newest items stay.</summary>
-    private ImmutableArray<T> Append<T>(ImmutableArray<T> items, T item, int most)
+    private ImmutableArray<T> Append<T>(ImmutableArray<T> items, T item, int maxItems)
     {
-        if (items.Length < most)
+        if (items.Length < maxItems)
         {
             return items.Add(item);
         }
         Record = Record with { Omitted = Record.Omitted + 1 };
-        return items.RemoveAt(most / 2).Add(item);
+        return items.RemoveAt(maxItems / 2).Add(item);
     }
 }

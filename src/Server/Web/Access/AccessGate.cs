@@ -29,13 +29,14 @@ internal sealed class AccessGate
         {
             (null, not null) => "TLS cannot be switched on while this runs; restart it",
             (not null, null) => "TLS cannot be switched off while this runs; restart it",
-            _ when FindLifted(config) is { } lifted => $"{lifted} cannot be switched off while this runs; restart it",
+            _ when FindRemovedRestriction(config) is { } restriction =>
+                $"{restriction} cannot be switched off while this runs; restart it",
             _ => "",
         };
 
     /// <summary>Returns the access restriction that the new configuration would remove, or null. A partly written or
     /// truncated file must not open the server to everyone.</summary>
-    private string? FindLifted(WebConfig config) =>
+    private string? FindRemovedRestriction(WebConfig config) =>
         config.Users.IsEmpty && !Config.Users.IsEmpty ? "passwords"
         : (Config.Tls, config.Tls) is not ({ } before, { } after) ? null
         : after.Clients == ClientCertificates.NoClientCert && before.Clients != ClientCertificates.NoClientCert
@@ -116,10 +117,10 @@ internal sealed class AccessGate
         }
     }
 
-    private static Task TooManyAsync(HttpContext context, string sentence)
+    private static Task TooManyAsync(HttpContext context, string message)
     {
         context.Response.Headers.RetryAfter = "1";
-        return PlainText.WriteAsync(context, StatusCodes.Status429TooManyRequests, sentence);
+        return PlainText.WriteAsync(context, StatusCodes.Status429TooManyRequests, message);
     }
 
     private async ValueTask<LoginResult> LoginAsync(HttpContext context, WebConfig config) =>

@@ -25,7 +25,7 @@ internal sealed class PasswordCheck
 
     private readonly byte[] _key = RandomNumberGenerator.GetBytes(32);
     private readonly ConcurrentDictionary<string, bool> _accepted = new(StringComparer.Ordinal);
-    private readonly ConcurrencyLimiter _turn = new(
+    private readonly ConcurrencyLimiter _limiter = new(
         new ConcurrencyLimiterOptions { PermitLimit = 1, QueueLimit = MaxPending }
     );
 
@@ -44,13 +44,13 @@ internal sealed class PasswordCheck
         var known = users.TryGetValue(user, out var hash);
         // Verify unknown users against a dummy hash, so that timing does not reveal which users exist.
         hash ??= BcryptHash.CreateUnmatchable(CostFor(users, user));
-        var mark = ComputeKey(user, hash, password);
-        if (known && _accepted.ContainsKey(mark))
+        var cacheKey = ComputeKey(user, hash, password);
+        if (known && _accepted.ContainsKey(cacheKey))
         {
             return LoginResult.Accepted;
         }
-        using var turn = await _turn.AcquireAsync(1, CancellationToken.None);
-        if (!turn.IsAcquired)
+        using var lease = await _limiter.AcquireAsync(1, CancellationToken.None);
+        if (!lease.IsAcquired)
         {
             return LoginResult.Busy;
         }
@@ -58,7 +58,7 @@ internal sealed class PasswordCheck
         {
             return LoginResult.Refused;
         }
-        _accepted[mark] = true;
+        _accepted[cacheKey] = true;
         return LoginResult.Accepted;
     }
 
@@ -94,7 +94,7 @@ internal sealed class PasswordCheck
     private int CostFor(ImmutableDictionary<string, string> users, string user)
     {
         var costs = users.Values.Select(hash => BcryptHash.ParseCost(hash)!.Value).Order().ToList();
-        var spot = BitConverter.ToUInt32(HMACSHA256.HashData(_key, Encoding.UTF8.GetBytes(user)));
-        return costs[(int)(spot % (uint)costs.Count)];
+        var nameHash = BitConverter.ToUInt32(HMACSHA256.HashData(_key, Encoding.UTF8.GetBytes(user)));
+        return costs[(int)(nameHash % (uint)costs.Count)];
     }
 }

@@ -105,8 +105,8 @@ internal sealed class ApiEndpoints(ClusterRegistry registry, string telemetryPat
         {
             return ApiDocument.WriteErrorAsync(context, StatusCodes.Status400BadRequest, error!);
         }
-        var one = query.Cluster is { } name ? registry.Find(name) : null;
-        if (one is null && query.Cluster is { } unknown)
+        var selected = query.Cluster is { } name ? registry.Find(name) : null;
+        if (selected is null && query.Cluster is { } unknown)
         {
             return UnknownAsync(context, unknown);
         }
@@ -116,7 +116,7 @@ internal sealed class ApiEndpoints(ClusterRegistry registry, string telemetryPat
                 JsonText.FormatTime(
                     registry.Clusters.Max(poller => (DateTimeOffset?)poller.Publication.Snapshot.WallClockAt)
                 ),
-                [.. registry.Events(one, query.After, query.Limit).Select(entry => new EventDocument(entry))]
+                [.. registry.Events(selected, query.After, query.Limit).Select(entry => new EventDocument(entry))]
             ),
             ApiJsonContext.Default.EventListDocument
         );

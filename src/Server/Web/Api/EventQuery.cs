@@ -22,14 +22,14 @@ internal sealed record EventQuery(string? Cluster, ulong After, int Limit)
             error ??= $"after={Quoted.From(id.ToString())} is not an event's id; take one of an answer, as after=0";
         }
         if (
-            query.TryGetValue("limit", out var most)
+            query.TryGetValue("limit", out var limitText)
             && (
-                !int.TryParse(most, NumberStyles.None, CultureInfo.InvariantCulture, out limit)
+                !int.TryParse(limitText, NumberStyles.None, CultureInfo.InvariantCulture, out limit)
                 || limit is < 1 or > MaxLimit
             )
         )
         {
-            error ??= $"limit={Quoted.From(most.ToString())} is not a number from 1 to {MaxLimit}";
+            error ??= $"limit={Quoted.From(limitText.ToString())} is not a number from 1 to {MaxLimit}";
         }
         if (query["cluster"].Count > 1)
         {

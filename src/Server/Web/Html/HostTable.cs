@@ -27,7 +27,7 @@ internal static class HostTable
                 ? Messages.FullestHosts(MaxHosts, HtmlText.Count(chunks.Hosts.Count))
                 : Messages.HostsCaption;
         var updated = Messages.Updated(TimeText.Ago(snapshot.ToWallClock(chunks.At)));
-        var disks = chunks.Hosts.TryGetValue(chosen, out var one) ? Disks(analysis.Health, one) : null;
+        var disks = chunks.Hosts.TryGetValue(chosen, out var selected) ? Disks(analysis.Health, selected) : null;
         ImmutableArray<ReportColumn> columns =
         [
             ReportColumn.From(Messages.Host),

@@ -11,13 +11,13 @@ internal static class IncidentView
         var analysis = page.Analysis;
         var alerts = page.Alerts;
         var incidents = analysis.Incidents;
-        var told = new Markup();
+        var sections = new Markup();
         foreach (var (i, incident) in incidents.Index())
         {
             var explained = alerts
                 .Where(alert => analysis.FindIncident(alert.FindCondition(analysis)) == incident)
                 .ToImmutableArray();
-            told.Add(Render(page, incident, explained, isFirst: i == 0));
+            sections.Add(Render(page, incident, explained, isFirst: i == 0));
         }
         var distant = page.DistantTickets;
         var others = alerts
@@ -29,7 +29,7 @@ internal static class IncidentView
         return Markup.From(
             $"""
             {(incidents.IsEmpty ? Markup.From($"""<p class="words">{VerdictText.Render(page)}</p>""") : null)}
-            {told}
+            {sections}
             {(last is null || !incidents.IsEmpty ? null : Render(last, isOver))}
             {(
                 others.IsEmpty

@@ -6,7 +6,7 @@ internal static class KeyFigures
 
     /// <summary>Free space that lasts less than this is highlighted, as there is too little time to buy
     /// disks.</summary>
-    private static readonly TimeSpan ShortTime = TimeSpan.FromDays(14);
+    private static readonly TimeSpan LowTimeLeft = TimeSpan.FromDays(14);
 
     private static readonly TimeSpan MaxTimeLeft = TimeSpan.FromDays(365);
 
@@ -35,7 +35,7 @@ internal static class KeyFigures
                 Messages.BrokenDisks,
                 HtmlText.Count(broken),
                 silent is null ? null : Messages.ExpiredDisks(HtmlText.Count(silent)),
-                broken > 0, isDetailOdd: silent > 0)}
+                broken > 0, highlightDetail: silent > 0)}
             {Switches(analysis.Snapshot)}
             {Writable(analysis, samples)}
             </dl>
@@ -126,7 +126,7 @@ internal static class KeyFigures
             Messages.Writable,
             HtmlText.Bytes(space?.Writable),
             left is { } time ? Messages.FullIn(share, FormatTimeLeft(time)) : share,
-            space is { Writable: 0, Total: > 0 } || left < ShortTime
+            space is { Writable: 0, Total: > 0 } || left < LowTimeLeft
         );
     }
 
@@ -157,12 +157,18 @@ internal static class KeyFigures
         : left.TotalHours < 48 ? Messages.Hours((int)left.TotalHours)
         : Messages.Days((int)left.TotalDays);
 
-    private static Markup Tile(Message label, Markup value, Message? more, bool highlight, bool isDetailOdd = false)
+    private static Markup Tile(
+        Message label,
+        Markup value,
+        Message? detailText,
+        bool highlight,
+        bool highlightDetail = false
+    )
     {
         var detail =
-            $"{more}".Length == 0
+            $"{detailText}".Length == 0
                 ? null
-                : Markup.From($"<small>{HtmlText.Highlight(isDetailOdd, Markup.FromText(more!))}</small>");
+                : Markup.From($"<small>{HtmlText.Highlight(highlightDetail, Markup.FromText(detailText!))}</small>");
         var (style, key) = (highlight ? "tile ill" : "tile", $"{label}");
         return Markup.From(
             $"""<div class="{style}" data-key="{key}"><dt>{label}</dt><dd><b>{value}</b>{detail}</dd></div>"""

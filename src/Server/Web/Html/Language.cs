@@ -33,11 +33,11 @@ internal sealed class Language
     {
         const string Cookie = "clustermgr_lang";
         context.Response.Headers.Vary = "Accept-Language, Cookie";
-        if (Find(context.Request.Query["lang"]) is { } asked)
+        if (Find(context.Request.Query["lang"]) is { } requested)
         {
             // Omit Path, so that the cookie applies to the current directory under any proxy prefix.
-            context.Response.Headers.SetCookie = $"{Cookie}={asked.Code}; Max-Age=31536000; SameSite=Lax; HttpOnly";
-            return asked;
+            context.Response.Headers.SetCookie = $"{Cookie}={requested.Code}; Max-Age=31536000; SameSite=Lax; HttpOnly";
+            return requested;
         }
         return Find(context.Request.Cookies[Cookie])
             ?? context
@@ -57,7 +57,7 @@ internal sealed class Language
     public Markup RenderSwitch(HttpRequest request)
     {
         var (code, name) = this == Chinese ? (English.Code, "English") : (Chinese.Code, "中文");
-        var query = QueryString.Create(request.Query.Where(one => one.Key != "lang")).Add("lang", code);
+        var query = QueryString.Create(request.Query.Where(parameter => parameter.Key != "lang")).Add("lang", code);
         return Markup.From($"""<li><a href="{query.Value}" lang="{code}" hreflang="{code}">{name}</a></li>""");
     }
 

@@ -88,7 +88,7 @@ internal static class ListRow
             .. GetLabels(page.Snapshot),
             page.VerdictText,
             GetLeaderName(page.Analysis.DescribeLeader()) ?? "",
-            .. GetFurther(page).Select(incident => incident.Title),
+            .. GetOtherIncidents(page).Select(incident => incident.Title),
         ];
 
     /// <summary>Returns the searchable text that the cluster's row does not display: its members and alerts.</summary>
@@ -100,10 +100,10 @@ internal static class ListRow
     {
         var name = page.Snapshot.Cluster;
         var level = VerdictText.GetCssClass(VerdictText.GetLevel(page));
-        var told = page.Snapshot.PolledOnce ? level : "";
+        var announcedLevel = page.Snapshot.PolledOnce ? level : "";
         return Markup.From(
             $"""
-            <tr role="row" class="{level}" data-key="{name}" data-verdict="{told}">{Table.Cells(
+            <tr role="row" class="{level}" data-key="{name}" data-verdict="{announcedLevel}">{Table.Cells(
                 TableColumns,
                 Cells(page, words)
             )}</tr>
@@ -117,7 +117,7 @@ internal static class ListRow
         var analysis = page.Analysis;
         var name = page.Snapshot.Cluster;
         var (up, members) = analysis.CountMembers();
-        var more = GetFurther(page);
+        var more = GetOtherIncidents(page);
         var further =
             more.Length == 0
                 ? null
@@ -174,7 +174,7 @@ internal static class ListRow
     }
 
     /// <summary>Returns the incidents after the first, which the row already shows as its status.</summary>
-    private static ImmutableArray<Incident> GetFurther(ClusterPage page) =>
+    private static ImmutableArray<Incident> GetOtherIncidents(ClusterPage page) =>
         [.. page.Incidents.Skip(1).Take(MaxIncidents)];
 
     private static IEnumerable<string> Texts(IEnumerable<Alert> alerts) =>

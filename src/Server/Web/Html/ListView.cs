@@ -18,9 +18,9 @@ internal static class ListView
         {
             return Messages.NoCluster;
         }
-        var ill = clusters.Count(one => VerdictText.GetLevel(one) != StatusLevel.Good);
+        var unhealthy = clusters.Count(cluster => VerdictText.GetLevel(cluster) != StatusLevel.Good);
         var all = HtmlText.Counted(clusters.Length, "cluster");
-        return ill == 0 ? Messages.AllHealthy(all) : Messages.SomeNotHealthy(HtmlText.Count(ill), all);
+        return unhealthy == 0 ? Messages.AllHealthy(all) : Messages.SomeNotHealthy(HtmlText.Count(unhealthy), all);
     }
 
     public static Markup Render(ImmutableArray<ClusterPage> clusters, ListQuery query)
@@ -32,7 +32,7 @@ internal static class ListView
         var first = (page - 1) * ListQuery.PageSize;
         var last = query.Page == ListQuery.All ? found.Length : Math.Min(first + ListQuery.PageSize, found.Length);
         var words = query.SearchTerms;
-        var rows = found[first..last].Select(one => ListRow.Render(one, words));
+        var rows = found[first..last].Select(cluster => ListRow.Render(cluster, words));
         return Markup.From(
             $"""
             <div class="list" data-key="list">
@@ -44,7 +44,7 @@ internal static class ListView
             {(found.IsEmpty ? None(clusters, query) : null)}
             {(pages > 1 ? Pages(query, page, pages) : null)}
             {(
-                clusters.MaxBy(one => one.Snapshot.WallClockAt) is { } newest
+                clusters.MaxBy(cluster => cluster.Snapshot.WallClockAt) is { } newest
                     ? DetailView.RenderAge(newest.Snapshot)
                     : null
             )}

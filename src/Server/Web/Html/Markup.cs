@@ -56,7 +56,7 @@ internal sealed class Markup
     {
         if (part is not null)
         {
-            _messages.AddRange(part._messages.Select(one => (_html.Length + one.Position, one.Message)));
+            _messages.AddRange(part._messages.Select(entry => (_html.Length + entry.Position, entry.Message)));
             _html.Append(part._html);
         }
     }

@@ -21,7 +21,7 @@ internal sealed class Plot(Message title, ImmutableArray<Sample> samples, params
     public bool FromZero { get; init; }
 
     /// <summary>True to draw a step line instead of interpolating between samples.</summary>
-    public bool Stairs { get; init; }
+    public bool IsStepLine { get; init; }
 
     public Markup Render()
     {
@@ -47,23 +47,23 @@ internal sealed class Plot(Message title, ImmutableArray<Sample> samples, params
 
     private Markup Frame(List<double> values)
     {
-        var least = FromZero ? 0 : values.Min();
-        var most = values.Max();
+        var min = FromZero ? 0 : values.Min();
+        var max = values.Max();
         var to = samples[^1].At;
         var from = samples[0].At;
         from = to - from < MinSpan ? to - MinSpan : from;
         var place =
-            most > least ? "values"
+            max > min ? "values"
             : FromZero ? "values low"
             : "values flat";
         var span = FormatSpan(TimeSpan.FromSeconds(Math.Round((to - from).TotalSeconds)));
-        var spoken = $"{title} over the last {span}: {string.Join("; ", lines.Select(Describe))}";
-        var lower = most > least ? Markup.From($"<span>{Format(least)}</span>") : null;
+        var description = $"{title} over the last {span}: {string.Join("; ", lines.Select(Describe))}";
+        var lower = max > min ? Markup.From($"<span>{Format(min)}</span>") : null;
         return Markup.From(
             $"""
             <div class="frame">
-            <div class="{place}" aria-hidden="true"><span>{Format(most)}</span>{lower}</div>
-            <svg viewBox="0 0 1000 100" preserveAspectRatio="none" role="img" aria-label="{spoken}">
+            <div class="{place}" aria-hidden="true"><span>{Format(max)}</span>{lower}</div>
+            <svg viewBox="0 0 1000 100" preserveAspectRatio="none" role="img" aria-label="{description}">
             {lines.Select(line => Line(line, Place))}
             </svg>
             <div class="times" aria-hidden="true"><span>{Messages.Ago(span)}</span><span>{Messages.Now}</span></div>
@@ -75,7 +75,7 @@ internal sealed class Plot(Message title, ImmutableArray<Sample> samples, params
         {
             // Draw a constant value in the middle, or at the bottom if the axis starts at zero.
             var y =
-                most > least ? Height - ((value - least) / (most - least) * Height)
+                max > min ? Height - ((value - min) / (max - min) * Height)
                 : FromZero ? Height
                 : Height / 2;
             return (Round((at - from) / (to - from) * Width), Round(y));
@@ -116,7 +116,7 @@ internal sealed class Plot(Message title, ImmutableArray<Sample> samples, params
                 var (x, y) = place(at, known);
                 if (before is { } last && at - last <= MaxJoinedGap)
                 {
-                    path.Append(Stairs ? $"H{x}V{y}" : $"L{x} {y}");
+                    path.Append(IsStepLine ? $"H{x}V{y}" : $"L{x} {y}");
                 }
                 else
                 {

@@ -32,7 +32,9 @@ internal sealed record PlotRange(string Key, Message Words, TimeSpan Span)
     private Markup Link(PlotRange range, string cluster)
     {
         var current = range == this ? Markup.From($" aria-current=\"true\"") : null;
-        var asked = range == Whole ? "" : $"&range={range.Key}";
-        return Markup.From($"""<a href="?cluster={Uri.EscapeDataString(cluster)}{asked}"{current}>{range.Words}</a>""");
+        var parameter = range == Whole ? "" : $"&range={range.Key}";
+        return Markup.From(
+            $"""<a href="?cluster={Uri.EscapeDataString(cluster)}{parameter}"{current}>{range.Words}</a>"""
+        );
     }
 }

@@ -5,15 +5,15 @@ internal static class RaftPlots
     public static Markup Render(ImmutableArray<Sample> samples)
     {
         // A double cannot hold every 64-bit term, so plot the offset from the smallest term and label the real term.
-        var least = samples.Min(sample => sample.Term) ?? 0;
+        var minTerm = samples.Min(sample => sample.Term) ?? 0;
         var term = new Plot(
             Messages.Term,
             samples,
-            new PlotLine(Message.Verbatim("term"), "data", sample => sample.Term - least)
+            new PlotLine(Message.Verbatim("term"), "data", sample => sample.Term - minTerm)
         )
         {
-            Stairs = true,
-            Format = height => $"{least + (ulong)height}",
+            IsStepLine = true,
+            Format = height => $"{minTerm + (ulong)height}",
         };
         var lag = new Plot(
             Messages.LagPlot,

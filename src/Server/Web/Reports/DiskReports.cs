@@ -88,7 +88,7 @@ internal static class DiskReports
 
     private static ReportRow Progress(ClusterAnalysis analysis, DiskProgress disk)
     {
-        var still = ProgressFacts.IsStalled(analysis, disk);
+        var isStalled = ProgressFacts.IsStalled(analysis, disk);
         var share = disk.Total == 0 ? 0 : (double)disk.Done / disk.Total;
         // Units moved before the first poll are unknown, so show only the remainder until progress is seen.
         var moved =
@@ -104,13 +104,13 @@ internal static class DiskReports
                 new($"{moved}")
                 {
                     Html = Markup.From(
-                        $"""{Bar.Render("bar", (share, still ? "warn" : "data"))}<span class="legend">{moved}</span>"""
+                        $"""{Bar.Render("bar", (share, isStalled ? "warn" : "data"))}<span class="legend">{moved}</span>"""
                     ),
                 },
                 ReportCell.From(
                     ProgressFacts.GetJobsPerMinute(analysis, disk)?.ToString("0.#", CultureInfo.InvariantCulture)
                 ),
-                ReportCell.From(outlook, isOdd: still),
+                ReportCell.From(outlook, isOdd: isStalled),
                 ReportCell.Ago(analysis.Snapshot.ToWallClock(disk.AdvancedAt)),
             ]
         );
@@ -144,14 +144,14 @@ internal static class DiskReports
         );
 
     /// <summary>Formats the number of units that a volume can still lose.</summary>
-    /// <param name="gone">The text for a negative number, such as "may be lost".</param>
-    public static ReportCell Left(int? left, string gone) =>
+    /// <param name="exhaustedText">The text for a negative number, such as "may be lost".</param>
+    public static ReportCell Left(int? left, string exhaustedText) =>
         left switch
         {
             null => ReportCell.Unknown,
-            <= 0 and var none => new ReportCell(none < 0 ? gone : "0", TextStyle.Page)
+            <= 0 and var none => new ReportCell(none < 0 ? exhaustedText : "0", TextStyle.Page)
             {
-                Html = HtmlText.Highlight(Message.ForState(none < 0 ? gone : "0")),
+                Html = HtmlText.Highlight(Message.ForState(none < 0 ? exhaustedText : "0")),
             },
             { } more => ReportCell.Count<int>(more),
         };
