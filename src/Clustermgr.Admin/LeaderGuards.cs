@@ -27,38 +27,30 @@ public static class LeaderGuards
         var unresponsive = DescribeUnresponsive(analysis, peer);
         Objection?[] objections =
         [
-            unresponsive is null ? null : new Objection($"{name} {unresponsive}", Forcible: true),
+            unresponsive is null ? null : Forcible($"{name} {unresponsive}"),
             FindLag(peer, name),
             analysis.Leader?.Reading?.Raft.Transferee is { } other and not 0
-                ? new Objection(
-                    $"a transfer to {PeerLookup.Describe(analysis, other)} is under way; it ends within 20 s",
-                    Forcible: true
-                )
+                ? Forcible($"a transfer to {PeerLookup.Describe(analysis, other)} is under way; it ends within 20 s")
                 : null,
         ];
         return new GuardResult([.. objections.OfType<Objection>()], []);
     }
 
-    private static Objection? FindLag(PeerView peer, string name) =>
-        peer.Row.State != PeerState.Replicate
-            ? new Objection(
-                $"{name} is in state {LabelNames.ToLabel(peer.Row.State)}, and does not replicate",
-                Forcible: true
-            )
-        : peer.LagEntries is not { } lag
-            ? new Objection(
-                $"the leader does not say how far {name} lags behind: until it has caught up the leader takes no writes",
-                Forcible: true
-            )
-        : lag > Thresholds.CaughtUpLagEntries
-            ? new Objection(
-                $"{name} lags {lag} entries behind: until it has caught up the leader takes no writes",
-                Forcible: true
-            )
-            {
-                Key = $"{name} lags",
-            }
-        : null;
+    private static Objection Forcible(string text) => new(text, Forcible: true);
+
+    private static Objection? FindLag(PeerView peer, string name)
+    {
+        const string Effect = "until it has caught up the leader takes no writes";
+        return peer.Row.State != PeerState.Replicate
+                ? Forcible($"{name} is in state {LabelNames.ToLabel(peer.Row.State)}, and does not replicate")
+            : peer.LagEntries is not { } lag ? Forcible($"the leader does not say how far {name} lags behind: {Effect}")
+            : lag > Thresholds.CaughtUpLagEntries
+                ? Forcible($"{name} lags {lag} entries behind: {Effect}") with
+                {
+                    Key = $"{name} lags",
+                }
+            : null;
+    }
 
     /// <summary>Returns the peers that can take over the leadership, least lagging first.</summary>
     public static IEnumerable<PeerView> GetTargets(ClusterAnalysis analysis) =>

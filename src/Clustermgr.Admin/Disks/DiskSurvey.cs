@@ -62,14 +62,9 @@ public sealed record DiskSurvey(
         );
     }
 
-    /// <summary>Formats disks, as in "disk 5" or "disks 4, 5, 6".</summary>
-    public static string Name(IEnumerable<ListedDisk> disks)
-    {
-        var ids = disks.Select(listed => listed.Disk.Id).ToList();
-        return $"{(ids.Count == 1 ? "disk" : "disks")} {string.Join(", ", ids)}";
-    }
-
     /// <summary>Formats disks as the start of a sentence, as in "disk 5 is" or "disks 4, 5, 6 are".</summary>
     public static string NameWithVerb(IReadOnlyCollection<ListedDisk> disks) =>
-        $"{Name(disks)} {(disks.Count == 1 ? "is" : "are")}";
+        disks.Count == 1
+            ? $"disk {disks.First().Disk.Id} is"
+            : $"disks {string.Join(", ", disks.Select(listed => listed.Disk.Id))} are";
 }

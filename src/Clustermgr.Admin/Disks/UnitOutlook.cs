@@ -102,7 +102,7 @@ public sealed class UnitOutlook
         Units += leaving.Count;
         if (volume.CodeMode == CodeMode.Unread)
         {
-            return; // The code mode was not read, because the volume is safe under any code mode.
+            return; // The volume was not read, because it survives this loss under every code mode.
         }
         var left = _analysis.Evaluate(volume, unit => _targetIds.Contains(unit.DiskId)).DataLeft;
         if (left is null or < 0)

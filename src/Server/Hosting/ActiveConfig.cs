@@ -68,11 +68,7 @@ internal sealed class ActiveConfig : IAsyncDisposable
             log
         );
         Peers = new PeerDiscovery(registry, RediscoverAsync, storage is null ? null : new PeerFile(storage), time, log);
-        _state = new ConfigState(true, time.GetUtcNow(), config.Clusters.Length)
-        {
-            Share = config.Share,
-            Retired = config.RetiredClusters,
-        };
+        _state = CreateState(config) with { Retired = config.RetiredClusters };
     }
 
     public PeerDiscovery Peers { get; }
@@ -249,8 +245,7 @@ internal sealed class ActiveConfig : IAsyncDisposable
         _config = config;
         _files.IsValid = true;
         _reload = isFullReload ? result.Reload : _reload;
-        var state = new ConfigState(true, _time.GetUtcNow(), config.Clusters.Length) { Share = config.Share };
-        _state = state.WithRemoved(_state, change.Unwatched, config);
+        _state = CreateState(config).WithRemoved(_state, change.Unwatched, config);
         // A reload changes the set of watched files and so triggers a re-read. Log that only if it had an effect.
         var more =
             (config.Rules == rules ? "" : "; other rules apply")
@@ -293,6 +288,9 @@ internal sealed class ActiveConfig : IAsyncDisposable
             _discovery.RetainOnly(kept);
         }
     }
+
+    private ConfigState CreateState(ExporterConfig config) =>
+        new(true, _time.GetUtcNow(), config.Clusters.Length) { Share = config.Share };
 
     private async Task<ExporterConfig> ExpandAsync(ExporterConfig config)
     {

@@ -23,14 +23,11 @@ internal sealed class ChangeLog(ILogger log, string cluster, SteadyClock clock)
         lock (_lock)
         {
             var now = clock.Now;
-            ref var window = ref System.Runtime.InteropServices.CollectionsMarshal.GetValueRefOrAddDefault(
-                _windows,
-                (change.Kind, change.Subject, change.Part),
-                out _
-            );
+            var key = (change.Kind, change.Subject, change.Part);
+            var window = _windows.GetValueOrDefault(key);
             if (window is null || (window.Suppressed is null && now - window.Start >= WindowLength))
             {
-                window = new SubjectWindow(now);
+                _windows[key] = window = new SubjectWindow(now);
             }
             if (++window.Changes < BurstSize)
             {
@@ -101,14 +98,8 @@ internal sealed class ChangeLog(ILogger log, string cluster, SteadyClock clock)
     private void Write(ClusterChange change, string suffix)
     {
         var line = change.Subject.Length > 0 ? _log.ForContext(change.Kind, change.Subject) : _log;
-        if (change.Bad)
-        {
-            line.Warning("{Sentence:l}{More:l}", change.Sentence, suffix);
-        }
-        else
-        {
-            line.Information("{Sentence:l}{More:l}", change.Sentence, suffix);
-        }
+        var level = change.Bad ? Serilog.Events.LogEventLevel.Warning : Serilog.Events.LogEventLevel.Information;
+        line.Write(level, "{Sentence:l}{More:l}", change.Sentence, suffix);
     }
 
     /// <summary>The throttling state of one subject, such as a member or a disk.</summary>

@@ -42,27 +42,21 @@ internal sealed class LifecycleEndpoints(ServerOptions options, ClusterRegistry 
                 StatusCodes.Status405MethodNotAllowed,
                 "request a reload with POST or PUT\n"
             );
+            return;
         }
-        else if (!options.EnableLifecycle)
-        {
-            await PlainText.WriteAsync(
-                context,
-                StatusCodes.Status403Forbidden,
-                "reloading by a request is not enabled; serve with --web.enable-lifecycle, or send SIGHUP\n"
-            );
-        }
-        else if (await reload())
-        {
-            await PlainText.WriteAsync(context, StatusCodes.Status200OK, "");
-        }
-        else
-        {
-            await PlainText.WriteAsync(
-                context,
+
+        var (status, text) =
+            !options.EnableLifecycle
+                ? (
+                    StatusCodes.Status403Forbidden,
+                    "reloading by a request is not enabled; serve with --web.enable-lifecycle, or send SIGHUP\n"
+                )
+            : await reload() ? (StatusCodes.Status200OK, "")
+            : (
                 StatusCodes.Status500InternalServerError,
-                "not reloaded, or only in part: the previous content of what is invalid stays in force; see the log, or run "
-                    + "--config.check\n"
+                "not reloaded, or only in part: the previous content of what is invalid stays in force; "
+                    + "see the log, or run --config.check\n"
             );
-        }
+        await PlainText.WriteAsync(context, status, text);
     }
 }

@@ -25,14 +25,12 @@ internal sealed class StatusPage(
             (string?)context.Request.Query["incident"] is { } id ? CreateIncidentPage(id)
             : selected is not null ? Detail(selected, clusters.Length == 1, context.Request.Query)
             : requested.Length > 0 ? CreateUnknownPage(clusters, requested)
-            : List(clusters, ListQuery.Parse(context.Request.Query));
+            : List(registry.Pages, ListQuery.Parse(context.Request.Query));
         return page.WriteAsync(context);
     }
 
-    private HtmlPage List(ImmutableArray<ClusterPoller> pollers, ListQuery query)
-    {
-        var clusters = pollers.Select(poller => poller.Publication.Page).ToImmutableArray();
-        return new(telemetryPath)
+    private HtmlPage List(ImmutableArray<ClusterPage> clusters, ListQuery query) =>
+        new(telemetryPath)
         {
             Title = ListView.Title(clusters),
             Level = clusters.IsEmpty ? StatusLevel.Unknown : clusters.Min(VerdictText.GetLevel),
@@ -40,7 +38,6 @@ internal sealed class StatusPage(
             Main = Markup.From($"{Notices()}{ListView.Render(clusters, query)}{Alerts()}"),
             Refresh = new(clusters.Max(page => (DateTimeOffset?)page.Snapshot.WallClockAt), registry.Interval),
         };
-    }
 
     private HtmlPage Detail(ClusterPoller poller, bool alone, IQueryCollection query)
     {
@@ -82,48 +79,21 @@ internal sealed class StatusPage(
     /// <summary>Renders warnings about the exporter itself, such as a failed reload or rule evaluation.</summary>
     private Markup Notices()
     {
-        var notices = new Markup();
-        if (registry.IsPartitioned)
-        {
-            notices.Add(
-                $"""
-                <p class="notice page">{Messages.ExporterPartitioned}</p>
+        var alerting = exporter.Telemetry.Alerting;
+        return Markup.Join([
+            registry.IsPartitioned ? Notice(Messages.ExporterPartitioned, "notice page") : null,
+            exporter.Telemetry.Config.LastReloadSuccessful ? null : Notice(Messages.ReloadFailed),
+            alerting.Failure is { Length: > 0 } failure ? Notice(Messages.CannotEvaluate(failure)) : null,
+            .. alerting.ClockWarnings.Select(clock =>
+                Markup.From($"""<p class="notice">{clock.Key}: {clock.Value}.</p>""")
+            ),
+            alerting.Current is { SkippedRules: > 0 and var skipped }
+                ? Notice(Messages.RulesSkipped(HtmlText.Counted(skipped, "rule")))
+                : null,
+        ]);
 
-                """
-            );
-        }
-        if (!exporter.Telemetry.Config.LastReloadSuccessful)
-        {
-            notices.Add(
-                $"""
-                <p class="notice">{Messages.ReloadFailed}</p>
-
-                """
-            );
-        }
-        if (exporter.Telemetry.Alerting.Failure is { Length: > 0 } failure)
-        {
-            notices.Add(
-                $"""
-                <p class="notice">{Messages.CannotEvaluate(failure)}</p>
-
-                """
-            );
-        }
-        foreach (var (alertmanager, warning) in exporter.Telemetry.Alerting.ClockWarnings)
-        {
-            notices.Add($"""<p class="notice">{alertmanager}: {warning}.</p>""");
-        }
-        if (exporter.Telemetry.Alerting.Current is { SkippedRules: > 0 and var skipped })
-        {
-            notices.Add(
-                $"""
-                <p class="notice">{Messages.RulesSkipped(HtmlText.Counted(skipped, "rule"))}</p>
-
-                """
-            );
-        }
-        return notices;
+        static Markup Notice(Message text, string style = "notice") =>
+            Markup.From($"<p class=\"{style}\">{text}</p>\n");
     }
 
     /// <summary>Renders whether this exporter currently sends alerts; null if alerting is not configured.</summary>

@@ -12,30 +12,17 @@ internal static class AlertChanges
         var current = GetLogged(after);
         foreach (var (key, alert) in current.Where(entry => !previous.ContainsKey(entry.Key)))
         {
-            yield return new(
-                ClusterChange.Alert,
-                alert.Name,
-                true,
-                Message.ForAlert(alert.Name, alert.Sentence, alert.Subject)
-            )
-            {
-                Part = key.Key,
-            };
+            var text = Message.ForAlert(alert.Name, alert.Sentence, alert.Subject);
+            yield return new(ClusterChange.Alert, alert.Name, true, text) { Part = key.Key };
         }
+
         foreach (var (key, alert) in previous.Where(entry => !current.ContainsKey(entry.Key)))
         {
             var subject = alert.Subject.Length > 0 ? $": {alert.Subject}" : "";
-            yield return new(
-                ClusterChange.Alert,
-                alert.Name,
-                false,
-                alert.FiresAt is null
-                    ? Messages.AlertResolved(alert.Name, subject)
-                    : Messages.AlertCleared(alert.Name, subject)
-            )
-            {
-                Part = key.Key,
-            };
+            var text = alert.FiresAt is null
+                ? Messages.AlertResolved(alert.Name, subject)
+                : Messages.AlertCleared(alert.Name, subject);
+            yield return new(ClusterChange.Alert, alert.Name, false, text) { Part = key.Key };
         }
     }
 

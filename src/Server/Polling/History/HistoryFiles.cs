@@ -134,11 +134,9 @@ internal sealed class HistoryFiles(StorageDirectory storage, IncidentArchive arc
         {
             return [];
         }
-        var (finished, clusters, unknown) = (
-            new List<ArchivedIncident>(),
-            new List<SavedCluster>(),
-            new List<byte[]>()
-        );
+        List<ArchivedIncident> finished = [];
+        List<SavedCluster> clusters = [];
+        List<byte[]> unknown = [];
         foreach (var range in content.AsSpan().Split((byte)'\n'))
         {
             var text = content[range];

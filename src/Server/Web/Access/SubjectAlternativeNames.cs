@@ -18,10 +18,7 @@ internal static class SubjectAlternativeNames
     public static IEnumerable<string> Read(X509Certificate2 certificate)
     {
         var names = new List<string>();
-        if (
-            certificate.Extensions.FirstOrDefault(candidate => candidate.Oid?.Value == SubjectAlternativeName)
-            is not { } extension
-        )
+        if (certificate.Extensions[SubjectAlternativeName] is not { } extension)
         {
             return names;
         }

@@ -39,11 +39,11 @@ internal sealed class ApiEndpoints(ClusterRegistry registry, string telemetryPat
 
     public Task ListAsync(HttpContext context)
     {
-        var pages = registry.Clusters.Select(poller => poller.Publication.Page).ToImmutableArray();
+        var pages = registry.Pages;
         return ApiDocument.WriteAsync(
             context,
             new ClusterListDocument(
-                JsonText.FormatTime(pages.Max(page => (DateTimeOffset?)page.Snapshot.WallClockAt)),
+                FormatNewestTime(pages),
                 BuildVersion.Current.Version,
                 telemetryPath,
                 registry.Interval.TotalSeconds,
@@ -113,14 +113,15 @@ internal sealed class ApiEndpoints(ClusterRegistry registry, string telemetryPat
         return ApiDocument.WriteAsync(
             context,
             new EventListDocument(
-                JsonText.FormatTime(
-                    registry.Clusters.Max(poller => (DateTimeOffset?)poller.Publication.Snapshot.WallClockAt)
-                ),
+                FormatNewestTime(registry.Pages),
                 [.. registry.Events(selected, query.After, query.Limit).Select(entry => new EventDocument(entry))]
             ),
             ApiJsonContext.Default.EventListDocument
         );
     }
+
+    private static string? FormatNewestTime(ImmutableArray<ClusterPage> pages) =>
+        JsonText.FormatTime(pages.Max(page => (DateTimeOffset?)page.Snapshot.WallClockAt));
 
     private Task UnknownAsync(HttpContext context, string name) =>
         ApiDocument.WriteErrorAsync(

@@ -48,15 +48,11 @@ internal static class DiskTables
         var disks = snapshot.Disks;
         if (snapshot.ToWallClock(disks.ReadAt) is not { } read)
         {
-            return Markup.From($"""<p class="none" data-key="list">{Messages.DiskStatesUnknown}</p>""");
+            return HtmlText.Note(Messages.DiskStatesUnknown, "list");
         }
         if (disks.Disks.IsEmpty)
         {
-            return Markup.From(
-                $"""
-                <p class="none" data-key="list">{Messages.AllDisksNormal(TimeText.Ago(read))}</p>
-                """
-            );
+            return HtmlText.Note(Messages.AllDisksNormal(TimeText.Ago(read)), "list");
         }
         var caption = disks.Truncated
             ? Messages.FirstDisks(HtmlText.Count(disks.Disks.Length))
@@ -75,7 +71,7 @@ internal static class DiskTables
     {
         if (space.Idcs.IsEmpty)
         {
-            return Markup.From($"""<p class="none" data-key="{type}">{Messages.NoDiskRegistered(type)}</p>""");
+            return HtmlText.Note(Messages.NoDiskRegistered(type), type);
         }
         Message?[] counts =
         [
@@ -111,23 +107,14 @@ internal static class DiskTables
         {
             return null;
         }
-        var html = new Markup();
-        if (DiskFacts.Usable(idc) is { } usable)
-        {
-            html.Add(Bar.Render("bar", (Share(usable), "data"), (Share(idc.Expired), "warn")));
-        }
-        else
-        {
-            html.Add(Bar.Render("bar", (Share(idc.Available), "data")));
-        }
-        foreach (var (_, count, className) in OtherStates)
-        {
-            if (count(idc) > 0)
-            {
-                html.Add(Bar.Render("bar thin", (Share(count(idc)), className)));
-            }
-        }
-        return html;
+        return Markup.Join([
+            DiskFacts.Usable(idc) is { } usable
+                ? Bar.Render("bar", (Share(usable), "data"), (Share(idc.Expired), "warn"))
+                : Bar.Render("bar", (Share(idc.Available), "data")),
+            .. OtherStates
+                .Where(state => state.Count(idc) > 0)
+                .Select(state => Bar.Render("bar thin", (Share(state.Count(idc)), state.Class))),
+        ]);
 
         double Share(long? disks) => (double)(disks ?? 0) / total;
     }

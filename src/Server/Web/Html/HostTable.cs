@@ -11,8 +11,7 @@ internal static class HostTable
         var snapshot = analysis.Snapshot;
         if (snapshot.HostChunks is not { Hosts.IsEmpty: false } chunks)
         {
-            var none = snapshot.HostChunks is null ? Messages.NotKnownYet : Messages.NoBlobnode;
-            return Markup.From($"""<p class="none" data-key="list">{none}</p>""");
+            return HtmlText.Note(snapshot.HostChunks is null ? Messages.NotKnownYet : Messages.NoBlobnode, "list");
         }
         var unhealthy = analysis
             .Hosts.Unhealthy.Select(host => host.Url)
@@ -89,7 +88,7 @@ internal static class HostTable
         )
             is > 0
                 and var count
-            ? Markup.From($"""<p class="none" data-key="unverified">{Messages.HostsUnverified(count)}</p>""")
+            ? HtmlText.Note(Messages.HostsUnverified(count), "unverified")
             : null;
 
     private static string Link(string cluster, string host) =>

@@ -53,9 +53,11 @@ internal static class HtmlText
     public static Markup Highlight(bool highlight, Markup value) =>
         highlight ? Markup.From($"""<span class="odd">{value}</span>""") : value;
 
-    public static Markup Highlight(string text) => Highlight(true, Markup.FromText(text));
-
     public static Markup Highlight(Message text) => Highlight(true, Markup.FromText(text));
+
+    /// <summary>Renders a note in place of, or below, a table. The key identifies the element for morph.js.</summary>
+    public static Markup Note(Message text, string key) =>
+        Markup.From($"""<p class="none" data-key="{key}">{text}</p>""");
 
     public static Markup Quiet(Message text) => Markup.From($"""<span class="quiet">{text}</span>""");
 }

@@ -11,19 +11,11 @@ internal static class IncidentView
         var analysis = page.Analysis;
         var alerts = page.Alerts;
         var incidents = analysis.Incidents;
-        var sections = new Markup();
-        foreach (var (i, incident) in incidents.Index())
-        {
-            var explained = alerts
-                .Where(alert => analysis.FindIncident(alert.FindCondition(analysis)) == incident)
-                .ToImmutableArray();
-            sections.Add(Render(page, incident, explained, isFirst: i == 0));
-        }
+        IEnumerable<Alert> GetAlerts(Incident? incident) =>
+            alerts.Where(alert => analysis.FindIncident(alert.FindCondition(analysis)) == incident);
+        var sections = incidents.Select((incident, i) => Render(page, incident, [.. GetAlerts(incident)], i == 0));
         var distant = page.DistantTickets;
-        var others = alerts
-            .Where(alert => analysis.FindIncident(alert.FindCondition(analysis)) is null)
-            .Except(distant)
-            .ToImmutableArray();
+        var others = GetAlerts(incident: null).Except(distant).ToImmutableArray();
         // Show "recovered" only if an alert dates from the last incident. Later alerts have another cause.
         var isOver = page.IsOver && alerts.Any(alert => alert.Since <= last?.End);
         return Markup.From(

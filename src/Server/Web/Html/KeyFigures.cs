@@ -17,10 +17,7 @@ internal static class KeyFigures
         var broken = DiskFacts.CountBroken(analysis);
         var silent = DiskFacts.Sum(analysis, analysis.CountSilent);
         var reads = analysis.Snapshot.LinearizableReadUp;
-        var quorum = HtmlText.OrUnknown(
-            reads,
-            up => up ? Markup.FromText(Message.ForState("ok")) : Markup.FromText(Messages.Failing)
-        );
+        var quorum = HtmlText.OrUnknown(reads, ok => Markup.FromText(ok ? Message.ForState("ok") : Messages.Failing));
         return Markup.From(
             $"""
             <dl class="essentials" data-key="essentials">
@@ -78,9 +75,8 @@ internal static class KeyFigures
         );
     }
 
-    private static Markup Margin(ClusterAnalysis analysis)
-    {
-        return Tile(
+    private static Markup Margin(ClusterAnalysis analysis) =>
+        Tile(
             Messages.FaultTolerance,
             analysis.QuorumMargin < 0 ? Markup.From($"{Messages.QuorumIsLost}") : HtmlText.Count(analysis.QuorumMargin),
             analysis is not { Voters: { } voters, Quorum: { } quorum } ? null
@@ -88,7 +84,6 @@ internal static class KeyFigures
                 : Messages.Voters(voters, quorum),
             IsMarginLow(analysis.QuorumMargin, analysis.Snapshot.Members.Length)
         );
-    }
 
     private static Markup Switches(ClusterSnapshot snapshot)
     {

@@ -72,21 +72,13 @@ internal sealed record ListQuery(string Text, bool OnlyFindings, int Page)
         : SortColumn == ListRow.Verdict ? null
         : SortColumn.Key;
 
-    private IEnumerable<string> Parts()
-    {
-        if (Text.Length > 0)
+    private IEnumerable<string> Parts() =>
+        new[]
         {
-            yield return $"q={Uri.EscapeDataString(Text)}";
-        }
-        if (OnlyFindings)
-        {
-            yield return "findings=1";
-        }
-        if (Sort is { } sort)
-        {
-            yield return $"sort={sort}";
-        }
-    }
+            Text.Length > 0 ? $"q={Uri.EscapeDataString(Text)}" : null,
+            OnlyFindings ? "findings=1" : null,
+            Sort is { } sort ? $"sort={sort}" : null,
+        }.OfType<string>();
 
     private static int ParsePage(string text) =>
         text == AllPages ? All

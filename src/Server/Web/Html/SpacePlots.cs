@@ -10,7 +10,7 @@ internal static class SpacePlots
             .Where(node => node.Space.Total is not null && DiskTables.IsInUse(node))
             .ToList();
         return types.Count == 0
-            ? Markup.From($"""<p class="none" data-key="gauge">{Messages.NeedsLeader}</p>""")
+            ? HtmlText.Note(Messages.NeedsLeader, "gauge")
             : Markup.From(
                 $"{types.Select(node => Gauge(analysis, node.Type, node.Space, types.Count > 1))}{Explained}"
             );

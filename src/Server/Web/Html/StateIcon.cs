@@ -27,15 +27,6 @@ internal static class StateIcon
 
     public static readonly Markup Event = CreateIcon("event", """<circle cx="8" cy="8" r="3"></circle>""");
 
-    /// <summary>Returns the icon of a member that is up, down, or not polled yet (null).</summary>
-    public static Markup GetIcon(bool? up) =>
-        up switch
-        {
-            true => Good,
-            false => Page,
-            null => Unknown,
-        };
-
     public static Markup GetIcon(StatusLevel level) =>
         level switch
         {

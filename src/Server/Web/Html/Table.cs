@@ -26,23 +26,15 @@ internal static class Table
             """
         );
 
-    public static Markup Cells(ImmutableArray<ReportColumn> columns, IEnumerable<Markup?> cells)
-    {
-        var html = new Markup();
-        foreach (var (i, (column, cell)) in columns.Zip(cells).Index())
-        {
-            var value = cell ?? HtmlText.Unknown;
-            if (i == 0)
-            {
-                html.Add($"""<th scope="row" role="rowheader">{value}</th>""");
-            }
-            else
-            {
-                html.Add($"""<td role="cell"{Class(column)} data-of="{column.Label}">{value}</td>""");
-            }
-        }
-        return html;
-    }
+    public static Markup Cells(ImmutableArray<ReportColumn> columns, IEnumerable<Markup?> cells) =>
+        Markup.Join(
+            columns.Zip(cells).Select((pair, i) => RenderCell(pair.First, pair.Second ?? HtmlText.Unknown, i == 0))
+        );
+
+    private static Markup RenderCell(ReportColumn column, Markup value, bool isRowHeader) =>
+        isRowHeader
+            ? Markup.From($"""<th scope="row" role="rowheader">{value}</th>""")
+            : Markup.From($"""<td role="cell"{Class(column)} data-of="{column.Label}">{value}</td>""");
 
     public static Markup? Class(ReportColumn column) => Markup.Class(column.IsNumeric ? "num" : "");
 

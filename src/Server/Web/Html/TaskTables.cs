@@ -37,7 +37,7 @@ internal static class TaskTables
     {
         var (snapshot, services) = (analysis.Snapshot, TaskReports.Services(analysis));
         return services.Rows.IsEmpty
-            ? Markup.From($"""<p class="none" data-key="services">{DescribeMissingServices(snapshot)}</p>""")
+            ? HtmlText.Note(DescribeMissingServices(snapshot), "services")
             : Markup.From(
                 $"""
                 {Table.Render(
@@ -69,7 +69,7 @@ internal static class TaskTables
     {
         if (volumes is null)
         {
-            return Markup.From($"""<p class="none" data-key="volumes">{Messages.VolumesNeedLeader}</p>""");
+            return HtmlText.Note(Messages.VolumesNeedLeader, "volumes");
         }
         (Message Name, long? Count)[] figures =
         [

@@ -13,11 +13,7 @@ internal static class VolumeScanTable
         var all = HtmlText.Counted(scan.Volumes, "volume");
         if (scan.Degraded == 0)
         {
-            return Markup.From(
-                $"""
-                <p class="none" data-key="scan">{Messages.VolumesWhole(all, at)}</p>
-                """
-            );
+            return HtmlText.Note(Messages.VolumesWhole(all, at), "scan");
         }
         var worst = string.Join(", ", scan.Worst.Take(5).Select(volume => volume.Id));
         return Markup.From(

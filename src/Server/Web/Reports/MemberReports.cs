@@ -44,14 +44,17 @@ internal static class MemberReports
         var raft = member.Reading?.Raft;
         var isRemoved = analysis.GetHealth(member).Raft == RaftStanding.Removed;
         var culprit = analysis.Incidents.FirstOrDefault(incident => incident.Subjects.Contains(member.Name));
-        bool? up = member.Outcome is null ? null : member.Up && culprit is null;
+        var level =
+            member.Outcome is null ? StatusLevel.Unknown
+            : member.Up && culprit is null ? StatusLevel.Good
+            : StatusLevel.Page;
         return new(
             member.Name,
             [
                 new(member.Name)
                 {
                     Html = Markup.From(
-                        $"""<span class="named">{StateIcon.GetIcon(up)}<span>{HtmlText.Address(member.Name)} {(
+                        $"""<span class="named">{StateIcon.GetIcon(level)}<span>{HtmlText.Address(member.Name)} {(
                             culprit is null ? null : HtmlText.Highlight(GetReason(culprit, member.Name))
                         )}</span></span>"""
                     ),
@@ -71,7 +74,7 @@ internal static class MemberReports
             ]
         )
         {
-            Class = up == false ? "down" : "",
+            Class = level == StatusLevel.Page ? "down" : "",
         };
     }
 

@@ -23,10 +23,7 @@ internal static class SummaryRows
         if (!isBlind)
         {
             yield return ("leader", Leader(analysis));
-            yield return (
-                "voters",
-                analysis.Voters is { } voters ? $"{Number(voters)}, quorum {Number(analysis.Quorum)}" : NotKnown
-            );
+            yield return ("voters", analysis.Voters is { } voters ? $"{voters}, quorum {analysis.Quorum}" : NotKnown);
             yield return ("tolerance", analysis.QuorumMargin is { } margin ? Margin(margin) : NotKnown);
             yield return (
                 "quorum",
@@ -95,7 +92,7 @@ internal static class SummaryRows
         var states = kinds
             .Select(state => (State: state, Disks: disks.All.Count(disk => disk.State == state)))
             .Where(entry => entry.Disks > 0)
-            .Select(entry => $"{Number(entry.Disks)} {entry.State.Name}");
+            .Select(entry => $"{entry.Disks} {entry.State.Name}");
         var more = disks.Lists.Values.Any(list => list.Truncated) ? " or more" : "";
         var silent = DiskFacts.Sum(analysis, analysis.CountSilent) is > 0 and { } count
             ? $"{count} without heartbeat; "
@@ -105,7 +102,7 @@ internal static class SummaryRows
                 .Health.Unhealthy.CountBy(disk => disk.Health)
                 .Select(same => $"{same.Value} {LabelNames.ToLabel(same.Key)}; ")
         );
-        return $"{unhealthy}{silent}{Number(disks.All.Length)}{more} not normal{AppendList(": ", states)}"
+        return $"{unhealthy}{silent}{disks.All.Length}{more} not normal{AppendList(": ", states)}"
             + AppendList("; not read: ", unread);
     }
 
@@ -126,11 +123,9 @@ internal static class SummaryRows
         {
             return NotKnown;
         }
-        return $"{Number(off.Count)} off{AppendList(": ", off)}{AppendList("; not read: ", unread)}";
+        return $"{off.Count} off{AppendList(": ", off)}{AppendList("; not read: ", unread)}";
     }
 
     private static string AppendList(string words, IEnumerable<string> list) =>
         string.Join(", ", list) is { Length: > 0 } joined ? words + joined : "";
-
-    private static string Number(int? number) => number?.ToString(CultureInfo.InvariantCulture) ?? NotKnown;
 }
