@@ -19,7 +19,7 @@ public sealed class ClusterView(
     private static readonly TimeSpan RecheckDelay = TimeSpan.FromSeconds(2);
 
     /// <summary>How long a leader may take to notice a dead peer: two election timeouts, plus a second.</summary>
-    private static readonly TimeSpan FailureDetectionTime = TimeSpan.FromSeconds(21);
+    private static readonly TimeSpan DetectionTime = TimeSpan.FromSeconds(21);
 
     /// <summary>The trusted members: the configured ones, plus a sidecar's peers once all of them are
     /// discovered.</summary>
@@ -204,18 +204,15 @@ public sealed class ClusterView(
     public async Task<ClusterAnalysis> PollBeforeRemovalAsync(ulong peer, CancellationToken ct)
     {
         var analysis = await PollTwiceAsync(ct);
-        if (
-            time.GetUtcNow() - _failuresDetectedAt < FailureDetectionTime
-            || !MemberGuards.DependsOnUnseen(analysis, peer)
-        )
+        if (time.GetUtcNow() - _failuresDetectedAt < DetectionTime || !MemberGuards.DependsOnUnseen(analysis, peer))
         {
             return analysis;
         }
         reportProgress(
-            $"waiting {FailureDetectionTime.TotalSeconds} s: not every voter that must remain answers here, and a leader "
+            $"waiting {DetectionTime.TotalSeconds} s: not every voter that must remain answers here, and a leader "
                 + "notices a dead one only after so long"
         );
-        await Task.Delay(FailureDetectionTime, time, ct);
+        await Task.Delay(DetectionTime, time, ct);
         await RefreshAsync(ct);
         _failuresDetectedAt = time.GetUtcNow();
         return await PollTwiceAsync(ct);

@@ -43,27 +43,27 @@ internal static partial class DescriptorBudget
     public static string? FindProblem(ExporterConfig config, long? limit)
     {
         var members = CountMembers(config);
-        var required = GetRequired(config);
-        if (limit is not { } available || available >= required)
+        var need = GetRequired(config);
+        if (limit is not { } max || max >= need)
         {
             return null;
         }
         return string.Create(
             CultureInfo.InvariantCulture,
             $"{Pluralizer.Count((int)members, "member")} in {Pluralizer.Count(config.Clusters.Length, "cluster")} "
-                + $"need up to {required} file descriptors ({PerMember} a member, "
+                + $"need up to {need} file descriptors ({PerMember} a member, "
                 + $"{(CountSchedulers(config) > 0 ? $"{PerScheduler} for each scheduler, " : "")}"
-                + $"{ForProcess} of its own, {MinScrapes} for scrapes), and this process may open {available}: raise the "
-                + $"limit (LimitNOFILE={required} in a systemd unit, --ulimit nofile={required} of a container, ulimit -n "
-                + $"{required} in a shell), or share the clusters out over more exporters"
+                + $"{ForProcess} of its own, {MinScrapes} for scrapes), and this process may open {max}: raise the "
+                + $"limit (LimitNOFILE={need} in a systemd unit, --ulimit nofile={need} of a container, ulimit -n "
+                + $"{need} in a shell), or share the clusters out over more exporters"
         );
     }
 
     /// <summary>Returns the maximum number of concurrent connections to the exporter's HTTP server.</summary>
     public static int ForScrapes(ExporterConfig config, long? limit) =>
-        limit is not { } available
+        limit is not { } max
             ? MaxScrapes
-            : (int)Math.Clamp(available - ForProcess - ForPolls(config), MinScrapes, MaxScrapes);
+            : (int)Math.Clamp(max - ForProcess - ForPolls(config), MinScrapes, MaxScrapes);
 
     [LibraryImport("libc", EntryPoint = "getrlimit")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]

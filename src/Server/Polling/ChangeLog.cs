@@ -48,7 +48,7 @@ internal sealed class ChangeLog(ILogger log, string cluster, SteadyClock clock)
     }
 
     /// <summary>Logs the throttled changes whose window has ended. Called after every poll.</summary>
-    /// <param name="isFinal">True at shutdown, to flush all throttled changes so that the final state is logged.</param>
+    /// <param name="isFinal">True at shutdown, to log the final state of every throttled subject.</param>
     public void LogSuppressed(bool isFinal = false)
     {
         lock (_lock)

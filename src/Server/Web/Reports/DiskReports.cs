@@ -88,7 +88,7 @@ internal static class DiskReports
 
     private static ReportRow Progress(ClusterAnalysis analysis, DiskProgress disk)
     {
-        var isStalled = ProgressFacts.IsStalled(analysis, disk);
+        var stuck = ProgressFacts.IsStalled(analysis, disk);
         var share = disk.Total == 0 ? 0 : (double)disk.Done / disk.Total;
         // Units moved before the first poll are unknown, so show only the remainder until progress is seen.
         var moved =
@@ -104,13 +104,13 @@ internal static class DiskReports
                 new($"{moved}")
                 {
                     Html = Markup.From(
-                        $"""{Bar.Render("bar", (share, isStalled ? "warn" : "data"))}<span class="legend">{moved}</span>"""
+                        $"""{Bar.Render("bar", (share, stuck ? "warn" : "data"))}<span class="legend">{moved}</span>"""
                     ),
                 },
                 ReportCell.From(
                     ProgressFacts.GetJobsPerMinute(analysis, disk)?.ToString("0.#", CultureInfo.InvariantCulture)
                 ),
-                ReportCell.From(outlook, isOdd: isStalled),
+                ReportCell.From(outlook, isOdd: stuck),
                 ReportCell.Ago(analysis.Snapshot.ToWallClock(disk.AdvancedAt)),
             ]
         );
