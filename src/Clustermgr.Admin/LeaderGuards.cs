@@ -1,10 +1,8 @@
 namespace Clustermgr.Admin;
 
-/// <summary>
-/// Checks whether leadership may be transferred to a peer. clustermgr answers 200 for any listed id: it ignores a
-/// learner and the leader itself, and gives up on a silent peer after an election timeout, during which it accepts no
-/// writes. Call only when <see cref="QuorumGuard"/> has no objection.
-/// </summary>
+/// <summary>Checks whether leadership can safely be transferred to a peer. clustermgr returns 200 for any listed ID. It
+/// ignores a transfer to a learner or to the leader. For an unresponsive peer it accepts no writes until it gives up
+/// after an election timeout. Call this only after <see cref="QuorumGuard"/> has passed.</summary>
 public static class LeaderGuards
 {
     public static GuardResult Transfer(ClusterAnalysis analysis, ulong id)
@@ -26,53 +24,45 @@ public static class LeaderGuards
         {
             return GuardResult.Refused(refusal);
         }
-        var silence = DescribeSilence(analysis, peer);
+        var unresponsive = DescribeUnresponsive(analysis, peer);
         Objection?[] objections =
         [
-            silence is null ? null : new Objection($"{name} {silence}", Forcible: true),
+            unresponsive is null ? null : Forcible($"{name} {unresponsive}"),
             FindLag(peer, name),
             analysis.Leader?.Reading?.Raft.Transferee is { } other and not 0
-                ? new Objection(
-                    $"a transfer to {PeerLookup.Describe(analysis, other)} is under way; it ends within 20 s",
-                    Forcible: true
-                )
+                ? Forcible($"a transfer to {PeerLookup.Describe(analysis, other)} is under way; it ends within 20 s")
                 : null,
         ];
         return new GuardResult([.. objections.OfType<Objection>()], []);
     }
 
-    private static Objection? FindLag(PeerView peer, string name) =>
-        peer.Row.State != PeerState.Replicate
-            ? new Objection(
-                $"{name} is in state {LabelNames.ToLabel(peer.Row.State)}, and does not replicate",
-                Forcible: true
-            )
-        : peer.LagEntries is not { } lag
-            ? new Objection(
-                $"the leader does not say how far {name} lags behind: until it has caught up the leader takes no writes",
-                Forcible: true
-            )
-        : lag > Thresholds.CaughtUpLagEntries
-            ? new Objection(
-                $"{name} lags {lag} entries behind: until it has caught up the leader takes no writes",
-                Forcible: true
-            )
-            {
-                Key = $"{name} lags",
-            }
-        : null;
+    private static Objection Forcible(string text) => new(text, Forcible: true);
 
-    /// <summary>Who could lead, the best first.</summary>
+    private static Objection? FindLag(PeerView peer, string name)
+    {
+        const string Effect = "until it has caught up the leader takes no writes";
+        return peer.Row.State != PeerState.Replicate
+                ? Forcible($"{name} is in state {LabelNames.ToLabel(peer.Row.State)}, and does not replicate")
+            : peer.LagEntries is not { } lag ? Forcible($"the leader does not say how far {name} lags behind: {Effect}")
+            : lag > Thresholds.CaughtUpLagEntries
+                ? Forcible($"{name} lags {lag} entries behind: {Effect}") with
+                {
+                    Key = $"{name} lags",
+                }
+            : null;
+    }
+
+    /// <summary>Returns the peers that can take over the leadership, least lagging first.</summary>
     public static IEnumerable<PeerView> GetTargets(ClusterAnalysis analysis) =>
         analysis
             .Peers.Where(peer => Transfer(analysis, peer.Row.Id).Objections.IsEmpty)
             .OrderBy(peer => (peer.LagEntries, peer.Row.Id));
 
-    private static string? DescribeSilence(ClusterAnalysis analysis, PeerView peer) =>
+    private static string? DescribeUnresponsive(ClusterAnalysis analysis, PeerView peer) =>
         peer switch
         {
-            { Member: null } => QuorumRules.FindUnidentified(analysis.Snapshot).FirstOrDefault() is { } perhaps
-                ? $"is none of the members that answer; perhaps it is {perhaps.Name}: {perhaps.Detail}"
+            { Member: null } => QuorumRules.FindUnidentified(analysis.Snapshot).FirstOrDefault() is { } candidate
+                ? $"is none of the members that answer; perhaps it is {candidate.Name}: {candidate.Detail}"
                 : null,
             { Member.Up: false } => $"does not answer: {peer.Member.Detail}",
             { Follows: false } => "answers, and follows no leader",

@@ -1,8 +1,8 @@
 namespace Clustermgr.Admin.Disks;
 
-/// <summary>Checks whether disks may be taken out of use. clustermgr itself sets a healthy disk broken, and does not
-/// ask whether its units fit elsewhere.</summary>
-/// <param name="call">Returns a command line of this program for the same cluster, given a verb.</param>
+/// <summary>Checks whether disks can safely be taken out of use. clustermgr has no such checks: it marks a healthy disk
+/// as broken on request, even if the disk's volume units fit nowhere else.</summary>
+/// <param name="call">Builds the full command line for a subcommand on the same cluster.</param>
 public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
 {
     private const int MaxNames = 20;
@@ -12,14 +12,14 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
 
     private DiskReading First => _targets[0].Disk;
 
-    /// <summary>Clients cannot read such disks, so marking them broken takes no redundancy away.</summary>
+    /// <summary>Whether all target disks are failed or hung, so that marking them broken costs no redundancy.</summary>
     private bool AreTargetsDead => _targets.All(disk => disk.Measured.Health is DiskHealth.Failed or DiskHealth.Hung);
 
     private string Subject => _order.Disk is { } disk ? $"{disk}" : $"--host={ShellText.Quote(_order.Host)}";
 
-    /// <summary>Why it is not clear which disks are meant, or why none of them can be changed; null if all is
-    /// clear.</summary>
-    public string? FindMistake()
+    /// <summary>Returns an error if the disk selection is ambiguous, or matches no changeable disk; otherwise
+    /// null.</summary>
+    public string? FindSelectionError()
     {
         var (kind, other) = _order.IsOfShardnode is true ? ("shardnode", "blobnode") : ("blobnode", "shardnode");
         var what = _order.Disk is { } id ? $"disk {id}" : $"the address {_order.Host}";
@@ -37,17 +37,17 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
                 + $"{named[0].Disk.Host} and shardnode "
                 + $"{namesake.Disk.Host}; say --node-type=blobnode or --node-type=shardnode";
         }
-        if (named.Select(one => one.Disk.Host).Distinct().ToList() is { Count: > 1 } hosts)
+        if (named.Select(listed => listed.Disk.Host).Distinct().ToList() is { Count: > 1 } hosts)
         {
             return $"{_order.Host} has several {kind}s; name one: {string.Join(", ", hosts)}";
         }
-        return _targets.IsEmpty && !named.Any(one => _order.IsDone(one.State))
+        return _targets.IsEmpty && !named.Any(listed => _order.IsDone(listed.State))
             ? string.Join("; ", DescribeUnchangeable())
             : null;
     }
 
-    /// <param name="task">The switch of <see cref="DiskOrder.Task"/>.</param>
-    /// <param name="units">Null if the volumes could not be scanned, or need not be.</param>
+    /// <param name="task">The switch of the background task that would move the disks' units.</param>
+    /// <param name="units">The effect on volumes; null if the scan failed or was not needed.</param>
     public GuardResult Check(SwitchReading task, UnitOutlook? units)
     {
         string?[] forcible =
@@ -82,10 +82,10 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
 
     private IEnumerable<string> DescribeUnchangeable() =>
         survey
-            .Named.Where(one => !one.IsInUse && !_order.IsDone(one.State))
-            // Repaired and dropped disks stay registered with their host for ever.
-            .Where(one => _targets.IsEmpty || one.State is not (DiskState.Repaired or DiskState.Dropped))
-            .GroupBy(one => one.State.Name, StringComparer.Ordinal)
+            .Named.Where(listed => !listed.IsInUse && !_order.IsDone(listed.State))
+            // clustermgr lists repaired and dropped disks forever, so mention them only if no other disk matches.
+            .Where(listed => _targets.IsEmpty || listed.State is not (DiskState.Repaired or DiskState.Dropped))
+            .GroupBy(listed => listed.State.Name, StringComparer.Ordinal)
             .Select(same => $"{DiskSurvey.NameWithVerb([.. same])} {same.Key}, and that cannot be taken back");
 
     private IEnumerable<string> DescribeConsequences()
@@ -113,7 +113,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
     {
         if (
             _order.Change == DiskChange.Drop
-            && _targets.RemoveAll(one => one.State != DiskState.Normal) is { IsEmpty: false } writable
+            && _targets.RemoveAll(target => target.State != DiskState.Normal) is { IsEmpty: false } writable
         )
         {
             yield return new(
@@ -143,7 +143,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
         {
             return host switch
             {
-                { Liveness: Liveness.DiskLost } when _targets.All(one => one.IsExpired) => null,
+                { Liveness: Liveness.DiskLost } when _targets.All(target => target.IsExpired) => null,
                 { Liveness: Liveness.Down or Liveness.HostDown, ExpiredSince: not null } => null,
                 { Liveness: Liveness.Foreign } =>
                     $"{First.Host} sends heartbeats, and another process answers at its address",
@@ -156,11 +156,11 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
             };
         }
 
-        return FindBlockedHeartbeats(survey.Analysis) is { } doubt ? $"{First.Host} may be running: {doubt}" : null;
+        return FindBlockedHeartbeats(survey.Analysis) is { } reason ? $"{First.Host} may be running: {reason}" : null;
     }
 
-    /// <summary>Without a probe, an expired heartbeat proves something only if each voter follows the leader
-    /// or refuses connections.</summary>
+    /// <summary>Returns why a member may be blocking heartbeats, or null. Without a probe, an expired heartbeat proves
+    /// that a host is down only if every voter follows the leader or refuses connections.</summary>
     private static string? FindBlockedHeartbeats(ClusterAnalysis analysis)
     {
         var members = analysis.Snapshot.Members;
@@ -186,8 +186,8 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
             : null;
     }
 
-    /// <summary>Each IDC takes its share of a stripe: on as many hosts with host_aware, else on as many disks.
-    /// Only those with a free chunk count.</summary>
+    /// <summary>Returns an objection if the change would stop writes, or null. Each IDC needs a host with a free chunk
+    /// for each of its units of a stripe; without host_aware, a disk for each unit is enough.</summary>
     private string? FindStoppedWrites()
     {
         if (
@@ -198,10 +198,14 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
         {
             return null;
         }
-        var before = survey.All.Where(one => one.UsableChunks is not 0 && one.Disk.Idc == First.Idc).ToList();
+        var before = survey.All.Where(listed => listed.UsableChunks is not 0 && listed.Disk.Idc == First.Idc).ToList();
         var after = before.Except(_targets).ToList();
         var (what, had, left) = DiskFacts.GetSpareHosts(survey.Analysis).Any()
-            ? ("host", before.DistinctBy(one => one.Disk.Host).Count(), after.DistinctBy(one => one.Disk.Host).Count())
+            ? (
+                "host",
+                before.DistinctBy(listed => listed.Disk.Host).Count(),
+                after.DistinctBy(listed => listed.Disk.Host).Count()
+            )
             : ("disk", before.Count, after.Count);
         return had >= mode.HostsPerIdc && left < mode.HostsPerIdc
             ? $"{First.Idc} would keep {Pluralizer.Count(left, $"writable {what}")}, and {mode.Name} needs "
@@ -211,8 +215,10 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
 
     private string? FindBrokenElsewhere() =>
         survey
-            .All.Where(one => one.State is DiskState.Broken or DiskState.Repairing && one.Disk.Idc != First.Idc)
-            .Select(one => one.Disk.Idc)
+            .All.Where(listed =>
+                listed.State is DiskState.Broken or DiskState.Repairing && listed.Disk.Idc != First.Idc
+            )
+            .Select(listed => listed.Disk.Idc)
             .Distinct()
             .Order()
             .ToList()
@@ -227,7 +233,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
             yield return new("the volumes cannot be listed, so it is not known what they would lose; try again");
             yield break;
         }
-        // A disk that is dropped is read until it is empty.
+        // Only marking a disk broken can lose data: a disk that is being dropped stays readable until it is empty.
         if (
             _order.Change == DiskChange.Broken
             && units.Unreadable.Except(_order.LostVolumes).ToList() is { Count: > 0 } lost

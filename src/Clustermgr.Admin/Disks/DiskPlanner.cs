@@ -1,17 +1,18 @@
 namespace Clustermgr.Admin.Disks;
 
-/// <summary>Plans an order: one request for each disk.</summary>
-/// <param name="call">Returns a command line of this program for the same cluster, given a verb.</param>
-/// <param name="say">Receives a line now and then while the volumes are scanned.</param>
-public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Action<string> say)
+/// <summary>Plans a disk change, with one write request per disk.</summary>
+/// <param name="call">Builds the full command line for a subcommand on the same cluster.</param>
+/// <param name="reportProgress">Receives progress messages during the volume scan.</param>
+public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Action<string> reportProgress)
 {
-    /// <summary>A host that reboots is back by then.</summary>
+    /// <summary>A host that has been down for less than this may just be rebooting.</summary>
     private static readonly TimeSpan RebootTime = TimeSpan.FromMinutes(15);
 
-    /// <summary>Asked once: a figure that grows is no change of the cluster.</summary>
+    /// <summary>The exporter's response is cached, so that a growing downtime does not count as a changed
+    /// plan.</summary>
     private Task<ExporterKnowledge?>? _exporter;
 
-    /// <param name="task">The switch of <see cref="DiskOrder.Task"/>.</param>
+    /// <param name="task">The switch of the background task that would move the disks' units.</param>
     public async Task<Plan> PlanAsync(ClusterView view, SwitchReading task, CancellationToken ct)
     {
         var plan = new Plan
@@ -22,21 +23,21 @@ public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Acti
             Verify = (_, _) => Task.FromResult(new Observation(false, "nothing was sent")),
             FollowUpVerb = "disk list",
         };
-        if (await DiskSurvey.ReadAsync(order, view, say, ct) is not { } survey)
+        if (await DiskSurvey.ReadAsync(order, view, reportProgress, ct) is not { } survey)
         {
             return plan with { Guards = GuardResult.Refused("the disks and their hosts cannot be listed; try again") };
         }
         var guards = new DiskGuards(survey, call);
-        if (guards.FindMistake() is { } mistake)
+        if (guards.FindSelectionError() is { } error)
         {
-            return plan with { Guards = GuardResult.Refused(mistake) };
+            return plan with { Guards = GuardResult.Refused(error) };
         }
         var targets = survey.Targets;
         if (targets.IsEmpty)
         {
             var done = survey
-                .Named.Where(one => order.IsDone(one.State))
-                .GroupBy(one => one.State.Name, StringComparer.Ordinal);
+                .Named.Where(disk => order.IsDone(disk.State))
+                .GroupBy(disk => disk.State.Name, StringComparer.Ordinal);
             return plan with
             {
                 NoOpReason = string.Join(
@@ -46,7 +47,7 @@ public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Acti
             };
         }
         var units = order is { MovesUnits: true, IsOfShardnode: not true }
-            ? await UnitOutlook.ReadAsync(survey, view.Collector, say, ct)
+            ? await UnitOutlook.ReadAsync(survey, view.Collector, reportProgress, ct)
             : null;
         var host = RemovalImpact.NormalizeHost(targets[0].Disk.Host);
         var (downtime, warning) =
@@ -79,10 +80,10 @@ public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Acti
         return time < RebootTime ? ([], $"{fact}; {risk}") : ([fact], "");
     }
 
-    private string Describe(ListedDisk one) =>
-        $"disk {one.Disk.Id}: {one.Disk.Path} on {(order.IsOfShardnode is true ? "shardnode" : "blobnode")} "
-        + $"{one.Disk.Host} in {one.Disk.Idc}, "
-        + $"{one.Condition}{(one.IsExpired ? ", heartbeat expired" : "")}";
+    private string Describe(ListedDisk listed) =>
+        $"disk {listed.Disk.Id}: {listed.Disk.Path} on {(order.IsOfShardnode is true ? "shardnode" : "blobnode")} "
+        + $"{listed.Disk.Host} in {listed.Disk.Idc}, "
+        + $"{listed.Condition}{(listed.IsExpired ? ", heartbeat expired" : "")}";
 
     private string DescribeNextStep(ImmutableArray<ListedDisk> targets) =>
         order switch
@@ -94,8 +95,8 @@ public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Acti
         };
 
     private static string NameToWatch(ImmutableArray<ListedDisk> targets) =>
-        targets is [var one]
-            ? $"{one.Disk.Id}"
+        targets is [var only]
+            ? $"{only.Disk.Id}"
             : $"--host={ShellText.Quote(RemovalImpact.NormalizeHost(targets[0].Disk.Host))}";
 
     private async Task<Observation> ObserveAsync(
@@ -112,9 +113,9 @@ public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Acti
         {
             return new(false, "the disks cannot be listed");
         }
-        // A disk that is not listed any more has left the state normal.
+        // Only disks in use are listed, so a missing disk means that it is broken or dropped.
         var left = targets.RemoveAll(target =>
-            disks.FirstOrDefault(one => one.Disk.Id == target.Disk.Id) is { } now
+            disks.FirstOrDefault(current => current.Disk.Id == target.Disk.Id) is { } now
                 ? order.IsDone(now.State)
                 : order.MovesUnits
         );

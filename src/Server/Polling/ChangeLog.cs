@@ -2,21 +2,20 @@ using Clustermgr.Timing;
 
 namespace ClustermgrExporter.Polling;
 
-/// <summary>
-/// Writes one log line per change of state of a cluster, and none per poll. A subject that keeps changing, such as a
-/// flapping member, is logged once per <see cref="WindowLength"/> after its first <see cref="BurstSize"/> changes,
-/// until it has been stable for that long.
-/// </summary>
+/// <summary>Logs the state changes of one cluster. A flapping subject, such as a member or a disk, is throttled: after
+/// <see cref="BurstSize"/> changes it is logged once per <see cref="WindowLength"/>, until it has been stable for a
+/// whole window.</summary>
 internal sealed class ChangeLog(ILogger log, string cluster, SteadyClock clock)
 {
-    /// <summary>Enough for a member to go down and come back three times.</summary>
+    /// <summary>Changes of one subject that are logged before throttling begins: three outages and
+    /// recoveries.</summary>
     public const int BurstSize = 6;
 
     private static readonly TimeSpan WindowLength = TimeSpan.FromMinutes(10);
 
     private readonly ILogger _log = log.ForContext("cluster", cluster);
     private readonly Dictionary<(string Kind, string Subject, string Part), SubjectWindow> _windows = [];
-    private readonly HashSet<string> _faulty = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _failedFamilies = new(StringComparer.Ordinal);
     private readonly Lock _lock = new();
 
     public void LogChange(ClusterChange change)
@@ -24,20 +23,17 @@ internal sealed class ChangeLog(ILogger log, string cluster, SteadyClock clock)
         lock (_lock)
         {
             var now = clock.Now;
-            ref var course = ref System.Runtime.InteropServices.CollectionsMarshal.GetValueRefOrAddDefault(
-                _windows,
-                (change.Kind, change.Subject, change.Part),
-                out _
-            );
-            if (course is null || (course.Held is null && now - course.Start >= WindowLength))
+            var key = (change.Kind, change.Subject, change.Part);
+            var window = _windows.GetValueOrDefault(key);
+            if (window is null || (window.Suppressed is null && now - window.Start >= WindowLength))
             {
-                course = new SubjectWindow(now);
+                _windows[key] = window = new SubjectWindow(now);
             }
-            if (++course.Changes < BurstSize)
+            if (++window.Changes < BurstSize)
             {
                 Write(change, "");
             }
-            else if (course.Changes == BurstSize)
+            else if (window.Changes == BurstSize)
             {
                 Write(
                     change,
@@ -46,15 +42,14 @@ internal sealed class ChangeLog(ILogger log, string cluster, SteadyClock clock)
             }
             else
             {
-                course.Held = change;
+                window.Suppressed = change;
             }
         }
     }
 
-    /// <summary>Logs the held changes that are due. Called after every poll.</summary>
-    /// <param name="ends">This is the last call: every held change is due, so that the last line of each subject is
-    /// correct.</param>
-    public void LogHeld(bool ends = false)
+    /// <summary>Logs the throttled changes whose window has ended. Called after every poll.</summary>
+    /// <param name="isFinal">True at shutdown, to log the final state of every throttled subject.</param>
+    public void LogSuppressed(bool isFinal = false)
     {
         lock (_lock)
         {
@@ -63,31 +58,32 @@ internal sealed class ChangeLog(ILogger log, string cluster, SteadyClock clock)
                 return;
             }
             var now = clock.Now;
-            foreach (var (subject, course) in _windows)
+            foreach (var (subject, window) in _windows)
             {
-                if (!ends && now - course.Start < WindowLength)
+                if (!isFinal && now - window.Start < WindowLength)
                 {
                     continue;
                 }
-                if (course.Held is null)
+                if (window.Suppressed is null)
                 {
                     _windows.Remove(subject);
                     continue;
                 }
-                Write(course.Held, $"; the last of {course.Changes - course.Logged} changes within ten minutes");
-                course.Start = now;
-                course.Logged = course.Changes;
-                course.Held = null;
+                Write(window.Suppressed, $"; the last of {window.Changes - window.Logged} changes within ten minutes");
+                window.Start = now;
+                window.Logged = window.Changes;
+                window.Suppressed = null;
             }
         }
     }
 
-    /// <summary>Logs a fault once per metric family; otherwise every scrape would repeat it.</summary>
+    /// <summary>Logs a rendering exception once per metric family, so that it is not repeated on every
+    /// scrape.</summary>
     public void LogFault(string family, Exception fault)
     {
         lock (_lock)
         {
-            if (!_faulty.Add(family))
+            if (!_failedFamilies.Add(family))
             {
                 return;
             }
@@ -99,32 +95,24 @@ internal sealed class ChangeLog(ILogger log, string cluster, SteadyClock clock)
         );
     }
 
-    private void Write(ClusterChange change, string more)
+    private void Write(ClusterChange change, string suffix)
     {
         var line = change.Subject.Length > 0 ? _log.ForContext(change.Kind, change.Subject) : _log;
-        if (change.Bad)
-        {
-            line.Warning("{Sentence:l}{More:l}", change.Sentence, more);
-        }
-        else
-        {
-            line.Information("{Sentence:l}{More:l}", change.Sentence, more);
-        }
+        var level = change.Bad ? Serilog.Events.LogEventLevel.Warning : Serilog.Events.LogEventLevel.Information;
+        line.Write(level, "{Sentence:l}{More:l}", change.Sentence, suffix);
     }
 
-    /// <summary>The changes of one subject in the current window.</summary>
+    /// <summary>The throttling state of one subject, such as a member or a disk.</summary>
     private sealed class SubjectWindow(DateTimeOffset began)
     {
-        /// <summary>Start of the window.</summary>
         public DateTimeOffset Start { get; set; } = began;
 
         public int Changes { get; set; }
 
-        /// <summary>Changes logged before this window; in the first window, those that were logged one by
-        /// one.</summary>
+        /// <summary>The number of changes that earlier log lines have already accounted for.</summary>
         public int Logged { get; set; } = BurstSize;
 
-        /// <summary>The newest change that is not logged yet.</summary>
-        public ClusterChange? Held { get; set; }
+        /// <summary>The newest change that throttling has suppressed; null if there is none.</summary>
+        public ClusterChange? Suppressed { get; set; }
     }
 }

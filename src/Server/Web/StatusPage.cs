@@ -3,10 +3,9 @@ using Microsoft.AspNetCore.Http;
 
 namespace ClustermgrExporter.Web;
 
-/// <summary>The page at /: plain HTML with the whole content. Where scripts run, status.js fetches it periodically and
-/// updates what has changed.</summary>
-/// <param name="peers">The pages of exporters that poll other clusters.</param>
-/// <param name="exporter">Knows the state of the exporter itself.</param>
+/// <summary>Serves the status page at /. The page is complete without JavaScript; status.js only refreshes
+/// it.</summary>
+/// <param name="peers">The status pages of exporters that poll other clusters.</param>
 internal sealed class StatusPage(
     ClusterRegistry registry,
     string telemetryPath,
@@ -17,23 +16,21 @@ internal sealed class StatusPage(
     public Task ServeAsync(HttpContext context)
     {
         var clusters = registry.Clusters.ToImmutableArray();
-        var wanted = context.Request.Query["cluster"].ToString();
-        var one =
-            wanted.Length > 0 ? registry.Find(wanted)
+        var requested = context.Request.Query["cluster"].ToString();
+        var selected =
+            requested.Length > 0 ? registry.Find(requested)
             : clusters.Length == 1 ? clusters[0]
             : null;
         var page =
             (string?)context.Request.Query["incident"] is { } id ? CreateIncidentPage(id)
-            : one is not null ? Detail(one, clusters.Length == 1, context.Request.Query)
-            : wanted.Length > 0 ? CreateUnknownPage(clusters, wanted)
-            : List(clusters, ListQuery.Parse(context.Request.Query));
+            : selected is not null ? Detail(selected, clusters.Length == 1, context.Request.Query)
+            : requested.Length > 0 ? CreateUnknownPage(clusters, requested)
+            : List(registry.Pages, ListQuery.Parse(context.Request.Query));
         return page.WriteAsync(context);
     }
 
-    private HtmlPage List(ImmutableArray<ClusterPoller> pollers, ListQuery query)
-    {
-        var clusters = pollers.Select(poller => poller.Publication.Page).ToImmutableArray();
-        return new(telemetryPath)
+    private HtmlPage List(ImmutableArray<ClusterPage> clusters, ListQuery query) =>
+        new(telemetryPath)
         {
             Title = ListView.Title(clusters),
             Level = clusters.IsEmpty ? StatusLevel.Unknown : clusters.Min(VerdictText.GetLevel),
@@ -41,7 +38,6 @@ internal sealed class StatusPage(
             Main = Markup.From($"{Notices()}{ListView.Render(clusters, query)}{Alerts()}"),
             Refresh = new(clusters.Max(page => (DateTimeOffset?)page.Snapshot.WallClockAt), registry.Interval),
         };
-    }
 
     private HtmlPage Detail(ClusterPoller poller, bool alone, IQueryCollection query)
     {
@@ -67,7 +63,7 @@ internal sealed class StatusPage(
 
     private HtmlPage CreateIncidentPage(string id)
     {
-        var incident = registry.Incidents.List().FirstOrDefault(one => one.Id == id);
+        var incident = registry.Incidents.List().FirstOrDefault(record => record.Id == id);
         return new(telemetryPath)
         {
             Title = incident?.Headline ?? Messages.NoSuchIncident,
@@ -80,73 +76,46 @@ internal sealed class StatusPage(
         };
     }
 
-    /// <summary>What keeps this exporter from showing all that is configured.</summary>
+    /// <summary>Renders warnings about the exporter itself, such as a failed reload or rule evaluation.</summary>
     private Markup Notices()
     {
-        var notices = new Markup();
-        if (registry.IsPartitioned)
-        {
-            notices.Add(
-                $"""
-                <p class="notice page">{Messages.ExporterPartitioned}</p>
+        var alerting = exporter.Telemetry.Alerting;
+        return Markup.Join([
+            registry.IsPartitioned ? Notice(Messages.ExporterPartitioned, "notice page") : null,
+            exporter.Telemetry.Config.LastReloadSuccessful ? null : Notice(Messages.ReloadFailed),
+            alerting.Failure is { Length: > 0 } failure ? Notice(Messages.CannotEvaluate(failure)) : null,
+            .. alerting.ClockWarnings.Select(clock =>
+                Markup.From($"""<p class="notice">{clock.Key}: {clock.Value}.</p>""")
+            ),
+            alerting.Current is { SkippedRules: > 0 and var skipped }
+                ? Notice(Messages.RulesSkipped(HtmlText.Counted(skipped, "rule")))
+                : null,
+        ]);
 
-                """
-            );
-        }
-        if (!exporter.Telemetry.Config.LastReloadSuccessful)
-        {
-            notices.Add(
-                $"""
-                <p class="notice">{Messages.ReloadFailed}</p>
-
-                """
-            );
-        }
-        if (exporter.Telemetry.Alerting.Failure is { Length: > 0 } failure)
-        {
-            notices.Add(
-                $"""
-                <p class="notice">{Messages.CannotEvaluate(failure)}</p>
-
-                """
-            );
-        }
-        foreach (var (alertmanager, warning) in exporter.Telemetry.Alerting.ClockWarnings)
-        {
-            notices.Add($"""<p class="notice">{alertmanager}: {warning}.</p>""");
-        }
-        if (exporter.Telemetry.Alerting.Current is { SkippedRules: > 0 and var skipped })
-        {
-            notices.Add(
-                $"""
-                <p class="notice">{Messages.RulesSkipped(HtmlText.Counted(skipped, "rule"))}</p>
-
-                """
-            );
-        }
-        return notices;
+        static Markup Notice(Message text, string style = "notice") =>
+            Markup.From($"<p class=\"{style}\">{text}</p>\n");
     }
 
-    /// <summary>Says who sends alerts; null if alerting is off.</summary>
+    /// <summary>Renders whether this exporter currently sends alerts; null if alerting is not configured.</summary>
     private Markup? Alerts()
     {
         if (exporter.Telemetry.Alerting.Current is not { Sends: { } sends } view)
         {
             return null;
         }
-        var who = sends ? Messages.SendsAlerts : Messages.SendsNoAlerts;
+        var role = sends ? Messages.SendsAlerts : Messages.SendsNoAlerts;
         return Markup.From(
             $"""
 
-            <p class="alerting">{who} {Messages.OwnEvaluation(view.Firing, view.Alerts.Length - view.Firing)}
+            <p class="alerting">{role} {Messages.OwnEvaluation(view.Firing, view.Alerts.Length - view.Firing)}
             (<a href="api/v1/alerts">JSON</a>).</p>
             """
         );
     }
 
-    private HtmlPage CreateUnknownPage(ImmutableArray<ClusterPoller> clusters, string wanted)
+    private HtmlPage CreateUnknownPage(ImmutableArray<ClusterPoller> clusters, string requested)
     {
-        var nearest = WordSuggestion.Find(wanted, clusters.Select(poller => poller.Cluster.Name));
+        var nearest = WordSuggestion.Find(requested, clusters.Select(poller => poller.Cluster.Name));
         var hint = nearest is null
             ? null
             : Markup.From($"""<a href="?cluster={Uri.EscapeDataString(nearest)}">{nearest}</a>""");
@@ -157,9 +126,9 @@ internal sealed class StatusPage(
             Main = Markup.From(
                 $"""
                 <p class="up"><a href="./">{Messages.AllClusters}</a></p>
-                <h1 tabindex="-1">{Messages.ClusterNotConfigured(Quoted.From(wanted))}</h1>
+                <h1 tabindex="-1">{Messages.ClusterNotConfigured(Quoted.From(requested))}</h1>
                 {(hint is null ? null : Markup.From($"<p>{Messages.DidYouMean(hint)}</p>"))}
-                {(peers.IsEmpty ? null : Elsewhere(wanted))}
+                {(peers.IsEmpty ? null : Elsewhere(requested))}
                 """
             ),
             Status = StatusCodes.Status404NotFound,
@@ -167,10 +136,12 @@ internal sealed class StatusPage(
         };
     }
 
-    private Markup Elsewhere(string wanted)
+    private Markup Elsewhere(string requested)
     {
         var links = peers.Select(peer =>
-            Markup.From($"""<a href="{peer.AbsoluteUri}?cluster={Uri.EscapeDataString(wanted)}">{peer.Authority}</a>""")
+            Markup.From(
+                $"""<a href="{peer.AbsoluteUri}?cluster={Uri.EscapeDataString(requested)}">{peer.Authority}</a>"""
+            )
         );
         return Markup.From($"""<p>{Messages.PolledElsewhere(Markup.Join(links, ", "))}</p>""");
     }

@@ -2,7 +2,7 @@ using static ClustermgrExporter.Exposition.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Exposition.Families;
 
-/// <summary>raft_status and read_only: each member's own view.</summary>
+/// <summary>Metrics from the fields raft_status and read_only of each member's own /stat response.</summary>
 internal static class RaftFamilies
 {
     private static readonly string[] States = ["leader", "follower"];
@@ -17,9 +17,9 @@ internal static class RaftFamilies
             (lines, member, stat) =>
             {
                 var state = LabelNames.ToLabel(stat.Raft.State);
-                foreach (var each in States.Contains(state) ? States : [.. States, state])
+                foreach (var candidate in States.Contains(state) ? States : [.. States, state])
                 {
-                    lines.Add(each == state, member, each);
+                    lines.Add(candidate == state, member, candidate);
                 }
             }
         ),

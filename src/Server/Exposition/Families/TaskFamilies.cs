@@ -4,7 +4,7 @@ namespace ClustermgrExporter.Exposition.Families;
 
 internal static class TaskFamilies
 {
-    /// <summary>The others are present only while their value is 1.</summary>
+    /// <summary>The switch states that are also exported as 0. Any other state is exported only as 1.</summary>
     private static readonly string[] States = ["enabled", "disabled", "unknown"];
 
     public static readonly ImmutableArray<FamilyRenderer<ClusterAnalysis>> All =
@@ -24,9 +24,9 @@ internal static class TaskFamilies
             (lines, record) =>
             {
                 var state = LabelNames.ToLabel(TaskSwitches.GetState(record.Key, record.Reading));
-                foreach (var each in state == "unknown" ? [state] : States.Union([state]))
+                foreach (var candidate in state == "unknown" ? [state] : States.Union([state]))
                 {
-                    lines.Add(each == state, record.Key, each);
+                    lines.Add(candidate == state, record.Key, candidate);
                 }
             }
         ),

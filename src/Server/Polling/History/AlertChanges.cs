@@ -3,45 +3,31 @@ using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Polling.History;
 
-/// <summary>Which alerts are told as events.</summary>
+/// <summary>Turns changes of the alert list into events for the log and the timeline.</summary>
 internal static class AlertChanges
 {
-    /// <summary>Lists what has gone wrong by the rules, and what is over.</summary>
     public static IEnumerable<ClusterChange> Between(AlertList? before, AlertList after)
     {
-        var was = GetLogged(before);
-        var isNow = GetLogged(after);
-        foreach (var (key, alert) in isNow.Where(one => !was.ContainsKey(one.Key)))
+        var previous = GetLogged(before);
+        var current = GetLogged(after);
+        foreach (var (key, alert) in current.Where(entry => !previous.ContainsKey(entry.Key)))
         {
-            yield return new(
-                ClusterChange.Alert,
-                alert.Name,
-                true,
-                Message.ForAlert(alert.Name, alert.Sentence, alert.Subject)
-            )
-            {
-                Part = key.Key,
-            };
+            var text = Message.ForAlert(alert.Name, alert.Sentence, alert.Subject);
+            yield return new(ClusterChange.Alert, alert.Name, true, text) { Part = key.Key };
         }
-        foreach (var (key, alert) in was.Where(one => !isNow.ContainsKey(one.Key)))
+
+        foreach (var (key, alert) in previous.Where(entry => !current.ContainsKey(entry.Key)))
         {
             var subject = alert.Subject.Length > 0 ? $": {alert.Subject}" : "";
-            yield return new(
-                ClusterChange.Alert,
-                alert.Name,
-                false,
-                alert.FiresAt is null
-                    ? Messages.AlertResolved(alert.Name, subject)
-                    : Messages.AlertCleared(alert.Name, subject)
-            )
-            {
-                Part = key.Key,
-            };
+            var text = alert.FiresAt is null
+                ? Messages.AlertResolved(alert.Name, subject)
+                : Messages.AlertCleared(alert.Name, subject);
+            yield return new(ClusterChange.Alert, alert.Name, false, text) { Part = key.Key };
         }
     }
 
-    /// <summary>Alerts whose cause is an event of its own (a member, a disk, a switch), or that every election raises
-    /// and clears: they are told when they fire, all others as soon as something is wrong.</summary>
+    /// <summary>Alerts that are logged only once they fire, because their cause is already logged as an event or
+    /// because every election makes them pending. All other alerts are logged as soon as they are pending.</summary>
     private static readonly FrozenSet<string> LoggedWhenFiring = FrozenSet.Create(
         StringComparer.Ordinal,
         "AnotherDiskBroken",

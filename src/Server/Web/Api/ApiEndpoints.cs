@@ -14,13 +14,13 @@ internal sealed class ApiEndpoints(ClusterRegistry registry, string telemetryPat
         Alerts = Version + "alerts",
         OpenApi = Version + "openapi.yaml";
 
-    /// <summary>Parameter of a request for one cluster or all: adds what status shows.</summary>
+    /// <summary>The query parameter that adds the report of the <c>status</c> command to a cluster response.</summary>
     public const string Report = "report";
 
-    /// <summary>Parameter of a request for one cluster: adds the health of every disk.</summary>
+    /// <summary>The query parameter that adds the health of every disk to the response for one cluster.</summary>
     public const string Disks = "disks";
 
-    /// <summary>Relative to the page at the root.</summary>
+    /// <summary>The prefix of runbook links, relative to the status page.</summary>
     private const string Runbooks = "runbooks#";
 
     public Task AlertsAsync(HttpContext context) =>
@@ -39,11 +39,11 @@ internal sealed class ApiEndpoints(ClusterRegistry registry, string telemetryPat
 
     public Task ListAsync(HttpContext context)
     {
-        var pages = registry.Clusters.Select(poller => poller.Publication.Page).ToImmutableArray();
+        var pages = registry.Pages;
         return ApiDocument.WriteAsync(
             context,
             new ClusterListDocument(
-                JsonText.FormatTime(pages.Max(page => (DateTimeOffset?)page.Snapshot.WallClockAt)),
+                FormatNewestTime(pages),
                 BuildVersion.Current.Version,
                 telemetryPath,
                 registry.Interval.TotalSeconds,
@@ -105,22 +105,23 @@ internal sealed class ApiEndpoints(ClusterRegistry registry, string telemetryPat
         {
             return ApiDocument.WriteErrorAsync(context, StatusCodes.Status400BadRequest, error!);
         }
-        var one = query.Cluster is { } name ? registry.Find(name) : null;
-        if (one is null && query.Cluster is { } unknown)
+        var selected = query.Cluster is { } name ? registry.Find(name) : null;
+        if (selected is null && query.Cluster is { } unknown)
         {
             return UnknownAsync(context, unknown);
         }
         return ApiDocument.WriteAsync(
             context,
             new EventListDocument(
-                JsonText.FormatTime(
-                    registry.Clusters.Max(poller => (DateTimeOffset?)poller.Publication.Snapshot.WallClockAt)
-                ),
-                [.. registry.Events(one, query.After, query.Limit).Select(entry => new EventDocument(entry))]
+                FormatNewestTime(registry.Pages),
+                [.. registry.Events(selected, query.After, query.Limit).Select(entry => new EventDocument(entry))]
             ),
             ApiJsonContext.Default.EventListDocument
         );
     }
+
+    private static string? FormatNewestTime(ImmutableArray<ClusterPage> pages) =>
+        JsonText.FormatTime(pages.Max(page => (DateTimeOffset?)page.Snapshot.WallClockAt));
 
     private Task UnknownAsync(HttpContext context, string name) =>
         ApiDocument.WriteErrorAsync(
@@ -129,7 +130,7 @@ internal sealed class ApiEndpoints(ClusterRegistry registry, string telemetryPat
             registry.DescribeUnknown(name, $"{Clusters} lists them all")
         );
 
-    /// <summary>The cluster name from the raw request: in the decoded path a slash in a name would look like a
+    /// <summary>Reads the cluster name from the raw URL, because a decoded slash would look like a path
     /// separator.</summary>
     private static string GetName(HttpContext context)
     {

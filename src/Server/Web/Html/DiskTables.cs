@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>Disks by IDC and state. States overlap, so each is drawn from zero on the same scale: only usable and
-/// expired, which are the two halves of available, share a bar.</summary>
+/// <summary>Renders disk counts by IDC and state. States overlap, so each state has its own bar. Only usable and
+/// expired disks share a bar, because together they are the available disks.</summary>
 internal static class DiskTables
 {
     private static readonly (string State, Func<IdcReading, long?> Count, string Class)[] OtherStates =
@@ -22,7 +22,7 @@ internal static class DiskTables
             : Markup.Join(types.Where(IsInUse).Select(node => ByIdc(analysis, node.Type, node.Space)));
     }
 
-    /// <summary>Whether the cluster has such nodes; most clusters have no shardnodes.</summary>
+    /// <summary>Whether the cluster has nodes of this type. Most clusters have no shardnodes.</summary>
     public static bool IsInUse((string Type, SpaceReading Space) node) =>
         node.Type == "blobnode" || node.Space is { Nodes: > 0 } or { Disks: > 0 } or { Total: > 0 };
 
@@ -37,7 +37,7 @@ internal static class DiskTables
         return Markup.From($"""<div data-key="health">{rows}<p class="none">{counts}</p></div>""");
     }
 
-    /// <summary>Null if there is nothing to show.</summary>
+    /// <summary>Renders the progress of disk repairs and drops; null if there are none.</summary>
     public static Markup? Progress(ClusterAnalysis analysis) =>
         DiskReports.Progress(analysis) is { Rows.IsEmpty: false } table
             ? Markup.From($"""<div data-key="progress">{Table.Render(Messages.DisksToRepairOrDrop, table)}</div>""")
@@ -48,15 +48,11 @@ internal static class DiskTables
         var disks = snapshot.Disks;
         if (snapshot.ToWallClock(disks.ReadAt) is not { } read)
         {
-            return Markup.From($"""<p class="none" data-key="list">{Messages.DiskStatesUnknown}</p>""");
+            return HtmlText.Note(Messages.DiskStatesUnknown, "list");
         }
         if (disks.Disks.IsEmpty)
         {
-            return Markup.From(
-                $"""
-                <p class="none" data-key="list">{Messages.AllDisksNormal(TimeText.Ago(read))}</p>
-                """
-            );
+            return HtmlText.Note(Messages.AllDisksNormal(TimeText.Ago(read)), "list");
         }
         var caption = disks.Truncated
             ? Messages.FirstDisks(HtmlText.Count(disks.Disks.Length))
@@ -75,7 +71,7 @@ internal static class DiskTables
     {
         if (space.Idcs.IsEmpty)
         {
-            return Markup.From($"""<p class="none" data-key="{type}">{Messages.NoDiskRegistered(type)}</p>""");
+            return HtmlText.Note(Messages.NoDiskRegistered(type), type);
         }
         Message?[] counts =
         [
@@ -111,28 +107,20 @@ internal static class DiskTables
         {
             return null;
         }
-        var html = new Markup();
-        if (DiskFacts.Usable(idc) is { } usable)
-        {
-            html.Add(Bar.Render("bar", (Share(usable), "data"), (Share(idc.Expired), "warn")));
-        }
-        else
-        {
-            html.Add(Bar.Render("bar", (Share(idc.Available), "data")));
-        }
-        foreach (var (_, count, className) in OtherStates)
-        {
-            if (count(idc) > 0)
-            {
-                html.Add(Bar.Render("bar thin", (Share(count(idc)), className)));
-            }
-        }
-        return html;
+        return Markup.Join([
+            DiskFacts.Usable(idc) is { } usable
+                ? Bar.Render("bar", (Share(usable), "data"), (Share(idc.Expired), "warn"))
+                : Bar.Render("bar", (Share(idc.Available), "data")),
+            .. OtherStates
+                .Where(state => state.Count(idc) > 0)
+                .Select(state => Bar.Render("bar thin", (Share(state.Count(idc)), state.Class))),
+        ]);
 
         double Share(long? disks) => (double)(disks ?? 0) / total;
     }
 
-    /// <summary>The same as text. Unknown values are shown, zeros are left out.</summary>
+    /// <summary>Renders the legend of an IDC's disk bars. Unknown counts are shown, and zero counts are
+    /// omitted.</summary>
     private static Markup RenderAsText(IdcReading idc, IdcReserve? reserve)
     {
         var usable = DiskFacts.Usable(idc);

@@ -1,18 +1,17 @@
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>How full the blobnodes are, the fullest first, and the disks of one of them.</summary>
+/// <summary>Renders the blobnodes (unhealthy first, then by usage) and the disks of the selected blobnode.</summary>
 internal static class HostTable
 {
     private const int MaxHosts = 30;
 
-    /// <param name="chosen">URL of the host whose disks are shown; "" for none.</param>
+    /// <param name="chosen">The URL of the blobnode whose disks are listed; "" to list no disks.</param>
     public static Markup Render(DiskAnalysis analysis, string chosen)
     {
         var snapshot = analysis.Snapshot;
         if (snapshot.HostChunks is not { Hosts.IsEmpty: false } chunks)
         {
-            var none = snapshot.HostChunks is null ? Messages.NotKnownYet : Messages.NoBlobnode;
-            return Markup.From($"""<p class="none" data-key="list">{none}</p>""");
+            return HtmlText.Note(snapshot.HostChunks is null ? Messages.NotKnownYet : Messages.NoBlobnode, "list");
         }
         var unhealthy = analysis
             .Hosts.Unhealthy.Select(host => host.Url)
@@ -27,7 +26,7 @@ internal static class HostTable
                 ? Messages.FullestHosts(MaxHosts, HtmlText.Count(chunks.Hosts.Count))
                 : Messages.HostsCaption;
         var updated = Messages.Updated(TimeText.Ago(snapshot.ToWallClock(chunks.At)));
-        var disks = chunks.Hosts.TryGetValue(chosen, out var one) ? Disks(analysis.Health, one) : null;
+        var disks = chunks.Hosts.TryGetValue(chosen, out var selected) ? Disks(analysis.Health, selected) : null;
         ImmutableArray<ReportColumn> columns =
         [
             ReportColumn.From(Messages.Host),
@@ -80,7 +79,7 @@ internal static class HostTable
             ? ReportCell.From(Message.ForState(LabelNames.ToLabel(known)), isOdd: known != Liveness.Healthy)
             : ReportCell.Unknown;
 
-    /// <summary>Not those that wait for their first probe.</summary>
+    /// <summary>Renders the number of blobnodes that no probe could verify, excluding those not yet probed.</summary>
     private static Markup? RenderUnverified(HostAnalysis analysis) =>
         analysis.Snapshot.Hosts.All.Count(host =>
             host.IsBlobnode
@@ -89,7 +88,7 @@ internal static class HostTable
         )
             is > 0
                 and var count
-            ? Markup.From($"""<p class="none" data-key="unverified">{Messages.HostsUnverified(count)}</p>""")
+            ? HtmlText.Note(Messages.HostsUnverified(count), "unverified")
             : null;
 
     private static string Link(string cluster, string host) =>

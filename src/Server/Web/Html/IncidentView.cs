@@ -2,34 +2,26 @@ using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>What is broken, its impact and what to do: the first words on a cluster's page.</summary>
+/// <summary>Renders the top of a cluster's page: current incidents, their impact and their remediation.</summary>
 internal static class IncidentView
 {
-    /// <param name="last">The last one with client impact; null if there was none for a day.</param>
+    /// <param name="last">The latest incident with client impact; null if there was none in the last day.</param>
     public static Markup Render(ClusterPage page, IncidentRecord? last)
     {
         var analysis = page.Analysis;
         var alerts = page.Alerts;
         var incidents = analysis.Incidents;
-        var told = new Markup();
-        foreach (var (i, incident) in incidents.Index())
-        {
-            var explained = alerts
-                .Where(alert => analysis.FindIncident(alert.FindCondition(analysis)) == incident)
-                .ToImmutableArray();
-            told.Add(Render(page, incident, explained, isFirst: i == 0));
-        }
+        IEnumerable<Alert> GetAlerts(Incident? incident) =>
+            alerts.Where(alert => analysis.FindIncident(alert.FindCondition(analysis)) == incident);
+        var sections = incidents.Select((incident, i) => Render(page, incident, [.. GetAlerts(incident)], i == 0));
         var distant = page.DistantTickets;
-        var others = alerts
-            .Where(alert => analysis.FindIncident(alert.FindCondition(analysis)) is null)
-            .Except(distant)
-            .ToImmutableArray();
-        // An alert that began later is about something else.
+        var others = GetAlerts(incident: null).Except(distant).ToImmutableArray();
+        // Show "recovered" only if an alert dates from the last incident. Later alerts have another cause.
         var isOver = page.IsOver && alerts.Any(alert => alert.Since <= last?.End);
         return Markup.From(
             $"""
             {(incidents.IsEmpty ? Markup.From($"""<p class="words">{VerdictText.Render(page)}</p>""") : null)}
-            {told}
+            {sections}
             {(last is null || !incidents.IsEmpty ? null : Render(last, isOver))}
             {(
                 others.IsEmpty
@@ -56,7 +48,7 @@ internal static class IncidentView
             """
         );
 
-    /// <summary>Beside an entry of the runbooks.</summary>
+    /// <summary>Renders an incident without its alerts, for the runbook page.</summary>
     public static Markup RenderAlone(ClusterPage page, Incident incident) =>
         Render(page, incident, explained: [], isFirst: false);
 
@@ -118,13 +110,13 @@ internal static class IncidentView
             """
         );
 
-    /// <summary>" · paged 15:18", " · will page in 4 min".</summary>
+    /// <summary>Renders when the incident paged or will page: " · paged 15:18", " · will page in 4 min".</summary>
     private static Markup? DescribePage(ClusterPage page, ImmutableArray<Alert> explained)
     {
         var pages = explained.Where(alert => alert.Severity == Severity.Page).ToList();
         return pages.Min(page => page.FiredAt) is { } fired ? Markup.From($" {Messages.Paged(TimeText.At(fired))}")
             : pages.MinBy(page => page.FiresAt) is { FiresAt: { } fires } next
-            // ClientsCannotWrite comes sooner, and is never pending.
+            // Omit the countdown if writes fail: ClientsCannotWrite will page sooner, and is never pending.
             && !page.Analysis.Holds(ConditionKind.ClientsCannotWrite)
                 ? Markup.From($" {AlertItems.RenderPending(next, fires, page.Snapshot.WallClockAt)}")
             : null;

@@ -4,22 +4,20 @@ internal static class KeyFigures
 {
     private static readonly TimeSpan RateWindow = TimeSpan.FromHours(1);
 
-    /// <summary>Not enough to buy disks.</summary>
-    private static readonly TimeSpan ShortTime = TimeSpan.FromDays(14);
+    /// <summary>Free space that lasts less than this is highlighted, as there is too little time to buy
+    /// disks.</summary>
+    private static readonly TimeSpan LowTimeLeft = TimeSpan.FromDays(14);
 
     private static readonly TimeSpan MaxTimeLeft = TimeSpan.FromDays(365);
 
-    /// <param name="samples">Oldest first.</param>
+    /// <param name="samples">The cluster's recent samples, oldest first.</param>
     public static Markup Render(ClusterAnalysis analysis, ImmutableArray<Sample> samples)
     {
         var (up, members) = analysis.CountMembers();
         var broken = DiskFacts.CountBroken(analysis);
         var silent = DiskFacts.Sum(analysis, analysis.CountSilent);
         var reads = analysis.Snapshot.LinearizableReadUp;
-        var quorum = HtmlText.OrUnknown(
-            reads,
-            up => up ? Markup.FromText(Message.ForState("ok")) : Markup.FromText(Messages.Failing)
-        );
+        var quorum = HtmlText.OrUnknown(reads, ok => Markup.FromText(ok ? Message.ForState("ok") : Messages.Failing));
         return Markup.From(
             $"""
             <dl class="essentials" data-key="essentials">
@@ -34,7 +32,7 @@ internal static class KeyFigures
                 Messages.BrokenDisks,
                 HtmlText.Count(broken),
                 silent is null ? null : Messages.ExpiredDisks(HtmlText.Count(silent)),
-                broken > 0, isDetailOdd: silent > 0)}
+                broken > 0, highlightDetail: silent > 0)}
             {Switches(analysis.Snapshot)}
             {Writable(analysis, samples)}
             </dl>
@@ -42,7 +40,8 @@ internal static class KeyFigures
         );
     }
 
-    /// <summary>Whether the margin is a problem. A margin of 0 is normal for a single member.</summary>
+    /// <summary>Whether the cluster cannot tolerate another member failure. That is normal with a single
+    /// member.</summary>
     public static bool IsMarginLow(int? margin, int members) => margin <= 0 && members > 1;
 
     private static Markup Clients(Message label, ClusterAnalysis analysis, ClientAnswer? answer) =>
@@ -76,9 +75,8 @@ internal static class KeyFigures
         );
     }
 
-    private static Markup Margin(ClusterAnalysis analysis)
-    {
-        return Tile(
+    private static Markup Margin(ClusterAnalysis analysis) =>
+        Tile(
             Messages.FaultTolerance,
             analysis.QuorumMargin < 0 ? Markup.From($"{Messages.QuorumIsLost}") : HtmlText.Count(analysis.QuorumMargin),
             analysis is not { Voters: { } voters, Quorum: { } quorum } ? null
@@ -86,7 +84,6 @@ internal static class KeyFigures
                 : Messages.Voters(voters, quorum),
             IsMarginLow(analysis.QuorumMargin, analysis.Snapshot.Members.Length)
         );
-    }
 
     private static Markup Switches(ClusterSnapshot snapshot)
     {
@@ -124,12 +121,12 @@ internal static class KeyFigures
             Messages.Writable,
             HtmlText.Bytes(space?.Writable),
             left is { } time ? Messages.FullIn(share, FormatTimeLeft(time)) : share,
-            space is { Writable: 0, Total: > 0 } || left < ShortTime
+            space is { Writable: 0, Total: > 0 } || left < LowTimeLeft
         );
     }
 
-    /// <summary>Time until no user data fits, by the rate of the last hour as the rules calculate it; null without an
-    /// hour of figures, and while nothing is filled.</summary>
+    /// <summary>Estimates the time until the cluster is full from the last hour's growth, as the alert rules do. Null
+    /// with less than an hour of samples, or if usage is not growing.</summary>
     public static TimeSpan? GetTimeLeft(ClusterAnalysis analysis, ImmutableArray<Sample> samples)
     {
         var from = analysis.Snapshot.WallClockAt - RateWindow;
@@ -155,12 +152,18 @@ internal static class KeyFigures
         : left.TotalHours < 48 ? Messages.Hours((int)left.TotalHours)
         : Messages.Days((int)left.TotalDays);
 
-    private static Markup Tile(Message label, Markup value, Message? more, bool highlight, bool isDetailOdd = false)
+    private static Markup Tile(
+        Message label,
+        Markup value,
+        Message? detailText,
+        bool highlight,
+        bool highlightDetail = false
+    )
     {
         var detail =
-            $"{more}".Length == 0
+            $"{detailText}".Length == 0
                 ? null
-                : Markup.From($"<small>{HtmlText.Highlight(isDetailOdd, Markup.FromText(more!))}</small>");
+                : Markup.From($"<small>{HtmlText.Highlight(highlightDetail, Markup.FromText(detailText!))}</small>");
         var (style, key) = (highlight ? "tile ill" : "tile", $"{label}");
         return Markup.From(
             $"""<div class="{style}" data-key="{key}"><dt>{label}</dt><dd><b>{value}</b>{detail}</dd></div>"""

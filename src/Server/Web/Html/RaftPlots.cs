@@ -4,16 +4,16 @@ internal static class RaftPlots
 {
     public static Markup Render(ImmutableArray<Sample> samples)
     {
-        // Terms have 64 bits: the plot draws the difference to the smallest term, and its text has the term itself.
-        var least = samples.Min(sample => sample.Term) ?? 0;
+        // A double cannot hold every 64-bit term, so plot the offset from the smallest term and label the real term.
+        var minTerm = samples.Min(sample => sample.Term) ?? 0;
         var term = new Plot(
             Messages.Term,
             samples,
-            new PlotLine(Message.Verbatim("term"), "data", sample => sample.Term - least)
+            new PlotLine(Message.Verbatim("term"), "data", sample => sample.Term - minTerm)
         )
         {
-            Stairs = true,
-            Format = height => $"{least + (ulong)height}",
+            IsStepLine = true,
+            Format = height => $"{minTerm + (ulong)height}",
         };
         var lag = new Plot(
             Messages.LagPlot,

@@ -2,7 +2,7 @@ namespace ClustermgrExporter.Web.Html;
 
 internal static class VolumeScanTable
 {
-    /// <summary>Null if there was no scan, or no volume.</summary>
+    /// <summary>Renders the result of the last volume scan; null without a scan or without volumes.</summary>
     public static Markup? Render(ClusterSnapshot snapshot)
     {
         if (snapshot.VolumeScan is not { Volumes: > 0 } scan)
@@ -13,11 +13,7 @@ internal static class VolumeScanTable
         var all = HtmlText.Counted(scan.Volumes, "volume");
         if (scan.Degraded == 0)
         {
-            return Markup.From(
-                $"""
-                <p class="none" data-key="scan">{Messages.VolumesWhole(all, at)}</p>
-                """
-            );
+            return HtmlText.Note(Messages.VolumesWhole(all, at), "scan");
         }
         var worst = string.Join(", ", scan.Worst.Take(5).Select(volume => volume.Id));
         return Markup.From(

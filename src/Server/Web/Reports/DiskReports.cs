@@ -71,7 +71,7 @@ internal static class DiskReports
     public static ReportCell Health(DiskHealth health) =>
         ReportCell.From(Message.ForState(LabelNames.ToLabel(health)), isOdd: health < DiskHealth.Ok);
 
-    /// <summary>The progress of each disk that is being repaired or dropped.</summary>
+    /// <summary>Builds the progress table of the disks that are being repaired or dropped.</summary>
     public static ReportTable Progress(ClusterAnalysis analysis) =>
         new(
             "repairs and drops",
@@ -88,9 +88,9 @@ internal static class DiskReports
 
     private static ReportRow Progress(ClusterAnalysis analysis, DiskProgress disk)
     {
-        var still = ProgressFacts.IsStalled(analysis, disk);
+        var stuck = ProgressFacts.IsStalled(analysis, disk);
         var share = disk.Total == 0 ? 0 : (double)disk.Done / disk.Total;
-        // How many had moved before the first poll is not known.
+        // Units moved before the first poll are unknown, so show only the remainder until progress is seen.
         var moved =
             disk.Done == 0
                 ? Messages.Left(HtmlText.Count(disk.Total))
@@ -104,19 +104,19 @@ internal static class DiskReports
                 new($"{moved}")
                 {
                     Html = Markup.From(
-                        $"""{Bar.Render("bar", (share, still ? "warn" : "data"))}<span class="legend">{moved}</span>"""
+                        $"""{Bar.Render("bar", (share, stuck ? "warn" : "data"))}<span class="legend">{moved}</span>"""
                     ),
                 },
                 ReportCell.From(
                     ProgressFacts.GetJobsPerMinute(analysis, disk)?.ToString("0.#", CultureInfo.InvariantCulture)
                 ),
-                ReportCell.From(outlook, isOdd: still),
+                ReportCell.From(outlook, isOdd: stuck),
                 ReportCell.Ago(analysis.Snapshot.ToWallClock(disk.AdvancedAt)),
             ]
         );
     }
 
-    /// <summary>Volumes that lack units, by what they may still lose.</summary>
+    /// <summary>Builds the table of scanned volumes, grouped by code mode and missing units.</summary>
     public static ReportTable Volumes(VolumeScan? scan) =>
         new(
             "scanned volumes",
@@ -143,15 +143,15 @@ internal static class DiskReports
             ]
         );
 
-    /// <summary>How many more units may be lost.</summary>
-    /// <param name="gone">What has happened when even fewer are left.</param>
-    public static ReportCell Left(int? left, string gone) =>
+    /// <summary>Formats the number of units that a volume can still lose.</summary>
+    /// <param name="exhaustedText">The text for a negative number, such as "may be lost".</param>
+    public static ReportCell Left(int? left, string exhaustedText) =>
         left switch
         {
             null => ReportCell.Unknown,
-            <= 0 and var none => new ReportCell(none < 0 ? gone : "0", TextStyle.Page)
+            <= 0 and var none => new ReportCell(none < 0 ? exhaustedText : "0", TextStyle.Page)
             {
-                Html = HtmlText.Highlight(Message.ForState(none < 0 ? gone : "0")),
+                Html = HtmlText.Highlight(Message.ForState(none < 0 ? exhaustedText : "0")),
             },
             { } more => ReportCell.Count<int>(more),
         };

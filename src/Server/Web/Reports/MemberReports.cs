@@ -23,7 +23,7 @@ internal static class MemberReports
             [.. analysis.Snapshot.Members.Select((member, i) => Member(analysis, member, analysis.SafeToRestart[i]))]
         );
 
-    /// <summary>Empty when no leader answered.</summary>
+    /// <summary>Builds the table of the leader's raft peers. It is empty if no leader responded.</summary>
     public static ReportTable Peers(ClusterAnalysis analysis) =>
         new(
             "peers",
@@ -44,14 +44,17 @@ internal static class MemberReports
         var raft = member.Reading?.Raft;
         var isRemoved = analysis.GetHealth(member).Raft == RaftStanding.Removed;
         var culprit = analysis.Incidents.FirstOrDefault(incident => incident.Subjects.Contains(member.Name));
-        bool? up = member.Outcome is null ? null : member.Up && culprit is null;
+        var level =
+            member.Outcome is null ? StatusLevel.Unknown
+            : member.Up && culprit is null ? StatusLevel.Good
+            : StatusLevel.Page;
         return new(
             member.Name,
             [
                 new(member.Name)
                 {
                     Html = Markup.From(
-                        $"""<span class="named">{StateIcon.GetIcon(up)}<span>{HtmlText.Address(member.Name)} {(
+                        $"""<span class="named">{StateIcon.GetIcon(level)}<span>{HtmlText.Address(member.Name)} {(
                             culprit is null ? null : HtmlText.Highlight(GetReason(culprit, member.Name))
                         )}</span></span>"""
                     ),
@@ -71,11 +74,12 @@ internal static class MemberReports
             ]
         )
         {
-            Class = up == false ? "down" : "",
+            Class = level == StatusLevel.Page ? "down" : "",
         };
     }
 
-    /// <summary>"hangs" of "cm-1 hangs".</summary>
+    /// <summary>Returns the incident's description without the leading member name, which the row already
+    /// shows.</summary>
     private static Message GetReason(Incident incident, string member) =>
         (incident.Fault ?? Message.Verbatim("")).WithEnglish(
             incident.What.StartsWith($"{member} ", StringComparison.Ordinal)
@@ -97,7 +101,7 @@ internal static class MemberReports
             ? new($"{role}") { Html = Markup.From($"""<span class="strong">{role}</span>""") }
             : ReportCell.From(role);
 
-    /// <summary>The index, and how many committed entries it has not reached.</summary>
+    /// <summary>Formats the applied index, with its distance from the commit index if it lags.</summary>
     private static ReportCell Applied(RaftReading? raft) =>
         ReportCell.Id(raft?.Applied) with
         {

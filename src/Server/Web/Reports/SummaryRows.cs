@@ -1,13 +1,13 @@
 namespace ClustermgrExporter.Web.Reports;
 
-/// <summary>The essentials of a cluster: whether clients can write, leader, voters, margin, reads, disks and
+/// <summary>Builds the summary of a cluster for <c>status</c>: client access, leader, quorum, disks and
 /// switches.</summary>
 internal static class SummaryRows
 {
     private const string NotKnown = "unknown";
 
-    /// <summary>Pairs of a word and its text; without the essentials when no member answers.</summary>
-    /// <param name="notes">Sentences about what could not be asked.</param>
+    /// <summary>Returns the rows as label and text. Most rows are omitted if no member responds.</summary>
+    /// <param name="notes">Sentences that explain what could not be queried.</param>
     public static IEnumerable<(string Word, string Text)> List(ClusterAnalysis analysis, ImmutableArray<string> notes)
     {
         var snapshot = analysis.Snapshot;
@@ -23,10 +23,7 @@ internal static class SummaryRows
         if (!isBlind)
         {
             yield return ("leader", Leader(analysis));
-            yield return (
-                "voters",
-                analysis.Voters is { } voters ? $"{Number(voters)}, quorum {Number(analysis.Quorum)}" : NotKnown
-            );
+            yield return ("voters", analysis.Voters is { } voters ? $"{voters}, quorum {analysis.Quorum}" : NotKnown);
             yield return ("tolerance", analysis.QuorumMargin is { } margin ? Margin(margin) : NotKnown);
             yield return (
                 "quorum",
@@ -57,7 +54,7 @@ internal static class SummaryRows
         }
     }
 
-    /// <summary>"yes, tried 12 s ago in 18 ms".</summary>
+    /// <summary>Describes whether clients can write or read, as in "yes, tried 12 s ago in 18 ms".</summary>
     private static string Describe(ClientAnswer answer, ClusterSnapshot snapshot) =>
         answer is { Obstacle: null, Tried: { } tried }
             ? string.Create(
@@ -95,7 +92,7 @@ internal static class SummaryRows
         var states = kinds
             .Select(state => (State: state, Disks: disks.All.Count(disk => disk.State == state)))
             .Where(entry => entry.Disks > 0)
-            .Select(entry => $"{Number(entry.Disks)} {entry.State.Name}");
+            .Select(entry => $"{entry.Disks} {entry.State.Name}");
         var more = disks.Lists.Values.Any(list => list.Truncated) ? " or more" : "";
         var silent = DiskFacts.Sum(analysis, analysis.CountSilent) is > 0 and { } count
             ? $"{count} without heartbeat; "
@@ -105,11 +102,12 @@ internal static class SummaryRows
                 .Health.Unhealthy.CountBy(disk => disk.Health)
                 .Select(same => $"{same.Value} {LabelNames.ToLabel(same.Key)}; ")
         );
-        return $"{unhealthy}{silent}{Number(disks.All.Length)}{more} not normal{AppendList(": ", states)}"
+        return $"{unhealthy}{silent}{disks.All.Length}{more} not normal{AppendList(": ", states)}"
             + AppendList("; not read: ", unread);
     }
 
-    /// <summary>The misspelled key is not a switch: it should be unset, and is a finding when it is set.</summary>
+    /// <summary>Summarizes the task switches. Ignores the key vol_inspect, which CubeFS documents but never
+    /// reads.</summary>
     private static string Switches(IEnumerable<SwitchRecord> switches)
     {
         var states = switches
@@ -125,11 +123,9 @@ internal static class SummaryRows
         {
             return NotKnown;
         }
-        return $"{Number(off.Count)} off{AppendList(": ", off)}{AppendList("; not read: ", unread)}";
+        return $"{off.Count} off{AppendList(": ", off)}{AppendList("; not read: ", unread)}";
     }
 
     private static string AppendList(string words, IEnumerable<string> list) =>
         string.Join(", ", list) is { Length: > 0 } joined ? words + joined : "";
-
-    private static string Number(int? number) => number?.ToString(CultureInfo.InvariantCulture) ?? NotKnown;
 }
