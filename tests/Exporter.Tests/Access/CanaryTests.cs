@@ -6,7 +6,7 @@ using ClustermgrSimulator.Storage;
 
 namespace ClustermgrExporter.Tests.Access;
 
-/// <summary>A canary at the access service of a simulated cluster, and at the recorded answers of a real one.</summary>
+/// <summary>Runs the canary against a simulated access service, and against recorded responses of a real one.</summary>
 public sealed class CanaryTests : IDisposable
 {
     private static readonly CanaryAddress Access = new(new("http://10.4.0.1:9500"));
@@ -61,7 +61,8 @@ public sealed class CanaryTests : IDisposable
         Assert.Equal(0, _cluster.StoredBlobs);
     }
 
-    /// <summary>One cannot allocate: then what it wrote tells where it is.</summary>
+    /// <summary>An older access service has no /alloc, so the blob's location comes from the response to
+    /// /put.</summary>
     [Fact]
     public async Task AnOlderAccessServiceIsWrittenToAtOnce()
     {
@@ -75,7 +76,7 @@ public sealed class CanaryTests : IDisposable
         Assert.Equal(0, _cluster.StoredBlobs);
     }
 
-    /// <summary>What stands before an access service may let only the paths through that a client needs.</summary>
+    /// <summary>A gateway in front of the access service may allow only the paths that ordinary clients use.</summary>
     [Fact]
     public async Task ARefusedPathIsNoFailureOfTheCluster()
     {
@@ -85,7 +86,7 @@ public sealed class CanaryTests : IDisposable
         await _canary.TryAsync(Ct);
         await _canary.TryAsync(Ct);
 
-        var tries = Assert.Single(Record.Tries); // it cannot choose a code mode
+        var tries = Assert.Single(Record.Tries); // without /alloc, the canary cannot choose a code mode
         Assert.Equal((2, "", "/alloc"), (tries.Put.Successes.Length, tries.Get.Last!.Error, Record.RefusedPath));
 
         _cluster.SetAccessTrait(AccessTraits.Gated, false);
@@ -99,7 +100,8 @@ public sealed class CanaryTests : IDisposable
         Assert.DoesNotContain(Record.Tries, one => one.Put.Last!.Error.Length > 0);
     }
 
-    /// <summary>Each unit holds 2 KiB at least, and the empty ones of a smaller blob count as read.</summary>
+    /// <summary>A data unit holds at least 2 KiB. A smaller blob leaves units empty, and reading it would not test
+    /// them.</summary>
     [Theory]
     [InlineData("EC6P6", 4096, 6 * 2048)]
     [InlineData("EC15P12", 4096, 15 * 2048)]
@@ -116,7 +118,8 @@ public sealed class CanaryTests : IDisposable
         Assert.Equal(mode, Tries.CodeMode!.Name);
     }
 
-    /// <summary>One in turn, and those that failed at every try.</summary>
+    /// <summary>Each attempt tests the next code mode in rotation, plus every code mode whose last write
+    /// failed.</summary>
     [Fact]
     public async Task EachEnabledCodeModeIsTried()
     {
@@ -143,7 +146,7 @@ public sealed class CanaryTests : IDisposable
             [.. Record.Tries.Select(tries => (tries.CodeMode!.Name, tries.Put.Successes.Length))];
     }
 
-    /// <summary>As after a night in which the proxies could not store deletions.</summary>
+    /// <summary>Simulates a night in which the proxies could not queue deletions in Kafka.</summary>
     [Fact]
     public async Task WhatCouldNotBeDeletedGoesOnceDeletionsWork()
     {
@@ -156,7 +159,7 @@ public sealed class CanaryTests : IDisposable
         Assert.Equal("the proxy cannot store the deletion: Kafka does not answer it", Record.Delete.Last!.Error);
 
         _cluster.SetAccessTrait(AccessTraits.NoKafka, false);
-        await _canary.TryAsync(Ct); // what failed waits for a minute
+        await _canary.TryAsync(Ct); // a failed deletion is retried only after a minute
         Assert.Equal(1100, _cluster.StoredBlobs);
 
         _clock.Advance(TimeSpan.FromMinutes(1));
@@ -166,7 +169,8 @@ public sealed class CanaryTests : IDisposable
         Assert.Equal(1, _cluster.StoredBlobs);
     }
 
-    /// <summary>A whole request is refused for one location whose signature is wrong.</summary>
+    /// <summary>The access service rejects a whole delete request if one location in it has an invalid
+    /// signature.</summary>
     [Fact]
     public async Task ABlobThatCannotBeDeletedHoldsUpNoOther()
     {
@@ -177,10 +181,10 @@ public sealed class CanaryTests : IDisposable
 
         await _canary.TryAsync(Ct);
 
-        Assert.Equal(2, _cluster.StoredBlobs); // the kept one, and the one that waits
+        Assert.Equal(2, _cluster.StoredBlobs); // the last good blob, and the blob whose deletion failed
     }
 
-    /// <summary>Reads fail later than writes, as a 200 whose body ends early.</summary>
+    /// <summary>Reads start failing later than writes. A failed read is an HTTP 200 with a truncated body.</summary>
     [Fact]
     public async Task WhileWritesFailItReadsTheLastGoodBlob()
     {
@@ -197,7 +201,8 @@ public sealed class CanaryTests : IDisposable
         Assert.Equal(1, _cluster.StoredBlobs);
     }
 
-    /// <summary>"Unexpected Error" says nothing; the status of the access service does.</summary>
+    /// <summary>The response only contains "Unexpected Error", so the canary gets the reason from
+    /// /access/status.</summary>
     [Fact]
     public async Task AFailureHasTheReasonOfTheAccessService()
     {
@@ -211,8 +216,8 @@ public sealed class CanaryTests : IDisposable
         Assert.DoesNotContain("do-not-read", $"{_state.Snapshot}", StringComparison.Ordinal);
     }
 
-    /// <summary>A client waits no longer; the access service tells the reason when it has tried a silent host three
-    /// times.</summary>
+    /// <summary>Clients time out after 10 s, but the access service reports the reason only after three attempts to
+    /// reach an unresponsive host.</summary>
     [Fact]
     public async Task AWriteFailsAfterTenSecondsAndTellsItsReasonLater()
     {
@@ -263,7 +268,6 @@ public sealed class CanaryTests : IDisposable
         Assert.Null(_state.Analysis.Writes);
     }
 
-    /// <summary>The shapes of a real access service.</summary>
     [Fact]
     public async Task ItSendsWhatARealAccessServiceTakes()
     {
@@ -308,10 +312,10 @@ public sealed class CanaryTests : IDisposable
 
         public bool RefusesDeletions { get; set; }
 
-        /// <summary>The answer to writes; null for that of the cluster.</summary>
+        /// <summary>Replaces the response to /putat. If null, the simulated cluster responds.</summary>
         public Task<HttpResponseMessage>? Writing { get; set; }
 
-        /// <summary>Bytes of the last blob.</summary>
+        /// <summary>Size in bytes of the last blob written.</summary>
         public long? Written { get; private set; }
 
         public string[] TakeRequests()
@@ -340,7 +344,7 @@ public sealed class CanaryTests : IDisposable
 
     private sealed class FakeAccess(Func<string, string> answer) : HttpMessageHandler
     {
-        /// <summary>Of each request, JSON without blanks.</summary>
+        /// <summary>The body of each request, as compact JSON.</summary>
         public List<string> Bodies { get; } = [];
 
         protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken ct)

@@ -4,7 +4,8 @@ namespace ClustermgrExporter.Tests.Access;
 
 public sealed class UnreachableHostTests
 {
-    /// <summary>On a real cluster about half of the writes fail then, and seven tries in a row can miss that.</summary>
+    /// <summary>On a real cluster, about half of all writes fail while a blobnode is unreachable, and seven canary
+    /// writes in a row can all succeed by chance.</summary>
     [Fact]
     public void TheCanaryTriesMoreOftenForTheFirstMinutes()
     {

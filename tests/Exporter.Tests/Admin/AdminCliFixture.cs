@@ -5,8 +5,8 @@ using ClustermgrExporter.Tests.Web;
 
 namespace ClustermgrExporter.Tests.Admin;
 
-/// <summary>Runs command lines that act on a simulated cluster, on the test's clock; its members are 10.0.0.1:9998 and
-/// so on.</summary>
+/// <summary>Runs admin commands against a simulated cluster on a manual clock. The members are 10.0.0.1:9998,
+/// 10.0.0.2:9998 and so on.</summary>
 internal sealed class AdminCliFixture : IDisposable
 {
     private readonly Dictionary<string, string> _environment = [];
@@ -27,37 +27,41 @@ internal sealed class AdminCliFixture : IDisposable
 
     public SimulatedCluster Cluster { get; }
 
-    /// <summary>The user's answer to the question; null when nobody is at the terminal.</summary>
+    /// <summary>The user's answer to the confirmation prompt. Null simulates a session without a terminal.</summary>
     public string? Typed { get; set; }
 
-    /// <summary>Runs while the user is asked; it may set the answer to the next question.</summary>
+    /// <summary>Runs while the confirmation prompt is open. The callback may set the answer to the next
+    /// prompt.</summary>
     public Action MeanwhileAsked { get; set; } = () => { };
 
     /// <summary>Runs after all checks, just before the write is sent.</summary>
     public Action BeforeSending { get; set; } = () => { };
 
-    /// <summary>Stdout and stderr in one, as on a terminal.</summary>
+    /// <summary>Stdout and stderr interleaved, as on a terminal.</summary>
     public string Screen { get; private set; } = "";
 
     /// <summary>Wraps the connection between the program and the cluster.</summary>
     public Func<HttpMessageHandler, HttpMessageHandler> Network { get; set; } = cluster => cluster;
 
-    /// <summary>Stdout fails from the first text that begins with this; null for no failure.</summary>
+    /// <summary>Writes to stdout fail, starting with the first text that has this prefix. If null, they never
+    /// fail.</summary>
     public string? OutputLostFrom { get; set; }
 
-    /// <summary>The only member that command lines name, as on a sidecar's machine; null for all.</summary>
+    /// <summary>If set, commands get the URL of this member only, as on a sidecar's host. If null, they get all
+    /// URLs.</summary>
     public ulong? LocalMember { get; set; }
 
-    /// <summary>The exporter that runs on the same machine; null for none.</summary>
+    /// <summary>The exporter on the same host as the command, or null if none was started.</summary>
     public ExploredExporter? Exporter { get; private set; }
 
-    /// <summary>Starts an exporter that watches all members.</summary>
+    /// <summary>Starts an exporter that polls all members.</summary>
     public void StartExporter() =>
         Exporter = new(new() { Clusters = [Cli.StatusCliFixture.Config(Cluster)] }, Cluster, Clock, folder: null);
 
     public void Set(string variable, string value) => _environment[variable] = value;
 
-    /// <summary>Runs the command line to its end. The cluster's members are added if it names none.</summary>
+    /// <summary>Runs a command to completion. Adds the member URLs unless it has URLs or a configuration
+    /// file.</summary>
     public (int Exit, string Output, string Error) Run(string commandLine)
     {
         string[] args = commandLine.Split(' ', StringSplitOptions.RemoveEmptyEntries);
@@ -118,7 +122,7 @@ internal sealed class AdminCliFixture : IDisposable
             },
             TestContext.Current.CancellationToken
         );
-        // In steps of 0.1 s, for at most 180 s.
+        // Advance the clock in steps of 0.1 s until the command finishes, for at most 180 s.
         for (var i = 0; i < 1800 && !running.IsCompleted; i++)
         {
             Clock.Advance(TimeSpan.FromSeconds(0.1));
@@ -148,7 +152,8 @@ internal sealed class AdminCliFixture : IDisposable
         }
     }
 
-    /// <summary>The stored value, read from the cluster directly and not through the tested program.</summary>
+    /// <summary>Reads a configuration value directly from the simulated cluster. Returns null if the read
+    /// fails.</summary>
     public string? Stored(string key)
     {
         var asked = Cluster.AnswerAsync(
@@ -170,7 +175,7 @@ internal sealed class AdminCliFixture : IDisposable
         Cluster.Dispose();
     }
 
-    /// <summary>Answers as the API does, without leaving the test's thread.</summary>
+    /// <summary>Serves the exporter's API synchronously, on the test's thread.</summary>
     private sealed class ExporterApi(ExploredExporter exporter) : HttpMessageHandler
     {
         protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken ct) =>

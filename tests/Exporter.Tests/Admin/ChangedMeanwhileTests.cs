@@ -2,7 +2,7 @@ using ClustermgrSimulator.Faults;
 
 namespace ClustermgrExporter.Tests.Admin;
 
-/// <summary>The cluster changes between the first check and the write.</summary>
+/// <summary>Tests admin commands when the cluster changes between the first safety check and the write.</summary>
 public sealed class ChangedMeanwhileTests : IDisposable
 {
     private const string Forced =
@@ -72,7 +72,7 @@ public sealed class ChangedMeanwhileTests : IDisposable
         Assert.Equal(0, _acted.Cluster.WritesReceived);
     }
 
-    /// <summary>Somebody else removes one too.</summary>
+    /// <summary>Another operator removes a different member while the confirmation prompt is open.</summary>
     [Fact]
     public void AnotherNumberOfVotersIsAskedAbout()
     {
@@ -115,7 +115,6 @@ public sealed class ChangedMeanwhileTests : IDisposable
         Assert.Equal(1, _acted.Cluster.WritesReceived);
     }
 
-    /// <summary>Each objection to a request is shown before --force overrides it.</summary>
     [Fact]
     public void AllThatIsForcedIsShown()
     {
@@ -128,7 +127,7 @@ public sealed class ChangedMeanwhileTests : IDisposable
         Assert.Contains("lags 2000 entries behind", error, StringComparison.Ordinal);
     }
 
-    /// <summary>Calls an action after the first read that proves the quorum.</summary>
+    /// <summary>Runs a callback after the first /config/get request, which commands use to verify the quorum.</summary>
     private sealed class FirstQuorumRead(HttpMessageHandler cluster, Action then) : DelegatingHandler(cluster)
     {
         private bool _done;

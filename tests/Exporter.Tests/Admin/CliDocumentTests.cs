@@ -1,7 +1,6 @@
 namespace ClustermgrExporter.Tests.Admin;
 
-/// <summary>Runs every example of the verbs that act in docs/cli.md, which must show exactly what the program
-/// prints.</summary>
+/// <summary>Runs the examples of admin commands in docs/cli.md and compares their output with the document.</summary>
 public sealed partial class CliDocumentTests
 {
     private const string Document = "docs/cli.md";
@@ -43,7 +42,8 @@ public sealed partial class CliDocumentTests
             call => Assert.Equal("", CommandCalls.Complaint(call))
         );
 
-    /// <summary>The expected block: each call, followed by its output.</summary>
+    /// <summary>Runs the commands of one example and returns the transcript: each command, followed by its
+    /// output.</summary>
     private static string Played(string after, string body, List<string> calls)
     {
         using var folder = new TempFolder();

@@ -1,9 +1,8 @@
 namespace ClustermgrExporter.Tests.Admin;
 
-/// <summary>
-/// A cluster at one moment, written as one line: each word is a peer, its node ID and letters. L leads, l is a learner,
-/// z lags, p is probed, d is not heard by the leader, x does not answer us, u is not polled.
-/// </summary>
+/// <summary>Builds a cluster state from a line such as "1L 2 3dx". Each word is a peer: its node ID, then flags. L:
+/// leader, l: learner, z: lagging, p: in raft's probe state, d: inactive according to the leader, x: refuses HTTP
+/// connections, u: not polled.</summary>
 internal static class ClusterDiagram
 {
     private static readonly DateTimeOffset SnapshotTime = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);

@@ -85,12 +85,12 @@ public sealed class DiskVerbTests
 
         var (exit, output, error) = acted.Run("disk show 1");
 
-        // As in: disk show 1 && pull it.
+        // The nonzero exit code lets a script run "disk show 1 && remove-the-disk" safely.
         Assert.Equal((ExitCodes.Findings, ""), (exit, error));
         Assert.StartsWith($"prod-z0: disk 1\n  may be pulled  {answer}\n", output, StringComparison.Ordinal);
     }
 
-    /// <summary>It was not lost yet.</summary>
+    /// <summary>The disk's data is intact, so the remediation is to start the host.</summary>
     [Fact]
     public void ADiskOfASilentHostIsBroughtBackAndNotDropped()
     {
@@ -119,7 +119,7 @@ public sealed class DiskVerbTests
         );
     }
 
-    /// <summary>Dropped disks stay registered for ever.</summary>
+    /// <summary>clustermgr keeps dropped disks registered forever.</summary>
     [Fact]
     public void MoreDisksThanAreExportedAreAllListed()
     {
@@ -161,7 +161,7 @@ public sealed class DiskVerbTests
             ("repaired", 0, true),
             ((string)answer["disk"]!["state"]!, (int)answer["units"]!, (bool)answer["mayBePulled"]!)
         );
-        // Otherwise the blobnode may end itself, or take the empty folder for a new disk.
+        // Without this step, the blobnode may exit at startup or register the empty mount point as a new disk.
         Assert.EndsWith(
             "before the blobnode starts again, take /data/disk0 out of disks in its file, or put a new disk there",
             (string)answer["reason"]!,

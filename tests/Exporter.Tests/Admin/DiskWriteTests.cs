@@ -2,7 +2,8 @@ using ClustermgrSimulator.Faults;
 
 namespace ClustermgrExporter.Tests.Admin;
 
-/// <summary>Each IDC has five hosts with two disks: z0 has the disks 1 to 10, and 10.1.0.1 the first two.</summary>
+/// <summary>Tests the commands that change a disk's state. Each IDC has five hosts with two disks each: IDC z0 has
+/// disks 1 to 10, and host 10.1.0.1 has disks 1 and 2.</summary>
 public class DiskWriteTests : IDisposable
 {
     private static readonly SimulatorOptions Roomy = new()
@@ -239,7 +240,7 @@ public class DiskWriteTests : IDisposable
         AssertRefused($"disk broken {disks[0]} --yes --force", "too few units would be left to read ");
     }
 
-    /// <summary>Each of the three disks fits by itself.</summary>
+    /// <summary>The free chunks would be enough for any one of the three disks, but not for all of them.</summary>
     [Theory]
     [InlineData("dropping")]
     [InlineData("broken")]
@@ -300,7 +301,7 @@ public class DiskWriteTests : IDisposable
         Assert.Contains(expected, _acted.Screen, StringComparison.Ordinal);
     }
 
-    /// <summary>clustermgr counts their units as missing, and they can be read.</summary>
+    /// <summary>clustermgr counts units on read-only disks as missing, although they are still readable.</summary>
     [Fact]
     public void ReadOnlyDisksLoseNoData()
     {

@@ -2,7 +2,7 @@ using ClustermgrSimulator.Faults;
 
 namespace ClustermgrExporter.Tests.Admin;
 
-/// <summary>What holds for every verb that writes.</summary>
+/// <summary>Tests behavior that all commands which write to the cluster have in common.</summary>
 public sealed class EveryWriteTests : IDisposable
 {
     private const string Members =
@@ -13,7 +13,8 @@ public sealed class EveryWriteTests : IDisposable
 
     public void Dispose() => _acted.Dispose();
 
-    /// <summary>Each verb, what is seen when it had no effect, and the command that shows it.</summary>
+    /// <summary>Each row has a command, the state reported if its write has no effect, and the suggested command for
+    /// checking that state.</summary>
     public static TheoryData<string, string, string> Verbs =>
         new()
         {
@@ -63,7 +64,6 @@ public sealed class EveryWriteTests : IDisposable
         );
     }
 
-    /// <summary>Whether it took effect is found out, and it is never sent again.</summary>
     [Theory]
     [MemberData(nameof(Verbs))]
     public void AConnectionThatIsCutIsFollowedByALook(string verb, string seen, string look)

@@ -2,7 +2,7 @@ using ClustermgrExporter.Tests.Config;
 
 namespace ClustermgrExporter.Tests.Admin;
 
-/// <summary>Flags before a command: each means the same as behind it.</summary>
+/// <summary>A flag has the same meaning before and after the command name.</summary>
 public sealed class FlagOrderTests : IDisposable
 {
     private readonly AdminCliFixture _acted = new();
@@ -10,7 +10,7 @@ public sealed class FlagOrderTests : IDisposable
 
     public FlagOrderTests()
     {
-        // Of the two only staging exists in this network.
+        // Only the staging cluster exists in the simulated network.
         Write("staging.yaml", "10.0.0.");
         Write("production.yaml", "10.9.9.");
         _acted.Set("CLUSTERMGR_EXPORTER_CONFIG_FILE", _folder.PathOf("production.yaml"));

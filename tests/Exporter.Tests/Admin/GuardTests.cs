@@ -1,30 +1,31 @@
 namespace ClustermgrExporter.Tests.Admin;
 
-/// <summary>The guards alone: each case is fine, refused unless forced, or refused.</summary>
+/// <summary>Tests the safety checks of membership changes. The result is "fine", "forcible" (refused without --force)
+/// or "refused". <see cref="ClusterDiagram"/> explains the cluster notation.</summary>
 public sealed class GuardTests
 {
     [Theory]
     [InlineData("1L 2 3", 3, "fine")]
     [InlineData("1L 2 3 4 5", 3, "fine")]
-    [InlineData("1L 2 3d", 3, "fine")] // the dead member itself
-    [InlineData("1L 2 3x", 3, "forcible")] // its address may be wrong: the leader hears it
+    [InlineData("1L 2 3d", 3, "fine")] // the removed member is the dead one
+    [InlineData("1L 2 3x", 3, "forcible")] // node 3 is active in raft, so its HTTP address may be wrong
     [InlineData("1L 2 3dx", 3, "fine")]
     [InlineData("1L 2 3d", 2, "refused")]
-    [InlineData("1L 2 3x", 2, "forcible")] // the leader still considers it active
+    [InlineData("1L 2 3x", 2, "forcible")] // the leader still reports node 3 as active
     [InlineData("1L 2 3dx", 2, "refused")]
     [InlineData("1L 2 3z", 2, "forcible")]
     [InlineData("1L 2 3p", 2, "forcible")]
-    [InlineData("1L 2 3u", 2, "fine")] // not polled, but the leader hears it
+    [InlineData("1L 2 3u", 2, "fine")] // node 3 is not polled, but the leader reports it as active
     [InlineData("1L 2 3ud", 2, "refused")]
-    [InlineData("1L 2u 3x", 2, "forcible")] // the member that does not answer may be node 2 or 3
+    [InlineData("1L 2u 3x", 2, "forcible")] // the unreachable URL may belong to node 2 or 3
     [InlineData("1L 2u 3x", 3, "forcible")]
-    [InlineData("1L 2u 3u 4x", 2, "forcible")] // the member that does not answer may be node 2
+    [InlineData("1L 2u 3u 4x", 2, "forcible")] // the unreachable URL may belong to node 2
     [InlineData("1L 2 3 4d 5", 2, "fine")] // three of the remaining four are healthy: a majority
     [InlineData("1L 2 3 4d 5d", 2, "refused")]
     [InlineData("1L 2 3 4d 5d", 5, "fine")]
     [InlineData("1L 2 3l", 2, "forcible")] // one voter remains: the leader
     [InlineData("1L 2d 3l", 2, "forcible")]
-    [InlineData("1L 2d 3 4l", 4, "fine")] // learners do not count
+    [InlineData("1L 2d 3 4l", 4, "fine")] // learners do not count toward the quorum
     [InlineData("1L 2 3", 1, "refused")]
     [InlineData("1L 2 3", 9, "refused")]
     public void Removing(string cluster, ulong peer, string expected) =>
@@ -33,7 +34,7 @@ public sealed class GuardTests
     [Theory]
     [InlineData("1L 2 3", false, "fine")]
     [InlineData("1L 2", false, "fine")]
-    [InlineData("1L", false, "forcible")] // needs two of two, and the new one does not run yet
+    [InlineData("1L", false, "forcible")] // the quorum would be two of two, and the new voter is not running yet
     [InlineData("1L", true, "fine")]
     [InlineData("1L 2 3d", false, "forcible")]
     [InlineData("1L 2 3x", false, "forcible")]
@@ -77,8 +78,7 @@ public sealed class GuardTests
         );
     }
 
-    /// <summary>For every cluster of up to five voters: with or without --force, the leader keeps a majority that it
-    /// hears.</summary>
+    /// <summary>Covers all clusters of two to five voters, with or without --force.</summary>
     [Fact]
     public void NoRemovalEverLeavesTheLeaderWithoutAMajorityThatItHears()
     {

@@ -3,10 +3,11 @@ using SimulatedDiskStatus = ClustermgrSimulator.Storage.SimulatedDiskStatus;
 
 namespace ClustermgrExporter.Tests.Admin;
 
-/// <summary>Commands about a disk or a host read only what concerns it, and no limit gets in their way.</summary>
+/// <summary>Commands for one disk or host read only the data that they need, so they also work in large
+/// clusters.</summary>
 public sealed class LargeClusterTests
 {
-    /// <summary>A scan of them takes 20 requests.</summary>
+    /// <summary>A cluster in which a full volume scan takes 20 requests.</summary>
     private static readonly SimulatorOptions ManyVolumes = new()
     {
         BlobnodesPerIdc = 40,

@@ -80,7 +80,7 @@ public sealed class LeaderVerbTests : IDisposable
 
     [Theory]
     [InlineData("")]
-    // given only a follower
+    // Only a follower's URL is given.
     [InlineData("--clustermgr.url=http://10.0.0.3:9998 --clustermgr.cluster=prod-z0")]
     public void LeadershipIsHandedOverAndSeen(string source)
     {
@@ -115,7 +115,7 @@ public sealed class LeaderVerbTests : IDisposable
         Assert.Equal(0, _acted.Cluster.WritesReceived);
     }
 
-    /// <summary>A healthy peer too seems silent now and then, for about a second.</summary>
+    /// <summary>The leader occasionally reports even a healthy peer as inactive for about a second.</summary>
     [Fact]
     public void APeerThatIsHeardAtTheSecondLookMayLead()
     {
@@ -168,8 +168,8 @@ public sealed class LeaderVerbTests : IDisposable
         Assert.Equal(AdminResult.Done, _acted.Run("leader transfer --peer=2 --yes --force").Exit);
     }
 
-    /// <summary>clustermgr refuses nothing because of that flag: it is for clients.</summary>
-    /// <summary>It would stop the whole cluster; no condition may warn of it while a command recommends it.</summary>
+    /// <summary>A leader that does not apply committed entries would stall the whole cluster, so no command may
+    /// recommend such a follower as the new leader.</summary>
     [Fact]
     public void AFollowerThatAppliesNothingMustNotLead()
     {
@@ -187,6 +187,7 @@ public sealed class LeaderVerbTests : IDisposable
         Assert.EndsWith("refuses to remove the leader\n", _acted.Run("member remove --peer=1 --yes").Error, default);
     }
 
+    /// <summary>The read-only flag is meant for clients; clustermgr itself rejects nothing because of it.</summary>
     [Fact]
     public void AReadOnlyPeerCanLead()
     {
@@ -224,7 +225,7 @@ public sealed class LeaderVerbTests : IDisposable
         );
     }
 
-    /// <summary>It installs a snapshot, and every answer of it is the leader's.</summary>
+    /// <summary>A member that is installing a snapshot forwards /stat to the leader.</summary>
     [Fact]
     public void AMemberThatOnlyForwardsIsNotHandedTheLeadership()
     {

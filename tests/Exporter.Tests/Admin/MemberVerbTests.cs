@@ -190,7 +190,7 @@ public sealed class MemberVerbTests : IDisposable
         Assert.Equal(AdminResult.Done, _acted.Run($"{call} --force").Exit);
     }
 
-    /// <summary>The server takes any address: the new voter would count, and no member could reach it.</summary>
+    /// <summary>clustermgr accepts any address, so an unreachable voter would count toward the quorum.</summary>
     [Theory]
     [InlineData("10.0.0.4:28114", "10.0.0.4:28110", "10.0.0.4:28114", 200, "10.0.0.4:28114 answers /stat")]
     [InlineData("10.0.0.4:28114", "10.0.0.4:28110", "10.0.0.4:28114", 403, "10.0.0.4:28114 answers /stat")]
@@ -223,7 +223,7 @@ public sealed class MemberVerbTests : IDisposable
         Assert.Equal(AdminResult.Done, _acted.Run($"{call} --force").Exit);
     }
 
-    /// <summary>A process at one more address, which answers everything with one status.</summary>
+    /// <summary>Simulates a process at the given address that responds to every request with one status code.</summary>
     private sealed class Answering(string address, int status, HttpMessageHandler cluster) : DelegatingHandler(cluster)
     {
         protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken ct) =>
@@ -305,7 +305,7 @@ public sealed class MemberVerbTests : IDisposable
         );
     }
 
-    /// <summary>As on a host that is taken out of service.</summary>
+    /// <summary>An operator runs the command on the host that is being decommissioned.</summary>
     [Theory]
     [InlineData("--clustermgr.url=http://10.0.0.3:9998")]
     [InlineData("--clustermgr.url=http://10.0.0.3:9998 --clustermgr.url=http://10.0.0.2:9998")]
@@ -352,7 +352,8 @@ public sealed class MemberVerbTests : IDisposable
         Assert.Equal(AdminResult.Done, _acted.Run("member remove --peer=1 --yes").Exit);
     }
 
-    /// <summary>A voter that is not found may be dead.</summary>
+    /// <summary>A voter whose HTTP address cannot be found may be dead, and the leader needs time to detect
+    /// that.</summary>
     [Fact]
     public void WhereAVoterIsNotFoundTheLeaderGetsTimeToNoticeOnce()
     {
@@ -374,7 +375,7 @@ public sealed class MemberVerbTests : IDisposable
     [Fact]
     public void AHealthyVoterIsNotRemovedBesideADeadOneForcedOrNot()
     {
-        _acted.Break("kill 3"); // the leader still calls it active
+        _acted.Break("kill 3"); // the leader still reports node 3 as active
         var (exit, _, error) = _acted.Run("member remove --peer=2 --yes --force");
         Assert.Equal(AdminResult.Refused, exit);
         Assert.StartsWith(
@@ -412,7 +413,7 @@ public sealed class MemberVerbTests : IDisposable
         Assert.Equal(AdminResult.Done, _acted.Run("member remove --peer=2 --yes --force").Exit);
     }
 
-    /// <summary>Left over from a script, it would say whom a command removes.</summary>
+    /// <summary>A variable left over from a script must not decide which member a command changes.</summary>
     [Theory]
     [InlineData("member remove --yes", "PEER", "2", "--peer")]
     [InlineData("leader transfer --yes", "PEER", "2", "--peer")]
@@ -484,7 +485,7 @@ public sealed class MemberVerbTests : IDisposable
         );
     }
 
-    /// <summary>A second name of a host.</summary>
+    /// <summary>Makes a host reachable under a second name.</summary>
     private sealed class Alias(string name, string host, HttpMessageHandler cluster) : DelegatingHandler(cluster)
     {
         protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken ct)

@@ -2,7 +2,7 @@ using ClustermgrExporter.Terminal;
 
 namespace ClustermgrExporter.Tests.Admin;
 
-/// <summary>Writes of a caller whose stdout fails.</summary>
+/// <summary>Tests admin commands when writing to stdout fails.</summary>
 public sealed class OutputLostTests
 {
     [Theory]
@@ -22,7 +22,7 @@ public sealed class OutputLostTests
         using var acted = new AdminCliFixture { OutputLostFrom = "{" };
         var (exit, _, error) = acted.Run("task disable balance --yes -o json");
         Assert.Equal(0, exit);
-        // The plan and the result were written to stderr.
+        // With JSON output, the plan and the result go to stderr.
         Assert.Contains("done: balance is \"false\"", error, StringComparison.Ordinal);
         Assert.Contains("cannot write to stdout", error, StringComparison.Ordinal);
         Assert.Equal(1, acted.Cluster.WritesReceived);

@@ -1,4 +1,4 @@
 namespace ClustermgrExporter.Tests.Admin;
 
-/// <summary>The same guards where the command line names one follower, as a sidecar's file does.</summary>
+/// <summary>Repeats the disk command tests with only one follower's URL, as in a sidecar's configuration.</summary>
 public sealed class SidecarDiskWriteTests() : DiskWriteTests(localMember: 2);

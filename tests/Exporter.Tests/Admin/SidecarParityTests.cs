@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Tests.Admin;
 
-/// <summary>A command that is given one member decides as one that is given all.</summary>
+/// <summary>A command behaves the same whether it gets the URL of one member or the URLs of all members.</summary>
 public sealed class SidecarParityTests
 {
     private static readonly string[] Commands =

@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Tests.Admin;
 
-/// <summary>A member names its leader by an address at which, seen from here, a member of another cluster listens.
-/// Nothing may be written there.</summary>
+/// <summary>Commands must never write to a "stranger": a member of another cluster that listens at the address which a
+/// follower reports for its leader.</summary>
 public sealed class StrangerTests : IDisposable
 {
     private const string Follower = "http://10.0.0.2:9998";
@@ -17,8 +17,7 @@ public sealed class StrangerTests : IDisposable
         _acted.Dispose();
     }
 
-    /// <summary>Another cluster, at the address that the follower names, or one that only looks like its
-    /// leader.</summary>
+    /// <summary>The other cluster differs from the expected leader in term, node ID, peers or role.</summary>
     [Theory]
     [InlineData(1, 900, 3, 1, "there node 1 answers, as leader in term 900: another cluster's member, or an election ")]
     [InlineData(3, 7, 3, 3, "there node 3 answers, as leader in term 7: ")]
@@ -52,7 +51,7 @@ public sealed class StrangerTests : IDisposable
         Assert.DoesNotContain(named, _asked);
     }
 
-    /// <summary>The cluster and the stranger run on the same machine as the program, as in the examples of
+    /// <summary>Both clusters run on the same host as the command, as in the example configurations of
     /// CubeFS.</summary>
     [Fact]
     public void FromLoopbackALeaderOnLoopbackIsFollowedAndMustProveItselfAllTheSame()
@@ -86,7 +85,7 @@ public sealed class StrangerTests : IDisposable
         );
     }
 
-    /// <summary>Members of both clusters are configured by mistake; the stranger has the higher term.</summary>
+    /// <summary>Members of two clusters are configured by mistake, and the other cluster has the higher term.</summary>
     [Fact]
     public void MembersOfTwoClustersGetNoWrite()
     {
@@ -99,8 +98,8 @@ public sealed class StrangerTests : IDisposable
         );
     }
 
-    /// <summary>A leader of another cluster is configured by mistake beside our followers; only one of its properties
-    /// does not match.</summary>
+    /// <summary>Another cluster's leader is configured by mistake together with this cluster's followers. In each case,
+    /// only one property (peers or term) reveals the mistake.</summary>
     [Theory]
     [InlineData(
         1,
@@ -123,7 +122,8 @@ public sealed class StrangerTests : IDisposable
         string why
     )
     {
-        // The stranger reports our leader's address as its own, as in the examples of CubeFS.
+        // The other cluster's leader reports the same address as this cluster's leader, as happens with the example
+        // configurations of CubeFS.
         Name(address, term: term, members: members, calls: "10.0.0.1:9998", followersName: "10.0.0.1:9998");
         Refused(
             $"refused: 10.0.0.2:9998 (node 2) {why}",
@@ -133,7 +133,7 @@ public sealed class StrangerTests : IDisposable
         );
     }
 
-    /// <summary>Both clusters number their nodes alike, and are in the same term: only what they have committed
+    /// <summary>The two clusters have the same node IDs and the same term. Only their committed metadata
     /// differs.</summary>
     [Fact]
     public void ALeaderOfAnotherClusterInTheSameTermGetsNoWrite()
@@ -148,8 +148,8 @@ public sealed class StrangerTests : IDisposable
         );
     }
 
-    /// <summary>One URL leads to a follower of another cluster with a higher term, whose leader cannot be reached.
-    /// </summary>
+    /// <summary>One URL points to a follower of another cluster, which has a higher term and an unreachable
+    /// leader.</summary>
     [Fact]
     public void AForeignFollowerIsOutvotedByOurLeaderAndItsFollowersOnly()
     {
@@ -163,8 +163,8 @@ public sealed class StrangerTests : IDisposable
         Assert.Equal(["10.0.0.1:9998"], _written);
     }
 
-    /// <summary>Like a real removed member, it keeps following the last leader that it heard, in the same
-    /// term.</summary>
+    /// <summary>A removed member keeps reporting its last known leader and term, as it does in a real
+    /// cluster.</summary>
     [Fact]
     public void AMemberThatWasRemovedAndStillRunsStopsNoWrite()
     {
@@ -175,7 +175,7 @@ public sealed class StrangerTests : IDisposable
         Assert.Equal(["10.0.0.1:9998"], _written);
     }
 
-    /// <summary>Checks that no verb writes anything, not even with --force.</summary>
+    /// <summary>Asserts that every write command is refused and sends nothing, even with --force.</summary>
     private void Refused(string why, params string[] urls)
     {
         foreach (var verb in EveryWriteTests.Lines)
@@ -194,8 +194,8 @@ public sealed class StrangerTests : IDisposable
 
     private void Watch() => _acted.Network = cluster => new InterceptingHandler(cluster, this);
 
-    /// <summary>Makes the follower name its leader by this address, at which a member of another cluster
-    /// listens.</summary>
+    /// <summary>Starts a second cluster at the address, and makes the follower report it as its leader's
+    /// address.</summary>
     private void Name(
         string address,
         ulong leader = 1,
@@ -239,10 +239,11 @@ public sealed class StrangerTests : IDisposable
         public string Follower { get; init; } = "10.0.0.2:9998";
         public string StrangersSubnet { get; init; } = "10.0.0.";
 
-        /// <summary>The address by which the stranger's leader names itself; null for its real one.</summary>
+        /// <summary>The address that the other cluster's leader reports for itself. If null, it reports its real
+        /// address.</summary>
         public string? Calls { get; init; }
 
-        /// <summary>The address by which the follower names its leader.</summary>
+        /// <summary>The leader address that the follower reports.</summary>
         public string? FollowersName { get; init; }
 
         protected override async Task<HttpResponseMessage> SendAsync(

@@ -94,7 +94,7 @@ public sealed class TaskVerbTests : IDisposable
     [InlineData("task disable blance --yes -o json", AdminResult.Refused, "refused", "refused: ")]
     public void WhatWasNotSentIsSaidInJsonToo(string line, int code, string outcome, string? why)
     {
-        _acted.Typed = "y"; // must not be used: JSON output asks no question
+        _acted.Typed = "y"; // ignored: JSON output never prompts
         var (exit, output, _) = _acted.Run(line);
         using var document = JsonDocument.Parse(output);
         Assert.Equal((code, outcome), (exit, document.RootElement.GetProperty("outcome").GetString()));
@@ -426,7 +426,8 @@ public sealed class TaskVerbTests : IDisposable
     public void ACommandLineThatIsNoGoodSaysWhy(string call, string why) =>
         Assert.Equal((AdminResult.CannotTell, "", why), _acted.Run(call));
 
-    /// <summary>Every member has the address of its leader from its own file.</summary>
+    /// <summary>Each member reads the leader's address from its own configuration file, so the spellings can
+    /// differ.</summary>
     [Theory]
     [InlineData("localhost:9998")]
     [InlineData("CM-1:9998")]

@@ -5,7 +5,7 @@ using WireMock.Server;
 
 namespace ClustermgrExporter.Tests.Admin;
 
-/// <summary>Writes to members on real sockets, and what each of their answers means.</summary>
+/// <summary>Sends writes over real sockets, and checks the outcome that each kind of response maps to.</summary>
 public sealed class WriteTests
 {
     private const string Secret = "s3cr3t-of-the-cluster";
@@ -41,7 +41,7 @@ public sealed class WriteTests
     {
         await using var cluster = new WriteServerFixture();
         Assert.Equal(Told(end, sentence), await cluster.SendAsync(1, new WriteRequest(path, body)));
-        Assert.Equal(Told(end, sentence), await cluster.SendAsync(2, new WriteRequest(path, body))); // forwarded
+        Assert.Equal(Told(end, sentence), await cluster.SendAsync(2, new WriteRequest(path, body))); // via a follower
     }
 
     [Fact]
@@ -66,7 +66,7 @@ public sealed class WriteTests
         do
         {
             answer = await cluster.SendAsync(2, SetRequest);
-        } while (answer.Outcome == WriteOutcome.Unknown); // until it gives up the dead leader
+        } while (answer.Outcome == WriteOutcome.Unknown); // until node 2 drops the dead leader
         Assert.Equal(new WriteReply(WriteOutcome.Refused, "907: the member knows no leader"), answer);
     }
 
@@ -87,7 +87,7 @@ public sealed class WriteTests
 
     [Theory]
     [InlineData("kill")] // 502 at once, with an empty body
-    [InlineData("isolate")] // the same after a timeout
+    [InlineData("isolate")] // 502 after a timeout
     public async Task AForwardToALostLeaderIsUnknown(string how)
     {
         await using var cluster = new WriteServerFixture();
@@ -163,8 +163,7 @@ public sealed class WriteTests
         Assert.Equal(1, cluster.Simulated.WritesReceived);
     }
 
-    /// <summary>The transport itself retries a request when a connection that it kept open turns out to be
-    /// closed.</summary>
+    /// <summary>The HTTP handler retries a request by itself when a pooled connection turns out to be closed.</summary>
     [Fact]
     public async Task NotEvenTheTransportSendsItTwice()
     {
@@ -175,7 +174,7 @@ public sealed class WriteTests
             await connection.SendAsync("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n"u8.ToArray());
             if (await connection.RequestAsync() is not null)
             {
-                Interlocked.Increment(ref bodies); // then the connection ends
+                Interlocked.Increment(ref bodies); // close the connection without responding
             }
         });
         using var http = ClustermgrTransport.Create(null, new NameResolver());
@@ -202,7 +201,7 @@ public sealed class WriteTests
     public async Task ATlsPortThatIsAskedPlainlyIsNotSaidToHaveTakenAnything()
     {
         await using var server = RawServer.Once("\u0015\u0003\u0001\u0000\u0002\u0002\u0016");
-        // Bytes were sent, so the outcome is unknown.
+        // The request was sent before the TLS alert arrived, so the outcome is unknown.
         Assert.Equal(WriteOutcome.Unknown, (await SendAsync(server.Url, SetRequest)).Outcome);
         await using var plain = new RawServer(connection => connection.SendAsync("not TLS at all"));
         Assert.Equal(
@@ -238,7 +237,7 @@ public sealed class WriteTests
         Assert.Equal(new WriteReply(WriteOutcome.Unknown, "stopped while it waited for the answer"), await sending);
     }
 
-    /// <summary>The transport waits for a connection that it never gets, and ignores cancellation.</summary>
+    /// <summary>The transport never gets a connection, and ignores cancellation.</summary>
     [Fact]
     public async Task ATransportThatNeverSendsEndsAtTheDeadlineAndCanSendNothingAfterIt()
     {
@@ -250,7 +249,7 @@ public sealed class WriteTests
             new WriteReply(WriteOutcome.NotSent, "no answer within 60 s"),
             await sending.WaitAsync(TimeSpan.FromSeconds(30), Ct)
         );
-        // A connection becomes available later.
+        // If the transport gets a connection after the deadline, it must not be able to send the body.
         await Assert.ThrowsAnyAsync<Exception>(() => transport.Content!.CopyToAsync(Stream.Null, Ct));
     }
 
@@ -269,7 +268,7 @@ public sealed class WriteTests
         );
     }
 
-    /// <summary>The status has arrived and decides the outcome, even if the rest of the answer hangs.</summary>
+    /// <summary>The status code decides the outcome, even if the response body stalls.</summary>
     [Theory]
     [InlineData(200, nameof(WriteOutcome.Accepted), "200")]
     [InlineData(400, nameof(WriteOutcome.Refused), "HTTP 400: {\"err")]
@@ -305,8 +304,8 @@ public sealed class WriteTests
     private static ClientOptions Options(Uri url, string? secret = null, TimeSpan? timeout = null) =>
         new(url, secret, timeout ?? TimeSpan.FromSeconds(60), 1 << 20);
 
-    /// <summary>Three members; node 1 leads. By default their timeouts for reads and forwards are 0.3 s instead of 10 s
-    /// and 30 s.</summary>
+    /// <summary>Serves three simulated members, with node 1 as leader. By default, reads and forwarded requests time
+    /// out after 0.3 s instead of 10 s and 30 s.</summary>
     private sealed class WriteServerFixture : IAsyncDisposable
     {
         private readonly SimulatorServer _server;
@@ -346,12 +345,12 @@ public sealed class WriteTests
         }
     }
 
-    /// <summary>As with Ctrl-C: what was sent stays sent.</summary>
+    /// <summary>Simulates Ctrl-C while a command waits for its write to take effect.</summary>
     [Fact]
     public async Task WhoStopsTheWatchBetweenTwoLooksGetsTheLastOne()
     {
         using var stop = new CancellationTokenSource();
-        // Tokens that depend on this one hear of its end only after the watch could go on.
+        // Delay the cancellation of linked tokens until the watcher has had a chance to resume.
         using var resumed = new ManualResetEventSlim();
         var last = await Task.Run(() =>
         {
@@ -373,7 +372,8 @@ public sealed class WriteTests
         Assert.Equal("as before", last.Sentence);
     }
 
-    /// <summary>One look may ask many members that hang, one after another.</summary>
+    /// <summary>A single check may query several hung members in turn, and so take longer than the whole
+    /// wait.</summary>
     [Fact]
     public async Task TheTimeToWaitIsThatOfAllMembersTogether()
     {

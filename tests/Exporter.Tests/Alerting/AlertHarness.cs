@@ -2,7 +2,7 @@ using ClustermgrExporter.Alerting.PromQl;
 
 namespace ClustermgrExporter.Tests.Alerting;
 
-/// <summary>Evaluates a rule of the test for one cluster, in steps of ten seconds, and records the alerts that are
+/// <summary>Evaluates a test rule for one cluster in steps of ten seconds, and records the alerts that are
 /// sent.</summary>
 internal sealed class AlertHarness : IDisposable
 {
@@ -21,7 +21,6 @@ internal sealed class AlertHarness : IDisposable
 
     public static readonly DateTimeOffset Start = new(2026, 11, 30, 0, 0, 0, TimeSpan.Zero);
 
-    /// <summary>Of the Alertmanager.</summary>
     private const string Name = "http://alertmanager:9093/";
 
     private readonly AlertRules _rules;
@@ -32,9 +31,9 @@ internal sealed class AlertHarness : IDisposable
     private readonly AlertStateFile? _file;
     private int _ticks = -1;
 
-    /// <param name="folder">Folder of the state file; null for none.</param>
+    /// <param name="folder">Directory of the state file. If null, no state is saved.</param>
     /// <param name="told">Receives the alerts.</param>
-    /// <param name="wall">Wall-clock time at which the program starts.</param>
+    /// <param name="wall">Wall-clock time at which the exporter starts.</param>
     public AlertHarness(ReceivedAlerts told, DateTimeOffset wall, string? folder = null, string rules = Rule)
     {
         Told = told;
@@ -59,7 +58,7 @@ internal sealed class AlertHarness : IDisposable
     /// <summary>Wall-clock time, which a test may change.</summary>
     public DateTimeOffset Wall { get; set; }
 
-    /// <summary>Lines of the page, in addition to the series that says whether the member is up.</summary>
+    /// <summary>Extra lines of /metrics to evaluate, in addition to the "up" series.</summary>
     public string Lines { get; set; } = "";
 
     public AlertingConfig Config { get; set; } =
@@ -71,12 +70,12 @@ internal sealed class AlertHarness : IDisposable
 
     public IReadOnlyCollection<ActiveAlert> Active => _cluster.Active;
 
-    /// <summary>What pages show.</summary>
+    /// <summary>The alerts that the status page would show.</summary>
     public ImmutableArray<Alert> Shown { get; private set; } = [];
 
-    /// <summary>Advances by ten seconds.</summary>
-    /// <param name="up">Whether the page says that the member is up; null if the page has no data.</param>
-    /// <param name="sends">False while Prometheus scrapes.</param>
+    /// <summary>Advances the clock by ten seconds and evaluates the rules.</summary>
+    /// <param name="up">Value of the member's "up" series. If null, there are no samples.</param>
+    /// <param name="sends">False while Prometheus scrapes the exporter, which then sends no alerts itself.</param>
     public void Tick(bool? up, bool sends = true)
     {
         var now = ++_ticks * 10.0;
@@ -114,7 +113,7 @@ internal sealed class AlertHarness : IDisposable
         }
     }
 
-    /// <summary>Ends like a killed process: nothing more is written, and the folder is released.</summary>
+    /// <summary>Simulates a killed process: releases the state directory without writing anything.</summary>
     public void Kill() => _storage?.Dispose();
 
     public void Dispose() => Kill();
@@ -128,7 +127,7 @@ internal sealed class AlertHarness : IDisposable
     }
 }
 
-/// <summary>Records what an Alertmanager receives that always answers.</summary>
+/// <summary>A fake Alertmanager that accepts and records every alert.</summary>
 internal sealed class ReceivedAlerts
 {
     private DeliveredAlerts _told = new();
@@ -138,11 +137,11 @@ internal sealed class ReceivedAlerts
 
     public List<(DateTimeOffset At, AlertMessage Message)> All { get; } = [];
 
-    /// <summary>What it holds for firing, or was not told to be over.</summary>
+    /// <summary>The alerts that were delivered as firing and have not been resolved.</summary>
     public IEnumerable<AlertMessage> Firing => _told.Firing;
 
-    /// <summary>The sender has restarted.</summary>
-    /// <param name="told">What it remembers.</param>
+    /// <summary>Simulates a restart of the sender.</summary>
+    /// <param name="told">The delivered alerts that the sender restores from its state file.</param>
     public void Forget(ImmutableArray<AlertMessage> told) => (_told, _restored) = (new(), told);
 
     public void Receive(IReadOnlyList<AlertMessage> alerts, double now, DateTimeOffset at)

@@ -6,7 +6,7 @@ public sealed class AlertmanagerClientTests
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    /// <summary>A server may echo what it was sent, its login included.</summary>
+    /// <summary>A server may echo the request, including the credentials, in its error message.</summary>
     [Theory]
     [InlineData(400, "no\nlabels", "HTTP 400: no labels", false)]
     [InlineData(400, "Basic eDpwYXNzOndvcmQ=, x:pass:word", "HTTP 400: Basic (secret), x:(secret)", false)]
@@ -31,7 +31,7 @@ public sealed class AlertmanagerClientTests
         Assert.False(delivery.Accepted);
     }
 
-    /// <summary>Alertmanager answers with an empty body.</summary>
+    /// <summary>A real Alertmanager responds with an empty body.</summary>
     [Fact]
     public async Task AnHtmlPageIsNoSuccess()
     {

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 
 namespace ClustermgrExporter.Tests.Alerting;
 
-/// <summary>Sends to an Alertmanager that works or fails, on a clock that the test advances.</summary>
+/// <summary>Sends alerts to a fake Alertmanager that works or fails, on a clock that the test advances.</summary>
 public sealed class AlertmanagerSenderTests
 {
     private readonly FakeTimeProvider _time = new(AlertHarness.Start);
@@ -30,7 +30,7 @@ public sealed class AlertmanagerSenderTests
         Assert.Equal(0, Counts["waiting"]);
     }
 
-    /// <summary>The last one is a redirect that leads nowhere, as a proxy sent it.</summary>
+    /// <summary>The 307 case is a redirect with an invalid Location header, as seen from a real proxy.</summary>
     [Theory]
     [InlineData(500, "http_error", "")]
     [InlineData(401, "auth", "")]
@@ -57,7 +57,8 @@ public sealed class AlertmanagerSenderTests
         Assert.Equal($"Information: alerts reach {sender.Name} again", _log.Lines.Last());
     }
 
-    /// <summary>Whoever stops before the answer, and goes on with other labels, must end it.</summary>
+    /// <summary>If the exporter restarts with different labels before the response arrives, it must still resolve the
+    /// alert.</summary>
     [Fact]
     public async Task WhatIsBeingSentCountsAsTold()
     {
@@ -119,12 +120,12 @@ public sealed class AlertmanagerSenderTests
         Evaluate(first, Message("a")); // one request at a time
         _time.Advance(TimeSpan.FromSeconds(10));
         await Wait.UntilAsync(() => Counts.GetValueOrDefault("timeout") == 1);
-        Assert.InRange(hung.Connections, 1, 2); // the next one may have begun
+        Assert.InRange(hung.Connections, 1, 2); // the retry may have connected already
         Assert.Contains(_log.Lines, line => line.Contains("no answer within 10 s", StringComparison.Ordinal));
     }
 
-    /// <summary>Such as a headless service of Kubernetes. One that receives no repetition announces the end of the
-    /// alert.</summary>
+    /// <summary>A Kubernetes headless service has one address per Alertmanager. An instance that misses the repeated
+    /// alerts would send a false "resolved" notification.</summary>
     [Fact]
     public async Task EachAddressOfANameReceivesTheAlertsAndOneThatHangsDelaysNone()
     {
@@ -146,7 +147,6 @@ public sealed class AlertmanagerSenderTests
         Assert.Equal(2, _bodies.Count);
     }
 
-    /// <summary>An alert that ends while an address is not in DNS has ended there too once it is back.</summary>
     [Fact]
     public async Task AnAddressThatReturnsHearsOfTheEnd()
     {
@@ -166,8 +166,8 @@ public sealed class AlertmanagerSenderTests
         Assert.Equal(_bodies.Last(), late.Last());
     }
 
-    /// <summary>The Alertmanager sends a byte now and then. The deadline applies to the request, not to the pause
-    /// between bytes.</summary>
+    /// <summary>The server sends one byte at a time. The deadline covers the whole request, not the pause between
+    /// bytes.</summary>
     [Fact]
     public async Task OneThatAnswersInTinyBitsIsWaitedForNoLonger()
     {
@@ -186,7 +186,6 @@ public sealed class AlertmanagerSenderTests
         await Wait.UntilAsync(() => Counts.GetValueOrDefault("timeout") >= 1);
     }
 
-    /// <summary>If it no longer resolves, the last addresses stay in use.</summary>
     [Fact]
     public async Task ANameIsTriedAgainUntilItIsKnownAndNotForgottenAfterwards()
     {
@@ -241,7 +240,7 @@ public sealed class AlertmanagerSenderTests
         Assert.Contains(heads, head => head.Contains($"Authorization: Basic {login}", StringComparison.Ordinal));
     }
 
-    /// <summary>Alerts of all addresses, by what became of them.</summary>
+    /// <summary>Alert counts by delivery outcome, summed over all addresses.</summary>
     private Dictionary<string, long> Counts =>
         _telemetry
             .Sent.Select(sent => (sent.Key.Outcome, sent.Value))
@@ -252,7 +251,7 @@ public sealed class AlertmanagerSenderTests
 
     private AlertmanagerSender CreateSender(Uri url) => CreateSender(new AlertmanagerConfig(url));
 
-    /// <param name="addresses">Returns those of its name.</param>
+    /// <param name="addresses">Returns the IP addresses that the Alertmanager's host name resolves to.</param>
     private AlertmanagerSender CreateSender(int port, Func<IPAddress[]> addresses) =>
         CreateSender(
             new AlertmanagerConfig(new Uri($"http://alertmanager.example:{port}/")),
@@ -266,7 +265,7 @@ public sealed class AlertmanagerSenderTests
     private AlertmanagerSender CreateSender(AlertmanagerConfig config, NameResolver? names = null) =>
         new(config, names ?? new NameResolver(), _telemetry, _time, _log.Logger);
 
-    /// <summary>One evaluation, in which these alerts fire.</summary>
+    /// <summary>Simulates one rule evaluation in which the given alerts fire.</summary>
     private void Evaluate(AlertmanagerSender sender, params AlertMessage[] alerts)
     {
         _now += 10;

@@ -3,7 +3,8 @@ using ClustermgrExporter.Alerting.Templates;
 
 namespace ClustermgrExporter.Tests.Alerting;
 
-/// <summary>Which alerts are sent directly, and which parts of PromQL and of templates a rule may use.</summary>
+/// <summary>Tests which alerts the exporter sends to Alertmanager itself, and which PromQL and template features its
+/// rule evaluator supports.</summary>
 public sealed class DirectRulesTests
 {
     [Fact]
@@ -60,8 +61,8 @@ public sealed class DirectRulesTests
         Assert.StartsWith(expected, error.Message, StringComparison.Ordinal);
     }
 
-    /// <summary>As after a pause of the process: samples from before the gap do not count as those of an hour
-    /// ago.</summary>
+    /// <summary>After the process was paused for hours, "offset 1h" must not return the samples from before the
+    /// pause.</summary>
     [Fact]
     public void AcrossAGapAnOffsetFindsNothing()
     {
@@ -96,7 +97,7 @@ public sealed class DirectRulesTests
     public void ATextThatIsNoTemplateIsRefused(string text, string expected) =>
         Assert.Equal(expected, Assert.Throws<FormatException>(() => AlertTemplate.Parse(text)).Message);
 
-    /// <summary>The expected texts are what promtool renders.</summary>
+    /// <summary>The expected values are promtool's output for the same templates.</summary>
     [Theory]
     [InlineData("{{ $value }}", 3, "3")]
     [InlineData("{{ (query `up` | first).Labels.m }}", 3, "2")]

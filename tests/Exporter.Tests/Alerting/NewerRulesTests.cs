@@ -3,7 +3,7 @@ using ClustermgrExporter.Tests.Explored;
 
 namespace ClustermgrExporter.Tests.Alerting;
 
-/// <summary>A rules file that is newer than the exporter, as after a rollback.</summary>
+/// <summary>Tests a rules file that is newer than the exporter, as after a rollback.</summary>
 public sealed class NewerRulesTests
 {
     private const string Anchor = "or cluster:clustermgr_condition:sum";

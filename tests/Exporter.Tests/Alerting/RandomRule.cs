@@ -2,7 +2,8 @@ using ClustermgrExporter.Alerting.PromQl;
 
 namespace ClustermgrExporter.Tests.Alerting;
 
-/// <summary>Writes expressions from the grammar that the evaluator claims to know, over the series a to d.</summary>
+/// <summary>Generates random PromQL expressions over the series a to d, using only syntax that the exporter's evaluator
+/// supports.</summary>
 internal sealed class RandomRule(Random random)
 {
     private static readonly string[] Comparisons = ["==", "!=", ">", "<", ">=", "<="];
@@ -18,14 +19,15 @@ internal sealed class RandomRule(Random random)
                 0 => Series(),
                 1 => $"{Pick(RangeFunctions)}({Selector()}[{Pick("40s", "1m10s", "2m40s")}]{Offset()})",
                 2 => $"{Pick(Aggregations)} {Grouping("by", "BY", "without")} ({Write(depth - 1)})",
-                // Of equal values Prometheus takes any: here all of them.
+                // Prometheus breaks ties arbitrarily, so k = 9 is large enough to select every series.
                 3 => $"{Pick("topk", "bottomk")}(9, {Write(depth - 1)}) {Pick("by (cluster)", "by (cluster)", "")}",
                 4 => $"({Write(depth - 1)}) {Pick(Comparisons)} {Pick("", "", "bool ")}{Number()}",
                 5 => $"({Write(depth - 1)}) {Pick(Arithmetic)} {Number()}",
                 6 => $"({Write(depth - 1)}) {Pick("and", "or", "unless")} {Matching()} ({Write(depth - 1)})",
                 7 => $"max by (cluster) ({Write(depth - 1)}) {Pick([.. Arithmetic, .. Comparisons])} "
                     + $"{Matching()} max by (cluster) ({Write(depth - 1)})",
-                // Releases of Prometheus differ where a counter has gaps: d has none.
+                // Prometheus versions disagree on the rate of a counter with gaps, so use the series d, which has no
+                // gaps.
                 8 => $"{Pick("increase", "rate")}(d[{Pick("40s", "1m10s", "2m40s")}])",
                 _ => $"{Pick("floor", "ceil", "abs")}({Write(depth - 1)})",
             };

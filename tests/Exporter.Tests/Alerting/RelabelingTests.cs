@@ -1,13 +1,14 @@
 namespace ClustermgrExporter.Tests.Alerting;
 
-/// <summary>alert_relabel_configs, copied from the configuration of a Prometheus.</summary>
+/// <summary>Tests alert_relabel_configs, which must work as in Prometheus so that users can copy their rules.</summary>
 public sealed class RelabelingTests : IDisposable
 {
     private readonly TempFolder _folder = new();
 
     public void Dispose() => _folder.Dispose();
 
-    /// <summary>As docs/alerting.md recommends them; a rule without a match changes nothing.</summary>
+    /// <summary>Includes the examples from docs/alerting.md. A rule that does not match leaves the labels
+    /// unchanged.</summary>
     [Theory]
     [InlineData(
         "{ source_labels: [alertname, cluster], regex: 'ClustermgrDiskBroken;test-.*', target_label: severity, replacement: ticket }",

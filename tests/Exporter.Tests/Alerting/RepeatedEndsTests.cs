@@ -1,6 +1,7 @@
 namespace ClustermgrExporter.Tests.Alerting;
 
-/// <summary>Alertmanager notifies again for every end that its last notification lacked.</summary>
+/// <summary>Tests how resolved alerts are resent. Alertmanager sends another notification for each resolved alert that
+/// was missing from its last notification.</summary>
 public sealed class RepeatedEndsTests
 {
     private readonly ReceivedAlerts _told = new();

@@ -2,7 +2,7 @@ using ClustermgrExporter.Telemetry;
 
 namespace ClustermgrExporter.Tests.Alerting;
 
-/// <summary>An exporter that evaluates no alerts must not look as if nothing were wrong.</summary>
+/// <summary>An exporter whose rule evaluation has stopped must not appear healthy.</summary>
 public sealed class RuleMonitorTests : IDisposable
 {
     private readonly PooledTime _time = new();
@@ -44,7 +44,8 @@ public sealed class RuleMonitorTests : IDisposable
         _fault = "";
         await TurnUntilAsync(() => telemetry.Alerting.Failure.Length == 0 && receiver.Connections > 0);
 
-        // The whole machine stands still for a while, and all that was due comes at once.
+        // Suspending the whole machine makes all overdue timers fire at once, which must not count as a hung
+        // evaluation.
         _isFree.Reset();
         _time.StandStill(TimeSpan.FromMinutes(10));
         await Task.Delay(50, Ct);
@@ -76,15 +77,15 @@ public sealed class RuleMonitorTests : IDisposable
             : throw new InvalidOperationException(_fault);
     }
 
-    /// <summary>Calls back on other threads, as the system's clock does: one that hangs does not stop the
-    /// test.</summary>
+    /// <summary>Runs timer callbacks on the thread pool, like the system clock, so that a hung callback does not block
+    /// the test.</summary>
     private sealed class PooledTime() : FakeTimeProvider(AlertHarness.Start)
     {
         private long? _now;
 
         public override long GetTimestamp() => _now ?? base.GetTimestamp();
 
-        /// <summary>Calls all that falls due meanwhile only afterwards.</summary>
+        /// <summary>Simulates a suspended machine: the time jumps first, and then the overdue timers fire.</summary>
         public void StandStill(TimeSpan time)
         {
             _now = GetTimestamp() + (long)(time.TotalSeconds * TimestampFrequency);

@@ -2,8 +2,8 @@ using ClustermgrExporter.Alerting.PromQl;
 
 namespace ClustermgrExporter.Tests.Alerting;
 
-/// <summary>Random rules over two clusters: each gives exactly what Prometheus gives, although every cluster is
-/// evaluated by itself, or the evaluator declines it.</summary>
+/// <summary>Compares the exporter's evaluator with promtool on random expressions over two clusters. The results must
+/// be equal, although the exporter evaluates each cluster separately.</summary>
 public sealed partial class RuleProofTests
 {
     private const int Steps = 13;
@@ -60,7 +60,7 @@ public sealed partial class RuleProofTests
 
     private const string Error = "error";
 
-    /// <summary>Small numbers, and gaps as of failed scrapes.</summary>
+    /// <summary>Returns random small values, with occasional nulls that simulate failed scrapes.</summary>
     private static double?[] Values(Random random) =>
         [.. Enumerable.Range(0, Steps).Select(_ => random.Next(8) == 0 ? (double?)null : random.Next(4))];
 

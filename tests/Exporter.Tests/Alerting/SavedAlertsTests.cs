@@ -4,7 +4,8 @@ namespace ClustermgrExporter.Tests.Alerting;
 
 public sealed class SavedAlertsTests
 {
-    /// <summary>The exporter says itself which clusters nobody watches any more.</summary>
+    /// <summary>The "unwatched" series has a cluster label but belongs to the exporter, because the cluster is no
+    /// longer configured.</summary>
     [Fact]
     public void SeriesOfTheExporterStayItsOwnAlsoIfTheyNameACluster()
     {

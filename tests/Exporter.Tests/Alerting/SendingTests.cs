@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Tests.Alerting;
 
-/// <summary>When alerts are sent, across restarts and changes of the clock.</summary>
+/// <summary>Tests when the exporter sends alerts, including across restarts and wall-clock changes.</summary>
 public sealed class SendingTests : IDisposable
 {
     private readonly TempFolder _folder = new();
@@ -59,7 +59,8 @@ public sealed class SendingTests : IDisposable
         Assert.Equal("m of a is down, eu1", Assert.Single(_told.All).Message.Annotations.Single().Value);
     }
 
-    /// <summary>Without any setting, and though series have no label instance here.</summary>
+    /// <summary>The links must work without configuration, although the exporter's own series have no instance
+    /// label.</summary>
     [Fact]
     public void LinksLeadToThisExporter()
     {
@@ -80,13 +81,14 @@ public sealed class SendingTests : IDisposable
     {
         var desk = new AlertHarness(_told, AlertHarness.Start);
         desk.Ticks(3, up: false);
-        desk.Ticks(50, up: true); // it never fired
+        desk.Ticks(50, up: true); // the alert was only pending
         desk.Ticks(9, up: false, sends: false);
-        desk.Ticks(50, up: true); // it fired while Prometheus sent the alerts
+        desk.Ticks(50, up: true); // the alert fired while Prometheus was responsible for sending
         Assert.Empty(_told.All);
     }
 
-    /// <summary>Prometheus starts the rule's "for" time anew; until it has passed, the alert must not end.</summary>
+    /// <summary>When Prometheus takes over, it restarts the rule's "for" duration. The alert must keep firing until
+    /// then.</summary>
     [Fact]
     public void WhenScrapesReturnWhatFiresIsHandedOverAndNothingNewIsTold()
     {
@@ -95,7 +97,7 @@ public sealed class SendingTests : IDisposable
         Assert.NotEmpty(_told.All);
         _told.All.Clear();
         desk.Ticks(60, up: false, sends: false);
-        // Sent once a minute until the rule's 30 s, its lookback of a minute and two more minutes have passed.
+        // The alert is resent every minute for the rule's "for" (30 s), plus its lookback (1 min), plus 2 min.
         Assert.Equal(3, _told.All.Count);
         Assert.All(_told.All, one => Assert.False(one.Message.Resolved));
         Assert.True(_told.All[^1].Message.EndsAt - AlertHarness.Start > TimeSpan.FromSeconds(100 + 30));
@@ -133,7 +135,7 @@ public sealed class SendingTests : IDisposable
             }
             var firing = told.All.Where(one => !one.Message.Resolved).ToList();
             Assert.Single(firing.Select(one => one.Message.StartsAt).Distinct());
-            // The alert is never silent for so long that it would expire, and never resolved before it has ended.
+            // The alert is always resent before it would expire, and is never resolved while the fault lasts.
             foreach (var (one, next) in firing.Zip(firing.Skip(1)))
             {
                 Assert.True(next.At <= one.Message.EndsAt, $"{kill}: silent from {one.At:T} to {next.At:T}");
@@ -149,7 +151,7 @@ public sealed class SendingTests : IDisposable
         }
     }
 
-    /// <summary>Before the first polls there is no data from which annotations could be rendered.</summary>
+    /// <summary>Until the first poll after a restart, there is no data to render annotations from.</summary>
     [Fact]
     public void AfterARestartTheTextsAreThoseOfBefore()
     {
@@ -162,15 +164,15 @@ public sealed class SendingTests : IDisposable
             File.ReadAllText(file).Replace("m of a is down, eu1", "as it was told", StringComparison.Ordinal)
         );
         _told.All.Clear();
-        desk = new AlertHarness(_told, desk.Wall.AddMinutes(3), _folder.Path); // longer than the rule looks back
+        desk = new AlertHarness(_told, desk.Wall.AddMinutes(3), _folder.Path); // longer than the lookback
         desk.Tick(up: null);
         Assert.Equal("as it was told", Assert.Single(_told.All).Message.Annotations.Single().Value);
         desk.Ticks(6, up: false);
         Assert.Equal("m of a is down, eu1", _told.All[^1].Message.Annotations.Single().Value);
     }
 
-    /// <summary>Only a leader reports who votes, and without a quorum there is no leader: the recording rule keeps the
-    /// last known value, and must keep it across a restart.</summary>
+    /// <summary>Only a leader lists the voters, and without a quorum there is no leader. The recording rule keeps the
+    /// last known voters, and that value must survive a restart.</summary>
     [Fact]
     public void ARestartForgetsNothingThatARecordingRemembers()
     {
@@ -206,8 +208,8 @@ public sealed class SendingTests : IDisposable
         Assert.True(_told.All[^1].Message.Resolved);
     }
 
-    /// <summary>Nobody has looked meanwhile, so it must not end by itself; and its end is repeated for 15
-    /// minutes.</summary>
+    /// <summary>The alert must not expire in Alertmanager while the exporter is down and cannot check the
+    /// cluster.</summary>
     [Fact]
     public void WhatFiresGoesOnOverAnHourWithoutTheExporter()
     {
@@ -235,12 +237,12 @@ public sealed class SendingTests : IDisposable
         desk.Kill();
         desk = new AlertHarness(_told, desk.Wall, _folder.Path);
         desk.Tick(up: null);
-        Assert.Single(_told.All); // the rule looks back a minute, as after a failed scrape
+        Assert.Single(_told.All); // the rule's one-minute lookback covers the missing sample
         desk.Tick(up: false);
         Assert.Single(_told.All);
     }
 
-    /// <summary>What had ended and begins again is new.</summary>
+    /// <summary>An alert that had resolved before the restart starts again as pending.</summary>
     [Fact]
     public void AnAlertThatHadEndedIsNotContinuedWithItsCondition()
     {
@@ -255,10 +257,10 @@ public sealed class SendingTests : IDisposable
         Assert.Equal(AlertState.Pending, desk.Active.Single(alert => alert.Labels["condition"] == "down").State);
     }
 
-    /// <summary>Builds before 1.0 saved alerts without it.</summary>
+    /// <summary>Versions before 1.0 saved alerts without the "condition" label.</summary>
     [Theory]
     [InlineData(3)]
-    [InlineData(10)] // it fires already
+    [InlineData(10)] // the alert is already firing
     public void AnAlertGoesOnThatWasSavedWithoutItsCondition(int ticks)
     {
         var desk = new AlertHarness(_told, AlertHarness.Start, _folder.Path);
@@ -272,7 +274,7 @@ public sealed class SendingTests : IDisposable
         var alert = Assert.Single(desk.Active);
         Assert.Equal((AlertState.Firing, "down"), (alert.State, alert.Labels["condition"]));
         Assert.Equal(["down"], _told.All.Where(one => !one.Message.Resolved).Select(GetCondition));
-        // Otherwise it would stand beside the other for an hour.
+        // The alert without the label must be resolved, or Alertmanager would show both alerts for an hour.
         Assert.Equal(ticks == 10 ? [""] : [], _told.All.Where(one => one.Message.Resolved).Select(GetCondition));
     }
 
@@ -293,7 +295,7 @@ public sealed class SendingTests : IDisposable
         Assert.All(_told.All, one => Assert.False(one.Message.Resolved));
         Assert.Single(_told.All.Select(one => one.Message.StartsAt).Distinct());
 
-        // The clock is set back across a restart: a firing alert keeps firing.
+        // The alert also keeps firing if the clock is set back during a restart.
         desk.Kill();
         desk = new AlertHarness(_told, desk.Wall.AddHours(-1), _folder.Path);
         _told.All.Clear();
@@ -333,7 +335,7 @@ public sealed class SendingTests : IDisposable
         );
     }
 
-    /// <summary>As the first release with this file wrote it.</summary>
+    /// <summary>The JSON is in the format of the first release that wrote alerts.json.</summary>
     [Fact]
     public void AFileOfVersionOneOpensWhole()
     {
@@ -378,7 +380,7 @@ public sealed class SendingTests : IDisposable
         desk.Ticks(10, up: false);
         desk.Kill();
         _told.All.Clear();
-        // After three days Alertmanager has resolved the alert long ago, and the fault was fixed meanwhile.
+        // After three days, the alert has long expired in Alertmanager, and the fault has been fixed.
         desk = new AlertHarness(_told, desk.Wall.AddDays(3), _folder.Path);
         desk.Tick(up: null);
         desk.Ticks(20, up: true);
@@ -417,7 +419,7 @@ public sealed class SendingTests : IDisposable
     [Fact]
     public void ADiskThatIsFullCostsTheStateAndNotTheAlerts()
     {
-        // A folder of that name cannot be written as a file, not even by root.
+        // A directory in place of the temporary file makes the write fail, even for root.
         Directory.CreateDirectory(Path.Combine(_folder.Path, "alerts.json.new"));
         var desk = new AlertHarness(_told, AlertHarness.Start, _folder.Path);
         desk.Ticks(10, up: false);

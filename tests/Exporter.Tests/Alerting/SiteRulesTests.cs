@@ -3,7 +3,7 @@ using ClustermgrExporter.Tests.Admin;
 
 namespace ClustermgrExporter.Tests.Alerting;
 
-/// <summary>The rules that a site gives its Prometheus.</summary>
+/// <summary>Tests how the exporter evaluates a site's own Prometheus rules file (rules_file).</summary>
 public sealed class SiteRulesTests : IDisposable
 {
     private const string Head = "groups:\n- name: site\n  rules:\n";
@@ -59,7 +59,7 @@ public sealed class SiteRulesTests : IDisposable
         Assert.Empty(problems.Warnings);
     }
 
-    /// <summary>As Prometheus reads them.</summary>
+    /// <summary>Covers group labels, templated labels, and YAML anchors and merge keys.</summary>
     [Theory]
     [InlineData("    expr: SUM(clustermgr_up == 0) BY (cluster) + 1 > 1e-3\n", "ticket")]
     [InlineData("    expr: clustermgr_up{cluster=~\"p(r|x)o.*\"} == 0\n", "ticket")]
@@ -88,7 +88,7 @@ public sealed class SiteRulesTests : IDisposable
         Assert.Contains("team=storage", finding.Key, StringComparison.Ordinal);
     }
 
-    /// <summary>A page with a wrong text is better than none.</summary>
+    /// <summary>An alert with a broken annotation is better than no alert.</summary>
     [Theory]
     [InlineData("{{ if eq $labels.cluster \"x\" }}a{{ else if eq $labels.cluster \"prod\" }}b{{ end }}", "b")]
     [InlineData("{{ nothing $value }}", "<error expanding template: the function nothing is not known here>")]
@@ -105,7 +105,8 @@ public sealed class SiteRulesTests : IDisposable
         Assert.StartsWith(expected, Assert.Single(result.Alerts).Sentence, StringComparison.Ordinal);
     }
 
-    /// <summary>Prometheus adds labels to the series that the exporter itself does not have.</summary>
+    /// <summary>Prometheus adds target labels such as job and instance, which the exporter's own series do not
+    /// have.</summary>
     [Theory]
     [InlineData("job=\"cm\",instance!=\"x\"", 1)]
     [InlineData("dc=~\"eu.*\",job=\"cm\"", 1)]
@@ -126,7 +127,7 @@ public sealed class SiteRulesTests : IDisposable
         Assert.Equal(expected, alerts.Length);
     }
 
-    /// <summary>It is no alert of every cluster.</summary>
+    /// <summary>A rule about the exporter process must not fire once per cluster.</summary>
     [Theory]
     [InlineData("process_resident_memory_bytes > 1e9")]
     [InlineData("time() - process_start_time_seconds < 300")]
@@ -138,7 +139,7 @@ public sealed class SiteRulesTests : IDisposable
         Assert.Equal("ClustermgrMemberDown", Assert.Single(DirectRules.SelectClusterRules(rules).All).Name);
     }
 
-    /// <summary>Prometheus raises neither.</summary>
+    /// <summary>Prometheus also fails the rule and raises neither alert.</summary>
     [Fact]
     public void TwoAlertsWithTheSameLabelsAreAnErrorAndNotPending()
     {
@@ -155,7 +156,7 @@ public sealed class SiteRulesTests : IDisposable
         Assert.StartsWith("two of its alerts have the labels ", evaluator.Failures["Own"], StringComparison.Ordinal);
     }
 
-    /// <summary>With an error in place of its severity it would take another route.</summary>
+    /// <summary>An error message in place of the severity label would route the alert to the wrong receiver.</summary>
     [Fact]
     public void AnAlertWhoseLabelsCannotBeMadeHereIsLeftToPrometheus()
     {
@@ -170,7 +171,7 @@ public sealed class SiteRulesTests : IDisposable
         );
     }
 
-    /// <summary>Else it would fire once for each cluster.</summary>
+    /// <summary>Evaluating the rule per cluster would fire the same alert once for each cluster.</summary>
     [Fact]
     public void AnAlertAboutTheExporterIsEvaluatedOnceAlsoThroughARecordingRule()
     {
@@ -217,7 +218,8 @@ public sealed class SiteRulesTests : IDisposable
         Assert.Contains(warnings, line => line.Contains(expected, StringComparison.Ordinal));
     }
 
-    /// <summary>As sites write two thresholds: an edit of the file must not end the page.</summary>
+    /// <summary>Sites often define one alert name twice, for two thresholds. Editing the file must not resolve either
+    /// alert.</summary>
     [Fact]
     public void TwoRulesOfOneNameKeepTheirStateThroughAnEdit()
     {
@@ -245,7 +247,7 @@ public sealed class SiteRulesTests : IDisposable
         }
     }
 
-    /// <summary>Otherwise its page would stand until Alertmanager forgets it.</summary>
+    /// <summary>Otherwise the alert would keep firing until it expires in Alertmanager.</summary>
     [Fact]
     public void AnAlertWhoseRuleIsDroppedHasEnded()
     {
@@ -268,7 +270,8 @@ public sealed class SiteRulesTests : IDisposable
         }
     }
 
-    /// <summary>It is about the cluster, whatever else it reads.</summary>
+    /// <summary>A rule that reads any cluster series is evaluated per cluster, even if it also reads exporter
+    /// series.</summary>
     [Fact]
     public void ARuleAboutAClusterMayReadTheExportersSeries()
     {
@@ -296,7 +299,7 @@ public sealed class SiteRulesTests : IDisposable
         }
     }
 
-    /// <summary>As in Prometheus, it has the value of the last evaluation.</summary>
+    /// <summary>As in Prometheus, the rule sees the value recorded in the previous evaluation.</summary>
     [Fact]
     public void ARuleMayReadOneThatFollowsIt()
     {
@@ -348,7 +351,8 @@ public sealed class SiteRulesTests : IDisposable
     public void AFileThatIsNoYamlIsToldByItsCause(string text, string expected) =>
         Assert.StartsWith(expected, Assert.Single(Parse(text).Problems.Errors), StringComparison.Ordinal);
 
-    /// <summary>By the severities of the site, which has a word of its own for a page.</summary>
+    /// <summary>The site's rule has severity "critical", which counts as a page unless page_severities omits
+    /// it.</summary>
     [Theory]
     [InlineData("", true)]
     [InlineData("page_severities: [disaster]\n", false)]

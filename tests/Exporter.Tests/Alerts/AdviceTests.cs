@@ -1,6 +1,7 @@
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>Advice never makes an incident worse, and a cause explains only what it can cause.</summary>
+/// <summary>Remediation must never make an incident worse, and a cause must explain only conditions that it can
+/// produce.</summary>
 public sealed class AdviceTests
 {
     [Fact]
@@ -140,7 +141,7 @@ public sealed class AdviceTests
         Assert.StartsWith("Only monitoring is affected", incident.Title, StringComparison.Ordinal);
     }
 
-    /// <summary>What the exporter knows at the end.</summary>
+    /// <summary>Simulates an incident and returns the exporter's final analysis.</summary>
     private static ClusterAnalysis Play(string length, string steps, string settings = "")
     {
         ClusterAnalysis? last = null;

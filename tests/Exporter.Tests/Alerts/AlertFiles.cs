@@ -2,19 +2,18 @@ using YamlNode = YamlDotNet.RepresentationModel.YamlNode;
 
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>The content of alerts/ and docs/.</summary>
+/// <summary>Reads the repository's files under alerts/ and docs/.</summary>
 internal static class AlertFiles
 {
     public const string Rules = "alerts/clustermgr.rules.yaml";
 
-    /// <summary>Every alert, in the order of the file.</summary>
+    /// <summary>The alert rules, in file order.</summary>
     public static IReadOnlyList<YamlMappingNode> Alerts { get; } = [.. Of("alert")];
 
-    /// <summary>Names of alerts, in the order of the file.</summary>
     public static IReadOnlyList<string> AlertNames => [.. Alerts.Select(alert => alert.Text("alert"))];
 
-    /// <summary>Every name that an expression may use: those of the metric catalogue and of the recording
-    /// rules, except the group that a site may delete.</summary>
+    /// <summary>The metric names that an expression may use: exported metrics and recording rules, except those in the
+    /// optional compatibility group.</summary>
     public static IReadOnlySet<string> SeriesNames =>
         Catalogue
             .Cluster.Select(entry => entry.Family.Name)
@@ -37,7 +36,7 @@ internal static class AlertFiles
 
     public static string Text(this YamlMappingNode node, string key) => ((YamlScalarNode)node.Children[key]).Value!;
 
-    /// <summary>With the entries under a merge key.</summary>
+    /// <summary>Returns the mapping under the key, including entries inherited through a YAML merge key.</summary>
     public static YamlMappingNode Map(this YamlMappingNode node, string key) =>
         (YamlMappingNode)node.Children[key] is var map && map.Children.TryGetValue("<<", out var merged)
             ? new(
@@ -47,7 +46,7 @@ internal static class AlertFiles
             )
             : map;
 
-    /// <summary>The elements of a list; empty if the key is missing.</summary>
+    /// <summary>Returns the list under the key, or an empty list if the key is missing.</summary>
     public static IEnumerable<YamlNode> List(this YamlMappingNode node, string key) =>
         node.Children.TryGetValue(key, out var list) ? ((YamlSequenceNode)list).Children : [];
 

@@ -1,8 +1,8 @@
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>An alert that fires from one step to another, both included.</summary>
-/// <param name="Alert">Name without the common prefix.</param>
-/// <param name="Labels">Labels that distinguish it from others, without the severity.</param>
+/// <summary>A period in which an alert fires. Both ends are inclusive.</summary>
+/// <param name="Alert">The alert name without the "Clustermgr" prefix.</param>
+/// <param name="Labels">The labels that identify the alert instance, without the severity.</param>
 internal sealed partial record Firing(string Alert, string Severity, string Labels, TimeSpan From, TimeSpan To)
 {
     public string Cluster => ClusterLabel().Match(Labels).Value;
@@ -11,9 +11,9 @@ internal sealed partial record Firing(string Alert, string Severity, string Labe
     private static partial Regex ClusterLabel();
 }
 
-/// <summary>Which alerts fire when. The watchdog, which always fires, is left out; another test checks it.</summary>
+/// <summary>The periods in which alerts fire during an incident. Excludes the watchdog, which always fires.</summary>
 /// <param name="Step">Interval between two evaluations.</param>
-/// <param name="Errors">promtool's messages about rules that could not be evaluated; empty if there are none.</param>
+/// <param name="Errors">Messages about rules that failed to evaluate; empty if none failed.</param>
 internal sealed partial record AlertTimeline(ImmutableArray<Firing> Firings, TimeSpan Step, string Errors)
 {
     public const string Prefix = "Clustermgr";
@@ -25,7 +25,8 @@ internal sealed partial record AlertTimeline(ImmutableArray<Firing> Firings, Tim
 
     public IEnumerable<Firing> Pages => Firings.Where(firing => firing.Severity == "page");
 
-    /// <summary>Parses promtool's output for a test file that expects silence at every step.</summary>
+    /// <summary>Parses promtool's output. The test file expects no alerts, so promtool prints every firing alert as a
+    /// mismatch.</summary>
     public static AlertTimeline Parse(string output, TimeSpan interval)
     {
         var steps = new SortedDictionary<TimeSpan, HashSet<(string, string, string)>>();
@@ -53,7 +54,7 @@ internal sealed partial record AlertTimeline(ImmutableArray<Firing> Firings, Tim
         return new AlertTimeline([.. Spans(steps, interval)], interval, errors.ToString());
     }
 
-    /// <summary>Creates a timeline from what fires at each step, without the watchdog.</summary>
+    /// <summary>Creates a timeline from the alerts that fire at each step, without the watchdog.</summary>
     public static AlertTimeline Of(
         SortedDictionary<TimeSpan, HashSet<(string Alert, string, string)>> steps,
         TimeSpan interval,
@@ -67,7 +68,6 @@ internal sealed partial record AlertTimeline(ImmutableArray<Firing> Firings, Tim
         return new AlertTimeline([.. Spans(steps, interval)], interval, errors);
     }
 
-    /// <summary>Keeps only these alerts.</summary>
     public AlertTimeline Only(IReadOnlySet<string> alerts) =>
         this with
         {
@@ -84,7 +84,7 @@ internal sealed partial record AlertTimeline(ImmutableArray<Firing> Firings, Tim
             ],
         };
 
-    /// <summary>Writes one line for each time that an alert fires.</summary>
+    /// <summary>Formats one line for each firing period.</summary>
     public override string ToString()
     {
         var text = new StringBuilder(Errors);
@@ -141,7 +141,7 @@ internal sealed partial record AlertTimeline(ImmutableArray<Firing> Firings, Tim
                 .ToDictionary(label => label.Groups[1].Value, label => label.Groups[2].Value, StringComparer.Ordinal)
         );
 
-    /// <summary>Returns the name, the severity, and the labels that distinguish it from others.</summary>
+    /// <summary>Splits an alert's labels into its name, its severity and the remaining labels.</summary>
     public static (string, string, string) Read(IReadOnlyDictionary<string, string> all)
     {
         var telling = all.Where(label => label.Key is not ("__name__" or "alertname" or "alertstate" or "severity"))
@@ -150,7 +150,7 @@ internal sealed partial record AlertTimeline(ImmutableArray<Firing> Firings, Tim
         return (all["alertname"][Prefix.Length..], all.GetValueOrDefault("severity", ""), string.Join(',', telling));
     }
 
-    /// <summary>Parses Prometheus' format: 1d2h3m4s.</summary>
+    /// <summary>Parses a Prometheus duration such as 1d2h3m4s.</summary>
     private static TimeSpan Duration(string text) =>
         TimeSpan.FromSeconds(
             Unit()

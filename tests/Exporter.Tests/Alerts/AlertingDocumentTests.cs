@@ -4,7 +4,8 @@ public sealed class AlertingDocumentTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    /// <summary>When it fires, when not yet, and which cluster stays quiet.</summary>
+    /// <summary>A promtool test for the example rule in docs/alerting.md: the alert fires after ten minutes and no
+    /// earlier, and only for the slow cluster.</summary>
     private const string Expected = """
         rule_files: [my.rules.yaml]
         evaluation_interval: 10s
@@ -50,7 +51,8 @@ public sealed class AlertingDocumentTests
         Assert.NotEqual(0, (await TestAsync(folder)).Exit);
     }
 
-    /// <summary>Writes the rule as a reader would save it, with a change, and its test.</summary>
+    /// <summary>Writes the document's example rule, after applying the change, and its promtool test to a temporary
+    /// directory.</summary>
     private static TempFolder Example(Func<string, string> change)
     {
         var section = Markdown.Sections(Text()).Single(section => section.Title == "A rule of your own");

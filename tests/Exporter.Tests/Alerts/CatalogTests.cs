@@ -1,11 +1,11 @@
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>The catalog of conditions against rules, runbooks and inhibitions. A failure names the missing
-/// step.</summary>
+/// <summary>Checks that each condition has its alert rule, runbook and inhibition. A failure message names what to
+/// add.</summary>
 public sealed partial class CatalogTests
 {
-    /// <summary>Why no inhibition names the alert of a condition. Informational ones need no reason: nothing follows
-    /// from them.</summary>
+    /// <summary>The conditions whose alerts appear in no inhibition rule, each with the reason. Informational
+    /// conditions need no entry.</summary>
     private static readonly (string Reason, ConditionKind[] Kinds)[] NotInhibited =
     [
         (
@@ -64,7 +64,7 @@ public sealed partial class CatalogTests
         var rules = AlertFiles.Text(AlertFiles.Rules);
         var released = AlertFiles.Text("tests/Exporter.Tests/Released/rules-inputs.txt").Split('\n');
         var alerts = AlertFiles.Alerts.Where(alert => IsAbout(alert, name)).ToList();
-        // An input of rules wakes nobody, and has none of these.
+        // An auxiliary condition is only an input to other rules. It has no alert, runbook or inhibition of its own.
         if (kind.Role == ConditionRole.Auxiliary)
         {
             Assert.True(
@@ -78,7 +78,7 @@ public sealed partial class CatalogTests
         foreach (var alert in alerts)
         {
             AssertHasEntry("docs/runbooks.md", alert);
-            // Tickets are read in English.
+            // Only paging alerts have a Chinese runbook.
             if (alert.Map("labels").Text("severity") == "page")
             {
                 AssertHasEntry("docs/zh/runbooks.md", alert);

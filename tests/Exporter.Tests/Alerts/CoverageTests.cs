@@ -1,9 +1,10 @@
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>Every alert has its incidents, and gives the information that a person who is paged needs.</summary>
+/// <summary>Checks that every alert is covered by simulated incidents, and has the annotations that on-call
+/// needs.</summary>
 public sealed partial class CoverageTests
 {
-    /// <summary>Alerts without a limit that an incident could stay just below.</summary>
+    /// <summary>Alerts that have no threshold, and so need no near-miss incident.</summary>
     private static readonly string[] WithoutLimit = [Rules.Watchdog];
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
@@ -42,8 +43,8 @@ public sealed partial class CoverageTests
         Assert.Equal(input.Scrapes, Annotated().Count(output));
     }
 
-    /// <summary>A file that is cut between two rules loads, and nothing reports that the rest is missing. But the
-    /// watchdog is missing too, and its absence is noticed.</summary>
+    /// <summary>A rules file that is truncated between two rules still loads. The watchdog is the last rule, so its
+    /// absence reveals the truncation.</summary>
     [Fact]
     public async Task AFileThatIsCutBetweenTwoRulesLoadsAndHasLostTheWatchdog()
     {
@@ -63,8 +64,8 @@ public sealed partial class CoverageTests
         Assert.DoesNotContain("ClustermgrWatchdog", await File.ReadAllTextAsync(cut, Ct), StringComparison.Ordinal);
     }
 
-    /// <summary>Without external labels the links lead to an exporter, or to the repository if there is no
-    /// exporter.</summary>
+    /// <summary>Without external labels, links point to an exporter, or to the repository's docs if no exporter is
+    /// up.</summary>
     [Trait("Run", "release")]
     [Theory]
     [InlineData("both-followers-killed", "QuorumLost", "http://prod-exporter-1:19998", "/?cluster=prod")]
@@ -86,12 +87,12 @@ public sealed partial class CoverageTests
         var cluster = page?.TrimStart('/');
         var runbook = $"runbook_url=\"{root}/runbooks.md{cluster}#clustermgr{alert.ToLowerInvariant()}\"";
         Assert.Contains(runbook, output, StringComparison.Ordinal);
-        // If no exporter watches the cluster there is no page.
+        // The dashboard link is empty if no exporter monitors the cluster.
         Assert.Contains($"dashboard_url=\"{(page is null ? "" : root + page)}\"", output, StringComparison.Ordinal);
     }
 
-    /// <summary>An exporter inside another program does not tell its URL, and the instance that /sd names is a
-    /// cluster.</summary>
+    /// <summary>An embedded exporter does not export its URL, and /sd sets the instance label to a cluster name. Links
+    /// must then use the exporter_url target label.</summary>
     [Fact]
     public async Task LinksLeadToTheExporterThatServiceDiscoveryNames()
     {
@@ -139,7 +140,7 @@ public sealed partial class CoverageTests
         Assert.Contains("runbook_url=\"http://e2/runbooks.md?cluster=b#", output, StringComparison.Ordinal);
     }
 
-    /// <summary>Whether somebody wakes for an older exporter depends on the newer one beside it.</summary>
+    /// <summary>An outdated exporter pages only if no up-to-date exporter monitors the same member.</summary>
     [Theory]
     [InlineData("a", false)]
     [InlineData("b", true)]
@@ -171,7 +172,7 @@ public sealed partial class CoverageTests
         Assert.Equal(fires, output.Contains("an exporter is older than the alert rules", StringComparison.Ordinal));
     }
 
-    /// <summary>The annotations as they arrive, with the values and names of an incident.</summary>
+    /// <summary>Renders each alert's annotations during an incident, and compares them with a golden file.</summary>
     [Trait("Run", "release")]
     [Fact]
     public async Task WhatAnAlertSaysIsWhatItsReaderNeeds()
@@ -239,7 +240,8 @@ public sealed partial class CoverageTests
         Assert.Contains("disk_repair is disabled, so they are not repaired.", output, StringComparison.Ordinal);
     }
 
-    /// <summary>A name that must be escaped in every layer: the exporter, the rules and their templates.</summary>
+    /// <summary>The cluster name needs escaping in the exporter's output, in the rules and in their
+    /// templates.</summary>
     [Trait("Run", "release")]
     [Fact]
     public async Task AClusterOfAnyNameIsNamedAsItIs()

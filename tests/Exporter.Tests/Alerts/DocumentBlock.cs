@@ -1,11 +1,12 @@
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>A part of a document that tests generate, between two comments with its name.</summary>
+/// <summary>Reads and replaces a generated section of a Markdown document, delimited by two named HTML
+/// comments.</summary>
 internal static class DocumentBlock
 {
     public static string Of(string document, string name) => document[Place(document, name)];
 
-    /// <summary>Returns the document with this part replaced.</summary>
+    /// <summary>Returns the document with the named section replaced by the text.</summary>
     public static string In(string document, string name, string text)
     {
         var place = Place(document, name);

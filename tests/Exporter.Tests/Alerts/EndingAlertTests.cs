@@ -3,10 +3,10 @@ using ClustermgrExporter.Tests.Cli;
 
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>An alert may go on for minutes after its cause is gone.</summary>
+/// <summary>Tests the text of alerts that keep firing for some minutes after their cause is fixed.</summary>
 public sealed class EndingAlertTests
 {
-    /// <summary>Who did what it says then would stop a healthy process.</summary>
+    /// <summary>An operator who followed the outdated remediation could stop a healthy process.</summary>
     [Theory]
     [InlineData("isolate 2", "heal 2")]
     [InlineData("hang 2", "resume 2")]

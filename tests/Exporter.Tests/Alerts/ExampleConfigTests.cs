@@ -29,7 +29,6 @@ public sealed partial class ExampleConfigTests
         Assert.Contains($"{AlertFiles.InRepository(AlertFiles.Rules)}\n  SUCCESS", output, StringComparison.Ordinal);
     }
 
-    /// <summary>The README's snippet must match the full example.</summary>
     [Fact]
     public async Task TheSnippetOfTheReadmeScrapesAsTheExampleDoes()
     {
@@ -40,7 +39,7 @@ public sealed partial class ExampleConfigTests
             )
             .Text;
         using var folder = new TempFolder();
-        folder.Write("clustermgr.rules.yaml", AlertFiles.Text(AlertFiles.Rules)); // as the command below it prints them
+        folder.Write("clustermgr.rules.yaml", AlertFiles.Text(AlertFiles.Rules)); // the file that the snippet loads
         var (exit, output) = await ExternalTool.RunAsync(
             "promtool",
             ["check", "config", folder.Write("prometheus.yaml", snippet)],
@@ -103,7 +102,7 @@ public sealed partial class ExampleConfigTests
     [Theory]
     [InlineData("clustermgr-pages", "alertname=ClustermgrNoLeader", "severity=page", "cluster=prod-z0")]
     [InlineData("clustermgr-pages", "alertname=ClustermgrExporterAbsent", "severity=page", "cluster=prod-z0")]
-    // As `rules --severity=page=critical,ticket=warning` writes them.
+    // The severities that `rules --severity=page=critical,ticket=warning` generates.
     [InlineData("clustermgr-pages", "alertname=ClustermgrQuorumLost", "severity=critical", "cluster=prod-z0")]
     [InlineData("clustermgr-pages", "alertname=ClustermgrExporterAbsent", "severity=critical", "cluster=prod-z0")]
     [InlineData("clustermgr-tickets", "alertname=ClustermgrMemberDown", "severity=warning", "cluster=prod-z0")]

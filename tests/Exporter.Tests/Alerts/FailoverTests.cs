@@ -3,11 +3,11 @@ using ClustermgrExporter.Tests.Cli;
 
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>The leader dies, and a majority elects another one.</summary>
+/// <summary>Tests a normal failover: the leader dies, and the remaining majority elects a new one.</summary>
 public sealed class FailoverTests
 {
-    /// <summary>The new leader is silent at first, and members learn of it one after the other: not for a second may
-    /// the page say that the quorum is lost.</summary>
+    /// <summary>The new leader does not respond at first, and the members learn of it at different times. The status
+    /// page must not show a lost quorum at any moment.</summary>
     [Theory]
     [InlineData(0)]
     [InlineData(2)]

@@ -1,18 +1,18 @@
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>Several incidents in one run of promtool, each in its own cluster: a further cluster costs a fifth of what
-/// the first one costs.</summary>
+/// <summary>Evaluates several incidents in one promtool run, each as a separate cluster. An additional cluster takes
+/// only a fifth as long as the first.</summary>
 internal sealed class IncidentBatch
 {
     private const string Name = "prod";
 
     private readonly ImmutableArray<(AlertIncident Incident, InputSeries Input)> _incidents;
 
-    /// <param name="incidents">The incidents, each played as a cluster named prod, longest first.</param>
+    /// <param name="incidents">The incidents, longest first, each simulated with the cluster name "prod".</param>
     private IncidentBatch(IEnumerable<(AlertIncident, InputSeries)> incidents) => _incidents = [.. incidents];
 
-    /// <summary>Groups incidents that can run together: they have the same step and about the same length. An incident
-    /// that affects all clusters or all exporters runs alone.</summary>
+    /// <summary>Groups incidents with the same step and similar length into batches. An incident that affects all
+    /// clusters or all exporters gets its own batch.</summary>
     public static IEnumerable<AlertIncident[]> Split(IEnumerable<AlertIncident> incidents, int size)
     {
         var all = incidents.ToList();
@@ -28,8 +28,8 @@ internal sealed class IncidentBatch
     public static IncidentBatch Create(IEnumerable<AlertIncident> incidents, Func<AlertIncident, InputSeries> play) =>
         new(incidents.OrderByDescending(incident => incident.Length).Select(incident => (incident, play(incident))));
 
-    /// <summary>The timeline of each incident under these rules, by its name.</summary>
-    /// <param name="beside">A healthy cluster.</param>
+    /// <summary>Evaluates the rules with promtool, and returns each incident's timeline by incident name.</summary>
+    /// <param name="beside">The series of an optional healthy cluster to include.</param>
     /// <exception cref="InvalidOperationException">An alert fires that belongs to no incident.</exception>
     public async Task<IReadOnlyDictionary<string, AlertTimeline>> PlayAsync(
         Rules rules,
@@ -75,7 +75,8 @@ internal sealed class IncidentBatch
         || incident.Name.Contains("shard", StringComparison.Ordinal)
         || incident.Name.StartsWith("the-exporters-are-gone", StringComparison.Ordinal);
 
-    /// <summary>What fires for one incident until its end; a shorter one is silent afterwards.</summary>
+    /// <summary>Extracts the alerts of incident i from the batch's timeline, cut off at the end of that
+    /// incident.</summary>
     private AlertTimeline Part(AlertTimeline whole, int i)
     {
         var end = (_incidents[i].Input.Scrapes - 1) * whole.Step;

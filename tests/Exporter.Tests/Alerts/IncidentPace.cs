@@ -1,11 +1,11 @@
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>Tells from the steps of an incident what need not be read as often as the exporter does by default. Most
-/// of the tests' time goes into polls.</summary>
+/// <summary>Uses an incident's steps to decide which polls can run less often than by default. Polling takes most of
+/// the tests' time.</summary>
 internal static partial class IncidentPace
 {
-    /// <summary>Incidents that last for hours need not be evaluated four times a minute, and long ones in which all
-    /// members answer need no more polls than scrapes.</summary>
+    /// <summary>Slows down long incidents: those over an hour are evaluated once a minute, and those of ten minutes or
+    /// more are polled once per scrape if all members keep responding.</summary>
     public static AlertIncident Coarser(AlertIncident incident, string steps) =>
         incident.StepSeconds != 15 ? incident
         : incident.Length > TimeSpan.FromHours(1) ? incident with { StepSeconds = 60, PollSeconds = 30 }
@@ -16,10 +16,10 @@ internal static partial class IncidentPace
             }
         : incident;
 
-    /// <summary>Whether no step changes a switch, or keeps it from being read.</summary>
+    /// <summary>True if no step changes a task switch or prevents reading the switches.</summary>
     public static bool LeavesSwitches(string steps) => !OfSwitches().IsMatch(steps) && !OfAnswers().IsMatch(steps);
 
-    /// <summary>Whether each step is about the figures of raft, or about an exporter.</summary>
+    /// <summary>True if every step affects only raft state, certificates or exporters.</summary>
     public static bool LeavesStorage(string steps) => steps.Split(';').All(OfRaftOrExporters().IsMatch);
 
     public static bool LeavesHosts(string steps) => !OfHosts().IsMatch(steps);

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>Reads incidents.txt, which describes its format.</summary>
+/// <summary>Parses incidents.txt. The format is described in that file.</summary>
 internal static class IncidentTable
 {
     private const string Table = "tests/Exporter.Tests/Alerts/incidents.txt";
@@ -61,7 +61,7 @@ internal static class IncidentTable
         return Words(columns.ElementAtOrDefault(4) ?? "").Aggregate(incident, Set);
     }
 
-    /// <summary>The longest times that were seen in real elections.</summary>
+    /// <summary>The longest delays observed during elections in a real cluster.</summary>
     private static Timings SlowestFailover =>
         new()
         {

@@ -1,9 +1,10 @@
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>What the program says of an incident: whom it hurts, what is broken and what to do.</summary>
+/// <summary>Tests how the exporter describes an incident: its impact, cause and remediation.</summary>
 public sealed class IncidentTests
 {
-    /// <summary>exporter_cut_off needs several clusters: ClusterRegistryTests plays it.</summary>
+    /// <summary>Excludes exporter_cut_off, which needs several clusters and is covered by
+    /// ClusterRegistryTests.</summary>
     public static TheoryData<string> CauseNames =>
         [.. Causes.All.Select(cause => cause.Name).Except(["exporter_cut_off"])];
 
@@ -111,7 +112,7 @@ public sealed class IncidentTests
     [InlineData("4:50 fault 3 forward; 5:00 isolate 3")]
     [InlineData("4:50 fault 3 garbage; 5:00 isolate 3")]
     [InlineData("4:50 fault 3 auth; 4:55 exporters restart; 5:00 isolate 3")]
-    // The others compute their space before it does.
+    // The restart makes the other members refresh their space statistics before member 3 does.
     [InlineData("0:10 kill 3; 1:10 start 3; 5:30 isolate 3")]
     public void LiveHostsAreNotBlamedForAMemberThatIsCutOff(string steps) =>
         Assert.Equal(["member_cut_off 10.0.0.3:9998"], FindCausesInSecondHalf(steps));

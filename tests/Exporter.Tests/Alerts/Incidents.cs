@@ -3,7 +3,7 @@ using static ClustermgrExporter.Tests.Alerts.StatEdits;
 
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>All incidents that are played against the rules: those of incidents.txt, and the few that need
+/// <summary>All incidents used to test the alert rules: those in incidents.txt, and a few that are defined in
 /// code.</summary>
 internal static class Incidents
 {
@@ -12,8 +12,8 @@ internal static class Incidents
         .. IncidentTable.Sections,
         [Namesakes, QueuesGrow, OneProxyOfTwo],
         [
-            // Every scenario of the simulator: one cycle if it repeats, or else long enough for what it raises; and
-            // what repeated elections raise.
+            // Every simulator scenario: one cycle if it repeats, otherwise long enough for its alerts to fire. The two
+            // election scenarios also run for many cycles, to raise TermChurn.
             .. Scenario.All.Select(scenario =>
                 Played(scenario, "", scenario.RepeatEvery is null ? "20:00" : "3:15", RaisedBy(scenario.Name))
             ),
@@ -26,24 +26,26 @@ internal static class Incidents
 
     public static IReadOnlyList<AlertIncident> All { get; } = [.. Kinds.SelectMany(kind => kind)];
 
-    /// <summary>The one that is played fastest.</summary>
+    /// <summary>Returns the matching incident with the fewest steps, or null if none matches.</summary>
     public static AlertIncident? FindShortest(Func<AlertIncident, bool> meant) =>
         All.Where(meant).MinBy(incident => incident.Length / incident.StepSeconds);
 
-    /// <summary>Names of those that tests play.</summary>
+    /// <summary>The names of the incidents to test in this run.</summary>
     public static TheoryData<string> Names => SelectNames(_ => true);
 
-    /// <summary>Those that are over in 20 minutes, and for each alert the one that is played fastest.</summary>
+    /// <summary>Selects the matching incidents of at most 20 minutes, plus the shortest incident for each
+    /// alert.</summary>
     public static TheoryData<string> SelectNames(Func<AlertIncident, bool> isMeant) =>
         Select(isMeant, incident => incident.Length <= MaxUsualLength || SelectFastest(incident, isMeant).Any());
 
-    /// <summary>For tests that play incidents once more: for each page the one that is played fastest, if it is over
-    /// in 20 minutes.</summary>
+    /// <summary>Selects a small sample for tests that simulate incidents again: the shortest incident for each paging
+    /// alert, if it lasts at most 20 minutes.</summary>
     public static TheoryData<string> SelectSample(Func<AlertIncident, bool> isMeant) =>
         Select(isMeant, incident => incident.Length <= MaxUsualLength && SelectFastest(incident, isMeant).Any(IsPage));
 
-    /// <summary>With INCIDENT=, as in tests/release.sh, all that match; otherwise the usual ones.</summary>
-    /// <exception cref="InvalidOperationException">INCIDENT= matches no incident.</exception>
+    /// <summary>Selects the incidents that match the regular expression in the INCIDENT environment variable
+    /// (tests/release.sh sets it), or the usual incidents if it is unset.</summary>
+    /// <exception cref="InvalidOperationException">INCIDENT matches no incident.</exception>
     private static TheoryData<string> Select(Func<AlertIncident, bool> isMeant, Func<AlertIncident, bool> isUsual)
     {
         var asked = Environment.GetEnvironmentVariable("INCIDENT");
@@ -53,7 +55,7 @@ internal static class Incidents
             : throw new InvalidOperationException($"no incident matches INCIDENT={asked}");
     }
 
-    /// <summary>The alerts of an incident that no other one raises faster.</summary>
+    /// <summary>Returns the alerts for which this incident is the shortest one that raises them.</summary>
     private static IEnumerable<string> SelectFastest(AlertIncident incident, Func<AlertIncident, bool> isMeant) =>
         incident.Raises.Where(alert =>
             FindShortest(other => isMeant(other) && other.Raises.Contains(alert))!.Name == incident.Name
@@ -65,8 +67,8 @@ internal static class Incidents
             .Map("labels")
             .Text("severity") == "page";
 
-    /// <summary>Two clusters with the same names of members and peers, but different faults: a rule that omits the
-    /// cluster label confuses them.</summary>
+    /// <summary>Two clusters with the same member and peer names but different faults. A rule that omits the cluster
+    /// label would confuse them.</summary>
     private static AlertIncident Namesakes =>
         new(
             "peers-are-ill-in-every-way",
@@ -76,11 +78,11 @@ internal static class Incidents
             {
                 IncidentSteps.Play(story, Added("learner", 5, 6, 8, 9) + Added("voter", 7));
                 IncidentSteps.Play(story, "2:00-16:00 fail /stat 500 of 4; 2:00-16:00 fail /stat 500 of 9");
-                Ill(story, 2, "StateReplicate", lag: 1500, active: false); // not heard, so its lag is not reported
+                Ill(story, 2, "StateReplicate", lag: 1500, active: false); // inactive, so its lag is not reported
                 Ill(story, 3, "StateProbe", lag: 1500); // probed, so its lag is not reported either
                 Ill(story, 4, "StateReplicate", lag: 1500); // down, which MemberDown reports
                 Ill(story, 5, "StateReplicate", lag: 1100); // a slow learner
-                Ill(story, 6, "StateProbe", lag: 0); // a learner that is not heard yet
+                Ill(story, 6, "StateProbe", lag: 0); // a learner that has not responded yet
                 Ill(story, 7, "StateProbe", lag: 0); // a probed voter
                 Ill(story, 8, "StateSnapshot", lag: 1500); // a learner that receives a snapshot
                 Ill(story, 9, "StateProbe", lag: 0); // a learner that is down
@@ -107,7 +109,8 @@ internal static class Incidents
             },
         };
 
-    /// <summary>A disk of each kind every 20 minutes, each with units for hours.</summary>
+    /// <summary>Every 20 minutes one disk starts dropping and another breaks, and each takes hours to
+    /// migrate.</summary>
     private static AlertIncident QueuesGrow =>
         new(
             "the-queues-of-repairs-and-drops-grow",
@@ -136,7 +139,7 @@ internal static class Incidents
             PollSeconds = 60,
         };
 
-    /// <summary>Clients of the IDC use the other one.</summary>
+    /// <summary>One of an IDC's two proxies is down, so clients use the other proxy.</summary>
     private static AlertIncident OneProxyOfTwo =>
         new("one-proxy-of-two-is-dead", "15:00", ["ServiceOffline"], _ => { })
         {
@@ -180,7 +183,7 @@ internal static class Incidents
         new($"scenario-{scenario.Name}{often}", lasts, raises, story => scenario.Play(story.Cluster))
         {
             Shape = options => scenario.Configure(options with { FirstLeader = null }),
-            PollSeconds = scenario.RepeatEvery is null ? 15 : 5, // what comes once lasts for minutes
+            PollSeconds = scenario.RepeatEvery is null ? 15 : 5, // one-time faults last for minutes
             Cause = $"{scenario.Name}{often}" switch
             {
                 "leader-lost" => "election",
@@ -191,8 +194,8 @@ internal static class Incidents
             VolumeScan = scenario.Name == "volume-at-risk" ? TimeSpan.FromMinutes(1) : TimeSpan.Zero,
         };
 
-    /// <summary>The alerts that a scenario raises. A fault that is fixed before its alert's time raises
-    /// nothing.</summary>
+    /// <summary>Returns the alerts that a scenario raises. Faults that end within an alert's "for" duration raise
+    /// none.</summary>
     private static string[] RaisedBy(string scenario) =>
         scenario switch
         {

@@ -2,8 +2,8 @@ using ClustermgrExporter.Alerting.PromQl;
 
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>What Prometheus would have stored from the exporters' pages, scrape by scrape, in promtool's format. A
-/// value is stored once for as long as it does not change, so that hundreds of incidents fit in memory.</summary>
+/// <summary>The samples that Prometheus would have scraped from the exporters. Values are run-length encoded, so that
+/// hundreds of incidents fit in memory.</summary>
 internal sealed class InputSeries(TimeSpan interval)
 {
     private readonly Dictionary<string, List<SeriesRun>> _runs = new(StringComparer.Ordinal);
@@ -12,7 +12,8 @@ internal sealed class InputSeries(TimeSpan interval)
 
     public int Scrapes { get; private set; }
 
-    /// <param name="samples">Values by series, which is name{labels} as on the page.</param>
+    /// <summary>Appends one scrape.</summary>
+    /// <param name="samples">Values keyed by series, written as name{labels}.</param>
     public void Add(IEnumerable<KeyValuePair<string, string>> samples)
     {
         var present = new HashSet<List<SeriesRun>>(_runs.Count);
@@ -38,7 +39,8 @@ internal sealed class InputSeries(TimeSpan interval)
         Scrapes++;
     }
 
-    /// <summary>The same with this scrape failed: every series is stale until the next one.</summary>
+    /// <summary>Returns a copy in which the given scrape failed, so every series is stale until the next
+    /// scrape.</summary>
     public InputSeries WithoutScrape(int failed) =>
         Changed(
             Scrapes,
@@ -49,11 +51,12 @@ internal sealed class InputSeries(TimeSpan interval)
             }
         );
 
-    /// <summary>What a Prometheus with an empty storage knows if it starts at this scrape.</summary>
+    /// <summary>Returns a copy without the earlier scrapes, as seen by a Prometheus that starts with empty
+    /// storage.</summary>
     public InputSeries From(int first) => Changed(Scrapes - first, values => values[first..]);
 
-    /// <summary>The same cluster and exporters under another name.</summary>
-    /// <param name="rename">Returns the new name of a series, name{labels}.</param>
+    /// <summary>Returns a copy with renamed series.</summary>
+    /// <param name="rename">Maps a series, written as name{labels}, to its new name.</param>
     public InputSeries Renamed(Func<string, string> rename)
     {
         var renamed = new InputSeries(interval) { Scrapes = Scrapes };
@@ -64,7 +67,7 @@ internal sealed class InputSeries(TimeSpan interval)
         return renamed;
     }
 
-    /// <summary>The series of both, for the length of this one.</summary>
+    /// <summary>Merges the series of both inputs. The result has the length of this input.</summary>
     public InputSeries Beside(InputSeries other)
     {
         var both = new InputSeries(interval) { Scrapes = Scrapes };
@@ -88,7 +91,7 @@ internal sealed class InputSeries(TimeSpan interval)
         return both;
     }
 
-    /// <summary>A test file for promtool that asks which alerts fire at each step.</summary>
+    /// <summary>Returns a promtool test file that queries the firing alerts at each step.</summary>
     /// <param name="rules">Path of the rule file.</param>
     /// <param name="metrics">Metrics that the rules read.</param>
     /// <param name="more">Additional lines in promtool's format.</param>
@@ -122,12 +125,11 @@ internal sealed class InputSeries(TimeSpan interval)
         return text.ToString();
     }
 
-    /// <summary>Evaluates with the program's own evaluator: what fires at each step, with all series in one store as in
-    /// Prometheus.</summary>
+    /// <summary>Runs the exporter's own evaluator with all series in one store, as in Prometheus.</summary>
     public AlertTimeline Evaluate(AlertRules rules) =>
         Evaluate(rules, times => new() { [""] = new(rules, times, null) }, static (_, _) => "");
 
-    /// <summary>The pages that Prometheus sends, with their titles.</summary>
+    /// <summary>Returns the paging alerts that Prometheus would send, with their summaries.</summary>
     public List<SentPage> GetSentPages(AlertRules rules)
     {
         var titles = new Dictionary<(string Alert, string Labels, double At), string>();
@@ -169,10 +171,10 @@ internal sealed class InputSeries(TimeSpan interval)
         }
     }
 
-    /// <summary>Evaluates as the program does: each cluster from its own series, and the exporter from its
-    /// own.</summary>
-    /// <param name="restarts">When the program is restarted, with its alerts in a file of this folder; null for
-    /// never.</param>
+    /// <summary>Evaluates the rules as the exporter does: separately for each cluster and for the exporter's own
+    /// series.</summary>
+    /// <param name="restarts">Optional times at which the exporter restarts, and the directory for its state
+    /// file.</param>
     public AlertTimeline EvaluateApart(AlertRules rules, (IReadOnlySet<TimeSpan> At, string Folder)? restarts = null)
     {
         var clusters = _runs
@@ -197,14 +199,14 @@ internal sealed class InputSeries(TimeSpan interval)
         );
     }
 
-    /// <summary>The cluster of a series; "" for the exporter's own.</summary>
+    /// <summary>Returns the cluster of a series, or an empty string for the exporter's own series.</summary>
     private static string ClusterOf(string metric, KeyValuePair<string, string>[] labels) =>
         metric.StartsWith("clustermgr_exporter_", StringComparison.Ordinal)
             ? ""
             : labels.FirstOrDefault(label => label.Key == "cluster").Value ?? "";
 
-    /// <param name="arrange">Creates the evaluators, by cluster.</param>
-    /// <param name="clusterOf">Returns which of them a series is for.</param>
+    /// <param name="arrange">Creates the evaluators, keyed by cluster.</param>
+    /// <param name="clusterOf">Returns the key of the evaluator that a series belongs to.</param>
     private AlertTimeline Evaluate(
         AlertRules rules,
         Func<SampleTimes, Dictionary<string, ClusterRuleEvaluator>> arrange,
@@ -275,7 +277,7 @@ internal sealed class InputSeries(TimeSpan interval)
         return file.Load(wall)!;
     }
 
-    /// <summary>A store of all samples, with what these rules record at each scrape.</summary>
+    /// <summary>Returns a store with all samples, plus the output of the recording rules at each scrape.</summary>
     public SeriesStore Recorded(AlertRules rules)
     {
         var store = new SeriesStore(new SampleTimes());
@@ -295,8 +297,8 @@ internal sealed class InputSeries(TimeSpan interval)
         return store;
     }
 
-    /// <summary>Evaluates further rules, which read what others recorded.</summary>
-    /// <param name="recorded">These series, with the recordings of the rules that these rules read.</param>
+    /// <summary>Evaluates rules on top of previously recorded series.</summary>
+    /// <param name="recorded">The result of <see cref="Recorded"/>.</param>
     public AlertTimeline Evaluate(AlertRules rules, SeriesStore recorded)
     {
         var store = new SeriesStore(recorded.Times, recorded, recorded.Labels);
@@ -317,7 +319,7 @@ internal sealed class InputSeries(TimeSpan interval)
             .Where(alert => alert.State == AlertState.Firing)
             .Select(alert => AlertTimeline.Read(alert.Labels.Pairs.ToDictionary()));
 
-    /// <summary>Adds the samples of these series to stores, scrape by scrape.</summary>
+    /// <summary>Feeds the samples into series stores, one scrape at a time.</summary>
     private sealed class Feed
     {
         private readonly List<(string Metric, SeriesStore Store, LabelSet Labels, List<SeriesRun> Runs)> _series;
@@ -363,7 +365,7 @@ internal sealed class InputSeries(TimeSpan interval)
 
     private static string Seconds(TimeSpan time) => time.TotalSeconds.ToString(CultureInfo.InvariantCulture) + "s";
 
-    /// <param name="change">Changes the values of a series: one for each scrape, null if it is absent.</param>
+    /// <param name="change">Transforms a series' values: one per scrape, null where the series is absent.</param>
     private InputSeries Changed(int scrapes, Func<string?[], string?[]> change)
     {
         var changed = new InputSeries(interval) { Scrapes = scrapes };
@@ -416,6 +418,7 @@ internal sealed class InputSeries(TimeSpan interval)
         }
     }
 
+    /// <summary>Consecutive scrapes in which a series has the same value.</summary>
     /// <param name="Start">The first scrape of the run, which ends where the next run starts.</param>
     /// <param name="Value">Null if the series is absent.</param>
     private readonly record struct SeriesRun(int Start, string? Value);

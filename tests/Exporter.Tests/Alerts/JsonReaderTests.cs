@@ -8,8 +8,8 @@ using WireMock.Server;
 
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>The JSON of every incident at its worst can be read. That of a healthy cluster has empty lists, which
-/// hide what a reader cannot take.</summary>
+/// <summary>Checks that clients can parse the API's JSON at the worst moment of each incident. A healthy cluster is not
+/// enough, because its empty lists hide parsing errors.</summary>
 public sealed class JsonReaderTests(JsonReaderTests.Exporters exporters) : IClassFixture<JsonReaderTests.Exporters>
 {
     private const int MaxTries = 20;
@@ -19,7 +19,7 @@ public sealed class JsonReaderTests(JsonReaderTests.Exporters exporters) : IClas
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    /// <summary>From the end: MatrixTests plays them from the start, and neither waits for the other.</summary>
+    /// <summary>Reversed, so that these tests and MatrixTests do not wait for the same cached simulation.</summary>
     public static TheoryData<string> Names => [.. Incidents.Names.Select(row => row.Data).Reverse()];
 
     [Theory]
@@ -52,7 +52,7 @@ public sealed class JsonReaderTests(JsonReaderTests.Exporters exporters) : IClas
         }
     }
 
-    /// <summary>Whoever upgrades the exporter first goes on with the older status.</summary>
+    /// <summary>Users may upgrade the exporter first and keep using an older version of the status command.</summary>
     [Fact]
     [Trait("Run", "release")]
     public async Task ReleasedProgramsReadItToo()
@@ -78,7 +78,7 @@ public sealed class JsonReaderTests(JsonReaderTests.Exporters exporters) : IClas
         }
     }
 
-    /// <summary>Runs status, and again if the machine was too busy to answer within the time that it waits.</summary>
+    /// <summary>Runs the status command, and retries if it times out because the machine is busy.</summary>
     private static async Task<string> AskAsync(string program, params string[] flags)
     {
         for (var tries = 1; ; tries++)
@@ -94,12 +94,13 @@ public sealed class JsonReaderTests(JsonReaderTests.Exporters exporters) : IClas
         }
     }
 
-    /// <summary>Answers as one exporter after the other.</summary>
+    /// <summary>A mock exporter that serves one set of recorded API responses at a time.</summary>
     public sealed class Exporters : IAsyncLifetime
     {
         private readonly WireMockServer _server = WireMockServer.Start("http://127.0.0.1:0");
 
-        /// <summary>On a busy machine the first answer takes longer than status waits.</summary>
+        /// <summary>Warms up the server, because on a busy machine its first response exceeds the status command's
+        /// timeout.</summary>
         public async ValueTask InitializeAsync()
         {
             _server.Given(Request.Create().WithPath("/")).RespondWith(Response.Create().WithBody("{}"));
@@ -113,7 +114,7 @@ public sealed class JsonReaderTests(JsonReaderTests.Exporters exporters) : IClas
             return ValueTask.CompletedTask;
         }
 
-        /// <returns>Its URL.</returns>
+        /// <summary>Replaces the served responses and returns the server's URL.</summary>
         internal string Serve(ApiAnswers answers)
         {
             _server.Reset();

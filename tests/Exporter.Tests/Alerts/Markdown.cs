@@ -1,25 +1,26 @@
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <param name="Title">Title without the marks.</param>
-/// <param name="Lines">The lines below it, up to the next heading of the second level.</param>
+/// <summary>A second-level section of a Markdown document.</summary>
+/// <param name="Title">The heading without the leading "## ".</param>
+/// <param name="Lines">The lines up to the next second-level heading.</param>
 internal sealed record Section(string Title, IReadOnlyList<string> Lines)
 {
-    /// <summary>The anchor in a link to the heading. The headings that tests use contain only letters and
-    /// digits.</summary>
+    /// <summary>The heading's link anchor. Lowercasing is enough, because the tested headings are
+    /// alphanumeric.</summary>
     public string Anchor => Title.ToLowerInvariant();
 }
 
-/// <summary>A fenced block.</summary>
-/// <param name="Language">Language after the opening fence.</param>
-/// <param name="Text">Text without the indentation of the list that contains it.</param>
+/// <summary>A fenced code block.</summary>
+/// <param name="Language">The language after the opening fence.</param>
+/// <param name="Text">The content, without the indentation of an enclosing list.</param>
 internal sealed record Block(string Language, string Text);
 
-/// <summary>Reads the parts of Markdown that these documents use.</summary>
+/// <summary>A minimal Markdown parser for the project's documents.</summary>
 internal static class Markdown
 {
     private const string Fence = "```";
 
-    /// <summary>Sections of the second level, in order.</summary>
+    /// <summary>Returns the second-level sections, in order.</summary>
     public static IReadOnlyList<Section> Sections(string text)
     {
         var sections = new List<(string Title, List<string> Lines)>();
@@ -42,7 +43,7 @@ internal static class Markdown
         return [.. sections.Select(section => new Section(section.Title, section.Lines))];
     }
 
-    /// <summary>Fenced blocks, in order.</summary>
+    /// <summary>Returns the fenced code blocks, in order.</summary>
     /// <exception cref="FormatException">A block is not closed.</exception>
     public static IReadOnlyList<Block> Blocks(IEnumerable<string> lines)
     {

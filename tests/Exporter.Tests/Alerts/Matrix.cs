@@ -2,8 +2,8 @@ using System.Collections.Concurrent;
 
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>Plays every incident once with the shipped rules, beside a second, healthy cluster that is ten times as
-/// large: it must stay silent, and must neither hide nor help anything.</summary>
+/// <summary>Simulates each incident once and caches the results. The shipped rules also see a healthy cluster ten times
+/// as large, which must raise no alerts and must not affect those of the incident.</summary>
 internal static class Matrix
 {
     public const string Other = "other";
@@ -13,17 +13,18 @@ internal static class Matrix
     private static readonly ConcurrentDictionary<string, Lazy<AlertTimeline>> Timelines = new();
     private static readonly ConcurrentDictionary<string, Web.ApiAnswers> Answers = new();
 
-    /// <summary>For the program's own evaluator, which PromtoolTests compares with Prometheus.</summary>
+    /// <summary>The shipped rules, parsed for the exporter's own evaluator. PromtoolTests compares that evaluator with
+    /// Prometheus.</summary>
     public static AlertRules Rules { get; } =
         AlertRules.Parse(
             File.ReadAllText(Path.Combine(GoldenFile.GetRepositoryRoot(), Alerts.Rules.File)),
             Alerts.Rules.File
         );
 
-    /// <summary>The scraped series of the incident and of the healthy cluster beside it.</summary>
+    /// <summary>Returns the scraped series of the incident together with those of the healthy cluster.</summary>
     public static InputSeries Input(AlertIncident incident) => Alone(incident).Beside(Well(incident));
 
-    /// <summary>The scraped series of the incident alone.</summary>
+    /// <summary>Returns the scraped series of the incident, without the healthy cluster.</summary>
     public static InputSeries Alone(AlertIncident incident) =>
         Inputs
             .GetOrAdd(
@@ -43,18 +44,18 @@ internal static class Matrix
             )
             .Value;
 
-    /// <summary>What the API answered when most was wrong.</summary>
+    /// <summary>Returns the API responses from the moment when the most conditions were active.</summary>
     public static Web.ApiAnswers Api(AlertIncident incident)
     {
         Alone(incident);
         return Answers[incident.Name];
     }
 
-    /// <summary>Which alerts fire when.</summary>
     public static AlertTimeline Timeline(AlertIncident incident) =>
         Timelines.GetOrAdd(incident.Name, _ => new(() => Input(incident).Evaluate(Rules))).Value;
 
-    /// <summary>A healthy cluster that is polled and scraped in the same way, for the same time or longer.</summary>
+    /// <summary>Returns the series of a healthy cluster with the incident's poll and scrape intervals, and at least its
+    /// length.</summary>
     public static InputSeries Well(AlertIncident like)
     {
         var longest = like.LabelsClash is not null
@@ -84,7 +85,7 @@ internal static class Matrix
                     BlobnodesPerIdc = 25,
                     DisksPerBlobnode = 6,
                     Seed = 9,
-                    // Its figures stay, and 450 disks take a while to count.
+                    // Refresh rarely: this cluster's statistics never change, and counting 450 disks is slow.
                     RefreshInterval = TimeSpan.FromHours(1),
                 }
         );

@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>Plays every incident against every alert: it must raise its alerts at the recorded times, and no
-/// others.</summary>
+/// <summary>Evaluates all rules for each incident. Exactly the expected alerts must fire, at the times in
+/// timelines.txt.</summary>
 public sealed class MatrixTests
 {
     private static readonly ImmutableArray<Inhibition> Inhibitions = AlertmanagerRouting.LoadShipped().Inhibitions;
@@ -35,14 +35,15 @@ public sealed class MatrixTests
         TimelineFile.AssertMatches($"recording-{name}", timeline);
     }
 
-    /// <summary>Incidents that are watched by one exporter, which runs throughout.</summary>
+    /// <summary>The incidents that a single central exporter can alert on without Prometheus.</summary>
     public static TheoryData<string> Direct =>
         Incidents.SelectNames(incident =>
             incident is { Watching: ExporterPlacement.Central, LabelsClash: null, Also: null }
             && !incident.Raises.Any(alert => DirectRules.NotSent.Contains(AlertTimeline.Prefix + alert))
         );
 
-    /// <summary>The program evaluates each cluster from its own series alone.</summary>
+    /// <summary>Without Prometheus, the exporter evaluates each cluster separately, using only that cluster's
+    /// series.</summary>
     [Theory]
     [MemberData(nameof(Direct))]
     public void EvaluatedByItselfAClusterRaisesTheSame(string name) =>
@@ -67,8 +68,8 @@ public sealed class MatrixTests
         Assert.Empty(gone);
     }
 
-    /// <summary>Pages that their cause has inhibited, and that go on firing for a while when both are over: then they
-    /// would be sent.</summary>
+    /// <summary>Finds pages that were inhibited by their cause, but outlast it because of keep_firing_for. Alertmanager
+    /// would send such a page after the incident is over.</summary>
     private static IEnumerable<Firing> FindLatePages(AlertTimeline timeline) =>
         timeline.Pages.Where(page =>
         {

@@ -1,13 +1,13 @@
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>A rule with one injected fault.</summary>
-/// <param name="Rule">The faulty rule.</param>
-/// <param name="Fault">Description of the fault, for people.</param>
+/// <summary>A rule with one injected fault, for mutation testing.</summary>
+/// <param name="Rule">The mutated rule.</param>
+/// <param name="Fault">A readable description of the mutation.</param>
 internal sealed partial record Mutant(ShippedRule Original, ShippedRule Rule, string Fault)
 {
-    /// <summary>Returns a mutant for every reversed comparison, every aggregation or join without the cluster, every
-    /// halved wait, every alert without an end, every moved limit, every shortened range and every removed word of a
-    /// selector.</summary>
+    /// <summary>Returns the mutants of a rule. Each one inverts a comparison, drops the cluster label from an
+    /// aggregation or join, drops a regex alternative, halves "for", shifts a threshold, shortens a range, or keeps the
+    /// alert firing for a day.</summary>
     public static IEnumerable<Mutant> Of(ShippedRule rule)
     {
         var from = rule.Text.IndexOf("expr:", StringComparison.Ordinal);
@@ -54,7 +54,7 @@ internal sealed partial record Mutant(ShippedRule Original, ShippedRule Rule, st
                 yield return Made(rule, match, other);
             }
         }
-        // An alert that never ends reports a fault forever.
+        // Mutation: the alert keeps firing for a day after the fault is fixed.
         if (Keeps().Match(rule.Text) is { Success: true } keeps)
         {
             yield return Made(rule, keeps, "keep_firing_for: 1d");
@@ -87,7 +87,8 @@ internal sealed partial record Mutant(ShippedRule Original, ShippedRule Rule, st
             _ => throw new ArgumentOutOfRangeException(nameof(comparison), comparison, "not a comparison"),
         };
 
-    /// <summary>A limit of 0 becomes 10, a small integer changes by one, and other limits by a factor of 1.4.</summary>
+    /// <summary>Returns mutated thresholds: 0 becomes 10, a small integer changes by 1, and other values by a factor of
+    /// 1.4.</summary>
     private static string[] Moved(string limit)
     {
         var value = double.Parse(limit, System.Globalization.CultureInfo.InvariantCulture);
@@ -121,24 +122,24 @@ internal sealed partial record Mutant(ShippedRule Original, ShippedRule Rule, st
         return $"for: {int.Parse(wait[5..^1], System.Globalization.CultureInfo.InvariantCulture) * unit / 2}s";
     }
 
-    // Not inside the braces of a selector, where != and =~ match labels, and not in a comment.
+    // Matches comparison operators, except label matchers inside braces and text in comments.
     [GeneratedRegex("""(?<![=!<>])(==|!=|>=|<=|>|<)(?![=~>])(?![^{}\n]*\})(?<!#[^\n]*)""")]
     private static partial Regex Comparison();
 
     [GeneratedRegex("""((?:by|on) \()cluster(?:, )?([a-z_, ]*\))""")]
     private static partial Regex Grouping();
 
-    // A limit after a comparison. == 0 and == 1 are already reversed. Not 2^53, above which floats are not exact.
+    // Matches the threshold after an inequality. Skips 2^53, which is the limit of exact floats and not a threshold.
     [GeneratedRegex(
         """(?<=(?:>=|<=|>|<) )(?!9007199254740992)[0-9]+(?:\.[0-9]+)?(?![0-9.])(?![^{}\n]*\})(?<!#[^\n]*)"""
     )]
     private static partial Regex Limit();
 
-    // Not [1m], which bridges a failed scrape, nor [5m], which bridges an election: another test checks these.
+    // Matches ranges, except [1m] and [5m]. Those bridge a failed scrape and an election, which other tests cover.
     [GeneratedRegex("""\[(?![15]m\])([0-9]+)([mhd])\](?<!#[^\n]*)""")]
     private static partial Regex Range();
 
-    // One of the alternatives in a selector.
+    // Matches one alternative in a regex label matcher, such as "a|" in =~"a|b".
     [GeneratedRegex("""(?<==~"[a-z_|]*)(?<=["|])[a-z_]+\||\|[a-z_]+(?=")""")]
     private static partial Regex Alternative();
 

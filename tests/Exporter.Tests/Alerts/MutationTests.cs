@@ -2,15 +2,17 @@ using System.Collections.Concurrent;
 
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>A fault in a rule is detected: some incident then raises something else, or at another time.</summary>
+/// <summary>Mutation tests for the alert rules: a mutant is detected if it changes which alerts an incident raises, or
+/// when.</summary>
 public sealed class MutationTests(ITestOutputHelper output)
 {
-    /// <summary>Share of the faults that some incident must show. Of the others, half only limit how long something is
-    /// remembered, or move a limit between two possible values. The other half confuse two clusters, which takes an
-    /// incident in both at once.</summary>
+    /// <summary>The minimum fraction of mutants that must be detected. Half of the survivors only change how long a
+    /// value is remembered, or move a threshold between two possible values. The other half mix up two clusters, which
+    /// shows only if both have an incident at once.</summary>
     private const double MinDetected = 0.93;
 
-    /// <summary>Incidents that raise nothing, or many alerts, and so show when an alert must not fire.</summary>
+    /// <summary>Incidents that raise no alerts or many. They run against every mutant, to detect false
+    /// positives.</summary>
     private static readonly string[] OtherIncidents =
     [
         "a-cluster-that-is-new-and-empty",
@@ -29,17 +31,16 @@ public sealed class MutationTests(ITestOutputHelper output)
         "no-repair-here-and-disks-broken-elsewhere",
     ];
 
-    /// <summary>The program's own evaluator evaluates the faulty rules, on what the correct rules recorded once for
-    /// each incident. PromtoolTests checks that it evaluates the correct rules as Prometheus does, to the
-    /// step.</summary>
+    /// <summary>For speed, the mutants run in the exporter's own evaluator, on series that the original rules recorded
+    /// once per incident. PromtoolTests checks that this evaluator matches Prometheus.</summary>
     [Fact, Trait("Run", "release")]
     public async Task AFaultInARuleIsSeen()
     {
-        // In local runs MUTATE=NoLeader,QuorumLost selects some rules.
+        // Set MUTATE=NoLeader,QuorumLost to mutate only those rules in a local run.
         var only = Environment.GetEnvironmentVariable("MUTATE")?.Split(',');
         bool IsAsked(string rule) => only is null || only.Contains(rule);
-        // Recordings that no alert reads are there for the rules of users.
-        // Many pages share the line by which they go on while nobody answers: it is broken in one of them.
+        // Skip recording rules that no alert reads; they exist for users' own rules. Many alerts share the
+        // clustermgr_unanswered clause, which keeps them firing while no member responds, so mutate it only once.
         var mutants = Rules
             .Shipped.All.Where(rule => IsAsked(rule.Name) && (rule.IsAlert || Rules.Shipped.Dependants(rule).Any()))
             .SelectMany(Mutant.Of)
@@ -77,8 +78,7 @@ public sealed class MutationTests(ITestOutputHelper output)
         Assert.True(only is not null || mutants.Count - left.Count >= MinDetected * mutants.Count, "see the output");
     }
 
-    /// <summary>Returns the faults with which an incident raises something else than with the correct rules in
-    /// Prometheus.</summary>
+    /// <summary>Returns the mutants that change the incident's alert timeline.</summary>
     private static async Task<IReadOnlyList<Faulty>> SeenAsync(
         AlertIncident incident,
         IEnumerable<Faulty> faults,
@@ -108,7 +108,7 @@ public sealed class MutationTests(ITestOutputHelper output)
         return seen;
     }
 
-    /// <summary>A fault, with the rules that it affects: those that read the faulty one.</summary>
+    /// <summary>A mutant, together with the rules that depend on the mutated rule.</summary>
     private sealed class Faulty
     {
         public Faulty(Mutant mutant)
@@ -121,13 +121,13 @@ public sealed class MutationTests(ITestOutputHelper output)
 
         public Mutant Mutant { get; }
 
-        /// <summary>Names of the alerts that the fault may change.</summary>
+        /// <summary>The names of the alerts that the mutation can affect.</summary>
         public HashSet<string> Alerts { get; }
 
         public AlertRules Readers { get; }
 
-        /// <summary>True for an incident about one of its alerts, and for those that show when an alert must not
-        /// fire.</summary>
+        /// <summary>True if the incident involves an affected alert, or is one of those that run against every
+        /// mutant.</summary>
         public bool Asks(AlertIncident incident) =>
             OtherIncidents.Contains(incident.Name)
             || incident.Raises.Any(Alerts.Contains)

@@ -1,14 +1,14 @@
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>Prometheus itself evaluates the rules as the program does: the same alerts with the same labels, from and
-/// to the same steps.</summary>
+/// <summary>Checks that promtool and the exporter's own evaluator raise the same alerts, with the same labels and
+/// times.</summary>
 public sealed class PromtoolTests
 {
     private const int BatchSize = 12;
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    /// <summary>A short incident of each kind, in one run of promtool.</summary>
+    /// <summary>Runs the shortest incident of each kind, all in one promtool run.</summary>
     [Fact]
     public async Task AnIncidentOfEachKindRaisesTheSame()
     {
@@ -20,7 +20,8 @@ public sealed class PromtoolTests
         await AssertSameAsync(sample);
     }
 
-    /// <summary>Two incidents for each alert: one that raises it, and one that stays just below its limit.</summary>
+    /// <summary>Runs two incidents per alert: one that raises it, and one that stays just below its
+    /// threshold.</summary>
     [Fact, Trait("Run", "release")]
     public async Task EveryAlertIsRaisedTheSame() =>
         await Parallel.ForEachAsync(

@@ -3,16 +3,16 @@ using ClustermgrExporter.Tests.Replay;
 
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>The recorded incidents of real clusters, each replayed once to the exporter and from there to the
-/// rules.</summary>
+/// <summary>Replays incidents recorded from real clusters through the exporter and the alert rules.</summary>
 internal static class RecordedIncidents
 {
     private static readonly ConcurrentDictionary<string, Lazy<AlertTimeline>> Timelines = new();
 
     public static IReadOnlyList<string> Names { get; } = [.. Recording.Names];
 
-    /// <summary>The followers of quorum-lost were away for 40 s; without the disks of disks-expired there were too few
-    /// hosts for 90 s. No other fault lasted as long as its alert waits.</summary>
+    /// <summary>Returns the alerts expected for a recording. In quorum-lost, the followers were down for 40 s. In
+    /// disks-expired, too few hosts were writable for 90 s. Most other faults were too short to fire an
+    /// alert.</summary>
     public static string[] Raises(string recording) =>
         recording switch
         {
@@ -25,7 +25,7 @@ internal static class RecordedIncidents
     public static AlertTimeline Timeline(string recording) =>
         Timelines.GetOrAdd(recording, _ => new(() => Play(recording).Evaluate(Matrix.Rules))).Value;
 
-    /// <summary>Uses steps of 5 s, because the recordings are short.</summary>
+    /// <summary>Replays a recording with a scrape every 5 s, because the recordings are short.</summary>
     public static InputSeries Play(string name)
     {
         var input = new InputSeries(TimeSpan.FromSeconds(5));

@@ -2,11 +2,12 @@ using System.Collections.Concurrent;
 
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>The exporter is restarted while alerts are pending, and while they fire: it forgets what it has seen, and
-/// no alert may end or begin again for that.</summary>
+/// <summary>Restarts the exporter while alerts are pending or firing. Losing its in-memory state must not make an alert
+/// resolve or fire again.</summary>
 public sealed class RestartedExporterTests
 {
-    /// <summary>Some of their alerts begin or end in time only by earlier readings: see Limits in deploy.md.</summary>
+    /// <summary>Incidents whose alert timing depends on probe results from before the restart. See Limits in
+    /// deploy.md.</summary>
     private static readonly ImmutableArray<string> NeedEarlierProbes =
     [
         "a-nearly-empty-disk-returns-io-errors",
@@ -23,7 +24,8 @@ public sealed class RestartedExporterTests
         "the-scheduler-that-leads-dies-and-then-the-other",
     ];
 
-    /// <summary>An incident with one alert has the same restarts in both tests.</summary>
+    /// <summary>Caches simulations, because both tests use the same restart times for an incident with only one
+    /// alert.</summary>
     private static readonly ConcurrentDictionary<string, InputSeries> Played = new();
 
     public static TheoryData<string> Watched =>
@@ -46,7 +48,8 @@ public sealed class RestartedExporterTests
         AssertSame(name, whole, restarted);
     }
 
-    /// <summary>The exporter evaluates the rules itself, and keeps alerts in its state file.</summary>
+    /// <summary>Here the exporter evaluates the rules instead of Prometheus, and restores alerts from its state
+    /// file.</summary>
     [Theory]
     [MemberData(nameof(Direct))]
     public void TheExporterItselfRaisesTheSame(string name)
@@ -55,7 +58,7 @@ public sealed class RestartedExporterTests
         var whole = Matrix.Timeline(incident);
         foreach (var alert in whole.Alerts)
         {
-            // RepairQueueGrows compares with the hour before: restarted in that hour, the exporter has to see it anew.
+            // Skip this alert: its restart would erase the hour of history that RepairQueueGrows compares against.
             if (alert == "AnotherDiskBroken" && whole.Alerts.Contains("RepairQueueGrows"))
             {
                 continue;
@@ -88,8 +91,8 @@ public sealed class RestartedExporterTests
         }
     }
 
-    /// <summary>In the middle of the time that an alert waits, and of the time that it fires. Not before
-    /// ClientsCannotRead fires: a canary that starts anew while writes fail has nothing to read.</summary>
+    /// <summary>Returns restart times halfway through each alert's pending and firing periods. Skips times before
+    /// ClientsCannotRead fires, because a canary that restarts while writes fail has no blob to read.</summary>
     private static IEnumerable<TimeSpan> GetRestarts(AlertIncident incident, AlertTimeline alerts) =>
         alerts
             .Firings.SelectMany(firing =>
@@ -107,8 +110,8 @@ public sealed class RestartedExporterTests
             )
             .Distinct();
 
-    /// <summary>No alert is invented, and the first page waits at most for the heartbeat of a proxy to
-    /// expire.</summary>
+    /// <summary>Asserts that the restart adds no alerts, and delays the first page by at most a proxy's heartbeat
+    /// expiry.</summary>
     private static void AssertStillPages(AlertTimeline whole, AlertTimeline restarted)
     {
         Assert.True(
@@ -121,7 +124,7 @@ public sealed class RestartedExporterTests
             alerts.Firings.Where(firing => firing.Severity == "page").Min(firing => (TimeSpan?)firing.From);
     }
 
-    /// <summary>The same alerts, each as often as before and about as long.</summary>
+    /// <summary>Asserts that the same alerts fire after the restart, equally often and for about as long.</summary>
     private static void AssertSame(string name, AlertTimeline whole, AlertTimeline restarted)
     {
         if (NeedEarlierProbes.Contains(name))
@@ -129,7 +132,7 @@ public sealed class RestartedExporterTests
             AssertStillPages(whole, restarted);
             return;
         }
-        // What is read every five minutes is read at other times after a restart.
+        // A restart shifts the polls that run every five minutes, so an alert may resolve that much later.
         var late = whole.Step + TimeSpan.FromMinutes(5);
         Assert.True(
             whole.Firings.Length == restarted.Firings.Length
@@ -138,7 +141,7 @@ public sealed class RestartedExporterTests
                         (other.Alert, other.Labels) == (firing.Alert, firing.Labels)
                         && other.From <= firing.From + (4 * whole.Step)
                         && other.To >= firing.To - whole.Step
-                        // keep_firing_for may begin anew.
+                        // The restart may reset the keep_firing_for timer.
                         && other.To
                             <= firing.To
                                 + late

@@ -1,9 +1,9 @@
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>Prometheus starts with an empty storage.</summary>
+/// <summary>Tests the alert rules when Prometheus starts with empty storage.</summary>
 public sealed class RestartedPrometheusTests
 {
-    /// <summary>Alerts that depend on what is recorded about members and voters.</summary>
+    /// <summary>Alerts that depend on recording rules about members and voters.</summary>
     private static readonly string[] RecordedAlerts =
     [
         "NoLeader",
@@ -23,8 +23,8 @@ public sealed class RestartedPrometheusTests
                 .Select(incident => incident.Name),
         ];
 
-    /// <summary>A Prometheus that starts during an outage, with nothing recorded, pages like one that saw the outage
-    /// begin: no page may need older data.</summary>
+    /// <summary>A Prometheus that starts during an outage must still page, so no paging alert may depend on older
+    /// data.</summary>
     [Theory]
     [MemberData(nameof(Paging))]
     public void APrometheusWithoutAPastPagesAsWell(string name)
@@ -47,7 +47,7 @@ public sealed class RestartedPrometheusTests
 
             Assert.True(
                 anew.Firings.Any(other =>
-                    // Without the leader's list it is not known who votes.
+                    // NoLeader may replace QuorumLost, because the voters are unknown without the leader's peer list.
                     (other.Alert == firing.Alert || (firing.Alert, other.Alert) is ("QuorumLost", "NoLeader"))
                     && other.Labels == firing.Labels
                     && other.From <= limit

@@ -2,9 +2,9 @@ using ClustermgrExporter.Alerting.PromQl;
 
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>One recording rule or alert.</summary>
-/// <param name="Name">Name; of alerts without the common prefix.</param>
-/// <param name="Text">Text in the file, from its first line to its last.</param>
+/// <summary>One recording or alerting rule from the shipped rules file.</summary>
+/// <param name="Name">The rule's name; for alerts, without the "Clustermgr" prefix.</param>
+/// <param name="Text">The rule's complete YAML text.</param>
 internal sealed partial record ShippedRule(string Name, bool IsAlert, string Text)
 {
     /// <summary>How long the expression must hold before the alert fires.</summary>
@@ -13,7 +13,7 @@ internal sealed partial record ShippedRule(string Name, bool IsAlert, string Tex
     /// <summary>How long the alert keeps firing after the expression no longer holds.</summary>
     public TimeSpan KeepFiringFor => Time(Keep().Match(Text));
 
-    /// <summary>Whether its text names the other rule, which may be itself.</summary>
+    /// <summary>True if this rule's text refers to the other rule. A rule can refer to itself.</summary>
     public bool Reads(ShippedRule other) =>
         Text.Contains(
             other.IsAlert ? $"ALERTS{{alertname=\"{AlertTimeline.Prefix}{other.Name}\"" : other.Name,
@@ -42,7 +42,7 @@ internal sealed partial record ShippedRule(string Name, bool IsAlert, string Tex
     private static partial Regex Keep();
 }
 
-/// <summary>A file of rules, with promtool to run it.</summary>
+/// <summary>A set of rules that can be run with promtool.</summary>
 internal sealed partial record Rules(ImmutableArray<ShippedRule> All)
 {
     public const string File = "alerts/clustermgr.rules.yaml";
@@ -50,11 +50,9 @@ internal sealed partial record Rules(ImmutableArray<ShippedRule> All)
     /// <summary>The alert that always fires.</summary>
     public const string Watchdog = "Watchdog";
 
-    /// <summary>The shipped rules.</summary>
     public static Rules Shipped { get; } =
         Parse(System.IO.File.ReadAllText(Path.Combine(GoldenFile.GetRepositoryRoot(), File)));
 
-    /// <summary>Names of all alerts, in the order of the file.</summary>
     public IEnumerable<string> Alerts => All.Where(rule => rule.IsAlert).Select(rule => rule.Name);
 
     /// <summary>The exporter's metrics that the rules read.</summary>
@@ -63,8 +61,8 @@ internal sealed partial record Rules(ImmutableArray<ShippedRule> All)
             .Select(match => match.Value)
             .ToHashSet(StringComparer.Ordinal);
 
-    /// <summary>The same rules without the texts of their alerts. promtool renders them at each step, with queries,
-    /// which takes a seventh of a run that only looks at when alerts fire. CoverageTests checks the texts.</summary>
+    /// <summary>The same rules without annotations. promtool renders annotations at every step, which takes a seventh
+    /// of the run time. CoverageTests checks them separately.</summary>
     public Rules WithoutTexts =>
         new([
             .. All.Select(rule =>
@@ -79,11 +77,11 @@ internal sealed partial record Rules(ImmutableArray<ShippedRule> All)
 
     public string Text => "groups:\n- name: all\n  rules:\n" + string.Concat(All.Select(rule => rule.Text));
 
-    /// <summary>The wanted rules, and the recording rules that they need.</summary>
+    /// <summary>Returns the wanted rules together with the rules that they depend on.</summary>
     public Rules With(params IEnumerable<ShippedRule> wanted)
     {
         var needed = wanted.ToHashSet();
-        // A rule comes after those that it reads.
+        // Dependencies come earlier in the file, so one pass in reverse order finds all of them.
         foreach (var rule in All.Reverse())
         {
             if (needed.Any(other => other.Reads(rule)))
@@ -94,18 +92,18 @@ internal sealed partial record Rules(ImmutableArray<ShippedRule> All)
         return new Rules([.. All.Where(needed.Contains)]);
     }
 
-    /// <summary>The alerts that read a rule, directly or through other rules; not the rule itself.</summary>
+    /// <summary>Returns the other alerts that depend on a rule, directly or indirectly.</summary>
     public IEnumerable<ShippedRule> Dependants(ShippedRule record) =>
         All.Where(rule => rule.IsAlert && rule != record && With(rule).All.Contains(record));
 
-    /// <summary>Replaces a rule, and returns it with the rules that read it, directly or not, and the alerts that those
-    /// read. Their recordings get new names, so that they can be stored beside those of the correct rules.</summary>
+    /// <summary>Replaces a rule, and returns the replacement, all rules that depend on it, and the alerts that those
+    /// rules read. Recording rules get the suffix ":faulty", so that their series can be stored next to the original
+    /// ones.</summary>
     public Rules Downstream(ShippedRule old, ShippedRule by)
     {
         var changed = new List<ShippedRule> { old };
         if (!old.IsAlert)
         {
-            // A rule comes after those that it reads.
             changed.AddRange(All.Where(rule => rule != old && !rule.IsAlert && With(rule).All.Contains(old)));
             changed.AddRange(Dependants(old));
         }
@@ -122,14 +120,14 @@ internal sealed partial record Rules(ImmutableArray<ShippedRule> All)
         ]);
     }
 
-    /// <summary>Returns which alerts fire when.</summary>
+    /// <summary>Runs promtool and returns the timeline of firing alerts.</summary>
     public async Task<AlertTimeline> PlayAsync(InputSeries input, CancellationToken ct, params IEnumerable<string> more)
     {
         var (_, output) = await WithoutTexts.TestAsync(input, ct, more);
         return AlertTimeline.Parse(output, input.Interval);
     }
 
-    /// <summary>Returns promtool's output, for checks of more than when alerts fire.</summary>
+    /// <summary>Runs promtool and returns its raw output, for checks of annotations or recorded values.</summary>
     public async Task<(int Exit, string Output)> TestAsync(
         InputSeries input,
         CancellationToken ct,
@@ -137,8 +135,8 @@ internal sealed partial record Rules(ImmutableArray<ShippedRule> All)
     )
     {
         using var folder = new TempFolder();
-        // The start of a range is exclusive since Prometheus 3: for an older promtool, and samples at full seconds, one
-        // that is a second shorter is the same.
+        // Prometheus 3 excludes the start of a range. Shortening each range by a second gives the same result in an
+        // older promtool, because all samples are at whole seconds.
         var text = Range().Replace(Text, range => $"[{GoDuration.ParseSeconds(range.Groups[1].Value) - 1}s]");
         var file = folder.Write("rules.yaml", text);
         return await ExternalTool.RunAsync(
@@ -151,7 +149,7 @@ internal sealed partial record Rules(ImmutableArray<ShippedRule> All)
 
     private static Rules Parse(string text)
     {
-        // Each rule may be used without the one that defines a value for both.
+        // Inline YAML anchors, so that each rule can be used without the rule that defines the anchor.
         foreach (Match shared in Shared().Matches(text))
         {
             text = text.Replace($": *{shared.Groups[1]}\n", $": {shared.Groups[2]}\n", StringComparison.Ordinal)

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>The calls to clustermgr that the runbooks tell a person to make.</summary>
+/// <summary>Checks the curl commands that the runbooks give for calling clustermgr directly.</summary>
 public sealed partial class RunbookCallTests
 {
     /// <summary>The names of the fields in the body of each write.</summary>
@@ -50,8 +50,8 @@ public sealed partial class RunbookCallTests
         );
     }
 
-    /// <summary>In every document. With an audit log, clustermgr reads the body as a form unless it is called
-    /// JSON.</summary>
+    /// <summary>Covers all documents. With its audit log enabled, clustermgr parses the body as a form unless the
+    /// Content-Type is JSON.</summary>
     [Fact]
     public void EveryWriteIsBoundedShowsItsStatusAndNamesItsFormat()
     {
@@ -75,7 +75,8 @@ public sealed partial class RunbookCallTests
         );
     }
 
-    /// <summary>Both kinds of nodes number their disks from 1, and a disk that was set broken stays broken.</summary>
+    /// <summary>Blobnodes and shardnodes both number their disks from 1, and marking the wrong disk broken cannot be
+    /// undone.</summary>
     [Fact]
     public void EveryCallThatBreaksADiskIsNamedByTheKindOfItsNode()
     {
@@ -139,7 +140,7 @@ public sealed partial class RunbookCallTests
 
     private static string Runbooks => AlertFiles.Text("docs/runbooks.md") + AlertFiles.Text("docs/operations.md");
 
-    /// <summary>Runs a line in a shell that has the functions of the introduction.</summary>
+    /// <summary>Runs a command in bash, after defining the shell functions from the runbooks.</summary>
     private static async Task<(int Exit, string Output)> BashAsync(string line)
     {
         using var folder = new TempFolder();
@@ -167,7 +168,7 @@ public sealed partial class RunbookCallTests
     [GeneratedRegex("curl (?:(?!-X POST)[^\n])*?http://(?:MEMBER|LEADER)(/[a-z0-9/]+)")]
     private static partial Regex Read();
 
-    // PEER and DISK stand for numbers.
+    // Matches placeholders for numbers in a JSON body, such as PEER and DISK.
     [GeneratedRegex(":[A-Z]+([,}])")]
     private static partial Regex Placeholder();
 }

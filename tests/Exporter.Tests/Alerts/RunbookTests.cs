@@ -14,7 +14,8 @@ public sealed partial class RunbookTests
     public void EveryAlertHasOneEntryAndEveryEntryAnAlertInTheSameOrder() =>
         Assert.Equal(AlertFiles.AlertNames, Entries().Select(entry => entry.Title));
 
-    /// <summary>Who was woken reads what it costs in a breath, and then what to do.</summary>
+    /// <summary>An operator who was paged needs the impact in at most 50 words, followed directly by the
+    /// steps.</summary>
     [Theory]
     [InlineData(Runbooks, "**Fixed when** ")]
     [InlineData(Chinese, "**已恢复：** ")]
@@ -37,7 +38,7 @@ public sealed partial class RunbookTests
     [Fact]
     public void TheyAreShort() => Assert.InRange(AlertFiles.Text(Runbooks).Length, 20_000, 58_000);
 
-    /// <summary>The condition stands before the first call that changes a cluster, and no paste makes two.</summary>
+    /// <summary>A code block has at most one write, so that pasting it cannot make two changes.</summary>
     [Fact]
     public void ACallThatChangesAClusterStandsAloneAndAfterItsCondition()
     {
@@ -56,7 +57,6 @@ public sealed partial class RunbookTests
         }
     }
 
-    /// <summary>The alerts that wake somebody, with the same commands: they cannot differ.</summary>
     [Fact]
     public void EveryPageIsThereInChineseWithTheSameCommands()
     {
@@ -86,8 +86,8 @@ public sealed partial class RunbookTests
     [GeneratedRegex("`(clustermgr-exporter [^`]+)`")]
     private static partial Regex InlineCommand();
 
-    /// <summary>Without a quorum of clustermgr none of them starts: who restarts one then takes reads away
-    /// too.</summary>
+    /// <summary>Services cannot start without a clustermgr quorum, so restarting one during a quorum loss also breaks
+    /// reads.</summary>
     [Fact]
     public void BeforeAServiceIsRestartedTheQuorumIsAsked()
     {
@@ -117,7 +117,7 @@ public sealed partial class RunbookTests
     [GeneratedRegex("`quorum ok`|`quorum` is not `ok`")]
     private static partial Regex Quorum();
 
-    /// <summary>Those that run go on without it, and none starts.</summary>
+    /// <summary>Proxies and schedulers keep running without Kafka, but cannot start without it.</summary>
     [Fact]
     public void BeforeAProxyOrSchedulerIsRestartedKafkaIsAsked()
     {
@@ -143,7 +143,7 @@ public sealed partial class RunbookTests
     [GeneratedRegex(@"\b([Rr]estart|[Ss]tart) (it|them|the|that|a|one|half)[^.:;,]*(prox|scheduler)")]
     private static partial Regex StartsWithKafka();
 
-    /// <summary>Checks verbs, flags and keys with the program's own parser.</summary>
+    /// <summary>Checks commands, flags and switch names with the program's own parser.</summary>
     [Fact]
     public void EveryCallOfTheProgramIsOneThatItTakes()
     {
@@ -220,7 +220,8 @@ public sealed partial class RunbookTests
         );
     }
 
-    /// <summary>Metadata is in several folders: a member that starts with one of them empty lacks most of it.</summary>
+    /// <summary>A member keeps its metadata in several directories and loses most of it if one is empty at startup, so
+    /// runbooks must use the one procedure in operations.md.</summary>
     [Fact]
     public void NoEntryReplacesAMemberInAWayOfItsOwn()
     {

@@ -1,9 +1,9 @@
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>Reads the lines of our own pages: metric{label="value"} number.</summary>
+/// <summary>Parses sample lines of the exporter's /metrics output: metric{label="value"} number.</summary>
 internal static class SampleLine
 {
-    /// <summary>Adds the samples of a page.</summary>
+    /// <summary>Adds all samples of a /metrics body to the evaluator.</summary>
     public static void AddLines(this ClusterRuleEvaluator evaluator, string page, int sample)
     {
         foreach (var line in page.Split('\n', StringSplitOptions.RemoveEmptyEntries))
@@ -14,7 +14,7 @@ internal static class SampleLine
         }
     }
 
-    /// <summary>Parses the part before the number.</summary>
+    /// <summary>Parses metric{label="value"} into the metric name and its sorted labels.</summary>
     public static (string Metric, KeyValuePair<string, string>[] Labels) ParseSeries(string text)
     {
         var open = text.IndexOf('{', StringComparison.Ordinal);

@@ -2,14 +2,13 @@ using System.Collections.Concurrent;
 
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>A scrape fails.</summary>
+/// <summary>Checks that the alert rules tolerate a single failed scrape.</summary>
 [Trait("Run", "release")]
 public sealed class ScrapeFailureTests
 {
-    /// <summary>The two shortest incidents that raise each alert, of one cluster if there are any. Without those in
-    /// which a reload ends the series: what
-    /// fires ends a minute after the last scrape that has them, whichever that is. Also without incidents of days,
-    /// which would take as long as all others in fine steps.</summary>
+    /// <summary>The two shortest incidents for each alert, preferring those with one cluster. Excludes incidents in
+    /// which a reload removes the series, because their alerts resolve a minute after the last successful scrape. Also
+    /// excludes incidents that last for days, which are too slow to simulate in short steps.</summary>
     public static TheoryData<string> Raising
     {
         get
@@ -38,9 +37,8 @@ public sealed class ScrapeFailureTests
 
     private static readonly ConcurrentDictionary<string, Lazy<InputSeries>> FinerInputs = new();
 
-    /// <summary>One failed scrape, just before an alert begins or just after, neither hides nor ends it. If the scrape
-    /// that would have shown the cause fails, the alert is a step late, so one that fires for a single step may be
-    /// missed; if the last good one fails, the alert can be a step early.</summary>
+    /// <summary>Fails one scrape just before or just after an alert starts. The alert may start a step late (so an
+    /// alert that fires for only one step may be missed) or a step early, but must otherwise be unchanged.</summary>
     [Theory]
     [MemberData(nameof(Raising))]
     public void AScrapeThatFailsOnceNeitherHidesNorEndsAnAlert(string name)
@@ -65,7 +63,8 @@ public sealed class ScrapeFailureTests
         }
     }
 
-    /// <summary>With longer steps a single failed scrape would mean minutes without data.</summary>
+    /// <summary>Limits the step to 30 s, because with longer steps one failed scrape would mean minutes without
+    /// data.</summary>
     private static AlertIncident Finer(AlertIncident incident) =>
         IsCoarse(incident) ? incident with { StepSeconds = 30, PollSeconds = 30, Also = null } : incident;
 
@@ -73,7 +72,8 @@ public sealed class ScrapeFailureTests
 
     private static bool WasCoarse(AlertIncident incident) => IsCoarse(Incidents.Named(incident.Name));
 
-    /// <summary>The scrapes of an incident, without those that are so many steps after the start of an alert.</summary>
+    /// <summary>Returns the incident's series with a failed scrape at the given number of steps after each alert
+    /// starts.</summary>
     private static InputSeries Failed(AlertIncident incident, AlertTimeline whole, int after) =>
         whole
             .Firings.Select(firing => firing.From + (after * whole.Step))

@@ -3,7 +3,7 @@ using ClustermgrExporter.Tests.Exposition;
 
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>One exporter: the whole program from poll to page, on the test's clock.</summary>
+/// <summary>Runs an exporter in process, from polling to /metrics, on the test's clock.</summary>
 internal sealed class SimulatedExporter
 {
     private readonly string _instance;
@@ -18,7 +18,7 @@ internal sealed class SimulatedExporter
     private ExporterTelemetry? _telemetry;
     private ConfigState _state;
 
-    /// <param name="instance">Its instance label in Prometheus.</param>
+    /// <param name="instance">The instance label that Prometheus adds to the exporter's series.</param>
     public SimulatedExporter(
         string instance,
         ExporterConfig config,
@@ -31,31 +31,31 @@ internal sealed class SimulatedExporter
         _running = Start();
     }
 
-    /// <summary>The analysis on its page; null if the current configuration has no cluster.</summary>
+    /// <summary>The latest analysis, or null if the current configuration has no cluster.</summary>
     public ClusterAnalysis? Analysis => _running.Registry.Clusters.SingleOrDefault()?.Publication.Analysis;
 
     public ClusterRegistry Registry => _running.Registry;
 
     public bool IsSidecar => _original.Clusters.Any(cluster => cluster.Sidecar);
 
-    /// <summary>Whether its last attempt to load a configuration succeeded.</summary>
+    /// <summary>Whether the last configuration reload succeeded.</summary>
     public bool ConfigLoaded { get; set; } = true;
 
-    /// <summary>Version of the rules that it ships; null for that of this program.</summary>
+    /// <summary>Overrides the rules version that the exporter reports. If null, it reports the real version.</summary>
     public int? RulesVersion { get; set; }
 
-    /// <summary>An address to which only this exporter cannot connect.</summary>
+    /// <summary>An address that this exporter cannot connect to, although other exporters can.</summary>
     public string? Unreachable { get; set; }
 
     public string? StorageProblem { get; set; }
 
-    /// <summary>Of its own pages; null without TLS.</summary>
+    /// <summary>The expiry of the exporter's own TLS certificate, or null if it does not use TLS.</summary>
     public DateTimeOffset? CertificateExpiresAt { get; set; }
 
-    /// <summary>Its share of the clusters; null if it polls all of them.</summary>
+    /// <summary>The exporter's shard of the clusters, or null if it is not sharded.</summary>
     public ClusterShare? Share { get; set; }
 
-    /// <summary>Kills and restarts it: it forgets everything.</summary>
+    /// <summary>Restarts the exporter, which loses all in-memory state.</summary>
     public void Restart()
     {
         Stop();
@@ -68,12 +68,12 @@ internal sealed class SimulatedExporter
         _ = _running.Registry.StopAsync();
     }
 
-    /// <summary>Simulates stuck polls: its page stays unchanged.</summary>
+    /// <summary>Simulates stuck polls: every later scrape returns the same samples.</summary>
     public void Freeze() => _frozen = Scrape();
 
     public void Thaw() => _frozen = null;
 
-    /// <summary>Reloads: from now on it watches these members.</summary>
+    /// <summary>Reloads the configuration with only these members.</summary>
     public void Reload(ulong[] members) =>
         Reload(
             _original with
@@ -95,10 +95,10 @@ internal sealed class SimulatedExporter
             }
         );
 
-    /// <summary>Reloads: from now on it watches nothing (false), or its original configuration (true).</summary>
+    /// <summary>Reloads the original configuration (true), or a configuration without clusters (false).</summary>
     public void Reload(bool watches) => Reload(watches ? _original : _original with { Clusters = [] });
 
-    /// <summary>Reloads: its clusters were taken out on purpose.</summary>
+    /// <summary>Reloads a configuration that marks all clusters as retired, that is, removed on purpose.</summary>
     public void Retire() =>
         Reload(
             _original with
@@ -110,7 +110,7 @@ internal sealed class SimulatedExporter
 
     private void Reload(ExporterConfig next)
     {
-        _running.Registry.Evaluate(); // findings of a cluster that goes are reported
+        _running.Registry.Evaluate(); // report a cluster's findings before it is removed
         _current = next;
         var change = _cleanup.Wait(() => _running.Registry.ApplyAsync(_running.Peers.Expand(next))).Result;
         _state = new ConfigState(true, _clock.GetUtcNow(), next.Clusters.Length).WithRemoved(
@@ -120,7 +120,7 @@ internal sealed class SimulatedExporter
         );
     }
 
-    /// <summary>The samples that the rules read, with the label that Prometheus adds.</summary>
+    /// <summary>Returns the samples that the rules read, with the instance label that Prometheus would add.</summary>
     public Dictionary<string, string> Scrape()
     {
         if (_frozen is not null)
@@ -158,7 +158,7 @@ internal sealed class SimulatedExporter
         return samples;
     }
 
-    /// <returns>Null if no rule reads it.</returns>
+    /// <summary>Adds the instance label to a series. Returns null if no rule reads the metric.</summary>
     private string? NameSeries(string series) =>
         !Rules.Shipped.Metrics.Contains(series.Split('{')[0]) ? null
         : series[^1] == '}' ? $"{series[..^1]},instance=\"{_instance}\"}}"

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>Changes of an answer to /stat.</summary>
+/// <summary>Helpers that modify the JSON of a /stat response.</summary>
 internal static class StatEdits
 {
     public static JsonNode Raft(JsonNode stat) => stat["raft_status"]!;
@@ -10,7 +10,7 @@ internal static class StatEdits
     public static IEnumerable<JsonNode> Idcs(JsonNode stat) =>
         stat["space_stat"]!["disk_stat_infos"]!.AsArray().Select(row => row!);
 
-    /// <summary>Changes the row of a peer in the leader's list, if this is the leader's answer.</summary>
+    /// <summary>Modifies a peer's row. Does nothing in a follower's response, which has no peer list.</summary>
     public static void Peer(JsonNode stat, ulong id, Action<JsonNode> change)
     {
         if (Raft(stat)["peers"] is JsonArray peers)
@@ -19,8 +19,9 @@ internal static class StatEdits
         }
     }
 
-    /// <summary>Changes the space that is left.</summary>
-    /// <param name="share">Of the user data that fits, which is half of the raw space.</param>
+    /// <summary>Sets the free and writable space.</summary>
+    /// <param name="share">The free fraction of the capacity. The writable capacity is half of the raw
+    /// capacity.</param>
     public static void Writable(JsonNode stat, double share)
     {
         var space = stat["space_stat"]!;
@@ -30,7 +31,7 @@ internal static class StatEdits
         space["writable_space"] = (long)(total / 2 * share);
     }
 
-    /// <param name="of">An answer, or a row of an IDC.</param>
+    /// <param name="of">A whole /stat response, to change all IDCs, or the row of one IDC.</param>
     public static void FreeChunks(JsonNode of, double share)
     {
         foreach (var row in of["total_chunk"] is null ? Idcs(of) : [of])

@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>timelines.txt: from when to when each incident raises which alert. With UPDATE_GOLDEN=1 a test writes what
-/// it played.</summary>
+/// <summary>Reads timelines.txt, the golden file of when each incident's alerts fire. UPDATE_GOLDEN=1 rewrites
+/// it.</summary>
 internal static class TimelineFile
 {
     private static readonly string Path = AlertFiles.InRepository("tests/Exporter.Tests/Alerts/timelines.txt");

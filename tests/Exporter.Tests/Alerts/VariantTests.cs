@@ -1,10 +1,10 @@
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>The same incidents, watched by other exporters, raise the same alerts.</summary>
+/// <summary>Checks that incidents raise the same alerts however the exporters are deployed.</summary>
 public sealed class VariantTests
 {
-    /// <summary>Incidents that raise something or must raise nothing at all, in steps of 15 s. Incidents just below a
-    /// limit are played with one arrangement of exporters only.</summary>
+    /// <summary>A sample of incidents with 15 s steps. Excludes near misses, which are tested with only one
+    /// deployment.</summary>
     public static TheoryData<string> Fine =>
         Incidents.SelectSample(incident =>
             incident is { StepSeconds: 15, JustBelow: null, Watching: ExporterPlacement.Central, Also: null }
@@ -73,8 +73,8 @@ public sealed class VariantTests
         );
     }
 
-    /// <summary>For every random choice: who leads, how long a dead leader is kept, how long the new one is
-    /// silent.</summary>
+    /// <summary>The seeds vary the initial leader, the election timeout, and how long the new leader takes to
+    /// respond.</summary>
     [Fact]
     public void NoNormalFailoverPagesAnybody()
     {
@@ -139,14 +139,15 @@ public sealed class VariantTests
 
                 var timeline = IncidentRun.Play(failover).Evaluate(Matrix.Rules);
 
-                // The old leader goes on hanging.
+                // A hung former leader stays hung after the failover, which does justify a page.
                 string[] expected = seed % 3 == 0 ? ["ClientsCannotWrite", "MemberHangs"] : [];
                 Assert.True(timeline.Alerts.All(expected.Contains), $"seed {seed}: {timeline}");
             }
         );
     }
 
-    /// <summary>What ended for one exporter has ended for several, a minute later at most.</summary>
+    /// <summary>Asserts that alerts which resolve with one exporter also resolve with several before the incident
+    /// ends.</summary>
     private static void AssertNothingGoesOn(AlertIncident incident, AlertTimeline timeline)
     {
         var last = Matrix.Timeline(incident).Firings.GroupBy(firing => firing.Alert);
@@ -160,7 +161,7 @@ public sealed class VariantTests
         );
     }
 
-    /// <summary>By the program's own evaluator, which judges as Prometheus does (PromtoolTests).</summary>
+    /// <summary>Uses the exporter's own evaluator; PromtoolTests checks that it matches Prometheus.</summary>
     private static AlertTimeline Evaluate(AlertIncident incident, ExporterPlacement watching) =>
         IncidentRun.Play(incident, watching).Evaluate(Matrix.Rules);
 

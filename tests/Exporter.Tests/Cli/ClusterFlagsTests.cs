@@ -110,8 +110,8 @@ public sealed class ClusterFlagsTests : IDisposable
         FlagValues Values(string[] args) => new(command.Parse(args), new Dictionary<string, string>());
     }
 
-    /// <summary>Otherwise JSON for reading verbs would take the question away from those that change
-    /// something.</summary>
+    /// <summary>JSON output disables the confirmation prompt, so a variable set for read commands must not affect write
+    /// commands.</summary>
     [Fact]
     public void TheOutputOfAChangeIsSetByItsFlagAlone()
     {

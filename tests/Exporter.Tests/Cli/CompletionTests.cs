@@ -3,7 +3,7 @@ using ClustermgrExporter.Tests.Admin;
 
 namespace ClustermgrExporter.Tests.Cli;
 
-/// <summary>What a TAB offers.</summary>
+/// <summary>Tests shell tab completion.</summary>
 public sealed class CompletionTests : IDisposable
 {
     private readonly TempFolder _folder = new();
@@ -35,7 +35,7 @@ public sealed class CompletionTests : IDisposable
         Assert.Equal(offered, string.Join(' ', Sorted(output)));
     }
 
-    /// <summary>The clusters of the file that the line names, without names that a shell would interpret.</summary>
+    /// <summary>Names that a shell would interpret, or that look like flags, are not offered.</summary>
     [Fact]
     public void ClustersAreThoseOfTheFileInTheLine()
     {
@@ -54,7 +54,7 @@ public sealed class CompletionTests : IDisposable
 
         Assert.Equal((0, "prod-z0\nprod-z1\n"), Values("--cluster", "status", $"--config.file={file}"));
         Assert.Equal((0, "prod-z0\nprod-z1\n"), Values("--cluster", "status", "--config.file", file, "--cluster=pr"));
-        // As in an alias with a flag of its own: the last value counts.
+        // If a flag is repeated, for example because a shell alias sets it, the last value wins.
         Assert.Equal(
             (0, "prod-z0\nprod-z1\n"),
             Values("--cluster", "status", "--config.file=/nowhere", $"--config.file={file}")
@@ -63,7 +63,7 @@ public sealed class CompletionTests : IDisposable
         Assert.Equal((0, ""), Values("--cluster", "status"));
         Assert.Equal((0, ""), Values("--frobnicate", "status"));
         Assert.Equal((0, ""), Values());
-        Assert.Equal((0, ""), Values("--peer", "member", "remove", $"--config.file={file}")); // cluster unknown
+        Assert.Equal((0, ""), Values("--peer", "member", "remove", $"--config.file={file}")); // no cluster is selected
     }
 
     [Fact]
@@ -92,7 +92,8 @@ public sealed class CompletionTests : IDisposable
     private static (int Exit, string Output) Values(params string[] words) =>
         Run(["completion", "values", "--", .. words]);
 
-    /// <summary>As its COMP_WORDBREAKS have it, bash inserts a completion behind the last = or colon.</summary>
+    /// <summary>Bash inserts a completion after the last = or colon if COMP_WORDBREAKS contains those
+    /// characters.</summary>
     [Theory]
     [Trait("Run", "release")]
     [InlineData(" =:", "task ", "disable enable list")]
@@ -198,7 +199,8 @@ public sealed class CompletionTests : IDisposable
         Assert.Equal(["--scenario=leader-lost", "disable", "enable", "list"], Sorted(output));
     }
 
-    /// <summary>This program under the name that the shells complete.</summary>
+    /// <summary>Creates a wrapper script named clustermgr-exporter, the name that completion is registered
+    /// for.</summary>
     private string CreateProgram()
     {
         var built = Path.Combine(AppContext.BaseDirectory, "clustermgr-exporter.dll");

@@ -64,8 +64,8 @@ public sealed class LeaderLocatorTests
         Assert.Equal(["10.0.0.3/stat"], tokens.Where(token => token.StartsWith("10.0.0.3", StringComparison.Ordinal)));
     }
 
-    /// <summary>At 10.0.0.3 a member of another cluster listens.</summary>
-    /// <param name="tokens">Receives the hosts that are sent a token, and for what.</param>
+    /// <summary>Routes requests for 10.0.0.3 to another cluster.</summary>
+    /// <param name="tokens">Receives the host and path of each request that carries an auth token.</param>
     private sealed class Tapped(HttpMessageHandler own, HttpMessageHandler other, List<string> tokens)
         : HttpMessageHandler
     {
@@ -144,7 +144,8 @@ public sealed class LeaderLocatorTests
         Assert.All(members.Asked, asked => Assert.Equal("b", asked.Member));
     }
 
-    /// <summary>A file that lists one member describes a cluster of one: a leader beside it is missing there.</summary>
+    /// <summary>A configuration with one member that is not marked as a sidecar describes the whole cluster, so a
+    /// leader outside it is reported as not listed.</summary>
     [Fact]
     public void AFileThatNamesOneMemberIsTakenAtItsWord()
     {

@@ -2,7 +2,7 @@ using System.CommandLine;
 
 namespace ClustermgrExporter.Tests.Cli;
 
-/// <summary>The login of `status --exporter` and `rehearse --alertmanager.url`.</summary>
+/// <summary>Tests the credential flags for `status --exporter` and `rehearse --alertmanager.url`.</summary>
 public sealed class LoginFlagsTests : IDisposable
 {
     private readonly TempFolder _folder = new();

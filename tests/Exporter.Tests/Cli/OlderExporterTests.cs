@@ -5,7 +5,7 @@ namespace ClustermgrExporter.Tests.Cli;
 
 public sealed class OlderExporterTests
 {
-    /// <summary>As 1.1.0 answers.</summary>
+    /// <summary>The cluster list of exporter 1.1.0 has no "reports" field.</summary>
     [Fact]
     public async Task WithoutReportsInItsListEachClusterIsAskedFor()
     {

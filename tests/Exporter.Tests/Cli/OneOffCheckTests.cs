@@ -5,12 +5,12 @@ using ClustermgrExporter.Web.Html;
 
 namespace ClustermgrExporter.Tests.Cli;
 
-/// <summary>What is said of a cluster must be so at that moment.</summary>
+/// <summary>The output must show the current state of a cluster, or state how old the data is.</summary>
 public sealed class OneOffCheckTests
 {
     private readonly StatusCliFixture _asked = new();
 
-    /// <summary>clustermgr counts it up to five minutes later.</summary>
+    /// <summary>clustermgr updates its disk counts up to five minutes after a disk breaks.</summary>
     [Fact]
     public void ADiskThatBrokeAMomentAgoIsFound()
     {

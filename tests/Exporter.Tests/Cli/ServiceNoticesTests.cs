@@ -3,7 +3,7 @@ using Microsoft.Extensions.Hosting.Systemd;
 
 namespace ClustermgrExporter.Tests.Cli;
 
-/// <summary>Watchdog messages for systemd, which are sent only while polls run.</summary>
+/// <summary>Tests notifications to systemd. Watchdog pings are sent only while polls make progress.</summary>
 public sealed class ServiceNoticesTests
 {
     [Theory]
@@ -47,7 +47,7 @@ public sealed class ServiceNoticesTests
         notices.Ready(TimeSpan.FromMinutes(4), new PollWatchdog(() => [(at, TimeSpan.FromSeconds(20))], time));
         Assert.Equal(["READY=1\nSTATUS=serving 1 cluster", "WATCHDOG=1"], heard.States);
 
-        // The limit is three intervals and a minute for a busy machine.
+        // Pings stop after two minutes without a poll: three poll intervals, plus a minute for a busy machine.
         Minute(polled: true);
         Minute(polled: false);
         Minute(polled: false); // two minutes without a poll
@@ -66,7 +66,7 @@ public sealed class ServiceNoticesTests
         }
     }
 
-    /// <summary>The failure is reported once, and affects neither the reload nor the next message.</summary>
+    /// <summary>The failure is logged once. The reload still succeeds, and later pings are sent.</summary>
     [Fact]
     public async Task AManagerThatIsGoneEndsNothing()
     {
@@ -94,8 +94,8 @@ public sealed class ServiceNoticesTests
         Assert.True(watch.CheckProgress());
     }
 
-    /// <summary>If one cluster of several is not polled, that is a fault of the cluster, and is reported as
-    /// such.</summary>
+    /// <summary>A single cluster with stalled polls is reported by an alert, and is no reason to restart the
+    /// exporter.</summary>
     [Fact]
     public void OneClusterThatMovesIsEnough()
     {

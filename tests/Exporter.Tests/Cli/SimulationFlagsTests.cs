@@ -4,7 +4,7 @@ namespace ClustermgrExporter.Tests.Cli;
 
 public sealed class SimulationFlagsTests
 {
-    /// <summary>The variables of demo may be set for the whole machine.</summary>
+    /// <summary>The variable may be set machine-wide for the demo command.</summary>
     [Fact]
     public void SimulateRunsOneClusterWhateverDemoIsToRun()
     {

@@ -3,21 +3,21 @@ using Serilog.Events;
 
 namespace ClustermgrExporter.Tests.Cli;
 
-/// <summary>Runs status against members that the test chooses, on the test's clock.</summary>
+/// <summary>Runs the status command against simulated or scripted members, on a manual clock.</summary>
 internal sealed class StatusCliFixture(ManualClock? clock = null)
 {
     public ManualClock Clock { get; } = clock ?? new ManualClock();
 
-    /// <summary>Log messages of level error.</summary>
+    /// <summary>Collects log messages of level Error.</summary>
     public RecordedLog Log { get; } = new(LogEventLevel.Error);
 
-    /// <summary>As --volumes.</summary>
+    /// <summary>Scans all volumes, like the --volumes flag.</summary>
     public bool Scans { get; init; }
 
-    /// <summary>Duration of the last run.</summary>
+    /// <summary>Simulated duration of the last run.</summary>
     public TimeSpan Took { get; private set; }
 
-    /// <summary>A simulated cluster whose first member leads in term 7, without any writes.</summary>
+    /// <summary>Creates an idle cluster in which member 1 is the leader in term 7.</summary>
     public SimulatedCluster Simulated(int members = 3) =>
         new(
             new SimulatorOptions
@@ -30,8 +30,8 @@ internal sealed class StatusCliFixture(ManualClock? clock = null)
             Clock
         );
 
-    /// <summary>Healthy members a, b and c without any finding, unless <paramref name="instead"/> returns an
-    /// answer.</summary>
+    /// <summary>Creates healthy members a, b and c. A non-null result of <paramref name="instead"/> overrides a
+    /// response.</summary>
     public ScriptedMembers Scripted(
         Func<ScriptedMembers, string, string, CancellationToken, Task<(int, string)?>?> instead
     )
@@ -63,7 +63,7 @@ internal sealed class StatusCliFixture(ManualClock? clock = null)
             Sidecar = only.Length == 1,
         };
 
-    /// <summary>The whole output and the exit code for one cluster.</summary>
+    /// <summary>Runs status for one cluster and returns its output and exit code.</summary>
     public (string Output, int ExitCode) Status(SimulatedCluster cluster, params int[] only)
     {
         var judged = Judge(_ => new SimulatorHandler([cluster], Clock), Config(cluster, "prod-z0", only));
@@ -76,7 +76,7 @@ internal sealed class StatusCliFixture(ManualClock? clock = null)
     public StatusReport[] Judge(Func<ClusterConfig, HttpMessageHandler> transport, params ClusterConfig[] clusters) =>
         Judge(transport, clusters, Removal.Nothing);
 
-    /// <param name="without">What is removed hypothetically.</param>
+    /// <param name="without">The hosts, disks or racks whose removal to simulate, as with --without-host.</param>
     public StatusReport[] Judge(
         Func<ClusterConfig, HttpMessageHandler> transport,
         ClusterConfig cluster,
@@ -95,7 +95,7 @@ internal sealed class StatusCliFixture(ManualClock? clock = null)
             SimulatedRemoval = without,
             Volumes = Scans,
         }.PollAsync(_ => true, TestContext.Current.CancellationToken);
-        // In steps of 0.1 s, for at most 60 s.
+        // Advance the clock in steps of 0.1 s until the poll finishes, for at most 60 s.
         for (var i = 0; i < 600 && !asking.IsCompleted; i++)
         {
             Clock.Advance(TimeSpan.FromSeconds(0.1));

@@ -2,7 +2,7 @@ using System.CommandLine;
 
 namespace ClustermgrExporter.Tests.Cli;
 
-/// <summary>Which exporter `status` asks for pending and firing alerts.</summary>
+/// <summary>Tests which exporter the status command queries for pending and firing alerts.</summary>
 public sealed class StatusFlagsTests
 {
     private const string Configured = "https://exporter.example.com/clustermgr";

@@ -15,7 +15,7 @@ public sealed class StatusPollTests
             ["a", "b", "c"],
             members.Asked.Where(asked => asked.Path == "/stat").Select(asked => asked.Member)
         );
-        // The long list of normal disks need not burden the leader.
+        // The long list of normal disks is read from a follower, to keep load off the leader.
         Assert.All(
             members.Asked.Where(asked => asked.Path != "/stat"),
             asked => Assert.Equal(asked.Path == "/disk/list?status=1&count=200" ? "b" : "a", asked.Member)
@@ -38,7 +38,7 @@ public sealed class StatusPollTests
         );
         Assert.StartsWith("prod: healthy\n", output, StringComparison.Ordinal);
         Assert.Contains("\n  switches   0 off; not read: balance\n", output, StringComparison.Ordinal);
-        Assert.Equal(9, _asked.Took.TotalSeconds, 1); // each of the three members was asked
+        Assert.Equal(9, _asked.Took.TotalSeconds, 1); // a 3 s timeout at each of the three members
     }
 
     [Fact]

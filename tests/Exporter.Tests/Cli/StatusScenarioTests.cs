@@ -8,8 +8,8 @@ using SimulatedDiskStatus = ClustermgrSimulator.Storage.SimulatedDiskStatus;
 
 namespace ClustermgrExporter.Tests.Cli;
 
-/// <summary>status asks once, and says what a running exporter says: the alerts that fire, and those that will.
-/// </summary>
+/// <summary>The status command polls once, and must report the same firing and pending alerts as a running
+/// exporter.</summary>
 public sealed class StatusScenarioTests
 {
     public static TheoryData<string> Scenarios => [.. Scenario.All.Select(scenario => scenario.Name), "isolate 2"];
@@ -49,13 +49,13 @@ public sealed class StatusScenarioTests
         var report = Assert.Single(asked.Judge(_ => new SimulatorHandler([cluster], asked.Clock), config));
         running.Stop();
 
-        // One poll need not show an alert that looks at earlier ones, and without a leader it does not know who votes.
+        // Ignore missing alerts that need history, which a single poll lacks (such as the voters before a leader loss).
         var told = report.Page.Evaluated!.Alerts.Select(finding => finding.Name).ToList();
         due.RemoveAll(alert =>
             !told.Contains(alert.Rule.ShortName)
             && !rules.GetChain(alert.Rule).All(rule => rule.Reads.All(read => !read.NeedsPast))
         );
-        // Nor does one poll know which alerts fire, and a rule may give way to one.
+        // Ignore extra alerts whose rules read ALERTS: a single poll has no firing alerts that would suppress them.
         told.RemoveAll(name =>
             !due.Exists(alert => alert.Rule.ShortName == name)
             && rules.All.First(rule => rule.ShortName == name).Metrics.Contains("ALERTS")
@@ -72,7 +72,8 @@ public sealed class StatusScenarioTests
         }
     }
 
-    /// <summary>Its rule asks for half a minute.</summary>
+    /// <summary>A single poll must report the alert, although its rule requires the condition to last for half a
+    /// minute.</summary>
     [Fact]
     public void OneLookListsThatClientsCannotWrite()
     {
@@ -91,7 +92,7 @@ public sealed class StatusScenarioTests
         Assert.Contains("ClientsCannotWrite", report.Page.Evaluated!.Alerts.Select(finding => finding.Name));
     }
 
-    /// <summary>It says so now and then, for about a second.</summary>
+    /// <summary>A leader occasionally reports healthy peers as inactive for about a second.</summary>
     [Theory]
     [InlineData(1, "TaskSwitchIneffective")]
     [InlineData(int.MaxValue, "TaskSwitchIneffective PeerNotReplicating PeerNotReplicating")]
@@ -111,7 +112,7 @@ public sealed class StatusScenarioTests
         Assert.Equal(expected, string.Join(' ', report.Page.Evaluated!.Alerts.Select(finding => finding.Name)));
     }
 
-    /// <summary>What the exporter lists counts too, however late it fires.</summary>
+    /// <summary>The exporter's pending alerts affect the exit code too, however late they will fire.</summary>
     [Theory]
     [InlineData("critical", null, ExitCodes.Findings)]
     [InlineData("critical", "2026-01-01T01:00:00Z", ExitCodes.Findings)]
@@ -128,7 +129,8 @@ public sealed class StatusScenarioTests
             )
         );
 
-    /// <summary>Without an exporter nobody knows what fires.</summary>
+    /// <summary>Tests --fail-on=firing. An empty severity means that there is no exporter, so the result is
+    /// unknown.</summary>
     [Theory]
     [InlineData("critical", null, 1, 2)]
     [InlineData("critical", "2026-01-01T00:10:00Z", 0, 0)]
@@ -145,7 +147,8 @@ public sealed class StatusScenarioTests
         Assert.Equal((code, forNagios), (firing.GetCode(report), (firing with { ForNagios = true }).GetCode(report)));
     }
 
-    /// <summary>Its configuration may limit how often it is asked. What was read counts.</summary>
+    /// <summary>The exporter may be rate limited. If the second request is rejected, the alerts from the first are
+    /// still used.</summary>
     [Theory]
     [InlineData(2, 121)]
     [InlineData(1, 0)]
@@ -193,7 +196,7 @@ public sealed class StatusScenarioTests
         Assert.True(told.ForCluster("c7").IsPageFiring("c7"));
         if (reports == 0)
         {
-            // One look would call it healthy.
+            // The one-off check alone would report the cluster as healthy.
             var report = Healthy() with
             {
                 Alerts = told.ForCluster("prod-z0"),
@@ -203,7 +206,7 @@ public sealed class StatusScenarioTests
         }
     }
 
-    /// <summary>As in: status --without-host=X --fail-on=firing &amp;&amp; reboot X.</summary>
+    /// <summary>Protects scripts such as: status --without-host=X --fail-on=firing &amp;&amp; reboot X.</summary>
     [Fact]
     public void ARemovalFromAClusterThatCannotBeJudgedIsNotAllowedBecauseNothingFires()
     {
@@ -238,7 +241,8 @@ public sealed class StatusScenarioTests
         Assert.Equal(code, new ExitRule(Severity.Ticket, ForNagios: true).GetCode(Judge(asked, cluster)));
     }
 
-    /// <summary>A site may have two rules of one name, a ticket before the page.</summary>
+    /// <summary>A site may define one alert name twice, with a lower threshold for a ticket and a higher one for a
+    /// page.</summary>
     [Fact]
     public void AWatchGoesOnWithATicketAndAPageOfOneName()
     {
@@ -310,7 +314,8 @@ public sealed class StatusScenarioTests
         Assert.Equal(ExitCodes.Done, new ExitRule(Severity.Ticket).GetCode(report));
     }
 
-    /// <summary>Not one look beside the alerts of who looks all the time.</summary>
+    /// <summary>When an exporter responds, status shows the exporter's data instead of mixing its alerts with a
+    /// separate poll.</summary>
     [Fact]
     public async Task AnExporterThatAnswersShowsItsFactsAsAWhole()
     {
@@ -365,7 +370,7 @@ public sealed class StatusScenarioTests
         Assert.Equal("DiskNotReplaced", (string?)Assert.Single(json["alerts"]!.AsArray())!["name"]);
     }
 
-    /// <summary>As in: status --without-host=X &amp;&amp; reboot X.</summary>
+    /// <summary>Protects scripts such as: status --without-host=X &amp;&amp; reboot X.</summary>
     [Fact]
     public void AHarmlessRemovalHasToWaitWhileAPageFires()
     {
@@ -437,7 +442,7 @@ public sealed class StatusScenarioTests
         Assert.NotEqual(ExitCodes.Done, new ExitRule(Severity.Ticket).GetCode(report));
     }
 
-    /// <summary>Each member takes the leader's address from its own file.</summary>
+    /// <summary>Each member reads the leader's address from its own configuration file.</summary>
     [Fact]
     public void MembersThatSpellTheLeaderDifferentlyAreOneCluster()
     {
@@ -459,7 +464,7 @@ public sealed class StatusScenarioTests
         Assert.Equal(ExitCodes.Done, new ExitRule(Severity.Ticket).GetCode(report));
     }
 
-    /// <summary>Its canary sees more than a look does.</summary>
+    /// <summary>The exporter's canary can detect failures that a one-off check cannot.</summary>
     [Fact]
     public void AClusterForWhichTheExporterPagesIsNotHealthy()
     {
@@ -507,7 +512,7 @@ public sealed class StatusScenarioTests
     private static IEnumerable<string> Names(IEnumerable<string> alerts) =>
         alerts.Select(name => name == "QuorumLost" ? "NoLeader" : name).Distinct().Order(StringComparer.Ordinal);
 
-    /// <summary>In its first answers the leader calls its peers inactive.</summary>
+    /// <summary>Makes the leader report its peers as inactive in its first /stat responses.</summary>
     private sealed class DeafLeader(HttpMessageHandler inner, int answers) : DelegatingHandler(inner)
     {
         private int _left = answers;

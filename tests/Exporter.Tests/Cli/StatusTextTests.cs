@@ -4,8 +4,7 @@ using SimulatedDiskStatus = ClustermgrSimulator.Storage.SimulatedDiskStatus;
 
 namespace ClustermgrExporter.Tests.Cli;
 
-/// <summary>The whole output, as an operator reads it. The first lines of piped output are in this file; whole outputs
-/// are golden files.</summary>
+/// <summary>Tests the text output of the status command, mostly against golden files.</summary>
 public sealed class StatusTextTests
 {
     private static readonly TerminalFormat Narrow = new(80, Colour: false, Wraps: true),
@@ -25,7 +24,7 @@ public sealed class StatusTextTests
         Assert.Equal(TimeSpan.Zero, _asked.Took);
     }
 
-    /// <summary>A working cluster with disks, switches and services that are not as they should be.</summary>
+    /// <summary>The cluster works, but has abnormal disks, switches and services.</summary>
     [Fact]
     public void WhatIsNotAsItShouldBeStandsInItsTable()
     {
@@ -37,7 +36,7 @@ public sealed class StatusTextTests
         Golden("ill-80-colour", StatusText.Format(reports, Narrow with { Colour = true }));
     }
 
-    /// <summary>A follower may name a leader whose address it does not know.</summary>
+    /// <summary>A follower may report a leader's node ID without knowing its address.</summary>
     [Fact]
     public void ALeaderWithoutAnAddressIsToldByItsNumber()
     {
@@ -50,7 +49,7 @@ public sealed class StatusTextTests
         Assert.Contains(("leader", "node 1, term 7, as a follower names it"), SummaryRows.List(analysis, []));
     }
 
-    /// <summary>Nothing but a canary answers then.</summary>
+    /// <summary>When all members are down, only the canary can show whether writes work.</summary>
     [Fact]
     public void WritesAreToldWhileAllMembersAreDead()
     {
@@ -94,7 +93,7 @@ public sealed class StatusTextTests
         {
             Assert.All(
                 StatusText.Format(reports, new TerminalFormat(columns, false, Wraps: true)).Split('\n'),
-                // A word that is wider is not broken: it may be a path to copy.
+                // A single word may exceed the width: it could be a path to copy, so it is never broken.
                 line => Assert.True(TextWidth.Columns(line) <= columns || !line.Trim().Contains(' '), line)
             );
         }
@@ -223,7 +222,6 @@ public sealed class StatusTextTests
         Assert.DoesNotContain(json.TrimEnd('\n'), character => character is < ' ' or > '~');
     }
 
-    /// <summary>Each cluster is one line with its findings, the worst first.</summary>
     [Fact]
     public void OfSeveralClustersEachIsALineAndWhatIsWrong()
     {
@@ -232,7 +230,7 @@ public sealed class StatusTextTests
         ticket.SetSwitch("balance", "Enable");
         using var page = _asked.Simulated();
         page.Kill(3);
-        _asked.Clock.Advance(TimeSpan.FromSeconds(20)); // until the leader has noticed
+        _asked.Clock.Advance(TimeSpan.FromSeconds(20)); // until the leader detects the dead member
         var reports = Named((well, "b-well"), (ticket, "c-ticket"), (page, "d-page"), (well, "a-well"));
         var text = StatusText.Format(reports, Narrow, brief: true);
         Golden("several-80", text);
@@ -244,7 +242,7 @@ public sealed class StatusTextTests
                 .Skip(1)
                 .Select(line => line.Split(':')[0])
         );
-        // Changes are marked here, too.
+        // The brief format also marks changes since the previous output.
         ticket.SetSwitch("balance", "true");
         var after = Named((well, "b-well"), (ticket, "c-ticket"), (page, "d-page"), (well, "a-well"));
         Assert.Contains(
@@ -271,7 +269,7 @@ public sealed class StatusTextTests
         cluster.SetSwitch("balance", "Enable");
         var before = Judge(cluster);
         Assert.DoesNotContain("* ", StatusText.Format(before, Narrow, before), StringComparison.Ordinal);
-        cluster.SetSwitch("balance", "true"); // one more commit, which is not marked
+        cluster.SetSwitch("balance", "true"); // the commit index grows, but is not marked as a change
         cluster.Kill(3);
         cluster.SetSwitch("data_inspect", "false");
         var after = Judge(cluster);
@@ -305,7 +303,7 @@ public sealed class StatusTextTests
         cluster.DropDisk(7);
         cluster.SetService("PROXY", online: false, "z1");
         cluster.Lag(3, 5000);
-        _asked.Clock.Advance(TimeSpan.FromMinutes(6)); // until its figures are recomputed
+        _asked.Clock.Advance(TimeSpan.FromMinutes(6)); // until clustermgr refreshes its statistics
         return cluster;
     }
 

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Tests.Cli;
 
-/// <summary>What a healthy, busy cluster shows for a moment is no finding of a one-off check.</summary>
+/// <summary>A one-off check must not report states that a healthy, busy cluster shows for a moment.</summary>
 public sealed class TransientStateTests
 {
     [Theory]

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Tests.Config;
 
-/// <summary>Files and variables as people save and paste them.</summary>
+/// <summary>Tests the configuration loader with typical artifacts of editors and copy-and-paste.</summary>
 public sealed class AsPeopleWriteItTests(ConfigFolder folder) : IClassFixture<ConfigFolder>
 {
     private const string Cluster = "clusters: [{ name: a, members: [http://h:9998] }]";

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Tests.Config;
 
-/// <summary>Clusters in separate files.</summary>
+/// <summary>Tests cluster_files, which loads clusters from separate files.</summary>
 public sealed class ClusterFilesTests : IDisposable
 {
     private readonly TempFolder _folder = new();
@@ -66,7 +66,7 @@ public sealed class ClusterFilesTests : IDisposable
     public void APatternThatCannotBeMeantIsRefused(string yaml, string expected) =>
         Assert.Contains(Load(yaml).Errors, error => error.Contains(expected, StringComparison.Ordinal));
 
-    /// <summary>The first file may be added later.</summary>
+    /// <summary>Cluster files may be added after the exporter has started.</summary>
     [Fact]
     public void APatternThatMatchesNothingYetIsNoWarning()
     {

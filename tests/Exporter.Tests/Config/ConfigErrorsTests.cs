@@ -9,7 +9,8 @@ public sealed class ConfigErrorsTests(ConfigFolder folder) : IClassFixture<Confi
             yaml => [.. folder.ErrorsOf(yaml), .. folder.WarningsOf(yaml).Select(warning => $"warning: {warning}")]
         );
 
-    /// <summary>What a table of text cannot hold, or an editor would change.</summary>
+    /// <summary>These inputs cannot go into the golden file, because they are invisible or an editor would alter
+    /// them.</summary>
     [Theory]
     [InlineData("", "1: the file is empty; start from exporter.example.yaml")]
     [InlineData("clusters: []\0\nname: a\n", "1: holds a control character; the file must be plain text")]
@@ -59,7 +60,7 @@ public sealed class ConfigErrorsTests(ConfigFolder folder) : IClassFixture<Confi
     [Fact]
     public void AFileThatMayNotBeReadSaysSo()
     {
-        // Root can read every file.
+        // Root can read any file, so the permission error would not occur.
         Assert.SkipWhen(OperatingSystem.IsWindows() || Environment.IsPrivilegedProcess, "runs as root");
         folder.Write("locked", ConfigFolder.SecretText, 0);
         Assert.Equal(

@@ -3,7 +3,7 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace ClustermgrExporter.Tests.Config;
 
-/// <summary>A folder with the valid and invalid secrets and PEM files that configurations name.</summary>
+/// <summary>A temporary directory with valid and invalid secrets and PEM files for test configurations.</summary>
 public sealed class ConfigFolder : IDisposable
 {
     public const string SecretText = "hunter2-0123456789";
@@ -62,7 +62,8 @@ public sealed class ConfigFolder : IDisposable
 
     internal ConfigResult Parse(string yaml) => ConfigLoader.Parse(yaml, "exporter.yaml", Root, Environment);
 
-    /// <summary>The errors without the file's name, and with the folder replaced by FOLDER: "3: name …".</summary>
+    /// <summary>Returns the errors as "LINE: message", with the temporary directory's path replaced by
+    /// FOLDER.</summary>
     internal string[] ErrorsOf(string yaml) => Short(Parse(yaml).Errors);
 
     internal string[] WarningsOf(string yaml) => Short(Parse(yaml).Warnings);

@@ -3,7 +3,7 @@ using Clustermgr.Formatting;
 
 namespace ClustermgrExporter.Tests.Config;
 
-/// <summary>docs/configuration.md lists every flag and every key, with the defaults of the program.</summary>
+/// <summary>Checks that docs/configuration.md lists every flag and key, with the correct defaults.</summary>
 public sealed class ConfigurationDocumentTests
 {
     private const string Path = "docs/configuration.md";
@@ -73,7 +73,7 @@ public sealed class ConfigurationDocumentTests
         Assert.All(defaults, entry => Assert.Contains($"| `{entry.Key}` | {entry.Default} |", DocumentText));
     }
 
-    /// <summary>Its certificates do not exist here, and are replaced by those of the test.</summary>
+    /// <summary>The test generates the certificate files that the example refers to.</summary>
     [Fact]
     public void TheHardenedSetIsTaken()
     {

@@ -53,7 +53,8 @@ public sealed class GarbageTests(ConfigFolder folder) : IClassFixture<ConfigFold
             })
         );
 
-    // True for errors or a configuration, but not both; each error is one line, points into the file, and is in order.
+    // True if the result has either errors or a configuration, and the errors are single lines with valid, ascending
+    // line numbers.
     private static bool IsSound(string text, ConfigResult result)
     {
         var lines = text.Count(character => character is '\n' or '\r' or '\u0085' or '\u2028') + 1;

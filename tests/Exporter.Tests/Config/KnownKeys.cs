@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Tests.Config;
 
-/// <summary>The keys that the configuration may have, as it names them to whoever writes another one.</summary>
+/// <summary>The valid configuration keys, extracted from the loader's error message for an unknown key.</summary>
 internal static class KnownKeys
 {
     private const string Other = "zzzzzzzzzzzzzz";

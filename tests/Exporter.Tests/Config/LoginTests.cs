@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Tests.Config;
 
-/// <summary>Secrets of the configuration reach the servers that they are for.</summary>
+/// <summary>Checks that each configured secret is sent to the right server.</summary>
 public sealed class LoginTests(ConfigFolder folder) : IClassFixture<ConfigFolder>
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;

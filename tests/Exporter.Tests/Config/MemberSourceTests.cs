@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Tests.Config;
 
-/// <summary>DNS names in place of members.</summary>
+/// <summary>Tests dns+http:// and dns+srv+http:// entries in a cluster's member list.</summary>
 public sealed class MemberSourceTests
 {
     [Theory]

@@ -1,11 +1,11 @@
 namespace ClustermgrExporter.Tests.Config;
 
-/// <summary>A golden file of mistakes and what is said about each. It is a list of paragraphs, and the first says what
-/// the others are.</summary>
+/// <summary>A golden file of invalid configurations, each followed by its expected errors. The file's first paragraph
+/// describes the format.</summary>
 internal static class MistakeTable
 {
-    /// <param name="path">From the root of the repository.</param>
-    /// <param name="answer">What is said about a file, a line for each error or warning.</param>
+    /// <param name="path">Path of the golden file, relative to the repository root.</param>
+    /// <param name="answer">Loads a configuration and returns one line per error or warning.</param>
     public static void AssertMatches(string path, Func<string, IEnumerable<string>> answer)
     {
         var paragraphs = File.ReadAllText(Path.Combine(GoldenFile.GetRepositoryRoot(), path)).TrimEnd().Split("\n\n");

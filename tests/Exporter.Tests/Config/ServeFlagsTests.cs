@@ -328,7 +328,7 @@ public sealed class ServeFlagsTests
             ["--config.file cannot be used here: the clusters are simulated"],
             Read(["--config.file=a"], needsSource: false, []).Errors
         );
-        // The second value is invalid, but it is for another run.
+        // The demo ignores cluster settings in the environment, even invalid ones such as "maybe".
         var quiet = Read(
             ["--log.level=debug"],
             needsSource: false,

@@ -2,10 +2,11 @@ using System.CommandLine;
 
 namespace ClustermgrExporter.Tests.Config;
 
-/// <summary>Several exporters with the same file.</summary>
+/// <summary>Tests how several exporters with the same configuration file divide its clusters into shards.</summary>
 public sealed class ShardTests
 {
-    /// <summary>Every version must divide the clusters in the same way: these values never change.</summary>
+    /// <summary>Never change these values: exporters of different versions must assign each cluster to the same
+    /// shard.</summary>
     [Theory]
     [InlineData("prod-z0", 3, 2)]
     [InlineData("prod-z1", 3, 2)]
@@ -48,7 +49,7 @@ public sealed class ShardTests
             .ToList();
         Assert.Equal(names.Order(), shares.SelectMany(share => share.Config!.Clusters).Select(one => one.Name).Order());
         Assert.Equal(new ClusterShare(1, 3, 50), shares[1].Config!.Share);
-        // Secrets are read again for the same clusters.
+        // A reload keeps the shard's selection of clusters.
         Assert.Equal(
             shares[1].Config!.Clusters.Select(one => one.Name),
             shares[1].Reload!().Config!.Clusters.Select(one => one.Name)

@@ -31,7 +31,6 @@ public sealed class UrlSourceTests(ConfigFolder folder) : IClassFixture<ConfigFo
         Assert.Equal(new Uri(url), cluster.Members[0].Url);
     }
 
-    /// <summary>Every flag has a key of the same name in a file.</summary>
     [Fact]
     public void EveryFlagHasItsKeyInTheFile()
     {

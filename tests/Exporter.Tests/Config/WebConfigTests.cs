@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Tests.Config;
 
-/// <summary>The web configuration: what exporter-toolkit accepts is accepted, what it rejects is rejected with its
-/// line, and what .NET cannot do is rejected instead of ignored.</summary>
+/// <summary>The web configuration must accept and reject the same files as Prometheus' exporter-toolkit. Settings that
+/// .NET cannot support are rejected rather than ignored.</summary>
 public sealed class WebConfigTests : IDisposable
 {
     private const string Hash = "$2y$04$QOauhQNbBCuQDKes6eFzPeMqBSjb7Mr5DUmpZ/VcEd00UAV/LDeSi";
@@ -35,7 +35,7 @@ public sealed class WebConfigTests : IDisposable
         Assert.Contains("no password is asked for", Assert.Single(read.Warnings), StringComparison.Ordinal);
     }
 
-    /// <summary>As PowerShell saves what openssl prints.</summary>
+    /// <summary>Windows PowerShell saves redirected openssl output as UTF-16.</summary>
     [Fact]
     public void ACertificateInUtf16IsRead()
     {

@@ -1,10 +1,10 @@
 namespace ClustermgrExporter.Tests.Dashboards;
 
 /// <summary>One query of a panel.</summary>
-/// <param name="Instant">Evaluated at the end of the time range; otherwise over the whole range.</param>
+/// <param name="Instant">True for an instant query, false for a range query.</param>
 internal sealed record PanelQuery(string Panel, string RefId, string Expression, bool Instant);
 
-/// <summary>One file of dashboards/, as Grafana reads it.</summary>
+/// <summary>A Grafana dashboard, parsed from a JSON file in dashboards/.</summary>
 internal sealed record Dashboard(string Name, JsonObject Json)
 {
     public static readonly IReadOnlyList<string> Names = ["fleet", "cluster", "exporter"];
@@ -38,20 +38,20 @@ internal sealed record Dashboard(string Name, JsonObject Json)
                 target["instant"] is JsonValue instant && instant.GetValue<bool>()
             ));
 
-    /// <summary>Whether the panel shows data; a row is a heading.</summary>
+    /// <summary>True if the panel shows data, that is, unless it is a row heading or a text panel.</summary>
     public static bool IsShown(JsonObject panel) => Text(panel, "type") is not ("row" or "text");
 
-    /// <summary>The elements of a list; empty if it is missing.</summary>
+    /// <summary>Returns the objects in the array under the key, or an empty list if the key is missing.</summary>
     public static IEnumerable<JsonObject> Objects(JsonObject node, string key) =>
         node[key] is JsonArray list ? list.OfType<JsonObject>() : [];
 
-    /// <summary>The text; "" if it is missing or not a text.</summary>
+    /// <summary>Returns the string under the key, or an empty string if the value is missing or not a string.</summary>
     public static string Text(JsonNode? node, string key) =>
         node is JsonObject known && known[key] is JsonValue value && value.TryGetValue<string>(out var text)
             ? text
             : "";
 
-    /// <summary>Every object in the file, at any depth.</summary>
+    /// <summary>Returns every JSON object in the node, at any depth.</summary>
     public static IEnumerable<JsonObject> Everything(JsonNode? node) =>
         node switch
         {

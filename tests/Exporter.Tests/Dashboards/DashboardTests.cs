@@ -4,10 +4,11 @@ namespace ClustermgrExporter.Tests.Dashboards;
 
 public sealed class DashboardTests
 {
-    /// <summary>A ConfigMap with the escaped file must stay below the limit of kubectl apply.</summary>
+    /// <summary>Keeps a ConfigMap with the escaped dashboard below the 256 KiB annotation limit of kubectl
+    /// apply.</summary>
     private const int MostBytes = 192 * 1024;
 
-    /// <summary>Rows of the grid that fit on a laptop's screen without scrolling.</summary>
+    /// <summary>The number of Grafana grid rows that fit on a laptop screen without scrolling.</summary>
     private const int FirstScreen = 20;
 
     public static TheoryData<string> Shipped => [.. Names];
@@ -35,7 +36,7 @@ public sealed class DashboardTests
         );
     }
 
-    /// <summary>Free space also shrinks when disks break, and nobody writes.</summary>
+    /// <summary>Free space is no measure of the write rate, because it also shrinks when disks break.</summary>
     [Theory]
     [InlineData("fleet")]
     [InlineData("cluster")]

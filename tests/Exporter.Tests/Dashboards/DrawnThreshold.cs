@@ -1,11 +1,11 @@
 namespace ClustermgrExporter.Tests.Dashboards;
 
-/// <summary>A threshold that a panel draws, and the rule that it comes from.</summary>
-/// <param name="Panel">Title of the panel; for a column of a table with a slash and the column.</param>
+/// <summary>A colour threshold in a panel, and the alert rule that it mirrors.</summary>
+/// <param name="Panel">The panel's title, or "title/column" for a table column.</param>
 /// <param name="At">The value at which the colour changes.</param>
-/// <param name="Alert">Name without the prefix.</param>
-/// <param name="Words">A part of the rule's expression. It ends with a comparison with a number, unless
-/// <paramref name="ReadsAs"/> gives its meaning.</param>
+/// <param name="Alert">The alert name without the "Clustermgr" prefix.</param>
+/// <param name="Words">A fragment of the rule's expression. Must end with a comparison to a number, unless
+/// <paramref name="ReadsAs"/> gives an equivalent comparison.</param>
 internal sealed partial record DrawnThreshold(
     string Panel,
     double At,
@@ -14,11 +14,11 @@ internal sealed partial record DrawnThreshold(
     string? ReadsAs = null
 )
 {
-    /// <summary>True for times and shares, whose colour changes at the number itself; with counts it changes at the
-    /// first bad one.</summary>
+    /// <summary>True for durations and ratios, where "> N" changes colour at N. For counts, it changes at N +
+    /// 1.</summary>
     public bool Continuous { get; init; }
 
-    /// <summary>The threshold according to the rule.</summary>
+    /// <summary>Returns the value at which the colour should change, derived from the rule's comparison.</summary>
     public double ByRule()
     {
         var read = Comparison().Match(ReadsAs ?? Words);
@@ -32,14 +32,14 @@ internal sealed partial record DrawnThreshold(
         return (read.Groups[1].Value, Continuous) switch
         {
             (">=" or "<", _) or (">", true) => number,
-            _ => number + 1, // > 0, <= 0 and == 0 separate 0 from 1
+            _ => number + 1, // for "> 0", "<= 0" and "== 0", the colour changes at 1
         };
     }
 
-    /// <summary>Whether bad values are above the threshold.</summary>
+    /// <summary>True if the rule fires above the threshold, false if it fires below.</summary>
     public bool BadAbove => Comparison().Match(ReadsAs ?? Words).Groups[1].Value.StartsWith('>');
 
-    /// <summary>Whether the rule's expression contains the words.</summary>
+    /// <summary>True if the rule's expression still contains <see cref="Words"/>.</summary>
     public bool IsInRule() => Spaces().Replace(Rule.Text("expr"), " ").Contains(Words, StringComparison.Ordinal);
 
     /// <summary>Red for pages, yellow for tickets.</summary>

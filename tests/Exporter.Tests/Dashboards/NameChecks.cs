@@ -2,17 +2,17 @@ using static ClustermgrExporter.Tests.Dashboards.Dashboard;
 
 namespace ClustermgrExporter.Tests.Dashboards;
 
-/// <summary>Compares every metric and every label that a dashboard names with the exporter's catalogue.</summary>
+/// <summary>Checks that every metric and label used in a dashboard exists in the exporter's catalogue.</summary>
 internal static partial class NameChecks
 {
-    /// <summary>Series that Prometheus creates from the rules; they also have the labels of the alerts'
+    /// <summary>The series that Prometheus generates for alerts. They also carry the labels of the alerts'
     /// expressions.</summary>
     private static readonly string[] AlertSeries = ["ALERTS", "ALERTS_FOR_STATE"];
 
     private static readonly ImmutableDictionary<string, ImmutableArray<string>> Labels = Catalogue
         .Cluster.Select(entry => entry.Family)
         .ToImmutableDictionary(family => family.Name, family => family.Labels)
-        // Prometheus adds the labels that identify the exporter.
+        // Prometheus adds the job and instance labels to the exporter's own series.
         .AddRange(
             ExporterSeries
                 .All.SelectMany(SampleNames)
@@ -41,7 +41,8 @@ internal static partial class NameChecks
             .. dashboard.Annotations.SelectMany(OfAnnotation),
         ];
 
-    /// <summary>A histogram has three, of which the first has a label for its bound.</summary>
+    /// <summary>Returns a family's series names and labels. A histogram has _bucket (with the label le), _sum and
+    /// _count.</summary>
     private static IEnumerable<(string Name, ImmutableArray<string> Labels)> SampleNames(Family series) =>
         series.Type != MetricType.Histogram
             ? [(series.Name, series.Labels)]
@@ -89,7 +90,7 @@ internal static partial class NameChecks
         }
     }
 
-    /// <summary>The columns of a table, by the names that people see.</summary>
+    /// <summary>Returns the display names of a table's columns.</summary>
     private static IEnumerable<string> Columns(JsonObject panel)
     {
         var last = Objects(panel, "transformations").LastOrDefault()?["options"];
@@ -97,7 +98,7 @@ internal static partial class NameChecks
         return order.Select(entry => Text(last?["renameByName"], entry.Key) is { Length: > 0 } name ? name : entry.Key);
     }
 
-    /// <summary>The columns to which overrides and the order of the rows refer.</summary>
+    /// <summary>Returns the column names that a table's overrides and sort order refer to.</summary>
     private static IEnumerable<string> ColumnsMeant(JsonObject panel) =>
         (panel["fieldConfig"] is JsonObject config ? Objects(config, "overrides") : [])
             .Where(column => Text(column["matcher"], "id") == "byName")

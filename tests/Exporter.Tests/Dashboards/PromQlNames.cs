@@ -1,9 +1,9 @@
 namespace ClustermgrExporter.Tests.Dashboards;
 
-/// <summary>The metrics and labels that a query names. Understands only the parts of PromQL that the dashboards use;
-/// other tests let Prometheus check the syntax.</summary>
+/// <summary>The metrics and labels that a query uses. Parses only the subset of PromQL in the dashboards; other tests
+/// check the syntax with promtool.</summary>
 /// <param name="Matched">Metric and label of each matcher.</param>
-/// <param name="Grouped">Labels in by, on, ignoring and the like, and those that label_replace reads.</param>
+/// <param name="Grouped">Labels in clauses such as by, on and ignoring, and the source labels of label_replace.</param>
 /// <param name="Made">Labels that label_replace creates.</param>
 internal sealed partial record PromQlNames(
     ImmutableHashSet<string> Metrics,
@@ -69,7 +69,7 @@ internal sealed partial record PromQlNames(
     [GeneratedRegex(@"\$\w+")]
     private static partial Regex Variable();
 
-    // A name that is not a function.
+    // Matches an identifier that is not a function call, such as a metric name without a selector.
     [GeneratedRegex(@"(?<![\w.])[A-Za-z_:][\w:]*(?![\w:]|\s*\()")]
     private static partial Regex Bare();
 }

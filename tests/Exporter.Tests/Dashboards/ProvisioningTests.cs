@@ -26,7 +26,7 @@ public sealed class ProvisioningTests
         Assert.Equal(["name", "type", "access", "url", "jsonData"], Keys(source));
         Assert.Equal("prometheus", source.Text("type"));
         Assert.Equal("$PROMETHEUS_URL", source.Text("url"));
-        // Grafana derives $__rate_interval from it.
+        // Grafana derives $__rate_interval from timeInterval, so that must equal the scrape interval.
         Assert.Equal(
             AlertFiles.Yaml("alerts/prometheus.example.yaml").Map("global").Text("scrape_interval"),
             source.Map("jsonData").Text("timeInterval")

@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Tests.Dashboards;
 
-/// <summary>Checks the dashboards with the types that Grafana publishes; tests/web/dashboards/typed.ts describes what
-/// those cannot check.</summary>
+/// <summary>Type-checks the dashboards against Grafana's published TypeScript schema. tests/web/dashboards/typed.ts
+/// describes what the schema does not cover.</summary>
 [Trait("Run", "release")]
 public sealed class PublishedTypesTests
 {
@@ -9,7 +9,7 @@ public sealed class PublishedTypesTests
 
     private static readonly string WebFolder = Path.Combine(GoldenFile.GetRepositoryRoot(), "tests", "web");
 
-    /// <summary>Texts that are in cluster.json, each with a typical mistake.</summary>
+    /// <summary>Fragments of cluster.json, each paired with a typical typo that the type check must catch.</summary>
     private static readonly ImmutableArray<(string Right, string Wrong)> Slips =
     [
         ("\"type\": \"stat\"", "\"type\": \"stats\""),
@@ -29,8 +29,8 @@ public sealed class PublishedTypesTests
         ("\"iconColor\"", "\"iconColour\""),
     ];
 
-    /// <summary>The newest minor version of each major version that the dashboards support. The dashboards use no
-    /// property that one of these does not know.</summary>
+    /// <summary>Uses the latest minor release of each supported major version of Grafana. Each must know every property
+    /// that the dashboards use.</summary>
     [Theory]
     [InlineData("grafana-schema-10", "node10")]
     [InlineData("grafana-schema-11", "node10")]
@@ -68,7 +68,7 @@ public sealed class PublishedTypesTests
         );
     }
 
-    /// <summary>Runs tsc on the dashboards as values of the published type.</summary>
+    /// <summary>Runs tsc with each dashboard declared as a value of Grafana's dashboard type.</summary>
     /// <param name="package">The package to use as @grafana/schema.</param>
     private static async Task<(int Exit, string Said)> CheckAsync(
         IEnumerable<(string Name, string Json)> dashboards,

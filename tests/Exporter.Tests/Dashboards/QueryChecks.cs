@@ -2,14 +2,14 @@ using static ClustermgrExporter.Tests.Dashboards.Dashboard;
 
 namespace ClustermgrExporter.Tests.Dashboards;
 
-/// <summary>Checks that no data source, job or interval is named literally, and that every variable is used in every
-/// query and every link.</summary>
+/// <summary>Checks that a dashboard hard-codes no data source, job or interval, that every variable is used, and that
+/// links preserve the variables.</summary>
 internal static partial class QueryChecks
 {
     private const string Source = "${datasource}";
     private const int LongestQuery = 2000;
 
-    /// <summary>Properties that fix an interval regardless of the time range.</summary>
+    /// <summary>Properties that hard-code an interval regardless of the selected time range.</summary>
     private static readonly string[] IntervalProperties =
     [
         "interval",
@@ -92,7 +92,7 @@ internal static partial class QueryChecks
     private static IEnumerable<string> OfVariable(JsonObject variable)
     {
         var name = Text(variable, "name");
-        // 2 refreshes it whenever the time range changes.
+        // In Grafana, refresh = 2 means "on time range change".
         if (variable["refresh"]?.ToString() != "2")
         {
             yield return $"variable {name} is not refreshed when the time range changes";
@@ -148,8 +148,8 @@ internal static partial class QueryChecks
         }
     }
 
-    // A number at the beginning of a range or an offset, or as the step of a subquery. The space left is meant to be
-    // computed over six hours, whatever is displayed.
+    // Matches a hard-coded duration in a range, subquery step or offset. "offset 6h" is allowed, because the time until
+    // full is always computed over six hours.
     [GeneratedRegex(@"\[[^\]]*\b\d+(ms|[smhdwy])[^\]]*\]|\[\s*\d[^\]]*\]|\boffset\s+(?!6h\))-?\d+\w*")]
     private static partial Regex Interval();
 
@@ -159,11 +159,11 @@ internal static partial class QueryChecks
     [GeneratedRegex(@"^/d/clustermgr-(fleet|cluster|exporter)(\?|$)")]
     private static partial Regex Target();
 
-    // Pages of the chosen exporter, or of the exporter of a row.
+    // Matches links to the web pages of the selected exporter, or of the exporter in a table row.
     [GeneratedRegex(@"^http://\$\{(exporter|__data\.fields\.exporter)\}/((runbooks)?(\?cluster=\S+)?(#\S+)?)?$")]
     private static partial Regex Outside();
 
-    // Not Grafana's own variables, which begin with two underscores, nor the groups of label_replace.
+    // Matches variable references, except Grafana's built-in $__ variables and label_replace groups such as $1.
     [GeneratedRegex(@"\$\{?([A-Za-z][A-Za-z0-9_]*)")]
     private static partial Regex Used();
 }

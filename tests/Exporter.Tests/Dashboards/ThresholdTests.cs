@@ -2,7 +2,7 @@ using static ClustermgrExporter.Tests.Dashboards.Dashboard;
 
 namespace ClustermgrExporter.Tests.Dashboards;
 
-/// <summary>Colours change at the thresholds of the rules, and nowhere else.</summary>
+/// <summary>Checks that panel colours change exactly at the thresholds of the alert rules.</summary>
 public sealed class ThresholdTests
 {
     private static readonly Dictionary<string, DrawnThreshold[]> DrawnThresholds = new()
@@ -82,8 +82,8 @@ public sealed class ThresholdTests
         ],
     };
 
-    /// <summary>Panels that count how often a rule's condition holds: one is already too many. The query contains the
-    /// condition, with the rule's number if it has one.</summary>
+    /// <summary>Panels that count the clusters or members in a bad state, and so change colour at 1. Query is a
+    /// fragment of the rule's condition that the panel's query must contain.</summary>
     private static readonly (string Dashboard, string Panel, string Colour, string Query)[] Tallies =
     [
         ("fleet", "No member answers", "red", "== 0"),
@@ -142,8 +142,8 @@ public sealed class ThresholdTests
         Assert.Equal("yellow", new DrawnThreshold("", 1, "ServiceOffline", "> 0").Colour);
     }
 
-    /// <summary>Every step of a panel's thresholds except the first, with the colours on both sides; the steps of a
-    /// column are listed under "panel/column".</summary>
+    /// <summary>Returns each threshold of a panel with the colours below and above it. Thresholds of a table column are
+    /// named "panel/column".</summary>
     private static IEnumerable<(string Panel, string Below, double At, string Above)> StepsOf(JsonObject panel)
     {
         if (panel["fieldConfig"] is not JsonObject config)
@@ -179,7 +179,7 @@ public sealed class ThresholdTests
                     At: step["value"] is { } value
                         ? double.Parse(value.ToJsonString(), CultureInfo.InvariantCulture)
                         : double.NegativeInfinity,
-                    // Tiles and cells use a darker colour, on which white text is readable.
+                    // Stat tiles and table cells use the "dark-" variant of a colour, so that white text is readable.
                     Colour: Text(step, "color").Replace("dark-", "", StringComparison.Ordinal)
                 )
             )

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Tests.Deploy;
 
-/// <summary>The program must accept every configuration and every command line in the files for deployment.</summary>
+/// <summary>Checks that the program accepts every configuration and command line in deploy/.</summary>
 public sealed partial class DeployTests
 {
     private static readonly string RepositoryRoot = AlertFiles.InRepository("deploy");
@@ -51,7 +51,7 @@ public sealed partial class DeployTests
                 Assert.EndsWith(":ro", volume, StringComparison.Ordinal);
             }
         }
-        // In one folder, as they are mounted.
+        // Put the rules and the configuration into one directory, as Compose mounts them.
         using var folder = new TempFolder();
         File.Copy(AlertFiles.InRepository(AlertFiles.Rules), Path.Combine(folder.Path, "clustermgr.rules.yaml"));
         var prometheus = folder.Write("prometheus.yaml", Text("compose/prometheus.yaml"));
@@ -62,7 +62,6 @@ public sealed partial class DeployTests
         Assert.True(exit == 0, said);
     }
 
-    /// <summary>It must scrape like the example that explains the settings.</summary>
     [Fact]
     public void ThePrometheusOfComposeIsTheExamples()
     {
@@ -88,7 +87,7 @@ public sealed partial class DeployTests
         Assert.All(examples, example => Assert.Equal("", CommandCalls.Complaint(example)));
     }
 
-    /// <summary>A unit that is installed and not configured must not fail at each boot.</summary>
+    /// <summary>An installed but unconfigured unit must not fail at every boot.</summary>
     [Theory]
     [InlineData("ARGS=", false)]
     [InlineData("ARGS=--web.config.file=/etc/clustermgr-exporter/web.yaml", false)]
@@ -113,7 +112,6 @@ public sealed partial class DeployTests
         Assert.DoesNotMatch("(?m)^FROM [^ ]+(:latest)?( AS .*)?$(?<!:[0-9].*)", image);
     }
 
-    /// <summary>All files that people copy from use the same version.</summary>
     [Fact]
     public void EveryImageHasOneVersion() =>
         Assert.Single(
@@ -137,7 +135,6 @@ public sealed partial class DeployTests
         Assert.All(calls, call => Assert.Equal("", CommandCalls.Complaint(call)));
     }
 
-    /// <summary>Every file of this repository that the document names exists.</summary>
     [Fact]
     public void WhatTheDocumentNamesIsThere()
     {

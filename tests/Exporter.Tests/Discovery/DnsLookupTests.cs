@@ -2,7 +2,7 @@ using ClustermgrExporter.Discovery;
 
 namespace ClustermgrExporter.Tests.Discovery;
 
-/// <summary>Lookups with a name server on a socket.</summary>
+/// <summary>Tests DNS lookups against a test name server on a real socket.</summary>
 public sealed class DnsLookupTests : IDisposable
 {
     private readonly DnsServer _dns = new();
@@ -168,7 +168,7 @@ public sealed class DnsLookupTests : IDisposable
         Assert.Equal("\"cm\" has no addresses (no such name)", await FailureAsync("dns+http://cm:9998"));
     }
 
-    /// <summary>As Consul, which the system's resolver does not ask.</summary>
+    /// <summary>With Consul, for example, the system resolver cannot resolve the SRV targets.</summary>
     [Fact]
     public async Task TheServersThatAreNamedResolveTheTargetsOfServicesToo()
     {

@@ -4,7 +4,7 @@ using Serilog.Core;
 
 namespace ClustermgrExporter.Tests.Discovery;
 
-/// <summary>DNS names over time, on a clock that the test advances.</summary>
+/// <summary>Tests the periodic resolution of members' DNS names, on a clock that the test advances.</summary>
 public sealed class MemberDiscoveryTests : IAsyncDisposable
 {
     private readonly FakeTimeProvider _time = new();
@@ -24,7 +24,7 @@ public sealed class MemberDiscoveryTests : IAsyncDisposable
                 _asked.Enqueue(source.Name);
                 if (!_dns.TryGetValue(source.Name, out var answer))
                 {
-                    // A server that hangs until the test ends it.
+                    // Simulate a DNS server that is hung until the test releases it.
                     await _hanging[source.Name].Task.WaitAsync(ct);
                     answer = _dns[source.Name];
                 }
@@ -95,7 +95,7 @@ public sealed class MemberDiscoveryTests : IAsyncDisposable
         Turn(25);
         await AskedAsync("good", 2);
 
-        // Its first answer arrives late, and is applied by the round that waits for it.
+        // The hung lookup finally completes, and the refresh that was waiting for it applies the result.
         _dns["hangs"] = Answer("hangs", 9);
         _hanging["hangs"].SetResult();
         await LoggedAsync("Information: dns+http://hangs:9998 stands for 10.0.0.9:9998");
@@ -114,13 +114,13 @@ public sealed class MemberDiscoveryTests : IAsyncDisposable
         Assert.Equal([new(IPAddress.Loopback, 8600)], _servers);
         Assert.Equal("10.0.0.1:9998", expanded.Clusters[0].Members.Single().Name);
 
-        // That configuration is rejected: the previous servers are asked again.
+        // If the new configuration is rejected, the previous DNS servers are used again.
         _dns["cm"] = Answer("cm", 5);
         _discovery.RetainOnly(Config("cm"));
         await AskedAsync("cm", 3);
         Assert.Empty(_servers);
         Turn(30);
-        await Wait.UntilAsync(() => _applied == 1); // their current answer is applied
+        await Wait.UntilAsync(() => _applied == 1); // the response of the previous servers is applied
     }
 
     [Fact]
@@ -129,7 +129,7 @@ public sealed class MemberDiscoveryTests : IAsyncDisposable
         _dns["a"] = Answer("a", 1);
         _dns["b"] = Answer("b", 2);
         await ExpandAsync("a", "b");
-        // A pod of a is gone, and its address now belongs to b.
+        // Cluster a has lost a pod, and cluster b has reused its IP address.
         _dns["a"] = DnsAnswer.FromFailure("nobody");
         _dns["b"] = Answer("b", 1, 2);
         Turn(30);

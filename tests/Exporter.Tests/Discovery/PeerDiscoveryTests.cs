@@ -8,7 +8,7 @@ using ClustermgrExporter.Web.Api;
 
 namespace ClustermgrExporter.Tests.Discovery;
 
-/// <summary>Exporters that are told of one member of a cluster.</summary>
+/// <summary>Tests sidecars, which are configured with one member and discover the others.</summary>
 public sealed class PeerDiscoveryTests : IDisposable
 {
     private readonly ManualClock _clock = new();
@@ -16,7 +16,7 @@ public sealed class PeerDiscoveryTests : IDisposable
     private readonly SimulatedCluster _cluster;
     private readonly List<Uri> _asked = [];
 
-    /// <summary>What the network does with a request before it gets there; null to pass it on.</summary>
+    /// <summary>Intercepts requests. Returns a response to simulate, or null to pass the request through.</summary>
     private Func<Uri, HttpResponseMessage?> _between = _ => null;
 
     public PeerDiscoveryTests()
@@ -211,7 +211,7 @@ public sealed class PeerDiscoveryTests : IDisposable
 
         var alone = await RunUntilAsync(registry, analysis => analysis.Holds(ConditionKind.VoterMismatch));
 
-        // NoLeader fires after 45 s.
+        // A follower's sidecar must detect the mismatch before NoLeader would fire, at 45 s.
         Assert.InRange((_clock.GetUtcNow() - closedAt).TotalSeconds, 0, beside == 1 ? 75 : 45);
         Assert.Empty(alone.Incidents);
         Assert.StartsWith(
@@ -285,8 +285,9 @@ public sealed class PeerDiscoveryTests : IDisposable
         await registry.StopAsync();
     }
 
-    /// <param name="neighbour">The exporter at 10.0.0.3.</param>
-    /// <param name="stranger">The cluster whose member listens at 10.0.0.3.</param>
+    /// <summary>Starts a sidecar for the member with the ID <paramref name="beside"/>.</summary>
+    /// <param name="neighbour">An optional second sidecar at 10.0.0.3.</param>
+    /// <param name="stranger">An optional other cluster whose member listens at 10.0.0.3.</param>
     private async Task<(ActiveConfig, ClusterRegistry)> StartAsync(
         int beside,
         ClusterRegistry? neighbour = null,
@@ -334,7 +335,7 @@ public sealed class PeerDiscoveryTests : IDisposable
                 return analysis;
             }
             _clock.Advance(TimeSpan.FromSeconds(0.1));
-            await Task.Delay(1, TestContext.Current.CancellationToken); // some of the work is done elsewhere
+            await Task.Delay(1, TestContext.Current.CancellationToken); // let other threads run
         }
         throw new TimeoutException(string.Join('\n', _log.Lines));
     }

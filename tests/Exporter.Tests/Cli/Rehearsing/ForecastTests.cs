@@ -1,19 +1,20 @@
 namespace ClustermgrExporter.Tests.Cli.Rehearsing;
 
-/// <summary>Compares the forecast of a rehearsal with what the shipped rules raise from scrapes of the exporter's
-/// pages. Both evaluate the rules as Prometheus does (PromtoolTests).</summary>
+/// <summary>Compares the alerts that a rehearsal predicts with those that the shipped rules raise from scraped
+/// series.</summary>
 public sealed class ForecastTests(ITestOutputHelper output)
 {
-    /// <summary>No rule waits exactly so long: only one of the two would see an alert of the last moment.</summary>
+    /// <summary>A duration that equals no rule's "for", so that no alert fires at the very end, where only one side
+    /// would see it.</summary>
     private const string Lasts = "31:00";
 
-    /// <summary>Between two evaluations of the other: every 15 s and every 10 s.</summary>
+    /// <summary>The allowed timing difference: one side evaluates the rules every 15 s, the other every 10 s.</summary>
     private static readonly TimeSpan MaxDistance = TimeSpan.FromSeconds(15);
 
-    /// <summary>An incident is scraped 2.5 s after the time of each step.</summary>
+    /// <summary>IncidentRun scrapes 2.5 s after the nominal time of each step.</summary>
     private static readonly TimeSpan LabelOffset = TimeSpan.FromSeconds(2.5);
 
-    /// <summary>One of each kind; with INCIDENT=, as in tests/release.sh, all.</summary>
+    /// <summary>Four representative scenarios, or all of them if INCIDENT is set, as tests/release.sh does.</summary>
     public static TheoryData<string> Scenarios =>
         Environment.GetEnvironmentVariable("INCIDENT") is null
             ? ["quorum-lost", "idc-lost", "repair-off", "proxies-lost"]

@@ -2,8 +2,8 @@ namespace ClustermgrExporter.Tests.Cli.Rehearsing;
 
 public sealed class RehearsalNameTests
 {
-    /// <summary>Prometheus adds the label to every name that the program considers a rehearsal, and to no
-    /// other.</summary>
+    /// <summary>The example's relabel rule must add rehearsal="true" to exactly the cluster names that the rehearse
+    /// command treats as rehearsals.</summary>
     [Theory]
     [InlineData("rehearsal", true)]
     [InlineData("prod-z0-rehearsal", true)]

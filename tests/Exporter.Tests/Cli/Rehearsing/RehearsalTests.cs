@@ -7,7 +7,6 @@ public sealed class RehearsalTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    /// <summary>What was sent counts once Alertmanager has taken it, and its end too.</summary>
     [Fact]
     public async Task AlertsAreDeliveredOnceTheyAreTakenAndEnded()
     {

@@ -36,11 +36,11 @@ public sealed class RehearsedRulesTests
         Assert.Equal(fired.Message.Key, Assert.Single(_firing).Message.Key);
         cluster.Start(2);
         cluster.Start(3);
-        Run(registry, 120); // an election, and then the alert keeps firing for a while
+        Run(registry, 120); // covers the election and keep_firing_for
         Assert.Empty(_firing);
     }
 
-    /// <summary>Where pages are called critical, and a label selects the team.</summary>
+    /// <summary>This site uses severity="critical" for pages, and routes by a team label.</summary>
     [Fact]
     public void TheAlertsAreThoseOfTheSite()
     {
@@ -106,7 +106,7 @@ public sealed class RehearsedRulesTests
         return registry;
     }
 
-    /// <returns>What began to fire.</returns>
+    /// <summary>Advances the clock and returns the alerts that started firing in that time.</summary>
     private List<(Rule Rule, AlertMessage Message)> Run(ClusterRegistry registry, int seconds)
     {
         var fired = new List<(Rule, AlertMessage)>();

@@ -1,6 +1,7 @@
 namespace ClustermgrExporter.Tests.Cli.Rehearsing;
 
-/// <summary>A rehearsal has no figures of its own: all come from the shipped files.</summary>
+/// <summary>A rehearsal takes all its delays and inhibitions from the shipped rules and the Alertmanager
+/// example.</summary>
 public sealed class RulesReadTests
 {
     [Fact]

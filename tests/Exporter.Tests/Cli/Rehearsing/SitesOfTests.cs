@@ -4,7 +4,7 @@ namespace ClustermgrExporter.Tests.Cli.Rehearsing;
 
 internal static class SitesOfTests
 {
-    /// <summary>One that changed nothing.</summary>
+    /// <summary>A site that uses the shipped rules and no configuration file.</summary>
     public static RehearsedSite Shipped => Load(null, null);
 
     public static RehearsedSite Load(string? config, string? rules)

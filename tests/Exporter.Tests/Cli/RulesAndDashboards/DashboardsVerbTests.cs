@@ -2,7 +2,7 @@ using ClustermgrExporter.Tests.Dashboards;
 
 namespace ClustermgrExporter.Tests.Cli.RulesAndDashboards;
 
-/// <summary>The dashboards, adapted to a site.</summary>
+/// <summary>Tests the dashboards command, which prints the Grafana dashboards with a site's customizations.</summary>
 public sealed partial class DashboardsVerbTests
 {
     private const string Matchers = "job=\"cm\",dc=~\"eu|us\"";
@@ -49,7 +49,7 @@ public sealed partial class DashboardsVerbTests
             Assert.Equal("1", map.Map("metadata").Map("labels").Text("grafana_dashboard"));
             Assert.Equal("b", map.Map("metadata").Map("labels").Text("a"));
             Assert.Equal(Shipped(name), map.Map("data").Text($"clustermgr-{name}.json"));
-            // kubectl apply must be able to keep it in an annotation.
+            // kubectl apply stores the whole object in an annotation, which is limited to 256 KiB.
             Assert.True(map.Map("data").Text($"clustermgr-{name}.json").Length < 256 << 10);
         }
     }
@@ -82,7 +82,7 @@ public sealed partial class DashboardsVerbTests
             Ct
         );
         Assert.True(exit == 0, said);
-        // Nothing else may change.
+        // Removing the selector again must give the shipped file.
         Assert.Equal(
             Shipped(name),
             text.Replace(Matchers.Replace("\"", "\\\"", StringComparison.Ordinal) + ",", "", StringComparison.Ordinal)

@@ -2,7 +2,7 @@ using YamlNode = YamlDotNet.RepresentationModel.YamlNode;
 
 namespace ClustermgrExporter.Tests.Cli.RulesAndDashboards;
 
-/// <summary>The rules, adapted to a site.</summary>
+/// <summary>Tests the rules command, which prints the alert rules with a site's customizations.</summary>
 public sealed class RulesVerbTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
@@ -55,7 +55,7 @@ public sealed class RulesVerbTests
     public void OfTwoValuesForOneNameTheLastCounts(string first, string last) =>
         Assert.Equal(Print(last), Print(first, last));
 
-    /// <summary>Mimir refuses a group with more rules than its limit.</summary>
+    /// <summary>Mimir rejects a group with more rules than its configured limit.</summary>
     [Fact]
     public void NoGroupHasMoreThanFiftyRules() =>
         Assert.All(
@@ -133,7 +133,7 @@ public sealed class RulesVerbTests
                 .Select(rule => rule.Text("alert"))
         );
         const string comment = "  # A normal failover takes up to 36 s.";
-        Assert.Contains(comment, lines); // the comment of a rule that is dropped, which leaves with it
+        Assert.Contains(comment, lines); // the comment above NoLeader, which is dropped
         Assert.DoesNotContain(comment, printed);
         Assert.Contains("# For your own rules and dashboards. You may delete this group.", printed);
         // The remaining lines keep their order.
@@ -146,7 +146,7 @@ public sealed class RulesVerbTests
         );
     }
 
-    /// <summary>The first alert defines a value that all others share.</summary>
+    /// <summary>The first alert defines a YAML anchor that the other alerts refer to.</summary>
     [Fact]
     public void WhatADroppedAlertSharedStays()
     {
@@ -169,8 +169,8 @@ public sealed class RulesVerbTests
         var rules = Print(
             "--set=DiskBroken.for=15m",
             "--set=DiskBroken.keep_firing_for=90s",
-            "--set=ClustermgrTwoLeadersInOneTerm.for=30s", // ships without it
-            "--set=NoLeader.keep_firing_for=1m", // ships without it, too
+            "--set=ClustermgrTwoLeadersInOneTerm.for=30s", // the shipped rule has no "for"
+            "--set=NoLeader.keep_firing_for=1m", // the shipped rule has no keep_firing_for
             "--set=WritableSpaceCritical.share=0.1",
             "--set=WritableSpaceCritical.days=3",
             "--set=TaskSwitchOff.severity=info",
@@ -206,7 +206,6 @@ public sealed class RulesVerbTests
         );
     }
 
-    /// <summary>Every threshold can be set to both of its bounds.</summary>
     [Fact]
     public void EachThresholdIsInItsExpressionOnceAndCanBeSetToItsBounds()
     {
@@ -220,7 +219,7 @@ public sealed class RulesVerbTests
                 {
                     var text = value.ToString(CultureInfo.InvariantCulture);
                     var rules = Print($"--set={threshold.Alert}.{threshold.Name}={text}");
-                    // Only a threshold that ships at its bound leaves the rules unchanged.
+                    // The output must change, unless the bound equals the shipped value.
                     Assert.Equal(
                         rules == AlertFiles.Text(AlertFiles.Rules),
                         threshold is { Alert: "BrokenInTwoIdcs" } && value == threshold.Min
@@ -257,7 +256,8 @@ public sealed class RulesVerbTests
         );
     }
 
-    /// <summary>In expressions and in the queries of annotations; recorded series do not get it.</summary>
+    /// <summary>The selector applies to expressions and to queries in annotations, but not to recorded
+    /// series.</summary>
     [Fact]
     public void ASelectorIsOnEverySeriesOfTheExporter()
     {
@@ -343,7 +343,6 @@ public sealed class RulesVerbTests
             Errors("--format=operator", "--label=app.kubernetes.io/name=x", "--label=a=b", "--label=a=c")
         );
 
-    /// <summary>A shipped severity is replaced by the site's name wherever it is written.</summary>
     [Fact]
     public void WhatIsSetToAShippedSeverityIsCalledAsTheSiteCallsIt() =>
         Assert.Equal(
@@ -389,8 +388,8 @@ public sealed class RulesVerbTests
     {
         var (exit, output, error) = ShippedVerbOutput.Run(["rules", .. flags]);
         Assert.Equal(0, exit);
-        error = Regex.Replace(error, "(?m)^warning: .*\n", ""); // of short times, and of the watchdog
-        // Another name for pages needs another route.
+        error = Regex.Replace(error, "(?m)^warning: .*\n", ""); // ignore warnings about short delays and the watchdog
+        // Renaming the page severity prints a reminder to update the Alertmanager route.
         var pages = flags.LastOrDefault(flag => flag.StartsWith("--severity=page=", StringComparison.Ordinal));
         Assert.StartsWith(
             pages is null

@@ -16,7 +16,7 @@ public sealed class RunbookVerbTests
 
     [Theory]
     [InlineData("NoLeader")]
-    [InlineData("clustermgrnoleader")] // as in a link
+    [InlineData("clustermgrnoleader")] // the anchor of a runbook link
     public void AnEntryIsPrintedFromItsNameToTheNext(string asked)
     {
         var (exit, entry, error) = ShippedVerbOutput.Run("runbook", asked);

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Tests.Cli.RulesAndDashboards;
 
-/// <summary>Runs verbs that ask no cluster.</summary>
+/// <summary>Runs commands that do not contact a cluster, and captures their output.</summary>
 internal static class ShippedVerbOutput
 {
     public static (int Exit, string Output, string Error) Run(params string[] arguments)
