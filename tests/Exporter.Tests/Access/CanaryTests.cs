@@ -47,7 +47,7 @@ public sealed class CanaryTests : IDisposable
     }
 
     [Fact]
-    public async Task ItKeepsTheLastGoodBlobAndDeletesAllOthers()
+    public async Task CanaryKeepsTheLastGoodBlobAndDeletesAllOthers()
     {
         await _canary.TryAsync(Ct);
         Assert.Equal(["POST /alloc", "PUT /putat", "POST /get"], _access.TakeRequests());
@@ -64,7 +64,7 @@ public sealed class CanaryTests : IDisposable
     /// <summary>An older access service has no /alloc, so the blob's location comes from the response to
     /// /put.</summary>
     [Fact]
-    public async Task AnOlderAccessServiceIsWrittenToAtOnce()
+    public async Task CanaryFallsBackToPutWhenTheAccessServiceHasNoAlloc()
     {
         _cluster.SetAccessTrait(AccessTraits.Old, true);
 
@@ -78,7 +78,7 @@ public sealed class CanaryTests : IDisposable
 
     /// <summary>A gateway in front of the access service may allow only the paths that ordinary clients use.</summary>
     [Fact]
-    public async Task ARefusedPathIsNoFailureOfTheCluster()
+    public async Task PathBlockedByAGatewayIsNotCountedAsAWriteFailure()
     {
         _cluster.SetAccessTrait(AccessTraits.Gated, true);
         Enable("EC6P6", "EC15P12");
@@ -97,7 +97,7 @@ public sealed class CanaryTests : IDisposable
         _access.Writing = null;
         await _canary.TryAsync(Ct);
         Assert.Equal("", Record.RefusedPath);
-        Assert.DoesNotContain(Record.Tries, one => one.Put.Last!.Error.Length > 0);
+        Assert.DoesNotContain(Record.Tries, attempts => attempts.Put.Last!.Error.Length > 0);
     }
 
     /// <summary>A data unit holds at least 2 KiB. A smaller blob leaves units empty, and reading it would not test
@@ -106,7 +106,7 @@ public sealed class CanaryTests : IDisposable
     [InlineData("EC6P6", 4096, 6 * 2048)]
     [InlineData("EC15P12", 4096, 15 * 2048)]
     [InlineData("EC6P6", 65536, 65536)]
-    public async Task ABlobFillsEveryDataUnit(string mode, int size, int expected)
+    public async Task CanaryBlobIsLargeEnoughToFillEveryDataUnit(string mode, int size, int expected)
     {
         _cluster.SetLargeMode(LargeMode.On);
         var canary = CreateCanary(size);
@@ -121,7 +121,7 @@ public sealed class CanaryTests : IDisposable
     /// <summary>Each attempt tests the next code mode in rotation, plus every code mode whose last write
     /// failed.</summary>
     [Fact]
-    public async Task EachEnabledCodeModeIsTried()
+    public async Task CanaryTestsEveryEnabledCodeMode()
     {
         _cluster.SetLargeMode(LargeMode.On);
         Enable("EC6P6", "EC15P12");
@@ -148,7 +148,7 @@ public sealed class CanaryTests : IDisposable
 
     /// <summary>Simulates a night in which the proxies could not queue deletions in Kafka.</summary>
     [Fact]
-    public async Task WhatCouldNotBeDeletedGoesOnceDeletionsWork()
+    public async Task UndeletedBlobsAreDeletedOnceDeletionsWorkAgain()
     {
         _cluster.SetAccessTrait(AccessTraits.NoKafka, true);
         for (var i = 0; i < 1100; i++)
@@ -172,7 +172,7 @@ public sealed class CanaryTests : IDisposable
     /// <summary>The access service rejects a whole delete request if one location in it has an invalid
     /// signature.</summary>
     [Fact]
-    public async Task ABlobThatCannotBeDeletedHoldsUpNoOther()
+    public async Task FailedDeletionDoesNotBlockLaterDeletions()
     {
         await _canary.TryAsync(Ct);
         _access.RefusesDeletions = true;
@@ -186,7 +186,7 @@ public sealed class CanaryTests : IDisposable
 
     /// <summary>Reads start failing later than writes. A failed read is an HTTP 200 with a truncated body.</summary>
     [Fact]
-    public async Task WhileWritesFailItReadsTheLastGoodBlob()
+    public async Task CanaryReadsTheLastGoodBlobWhileWritesFail()
     {
         await _canary.TryAsync(Ct);
         _cluster.SetService("PROXY", online: false, "z0");
@@ -204,7 +204,7 @@ public sealed class CanaryTests : IDisposable
     /// <summary>The response only contains "Unexpected Error", so the canary gets the reason from
     /// /access/status.</summary>
     [Fact]
-    public async Task AFailureHasTheReasonOfTheAccessService()
+    public async Task WriteErrorIncludesTheReasonFromTheAccessServiceStatus()
     {
         _cluster.SetReadOnly(1, true);
         _cluster.SetReadOnly(2, true);
@@ -219,7 +219,7 @@ public sealed class CanaryTests : IDisposable
     /// <summary>Clients time out after 10 s, but the access service reports the reason only after three attempts to
     /// reach an unresponsive host.</summary>
     [Fact]
-    public async Task AWriteFailsAfterTenSecondsAndTellsItsReasonLater()
+    public async Task WriteTimesOutAfterTenSecondsAndALateResponseUpdatesTheError()
     {
         var written = new TaskCompletionSource<HttpResponseMessage>();
         _access.Writing = written.Task;
@@ -239,7 +239,7 @@ public sealed class CanaryTests : IDisposable
     }
 
     [Fact]
-    public async Task ItNamesItsClusterToAnAccessServiceOfSeveral()
+    public async Task CanarySelectsItsClusterOnAMultiClusterAccessService()
     {
         _state.Apply(before => before with { ClusterId = 1 });
         _cluster.SetAccessTrait(AccessTraits.Shared, true);
@@ -258,7 +258,7 @@ public sealed class CanaryTests : IDisposable
     }
 
     [Fact]
-    public async Task AnAccessServiceOfAnotherClusterProvesNothing()
+    public async Task CanaryIsInconclusiveWhenTheAccessServiceServesAnotherCluster()
     {
         _state.Apply(before => before with { ClusterId = 7 });
 
@@ -269,7 +269,7 @@ public sealed class CanaryTests : IDisposable
     }
 
     [Fact]
-    public async Task ItSendsWhatARealAccessServiceTakes()
+    public async Task RequestBodiesMatchThoseRecordedFromARealAccessService()
     {
         var recorded = JsonNode
             .Parse(await File.ReadAllTextAsync(Path.Combine(AppContext.BaseDirectory, "Recordings/access.json"), Ct))!

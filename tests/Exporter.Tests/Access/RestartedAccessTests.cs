@@ -6,7 +6,7 @@ namespace ClustermgrExporter.Tests.Access;
 public sealed class RestartedAccessTests
 {
     [Fact]
-    public void TheAdviceToRestartItEndsBeforeTheNextTry()
+    public void RemediationClearsBeforeTheNextCanaryRunOnceAccessIsRestarted()
     {
         var clock = new ManualClock();
         using var cluster = new SimulatedCluster(new(), clock);

@@ -7,7 +7,7 @@ public sealed class UnreachableHostTests
     /// <summary>On a real cluster, about half of all writes fail while a blobnode is unreachable, and seven canary
     /// writes in a row can all succeed by chance.</summary>
     [Fact]
-    public void TheCanaryTriesMoreOftenForTheFirstMinutes()
+    public void CanaryWritesMoreOftenJustAfterABlobnodeBecomesUnreachable()
     {
         using var recorded = new RecordedCluster();
 

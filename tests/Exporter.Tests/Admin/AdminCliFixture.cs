@@ -189,7 +189,7 @@ internal sealed class AdminCliFixture : IDisposable
             );
     }
 
-    private sealed class Tee(StringWriter one, StringWriter other)
+    private sealed class Tee(StringWriter first, StringWriter second)
         : StringWriter(System.Globalization.CultureInfo.InvariantCulture)
     {
         private bool _lost;
@@ -198,8 +198,8 @@ internal sealed class AdminCliFixture : IDisposable
 
         public override void Write(char value)
         {
-            one.Write(value);
-            other.Write(value);
+            first.Write(value);
+            second.Write(value);
         }
 
         public override void Write(string? value)
@@ -209,8 +209,8 @@ internal sealed class AdminCliFixture : IDisposable
             {
                 throw new OutputLostException("No space left on device");
             }
-            one.Write(value);
-            other.Write(value);
+            first.Write(value);
+            second.Write(value);
         }
 
         public override void WriteLine(string? value) => Write(value + "\n");

@@ -33,7 +33,7 @@ public sealed class ChangedMeanwhileTests : IDisposable
     [Theory]
     [InlineData("n", AdminResult.Refused, 0)]
     [InlineData("y", AdminResult.Done, 1)]
-    public void ForceCoversOnlyWhatWasShown(string second, int expected, int sent)
+    public void ForcePromptsAgainWhenANewObjectionAppearsDuringConfirmation(string second, int expected, int sent)
     {
         _acted.Typed = "y";
         _acted.MeanwhileAsked = () =>
@@ -53,7 +53,7 @@ public sealed class ChangedMeanwhileTests : IDisposable
     }
 
     [Fact]
-    public void WithoutAQuestionWhatIsNewIsRefused()
+    public void WriteWithYesIsRefusedWhenANewObjectionAppearsBeforeSending()
     {
         _acted.Network = cluster => new FirstQuorumRead(cluster, LetTwoLag);
 
@@ -74,7 +74,7 @@ public sealed class ChangedMeanwhileTests : IDisposable
 
     /// <summary>Another operator removes a different member while the confirmation prompt is open.</summary>
     [Fact]
-    public void AnotherNumberOfVotersIsAskedAbout()
+    public void MemberRemovePromptsAgainWhenTheVoterCountChanges()
     {
         _acted.Typed = "y";
         _acted.MeanwhileAsked = () =>
@@ -90,7 +90,7 @@ public sealed class ChangedMeanwhileTests : IDisposable
     }
 
     [Fact]
-    public void ASwitchThatSomebodyElseHasSetIsNotSetAgain()
+    public void TaskDisableSendsNothingWhenTheSwitchIsSetDuringConfirmation()
     {
         _acted.Typed = "y";
         _acted.MeanwhileAsked = () => _acted.Break("switch balance false");
@@ -103,7 +103,7 @@ public sealed class ChangedMeanwhileTests : IDisposable
     }
 
     [Fact]
-    public void ALagThatGrowsIsAskedAboutOnce()
+    public void LeaderTransferDoesNotPromptAgainWhenAKnownLagGrows()
     {
         _acted.Cluster.Lag(2, 2000);
         _acted.Typed = "y";
@@ -116,7 +116,7 @@ public sealed class ChangedMeanwhileTests : IDisposable
     }
 
     [Fact]
-    public void AllThatIsForcedIsShown()
+    public void ForcePrintsEveryObjectionThatItOverrides()
     {
         _acted.Cluster.Lag(2, 2000);
         _acted.Cluster.SetFaults(2, new MemberFaults { RefuseTokens = true });

@@ -6,7 +6,7 @@ public sealed partial class CliDocumentTests
     private const string Document = "docs/cli.md";
 
     [Fact]
-    public void EveryExampleShowsWhatItPrints()
+    public void DocumentedExamplesMatchTheActualOutput()
     {
         var ran = 0;
         var text = File.ReadAllText(Path.Combine(GoldenFile.GetRepositoryRoot(), Document));
@@ -19,13 +19,13 @@ public sealed partial class CliDocumentTests
                         .Matches(block.Groups["body"].Value)
                         .Select(call => call.Groups[1].Value)
                         .ToList();
-                    if (!calls.Exists(call => Ours().IsMatch(call)))
+                    if (!calls.Exists(call => AdminCommand().IsMatch(call)))
                     {
                         return block.Value;
                     }
                     ran += calls.Count;
                     return $"```console{block.Groups["after"].Value}\n"
-                        + $"{Played(block.Groups["after"].Value, block.Groups["body"].Value, calls)}```";
+                        + $"{RunExample(block.Groups["after"].Value, block.Groups["body"].Value, calls)}```";
                 }
             );
 
@@ -34,7 +34,7 @@ public sealed partial class CliDocumentTests
     }
 
     [Fact]
-    public void EveryCallIsOneThatTheProgramTakes() =>
+    public void DocumentedCommandLinesParseWithoutErrors() =>
         Assert.All(
             Markdown
                 .Blocks(File.ReadAllLines(Path.Combine(GoldenFile.GetRepositoryRoot(), Document)))
@@ -44,7 +44,7 @@ public sealed partial class CliDocumentTests
 
     /// <summary>Runs the commands of one example and returns the transcript: each command, followed by its
     /// output.</summary>
-    private static string Played(string after, string body, List<string> calls)
+    private static string RunExample(string after, string body, List<string> calls)
     {
         using var folder = new TempFolder();
         var file = folder.Write(
@@ -102,5 +102,5 @@ public sealed partial class CliDocumentTests
     private static partial Regex Call();
 
     [GeneratedRegex("^clustermgr-exporter (task|member|leader|disk) ")]
-    private static partial Regex Ours();
+    private static partial Regex AdminCommand();
 }

@@ -63,7 +63,7 @@ public sealed class DiskHealthVerbTests : IDisposable
     [InlineData("busy", "broken")]
     [InlineData("slow", "broken")]
     [InlineData("hung", "drop")]
-    public void AWorkingDiskIsNotMarkedBrokenAndAHungOneIsNotDropped(string fault, string verb)
+    public void DiskBrokenRefusesAWorkingDiskAndDiskDropRefusesAHungDisk(string fault, string verb)
     {
         _cli.Break($"disk 5 readonly; io 5 {fault}");
 

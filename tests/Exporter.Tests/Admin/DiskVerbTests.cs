@@ -14,7 +14,7 @@ public sealed class DiskVerbTests
     };
 
     [Fact]
-    public void TheTreeSaysHowFullWhatIsAndWhatIsNotNormal()
+    public void DiskListShowsUsageAndAbnormalStatesAsATree()
     {
         using var acted = new AdminCliFixture(Small);
         acted.Break("disk 2 broken");
@@ -29,13 +29,13 @@ public sealed class DiskVerbTests
     }
 
     [Fact]
-    public void AListOfManyDisksEndsAtTheHostsUnlessMoreIsAskedFor()
+    public void DiskListShowsOnlyHostsByDefaultWhenThereAreManyDisks()
     {
         using var acted = new AdminCliFixture(Small with { BlobnodesPerIdc = 25, DisksPerBlobnode = 4 });
 
         var (_, hosts, _) = acted.Run("disk list");
         var (_, disks, _) = acted.Run("disk list --disks");
-        var (_, one, _) = acted.Run("disk list --host=10.1.0.1");
+        var (_, oneHost, _) = acted.Run("disk list --host=10.1.0.1");
 
         Assert.Contains(
             "300 disks; --disks, --idc, --host or --state shows single ones",
@@ -44,22 +44,22 @@ public sealed class DiskVerbTests
         );
         Assert.DoesNotContain("/data/disk0", hosts, StringComparison.Ordinal);
         Assert.Equal(300, Regex.Count(disks, " /data/disk"));
-        Assert.Equal(4, Regex.Count(one, " /data/disk"));
+        Assert.Equal(4, Regex.Count(oneHost, " /data/disk"));
     }
 
     [Fact]
-    public void ADiskIsComparedWithAllOfItsIdcWhateverIsListed()
+    public void DiskListShowsTheSameStatisticsForADiskWhenFilteredByHost()
     {
         using var acted = new AdminCliFixture(Small);
         acted.Cluster.SetDiskUse(1, 0.9);
         acted.Pass(60);
 
         var all = acted.Run("disk list --disks").Output;
-        var one = acted.Run("disk list --host=10.1.0.1").Output;
+        var oneHost = acted.Run("disk list --host=10.1.0.1").Output;
 
-        Assert.Equal(GetFigures(all), GetFigures(one));
+        Assert.Equal(GetStatistics(all), GetStatistics(oneHost));
 
-        static string GetFigures(string output) =>
+        static string GetStatistics(string output) =>
             string.Join(
                 ' ',
                 output
@@ -77,7 +77,7 @@ public sealed class DiskVerbTests
         "disk 5 broken; disk 6 broken; disk 7 broken; disk 8 broken; disk 9 broken; disk 10 broken",
         "no: 10 volumes would lose data"
     )]
-    public void WhetherADiskMayBePulledIsSaidFirst(string broken, string answer)
+    public void DiskShowStartsWithWhetherTheDiskMayBePulled(string broken, string answer)
     {
         using var acted = new AdminCliFixture(Small);
         acted.Break(broken);
@@ -92,7 +92,7 @@ public sealed class DiskVerbTests
 
     /// <summary>The disk's data is intact, so the remediation is to start the host.</summary>
     [Fact]
-    public void ADiskOfASilentHostIsBroughtBackAndNotDropped()
+    public void DiskShowRecommendsStartingTheHostWhenTheHeartbeatHasExpired()
     {
         using var acted = new AdminCliFixture(Small);
         acted.Cluster.KillBlobnode(acted.Cluster.Blobnodes[0]);
@@ -105,7 +105,7 @@ public sealed class DiskVerbTests
     }
 
     [Fact]
-    public void AnEmptyDiskInUseMayGetUnitsBeforeItIsPulled()
+    public void EmptyDiskMayNotBePulledWhileItAcceptsNewUnits()
     {
         using var acted = new AdminCliFixture(Small with { Volumes = 0 });
 
@@ -121,7 +121,7 @@ public sealed class DiskVerbTests
 
     /// <summary>clustermgr keeps dropped disks registered forever.</summary>
     [Fact]
-    public void MoreDisksThanAreExportedAreAllListed()
+    public void DiskListIncludesEveryDiskWhenHundredsAreDropped()
     {
         using var acted = new AdminCliFixture(Small with { BlobnodesPerIdc = 50, DisksPerBlobnode = 4 });
         foreach (var disk in acted.Cluster.DiskIds.Take(510))
@@ -170,7 +170,7 @@ public sealed class DiskVerbTests
     }
 
     [Fact]
-    public void ADiskThatWasReplacedIsNotPulled()
+    public void DiskMayNotBePulledAfterItWasReplaced()
     {
         using var acted = new AdminCliFixture(Small);
         acted.Cluster.SetDisk(1, SimulatedDiskStatus.Repaired);
@@ -183,7 +183,7 @@ public sealed class DiskVerbTests
     }
 
     [Fact]
-    public void ADroppedDiskWithUnitsIsNotPulled()
+    public void DroppedDiskMayNotBePulledWhileItHoldsUnits()
     {
         using var acted = new AdminCliFixture(Small with { BlobnodesPerIdc = 5 });
         acted.Cluster.SetDisk(1, SimulatedDiskStatus.Dropped);
@@ -199,7 +199,7 @@ public sealed class DiskVerbTests
     [InlineData("disk show 99", "prod-z0 has no disk 99; disk list shows all\n")]
     [InlineData("disk show sda", "\"sda\" is no disk; write its id, such as 5\n")]
     [InlineData("disk list --state=brokn", "--state is \"brokn\"; did you mean \"broken\"?\n")]
-    public void WhatIsNotThereIsAnErrorWithTheNextStep(string command, string expected)
+    public void UnknownDiskOrStateFailsWithAHint(string command, string expected)
     {
         using var acted = new AdminCliFixture(Small);
 
@@ -211,7 +211,7 @@ public sealed class DiskVerbTests
     [InlineData("http://blobnode-7:8889", "blobnode-7", true)]
     [InlineData("http://blobnode-7:8889", "blobnode-7:8889", true)]
     [InlineData("http://blobnode-71:8889", "blobnode-7", false)]
-    public void AHostIsFoundByItsNameWithOrWithoutAPort(string url, string asked, bool found)
+    public void HostFilterMatchesWithOrWithoutAPort(string url, string asked, bool found)
     {
         var disk = new ListedDisk(new(1, url, "/data", "z0", "", Readonly: false), DiskState.Normal, IsExpired: false);
         var options = new DiskListOptions([], [asked], [], null, ShowsDisks: false);

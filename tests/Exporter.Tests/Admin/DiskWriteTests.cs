@@ -32,7 +32,7 @@ public class DiskWriteTests : IDisposable
     }
 
     [Fact]
-    public void TheDisksOfAHostThatIsLostAreRepairedOneAfterTheOther()
+    public void DiskBrokenSendsOneRequestPerDiskOfADeadHostAndAllAreRepaired()
     {
         _acted.Break("host 1 off");
         _acted.Pass(90);
@@ -64,7 +64,7 @@ public class DiskWriteTests : IDisposable
     }
 
     [Fact]
-    public void AHealthyDiskIsEmptiedAndFollowedUntilItMayBePulled()
+    public void DiskShowWatchReportsProgressUntilADroppedDiskMayBePulled()
     {
         Use(Roomy with { Volumes = 30 });
         Succeed("disk readonly on 3 --yes");
@@ -80,7 +80,7 @@ public class DiskWriteTests : IDisposable
     }
 
     [Fact]
-    public void AFailingDiskIsRepairedAndReplaced()
+    public void DiskShowReportsRepairAndThenReplacementOfABrokenDisk()
     {
         Succeed("disk broken 3 --force --yes");
         Assert.Contains("put a new disk there", Succeed("disk show 3 --watch"), StringComparison.Ordinal);
@@ -94,7 +94,7 @@ public class DiskWriteTests : IDisposable
     }
 
     [Fact]
-    public void AHostIsClosedAndOpenedAgain()
+    public void DiskReadonlyTogglesAllDisksOfAHost()
     {
         Assert.Contains(
             "done: disks 1, 2 are readonly\n",
@@ -144,7 +144,7 @@ public class DiskWriteTests : IDisposable
         "readonly on --host=10.1.0.1",
         "z0 would keep 3 writable hosts, and EC6P6 needs 4: all writes would stop"
     )]
-    public void WhatMayDoHarmNeedsForce(string broken, string verb, string why)
+    public void RiskyDiskCommandIsRefusedUnlessForced(string broken, string verb, string why)
     {
         _acted.Break(broken);
         _acted.Pass(90);
@@ -166,14 +166,14 @@ public class DiskWriteTests : IDisposable
     [InlineData("disk 1 dropping", "readonly off 1", "disk 1 is dropping, and that cannot be taken back")]
     [InlineData("disk 1 dropping", "broken 1", "disk 1 is dropping, and that cannot be taken back")]
     [InlineData("", "broken 1 --node-type=shardnode", "this fits blobnode http://10.1.0.1:8889 and no shardnode")]
-    public void AMistakeIsRefusedAlsoWithForce(string broken, string verb, string why)
+    public void InvalidDiskCommandIsRefusedEvenWithForce(string broken, string verb, string why)
     {
         _acted.Break(broken);
         AssertRefused($"disk {verb} --yes --force", why);
     }
 
     [Fact]
-    public void DataIsGivenUpOnlyForVolumesThatAreNamed()
+    public void DiskBrokenThatLosesDataRequiresForceAndEveryVolumeInLoseVolumes()
     {
         _acted.Break("host z1 off; host 11 off; host 12 off; host 1 off");
         _acted.Pass(90);
@@ -188,7 +188,7 @@ public class DiskWriteTests : IDisposable
     [Theory]
     [InlineData("reject", "may be running: 10.0.0.3:9998 is not responding")]
     [InlineData("off", "answers: ")]
-    public void AHealthyHostWhoseHeartbeatsAMemberBlocksKeepsItsDisks(string firewall, string why)
+    public void DiskBrokenIsRefusedWhenAHungMemberBlocksTheHeartbeatsOfAHealthyHost(string firewall, string why)
     {
         _acted.Break($"firewall {firewall}; hang 3");
         _acted.Pass(90);
@@ -198,7 +198,7 @@ public class DiskWriteTests : IDisposable
     }
 
     [Fact]
-    public void ADiskThatARunningBlobnodeLacksMayBeSetBrokenAndAHungBlobnodeIsRestarted()
+    public void DiskBrokenAcceptsAnUnmountedDiskButRefusesDisksOfAHungBlobnode()
     {
         _acted.Break("mount 1 off");
         _acted.Pass(90);
@@ -211,7 +211,7 @@ public class DiskWriteTests : IDisposable
     }
 
     [Fact]
-    public void AMemberThatCrashedBlocksNoHeartbeats()
+    public void DiskBrokenAcceptsADeadHostWhileAMemberHasCrashed()
     {
         _acted.Break("firewall reject; host 1 off; kill 3");
         _acted.Pass(90);
@@ -220,7 +220,7 @@ public class DiskWriteTests : IDisposable
     }
 
     [Fact]
-    public void AVoterAtAnUnknownAddressMayBlockHeartbeats()
+    public void DiskBrokenIsRefusedWhenAVoterWithAnUnknownAddressMayBlockHeartbeats()
     {
         _acted.Cluster.AddMember(4, "10.0.0.4:7000", "10.0.0.3:10111", learner: false);
         _acted.Break("firewall reject; start 4; host 1 off");
@@ -244,7 +244,7 @@ public class DiskWriteTests : IDisposable
     [Theory]
     [InlineData("dropping")]
     [InlineData("broken")]
-    public void UnitsThatAlreadyWaitNeedFreeChunksToo(string state)
+    public void DiskDropReservesFreeChunksForUnitsAlreadyWaitingToMove(string state)
     {
         Use(Roomy with { BlobnodesPerIdc = 10, Volumes = 100, SchedulersRun = false });
         for (uint disk = 1; disk <= 20; disk++)
@@ -260,7 +260,7 @@ public class DiskWriteTests : IDisposable
     }
 
     [Fact]
-    public void FullHostsDoNotKeepWritesGoing()
+    public void DiskReadonlyDoesNotCountFullHostsAsWritable()
     {
         Use(Roomy with { BlobnodesPerIdc = 10 });
         for (uint disk = 9; disk <= 20; disk++)
@@ -272,7 +272,7 @@ public class DiskWriteTests : IDisposable
     }
 
     [Fact]
-    public void WithoutAnExporterItIsUnknownHowLongAHostIsDown()
+    public void DiskBrokenWarnsThatTheDowntimeIsUnknownWithoutAnExporter()
     {
         _acted.Break("host 1 off");
         _acted.Pass(74);
@@ -289,7 +289,7 @@ public class DiskWriteTests : IDisposable
     [Theory]
     [InlineData(74, "warning: the heartbeat of http://10.1.0.1:8889 has been expired for at least ")]
     [InlineData(1020, "\nthe heartbeat of http://10.1.0.1:8889 has been expired for at least 16m")]
-    public void AHostThatMayBeRebootingIsWarnedOf(int seconds, string expected)
+    public void DiskBrokenWarnsWhenTheHeartbeatExpiredOnlyRecently(int seconds, string expected)
     {
         _acted.StartExporter();
         _acted.Pass(5);
@@ -303,7 +303,7 @@ public class DiskWriteTests : IDisposable
 
     /// <summary>clustermgr counts units on read-only disks as missing, although they are still readable.</summary>
     [Fact]
-    public void ReadOnlyDisksLoseNoData()
+    public void DiskBrokenDoesNotCountUnitsOnReadOnlyDisksAsLost()
     {
         _acted.Break(
             $"host 1 off; {string.Join("; ", Enumerable.Range(11, 20).Select(disk => $"disk {disk} readonly"))}"
@@ -321,14 +321,14 @@ public class DiskWriteTests : IDisposable
         "this fits blobnode http://10.1.0.1:8889 and no shardnode"
     )]
     [InlineData("drop --host=10.4.0.1", "http://10.4.0.1:9100 is a shardnode")]
-    public void DisksOfShardnodesAreNotMistakenForOthers(string verb, string why)
+    public void DiskCommandsRefuseAnAmbiguousOrWrongNodeType(string verb, string why)
     {
         Use(Roomy with { ShardnodesPerIdc = 1 });
         AssertRefused($"disk {verb} --yes --force", why);
     }
 
     [Fact]
-    public void ADiskOfAShardnodeIsSetBrokenByItsOwnCall()
+    public void DiskBrokenUsesTheShardnodeEndpointForAShardnodeDisk()
     {
         Use(Roomy with { ShardnodesPerIdc = 1 });
         AssertRefused("disk broken 1 --node-type=shardnode --yes", "shardnode http://10.4.0.1:9100 may answer");
@@ -340,7 +340,7 @@ public class DiskWriteTests : IDisposable
     }
 
     [Fact]
-    public void AfterARequestThatFailsNoFurtherOneIsSent()
+    public void RemainingRequestsAreNotSentAfterOneFails()
     {
         Use(Roomy with { DisksPerBlobnode = 3 });
         _acted.BeforeSending = () =>
@@ -360,7 +360,7 @@ public class DiskWriteTests : IDisposable
     }
 
     [Fact]
-    public void AHostThatComesBackWhileSomebodyDecidesKeepsItsDisks()
+    public void DiskBrokenIsRefusedWhenTheHostRecoversDuringConfirmation()
     {
         _acted.Break("host 1 off");
         _acted.Pass(90);
@@ -379,7 +379,7 @@ public class DiskWriteTests : IDisposable
     [InlineData("disk drop 1 --host=10.1.0.1", "name either one disk")]
     [InlineData("disk readonly on sdb", "\"sdb\" is no disk")]
     [InlineData("disk broken 1 --lose-volumes=all", "--lose-volumes: \"all\" is no volume")]
-    public void AnInvalidCommandLineIsExplained(string line, string why)
+    public void InvalidDiskArgumentsExitWithAUsageError(string line, string why)
     {
         var (exit, _, error) = _acted.Run(line);
 

@@ -37,7 +37,7 @@ public sealed class EveryWriteTests : IDisposable
 
     [Theory]
     [MemberData(nameof(Verbs))]
-    public void WithoutAQuorumNothingIsSentForcedOrNot(string verb, string _, string _1)
+    public void WriteIsRefusedWithoutAQuorumEvenWithForce(string verb, string _, string _1)
     {
         foreach (var broken in (string[])["kill 2; kill 3", "start 2; start 3; hang 2; hang 3", "isolate 2; isolate 3"])
         {
@@ -51,7 +51,7 @@ public sealed class EveryWriteTests : IDisposable
 
     [Theory]
     [MemberData(nameof(Verbs))]
-    public void AnAnswerOf200ThatDidNothingIsToldFromSuccess(string verb, string seen, string look)
+    public void WriteIsReportedAsUnconfirmedWhenHttp200HasNoEffect(string verb, string seen, string look)
     {
         _acted.Cluster.SetFaults(1, new MemberFaults { Writes = WriteFault.Ignore });
         var (exit, output, error) = _acted.Run($"{verb} --yes --wait=2s {Members}");
@@ -66,7 +66,7 @@ public sealed class EveryWriteTests : IDisposable
 
     [Theory]
     [MemberData(nameof(Verbs))]
-    public void AConnectionThatIsCutIsFollowedByALook(string verb, string seen, string look)
+    public void WriteIsVerifiedAndNotRetriedAfterAConnectionReset(string verb, string seen, string look)
     {
         _acted.Cluster.SetFaults(1, new MemberFaults { Writes = WriteFault.CutBefore });
         var (exit, _, error) = _acted.Run($"{verb} --yes --wait=2s {Members}");

@@ -35,7 +35,7 @@ public sealed class FlagOrderTests : IDisposable
     [InlineData("task FLAG disable volume_inspect --cluster=blobstore --yes")]
     [InlineData("--cluster blobstore --yes FLAG task disable volume_inspect")]
     [InlineData("task disable volume_inspect --cluster=blobstore --yes FLAG")]
-    public void TheFileThatTheFlagNamesIsWrittenTo(string call)
+    public void ConfigFileFlagSelectsTheTargetClusterInAnyPosition(string call)
     {
         var (exit, output, error) = _acted.Run(call.Replace("FLAG", Staging, StringComparison.Ordinal));
 
@@ -45,7 +45,7 @@ public sealed class FlagOrderTests : IDisposable
     }
 
     [Fact]
-    public void AUrlBeforeTheCommandWinsOverTheVariable()
+    public void UrlFlagBeforeTheCommandOverridesTheEnvironment()
     {
         var (exit, output, _) = _acted.Run(
             "--clustermgr.url=http://10.0.0.1:9998 --clustermgr.url http://10.0.0.2:9998 task disable balance --yes"
@@ -56,7 +56,7 @@ public sealed class FlagOrderTests : IDisposable
     }
 
     [Fact]
-    public void ThePlanSaysWhereTheAddressesComeFrom()
+    public void PlanShowsTheSourceOfTheMemberAddresses()
     {
         Assert.Contains(
             $"addresses from {_folder.PathOf("staging.yaml")} (--config.file)\n",
@@ -76,7 +76,7 @@ public sealed class FlagOrderTests : IDisposable
     [InlineData("--log.level debug task list")]
     [InlineData("--web.listen-address=:1 status")]
     [InlineData("--shard=0 leader show")]
-    public void AFlagThatTheCommandDoesNotHaveIsAnErrorBeforeIt(string call) =>
+    public void UnsupportedFlagBeforeTheCommandIsAParseError(string call) =>
         Assert.NotEmpty(
             CommandLine.Parse(CommandLine.Create(() => throw new InvalidOperationException()), call.Split(' ')).Errors
         );
@@ -85,7 +85,7 @@ public sealed class FlagOrderTests : IDisposable
     [InlineData("--config.file=other.yaml task disable balance --yes FLAG", "--config.file")]
     [InlineData("task disable balance --yes --cluster=a --cluster=b FLAG", "--cluster")]
     [InlineData("member remove --peer=3 --peer=2 --yes FLAG", "--peer")]
-    public void AWriteWithTwoValuesOfOneFlagIsRefused(string call, string flag)
+    public void WriteIsRefusedWhenAFlagHasTwoDifferentValues(string call, string flag)
     {
         var (exit, _, error) = _acted.Run(call.Replace("FLAG", Staging, StringComparison.Ordinal));
 
@@ -95,11 +95,11 @@ public sealed class FlagOrderTests : IDisposable
     }
 
     [Fact]
-    public void TheSameValueTwiceIsNoContradiction() =>
+    public void WriteAcceptsAFlagRepeatedWithTheSameValue() =>
         Assert.Equal(AdminResult.Done, _acted.Run($"{Staging} task disable balance --yes {Staging}").Exit);
 
     [Fact]
-    public void OfTwoValuesAReadingCommandTakesTheLast() =>
+    public void ReadCommandUsesTheLastValueOfARepeatedFlag() =>
         Assert.Contains(
             "node 1 (10.0.0.1:9998) leads",
             _acted.Run($"--config.file=other.yaml leader show {Staging}").Output,

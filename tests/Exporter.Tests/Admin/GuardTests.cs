@@ -28,8 +28,8 @@ public sealed class GuardTests
     [InlineData("1L 2d 3 4l", 4, "fine")] // learners do not count toward the quorum
     [InlineData("1L 2 3", 1, "refused")]
     [InlineData("1L 2 3", 9, "refused")]
-    public void Removing(string cluster, ulong peer, string expected) =>
-        Assert.Equal(expected, Word(MemberGuards.Remove(ClusterDiagram.Cluster(cluster), peer)));
+    public void MemberRemoveGuardDependsOnTheHealthOfTheRemainingVoters(string cluster, ulong peer, string expected) =>
+        Assert.Equal(expected, Classify(MemberGuards.Remove(ClusterDiagram.Cluster(cluster), peer)));
 
     [Theory]
     [InlineData("1L 2 3", false, "fine")]
@@ -41,10 +41,14 @@ public sealed class GuardTests
     [InlineData("1L 2 3z", false, "forcible")]
     [InlineData("1L 2 3d", true, "fine")]
     [InlineData("1L 2 3 4d 5", false, "fine")]
-    public void Adding(string cluster, bool learner, string expected) =>
+    public void MemberAddGuardRequiresForceWhenTheNewVoterWouldBreakTheQuorum(
+        string cluster,
+        bool learner,
+        string expected
+    ) =>
         Assert.Equal(
             expected,
-            Word(MemberGuards.Add(ClusterDiagram.Cluster(cluster), new NewMember(9, "9:10110", "9:9998", learner)))
+            Classify(MemberGuards.Add(ClusterDiagram.Cluster(cluster), new NewMember(9, "9:10110", "9:9998", learner)))
         );
 
     [Theory]
@@ -58,11 +62,11 @@ public sealed class GuardTests
     [InlineData("1L 2l 3", 2, "refused")]
     [InlineData("1L 2 3", 1, "refused")]
     [InlineData("1L 2 3", 9, "refused")]
-    public void Transferring(string cluster, ulong peer, string expected) =>
-        Assert.Equal(expected, Word(LeaderGuards.Transfer(ClusterDiagram.Cluster(cluster), peer)));
+    public void LeaderTransferGuardDependsOnTheHealthOfTheTarget(string cluster, ulong peer, string expected) =>
+        Assert.Equal(expected, Classify(LeaderGuards.Transfer(ClusterDiagram.Cluster(cluster), peer)));
 
     [Fact]
-    public void ATransferToAPeerOfUnknownLagSaysThatItIsUnknown()
+    public void LeaderTransferGuardObjectsWhenTheLagOfTheTargetIsUnknown()
     {
         var analysis = ClusterDiagram.Cluster("1L 2 3");
         analysis = new()
@@ -80,7 +84,7 @@ public sealed class GuardTests
 
     /// <summary>Covers all clusters of two to five voters, with or without --force.</summary>
     [Fact]
-    public void NoRemovalEverLeavesTheLeaderWithoutAMajorityThatItHears()
+    public void AllowedRemovalAlwaysLeavesAMajorityOfActiveVoters()
     {
         var asked = 0;
         var allowed = 0;
@@ -90,15 +94,15 @@ public sealed class GuardTests
                 .SelectMany(count => States(count, ["", "z", "d", "x", "dx", "p", "u", "ud"]))
         )
         {
-            var heard = 1 + others.Count(state => !state.Contains('d'));
+            var active = 1 + others.Count(state => !state.Contains('d'));
             var cluster = ClusterDiagram.Cluster(
                 string.Join(' ', ["1L", .. others.Select((state, i) => $"{i + 2}{state}")])
             );
             for (var i = 0; i < others.Length; i++)
             {
                 asked++;
-                var left = heard - (others[i].Contains('d') ? 0 : 1);
-                if (Word(MemberGuards.Remove(cluster, (ulong)i + 2)) == "refused")
+                var left = active - (others[i].Contains('d') ? 0 : 1);
+                if (Classify(MemberGuards.Remove(cluster, (ulong)i + 2)) == "refused")
                 {
                     continue;
                 }
@@ -117,8 +121,8 @@ public sealed class GuardTests
             ]
             : States(count - 1, states).SelectMany(before => states.Select(state => (string[])[.. before, state]));
 
-    private static string Word(GuardResult judgement) =>
-        judgement.Objections.IsEmpty ? "fine"
-        : judgement.Objections.All(objection => objection.Forcible) ? "forcible"
+    private static string Classify(GuardResult result) =>
+        result.Objections.IsEmpty ? "fine"
+        : result.Objections.All(objection => objection.Forcible) ? "forcible"
         : "refused";
 }

@@ -22,7 +22,7 @@ public sealed class LargeClusterTests
     [InlineData("host 41 off", "10.1.0.1", true)]
     [InlineData("disk 81 readonly", "10.1.0.1", true)]
     [InlineData("disk 1 readonly; disk 2 readonly", "10.1.0.1", false)]
-    public void WithoutAScanARemovalHasTheSameResult(string commands, string hosts, bool isHarmful)
+    public void SimulatedRemovalHasTheSameImpactWithAndWithoutAVolumeScan(string commands, string hosts, bool isHarmful)
     {
         using var cli = new AdminCliFixture(ManyVolumes);
         cli.Break(commands);
@@ -45,7 +45,7 @@ public sealed class LargeClusterTests
         "several IDCs have a rack rack1, and all were counted; name one: z0/rack1, z1/rack1, z2/rack1"
     )]
     [InlineData("rack9", 0, "no blobnode is registered in rack rack9, or none can be listed")]
-    public void ARackIsItsBlobnodes(string rack, int idcs, string note)
+    public void RemovingARackHasTheSameImpactAsRemovingItsBlobnodes(string rack, int idcs, string note)
     {
         using var cli = new AdminCliFixture(new() { BlobnodesPerIdc = 7 });
         string[] hosts =
@@ -62,7 +62,7 @@ public sealed class LargeClusterTests
     [Theory]
     [InlineData("disk broken --host=10.1.0.1 --dry-run", 0, "units of volumes will be moved within z0")]
     [InlineData("disk show 100", 1, "volumes would lack a unit, and none would lose data or writes")]
-    public void ACommandAboutAHostOrADiskScansNoVolumes(string command, int exit, string said)
+    public void CommandForOneHostOrDiskDoesNotScanAllVolumes(string command, int exit, string said)
     {
         using var cli = new AdminCliFixture(ManyVolumes);
         List<string> requests = [];
@@ -95,7 +95,7 @@ public sealed class LargeClusterTests
     }
 
     [Fact]
-    public void StatusJsonHasTheVolumeScanBesideARemoval()
+    public void StatusJsonScansAllVolumesWhenSimulatingARemoval()
     {
         using var cli = new AdminCliFixture(ManyVolumes);
 
@@ -128,7 +128,7 @@ public sealed class LargeClusterTests
     [InlineData("10.0.0.1", "member 10.0.0.1:9998 runs there too: others would take over", false)]
     [InlineData("10.0.0.1 10.0.0.2", "member 10.0.0.2:9998 runs there too: the quorum would be lost", true)]
     [InlineData("10.2.0.1", "scheduler 10.2.0.1:9800 runs there too: repairs would stop", true)]
-    public void ARemovalNamesTheOtherProcessesOnItsMachines(string machines, string note, bool isHarmful)
+    public void SimulatedRemovalListsOtherProcessesOnTheSameHosts(string machines, string note, bool isHarmful)
     {
         using var cli = new AdminCliFixture(new() { SchedulersRun = true });
 
@@ -141,7 +141,7 @@ public sealed class LargeClusterTests
     [Theory]
     [InlineData(SimulatedDiskStatus.Repaired)]
     [InlineData(SimulatedDiskStatus.Dropped)]
-    public void ManyRetiredDisksDoNotStopCommands(SimulatedDiskStatus state)
+    public void DiskCommandsWorkWithHundredsOfRepairedOrDroppedDisks(SimulatedDiskStatus state)
     {
         using var cli = new AdminCliFixture(
             new()
@@ -164,7 +164,7 @@ public sealed class LargeClusterTests
     }
 
     [Fact]
-    public void DiskShowFollowsAllDisksOfAHost()
+    public void DiskShowWatchesAllDisksOfAHost()
     {
         using var cli = new AdminCliFixture(new() { SchedulersRun = true, Volumes = 12 });
         cli.Break("disk 1 broken; disk 2 broken");

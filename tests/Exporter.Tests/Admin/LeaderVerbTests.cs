@@ -9,7 +9,7 @@ public sealed class LeaderVerbTests : IDisposable
     public void Dispose() => _acted.Dispose();
 
     [Fact]
-    public void WhoLeadsWhoFollowsAndWhoCouldIsShown()
+    public void LeaderShowListsTheLeaderFollowersAndTransferCandidates()
     {
         _acted.Cluster.Lag(2, 40);
         _acted.Cluster.SetReadOnly(3, true);
@@ -63,7 +63,7 @@ public sealed class LeaderVerbTests : IDisposable
     }
 
     [Fact]
-    public void WithoutALeaderItCannotTell()
+    public void LeaderShowFailsWhenTheLeaderIsDown()
     {
         _acted.Break("kill 1");
         var (exit, output, error) = _acted.Run("leader show");
@@ -82,7 +82,7 @@ public sealed class LeaderVerbTests : IDisposable
     [InlineData("")]
     // Only a follower's URL is given.
     [InlineData("--clustermgr.url=http://10.0.0.3:9998 --clustermgr.cluster=prod-z0")]
-    public void LeadershipIsHandedOverAndSeen(string source)
+    public void LeaderTransferSendsTheRequestAndConfirmsTheNewLeader(string source)
     {
         var (exit, output, error) = _acted.Run($"leader transfer --peer=2 --yes {source}");
         Assert.Equal((AdminResult.Done, ""), (exit, error));
@@ -105,7 +105,7 @@ public sealed class LeaderVerbTests : IDisposable
         "the leader does not hear node 2 (10.0.0.2:10110), and would accept no writes until it gives up the transfer. "
             + "After an election this can last 10 s"
     )]
-    public void ATransferThatCannotWorkIsRefusedForcedOrNot(string broken, ulong target, string why)
+    public void ImpossibleTransferIsRefusedEvenWithForce(string broken, ulong target, string why)
     {
         _acted.Cluster.AddMember(5, "10.0.0.5:9998", "10.0.0.5:10110", learner: true);
         _acted.Break(broken);
@@ -117,7 +117,7 @@ public sealed class LeaderVerbTests : IDisposable
 
     /// <summary>The leader occasionally reports even a healthy peer as inactive for about a second.</summary>
     [Fact]
-    public void APeerThatIsHeardAtTheSecondLookMayLead()
+    public void TransferSucceedsWhenAnInactivePeerIsActiveOnRecheck()
     {
         _acted.Break("isolate 2");
         _acted.Pass(20);
@@ -134,7 +134,7 @@ public sealed class LeaderVerbTests : IDisposable
     }
 
     [Fact]
-    public void ALaggingPeerIsRefusedUntilForced()
+    public void TransferToALaggingPeerIsRefusedUnlessForced()
     {
         _acted.Cluster.Lag(2, 1001);
         Assert.Equal(
@@ -153,7 +153,7 @@ public sealed class LeaderVerbTests : IDisposable
     }
 
     [Fact]
-    public void APeerThatDoesNotAnswerUsIsRefusedUntilForced()
+    public void TransferToAPeerThatCannotBePolledIsRefusedUnlessForced()
     {
         _acted.Cluster.SetFaults(2, new MemberFaults { RefuseTokens = true });
         Assert.Equal(
@@ -171,7 +171,7 @@ public sealed class LeaderVerbTests : IDisposable
     /// <summary>A leader that does not apply committed entries would stall the whole cluster, so no command may
     /// recommend such a follower as the new leader.</summary>
     [Fact]
-    public void AFollowerThatAppliesNothingMustNotLead()
+    public void TransferToAFollowerWithStalledApplyIsRefusedEvenWithForce()
     {
         _acted.Cluster.DelayApply(2, 500);
         var (exit, _, error) = _acted.Run("leader transfer --peer=2 --yes --force");
@@ -189,14 +189,14 @@ public sealed class LeaderVerbTests : IDisposable
 
     /// <summary>The read-only flag is meant for clients; clustermgr itself rejects nothing because of it.</summary>
     [Fact]
-    public void AReadOnlyPeerCanLead()
+    public void TransferToAReadOnlyPeerSucceeds()
     {
         _acted.Cluster.SetReadOnly(2, true);
         Assert.Equal(AdminResult.Done, _acted.Run("leader transfer --peer=2 --yes").Exit);
     }
 
     [Fact]
-    public void ATransferThatIsGivenUpIsNotTakenForDone()
+    public void TransferIsReportedAsUnconfirmedWhenTheTargetIsHung()
     {
         _acted.BeforeSending = () => _acted.Break("hang 2");
         var (exit, output, error) = _acted.Run("leader transfer --peer=2 --yes --wait=4s");
@@ -211,7 +211,7 @@ public sealed class LeaderVerbTests : IDisposable
     }
 
     [Fact]
-    public void NamesThatATerminalWouldObeyNeverReachItRaw()
+    public void ControlCharactersInHostNamesAreEscapedInOutput()
     {
         _acted.Cluster.AddMember(5, "10.0.0.5:9998", "\u001b[31m高可用\u202e:10110", learner: true);
         var (_, output, _) = _acted.Run("member list");
@@ -227,7 +227,7 @@ public sealed class LeaderVerbTests : IDisposable
 
     /// <summary>A member that is installing a snapshot forwards /stat to the leader.</summary>
     [Fact]
-    public void AMemberThatOnlyForwardsIsNotHandedTheLeadership()
+    public void TransferToAMemberThatForwardsStatIsRefused()
     {
         _acted.Break("fault 2 forward");
 

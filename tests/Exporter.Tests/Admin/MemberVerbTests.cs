@@ -14,7 +14,7 @@ public sealed class MemberVerbTests : IDisposable
     public void Dispose() => _acted.Dispose();
 
     [Fact]
-    public void TheListIsTheLeadersAndSaysHowEachIs()
+    public void MemberListShowsTheRoleAndStateOfEachPeerOfTheLeader()
     {
         _acted.Break("kill 3");
         _acted.Cluster.AddMember(5, "10.0.0.5:9998", "10.0.0.5:10110", learner: true);
@@ -38,7 +38,7 @@ public sealed class MemberVerbTests : IDisposable
     }
 
     [Fact]
-    public void TheListIsJsonForScripts()
+    public void MemberListPrintsJson()
     {
         _acted.Cluster.RemoveMember(3);
         var (exit, output, error) = _acted.Run("member list -o json");
@@ -90,7 +90,7 @@ public sealed class MemberVerbTests : IDisposable
     }
 
     [Fact]
-    public void GivenOneFollowerTheListIsThatOfTheLeaderWhomItNames()
+    public void MemberListFindsTheLeaderThroughAFollower()
     {
         var (exit, output, _) = _acted.Run("member list --clustermgr.url=http://10.0.0.2:9998");
         Assert.Equal(AdminResult.Done, exit);
@@ -99,7 +99,7 @@ public sealed class MemberVerbTests : IDisposable
     }
 
     [Fact]
-    public void WithoutTheLeadersWordNobodyCanTellWhoBelongs()
+    public void MemberListFailsWhenTheLeaderIsDown()
     {
         _acted.Break("kill 1");
         Assert.Equal(
@@ -114,7 +114,7 @@ public sealed class MemberVerbTests : IDisposable
     }
 
     [Fact]
-    public void AMemberIsAddedAndSeenInTheList()
+    public void MemberAddSendsTheRequestAndConfirmsTheNewVoter()
     {
         _acted.Typed = "y";
         Assert.Equal(AdminResult.Done, _acted.Run(New).Exit);
@@ -141,7 +141,7 @@ public sealed class MemberVerbTests : IDisposable
     }
 
     [Fact]
-    public void ALearnerIsAddedAsOneAndWarnsOfNothing()
+    public void MemberAddAddsALearnerWithoutWarnings()
     {
         var (exit, output, error) = _acted.Run($"{New} --learner --yes");
         Assert.Equal((AdminResult.Done, ""), (exit, error));
@@ -168,7 +168,7 @@ public sealed class MemberVerbTests : IDisposable
         "--peer=4 --host=10.0.0.4:9998 --node-host=10.0.0.3:10110",
         "10.0.0.3:10110 is the raft address of node 3 (10.0.0.3:9998); --node-host is the HTTP side"
     )]
-    public void ADuplicateIsRefusedForcedOrNot(string member, string why)
+    public void MemberAddRefusesADuplicateIdOrRaftAddressEvenWithForce(string member, string why)
     {
         _acted.Cluster.AddMember(5, "10.0.0.5:9998", "10.0.0.5:10110", learner: true);
         var (exit, _, error) = _acted.Run($"member add {member} --yes --force");
@@ -177,7 +177,7 @@ public sealed class MemberVerbTests : IDisposable
     }
 
     [Fact]
-    public void AnHttpAddressThatIsTakenIsRefusedUntilForced()
+    public void MemberAddRefusesADuplicateHttpAddressUnlessForced()
     {
         var call = "member add --peer=4 --host=10.0.0.4:10110 --node-host=10.0.0.3:9998 --learner --yes";
         Assert.Equal(
@@ -203,7 +203,7 @@ public sealed class MemberVerbTests : IDisposable
         "the other members have the raft port 10110 and the HTTP port 9998"
     )]
     [InlineData("127.0.0.1:10110", "10.0.0.4:9998", "", 0, "127.0.0.1:10110 is a loopback address")]
-    public void AnAddressThatIsNoneOfItsKindIsRefusedUntilForced(
+    public void MemberAddRefusesSwappedOrLoopbackAddressesUnlessForced(
         string host,
         string node,
         string answers,
@@ -233,7 +233,7 @@ public sealed class MemberVerbTests : IDisposable
     }
 
     [Fact]
-    public void AVoterThatWouldTakeTheQuorumAwayUntilItRunsIsRefusedUntilForced()
+    public void MemberAddRefusesAVoterThatWouldBreakTheQuorumUnlessForced()
     {
         _acted.Break("kill 3");
         var (exit, _, error) = _acted.Run($"{New} --yes");
@@ -277,11 +277,11 @@ public sealed class MemberVerbTests : IDisposable
         "--peer=4 --host=a:1 --node-host=a:1",
         "--host and --node-host are one address; the first is raft's, the second HTTP's\n"
     )]
-    public void WhatIsNoMemberIsRefusedBeforeAnybodyIsAsked(string member, string why) =>
+    public void MemberAddRejectsMissingOrMalformedFlags(string member, string why) =>
         Assert.Equal((AdminResult.CannotTell, "", why), _acted.Run($"member add {member} --yes"));
 
     [Fact]
-    public void AMemberIsRemovedAndSeenToBeGone()
+    public void MemberRemoveSendsTheRequestAndConfirmsTheRemoval()
     {
         Assert.Equal(
             (
@@ -309,7 +309,7 @@ public sealed class MemberVerbTests : IDisposable
     [Theory]
     [InlineData("--clustermgr.url=http://10.0.0.3:9998")]
     [InlineData("--clustermgr.url=http://10.0.0.3:9998 --clustermgr.url=http://10.0.0.2:9998")]
-    public void AMemberIsRemovedThroughItsOwnAddressAndThenHidesNoOther(string members)
+    public void MemberRemoveWorksThroughTheUrlOfTheRemovedMember(string members)
     {
         var (exit, output, error) = _acted.Run($"member remove --peer=3 --yes {members}");
 
@@ -322,7 +322,7 @@ public sealed class MemberVerbTests : IDisposable
     }
 
     [Fact]
-    public void AnIdWhoseOldProcessStillAnswersIsRefusedUnlessForced()
+    public void MemberAddRefusesAnIdWhoseOldProcessIsStillRunning()
     {
         const string Again = "member add --peer=3 --host=10.0.0.4:10110 --node-host=10.0.0.4:9998 --yes";
         Assert.Equal(AdminResult.Done, _acted.Run("member remove --peer=3 --yes").Exit);
@@ -335,7 +335,7 @@ public sealed class MemberVerbTests : IDisposable
     }
 
     [Fact]
-    public void TheLeaderIsNotRemovedAndTheTransferIsOffered()
+    public void MemberRemoveRefusesTheLeaderAndSuggestsATransfer()
     {
         var (exit, _, error) = _acted.Run("member remove --peer=1 --yes --force");
         Assert.Equal(
@@ -355,7 +355,7 @@ public sealed class MemberVerbTests : IDisposable
     /// <summary>A voter whose HTTP address cannot be found may be dead, and the leader needs time to detect
     /// that.</summary>
     [Fact]
-    public void WhereAVoterIsNotFoundTheLeaderGetsTimeToNoticeOnce()
+    public void MemberRemoveWaitsOnceWhenARemainingVoterCannotBeFound()
     {
         _acted.Cluster.SetHost(2, "10.0.0.2:7000");
 
@@ -366,14 +366,14 @@ public sealed class MemberVerbTests : IDisposable
     }
 
     [Fact]
-    public void AnUnknownPeerIsRefused() =>
+    public void MemberRemoveRefusesAnUnknownPeer() =>
         Assert.Equal(
             (AdminResult.Refused, "refused: there is no peer 7; the leader lists 1, 2, 3\n"),
             _acted.Run("member remove --peer=7 --yes --force") is var (exit, _, error) ? (exit, error) : default
         );
 
     [Fact]
-    public void AHealthyVoterIsNotRemovedBesideADeadOneForcedOrNot()
+    public void RemovingAHealthyVoterIsRefusedEvenWithForceWhileAnotherIsDead()
     {
         _acted.Break("kill 3"); // the leader still reports node 3 as active
         var (exit, _, error) = _acted.Run("member remove --peer=2 --yes --force");
@@ -393,14 +393,14 @@ public sealed class MemberVerbTests : IDisposable
     }
 
     [Fact]
-    public void TheDeadOneItselfIsRemoved()
+    public void MemberRemoveAcceptsADeadVoter()
     {
         _acted.Break("kill 3");
         Assert.Equal(AdminResult.Done, _acted.Run("member remove --peer=3 --yes").Exit);
     }
 
     [Fact]
-    public void TheLastButOneIsNotRemovedUnlessForced()
+    public void MemberRemoveRequiresForceWhenOnlyOneVoterWouldRemain()
     {
         Assert.Equal(AdminResult.Done, _acted.Run("member remove --peer=3 --yes").Exit);
         var (exit, _, error) = _acted.Run("member remove --peer=2 --yes");
@@ -420,7 +420,12 @@ public sealed class MemberVerbTests : IDisposable
     [InlineData("member add --peer=4 --node-host=10.0.0.4:9998 --yes", "HOST", "10.0.0.4:10110", "--host")]
     [InlineData("member add --peer=4 --host=10.0.0.4:10110 --yes", "NODE_HOST", "10.0.0.4:9998", "--node-host")]
     [InlineData(New + " --yes", "LEARNER", "true", "--learner")]
-    public void WhatIsWrittenComesFromTheCommandLineAlone(string call, string variable, string value, string flag)
+    public void WriteArgumentsFromEnvironmentVariablesAreRejected(
+        string call,
+        string variable,
+        string value,
+        string flag
+    )
     {
         _acted.Set($"CLUSTERMGR_EXPORTER_{variable}", value);
         var (exit, _, error) = _acted.Run(call);
@@ -434,7 +439,7 @@ public sealed class MemberVerbTests : IDisposable
     }
 
     [Fact]
-    public void AHealthyVoterIsRemovedBesideALaggingOneWhenForced()
+    public void RemovingAHealthyVoterRequiresForceWhileAnotherLags()
     {
         _acted.Cluster.Lag(3, 5000);
         var (exit, _, error) = _acted.Run("member remove --peer=2 --yes");
@@ -448,7 +453,7 @@ public sealed class MemberVerbTests : IDisposable
     }
 
     [Fact]
-    public void ALearnerCountsForNothingAndIsRemovedBesideADeadVoter()
+    public void LearnerCanBeRemovedWhileAVoterIsDead()
     {
         _acted.Break("kill 3");
         _acted.Cluster.AddMember(5, "10.0.0.5:9998", "10.0.0.5:10110", learner: true);
@@ -459,7 +464,7 @@ public sealed class MemberVerbTests : IDisposable
     }
 
     [Fact]
-    public void ADuplicateThatCameMeanwhileIsTheServersToRefuse()
+    public void MemberAddReportsTheServerErrorWhenTheIdIsTakenConcurrently()
     {
         _acted.BeforeSending = () => _acted.Cluster.AddMember(4, "10.0.0.9:9998", "10.0.0.9:10110", learner: false);
         var (exit, _, error) = _acted.Run($"{New} --yes");
@@ -472,7 +477,7 @@ public sealed class MemberVerbTests : IDisposable
     }
 
     [Fact]
-    public void AMemberThatIsListedTwiceIsNotRemoved()
+    public void MemberRemoveRefusesAMemberThatIsConfiguredUnderTwoNames()
     {
         _acted.Network = cluster => new Alias("node2.example", "10.0.0.2", cluster);
         var (exit, _, error) = _acted.Run(
@@ -499,7 +504,7 @@ public sealed class MemberVerbTests : IDisposable
     }
 
     [Fact]
-    public void ALearnerThatMissedAnElectionStopsNoWriteNotEvenItsOwnRemoval()
+    public void LearnerInAnOldTermDoesNotBlockWritesOrItsOwnRemoval()
     {
         _acted.Cluster.AddMember(4, "10.0.0.4:9998", "10.0.0.4:10110", learner: true);
         _acted.Cluster.Start(4);

@@ -10,7 +10,7 @@ public sealed class NewMemberWarningTests : IDisposable
     [InlineData(2, 2, true)]
     [InlineData(3, 3, true)]
     [InlineData(2, 5, false)]
-    public void AnIdThatMayHaveBeenUsedIsWarnedOf(int removed, int added, bool isWarned)
+    public void MemberAddWarnsWhenTheIdMayHaveBeenUsedBefore(int removed, int added, bool isWarned)
     {
         Assert.Equal(AdminResult.Done, _acted.Run($"member remove --peer={removed} --yes").Exit);
         _acted.Break($"kill {removed}");
@@ -28,7 +28,7 @@ public sealed class NewMemberWarningTests : IDisposable
     [Theory]
     [InlineData(10001, 10113, true)]
     [InlineData(10113, 10001, false)]
-    public void PortsThatLookSwappedAreWarnedOf(int raft, int http, bool isWarned)
+    public void MemberAddWarnsWhenTheRaftAndHttpPortsLookSwapped(int raft, int http, bool isWarned)
     {
         var (_, _, error) = _acted.Run(
             $"member add --peer=4 --host=10.0.0.4:{raft} --node-host=10.0.0.4:{http} --dry-run"

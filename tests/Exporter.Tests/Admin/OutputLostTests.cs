@@ -9,7 +9,7 @@ public sealed class OutputLostTests
     [InlineData("prod-z0")]
     [InlineData("to be sent")]
     [InlineData("  POST ")]
-    public void WhatCannotBeSaidBeforeIsNotSent(string line)
+    public void WriteIsNotSentWhenThePlanCannotBePrinted(string line)
     {
         using var acted = new AdminCliFixture { OutputLostFrom = line };
         Assert.Throws<OutputLostException>(() => acted.Run("task disable balance --yes"));
@@ -17,7 +17,7 @@ public sealed class OutputLostTests
     }
 
     [Fact]
-    public void ADocumentThatCannotBePrintedChangesNothingOfWhatWasDone()
+    public void SuccessfulWriteExitsWithZeroWhenItsJsonCannotBePrinted()
     {
         using var acted = new AdminCliFixture { OutputLostFrom = "{" };
         var (exit, _, error) = acted.Run("task disable balance --yes -o json");
@@ -31,12 +31,12 @@ public sealed class OutputLostTests
     [Theory]
     [InlineData("sent: 200", "sent: 200\ndone: balance is \"false\"")]
     [InlineData("done:", "done: balance is \"false\"")]
-    public void WhatWasSentIsToldOnStderrAndByTheExitCode(string line, string told)
+    public void ResultGoesToStderrWhenStdoutFailsAfterTheWrite(string line, string expected)
     {
         using var acted = new AdminCliFixture { OutputLostFrom = line };
         var (exit, _, error) = acted.Run("task disable balance --yes");
         Assert.Equal(0, exit);
-        Assert.StartsWith(told, error, StringComparison.Ordinal);
+        Assert.StartsWith(expected, error, StringComparison.Ordinal);
         Assert.Equal(1, acted.Cluster.WritesReceived);
     }
 }

@@ -21,7 +21,7 @@ public sealed class SidecarParityTests
     [InlineData("vanish 3", 60)]
     [InlineData("isolate 3", 60)]
     [InlineData("fault 3 garbage", 2)]
-    public void TheGuardsComeToTheSameResult(string fault, double secondsAgo) =>
+    public void GuardsGiveTheSameResultWithOneMemberUrlAsWithAll(string fault, double secondsAgo) =>
         Assert.All(
             Commands,
             command =>
@@ -47,7 +47,7 @@ public sealed class SidecarParityTests
     [InlineData("kill 2", "leader show")]
     [InlineData("kill 2", "member add --peer=9 --host=10.0.0.9:10110 --node-host=10.0.0.9:9998 --learner --yes")]
     [InlineData("isolate 2", "task disable balance --yes")]
-    public void WithoutItsOwnMemberACommandAsksTheSidecarForTheOthers(string fault, string command)
+    public void CommandGetsTheOtherMembersFromTheSidecarWhenTheLocalMemberIsDown(string fault, string command)
     {
         using var cli = new AdminCliFixture { LocalMember = 2 };
         cli.StartExporter();

@@ -23,9 +23,15 @@ public sealed class StrangerTests : IDisposable
     [InlineData(3, 7, 3, 3, "there node 3 answers, as leader in term 7: ")]
     [InlineData(1, 7, 1, 1, "there the leader that answers has no node 2 among its peers: ")]
     [InlineData(1, 7, 3, 3, "there node 3 answers, as a follower in term 7: ")]
-    public void AStrangerGetsNoWrite(ulong leader, ulong term, int members, int member, string why)
+    public void WriteIsRefusedWhenTheLeaderAddressBelongsToAnotherCluster(
+        ulong leader,
+        ulong term,
+        int members,
+        int member,
+        string why
+    )
     {
-        Name("10.0.0.9:9999", leader, term, members, member);
+        StartStranger("10.0.0.9:9999", leader, term, members, member);
         Refused(
             "refused: 10.0.0.2:9998 (node 2) names node 1 as its leader in term 7, at 10.0.0.9:9999, and " + why,
             Follower
@@ -44,9 +50,9 @@ public sealed class StrangerTests : IDisposable
     [InlineData("0.0.0.0:9999", "its address \"0.0.0.0:9999\" is none; ask the leader ")]
     [InlineData("[::]:9999", "its address \"[::]:9999\" is none; ask the leader ")]
     [InlineData("[::ffff:0.0.0.0]:9999", "its address \"[::ffff:0.0.0.0]:9999\" is none; ask the leader ")]
-    public void AnAddressThatMeansAnotherMachineHereIsNotEvenAsked(string named, string why)
+    public void LoopbackOrWildcardLeaderAddressFromARemoteFollowerIsNotContacted(string named, string why)
     {
-        Name(named, term: 7);
+        StartStranger(named, term: 7);
         Refused($"refused: the leader (node 1) is not asked: {why}", Follower);
         Assert.DoesNotContain(named, _asked);
     }
@@ -54,16 +60,16 @@ public sealed class StrangerTests : IDisposable
     /// <summary>Both clusters run on the same host as the command, as in the example configurations of
     /// CubeFS.</summary>
     [Fact]
-    public void FromLoopbackALeaderOnLoopbackIsFollowedAndMustProveItselfAllTheSame()
+    public void LoopbackLeaderAddressFromALocalFollowerIsContactedAndVerified()
     {
-        Name("127.0.0.1:9999", follower: "127.0.0.1:9998");
+        StartStranger("127.0.0.1:9999", follower: "127.0.0.1:9998");
         Refused("at 127.0.0.1:9999, and there node 1 answers, as leader in term 900", "http://127.0.0.1:9998");
     }
 
     [Fact]
-    public void TheLeaderItselfIsFollowedAndWrittenTo()
+    public void WriteGoesToTheVerifiedLeaderThatAFollowerReports()
     {
-        Watch();
+        RecordRequests();
         var (exit, output, error) = Run("task disable disk_repair --yes", Follower);
         Assert.True(exit == AdminResult.Done, error);
         Assert.Contains("POST http://10.0.0.1:9998/config/set", output, StringComparison.Ordinal);
@@ -73,9 +79,9 @@ public sealed class StrangerTests : IDisposable
     [Theory]
     [InlineData("leader show")]
     [InlineData("member list")]
-    public void WhatIsShownIsNotTheStrangers(string verb)
+    public void ReadCommandsFailWhenTheLeaderAddressBelongsToAnotherCluster(string verb)
     {
-        Name("10.0.0.9:9999");
+        StartStranger("10.0.0.9:9999");
         var (exit, _, error) = Run(verb, Follower);
         Assert.Equal(AdminResult.CannotTell, exit);
         Assert.Contains(
@@ -87,9 +93,9 @@ public sealed class StrangerTests : IDisposable
 
     /// <summary>Members of two clusters are configured by mistake, and the other cluster has the higher term.</summary>
     [Fact]
-    public void MembersOfTwoClustersGetNoWrite()
+    public void WriteIsRefusedWhenMembersOfTwoClustersAreConfigured()
     {
-        Name("10.0.0.9:9999", leader: 3, member: 3, strangersSubnet: "10.0.9.");
+        StartStranger("10.0.0.9:9999", leader: 3, member: 3, strangersSubnet: "10.0.9.");
         Refused(
             "refused: 10.0.0.1:9998 lists node 1 at 10.0.0.1:10110, 10.0.0.9:9999 at 10.0.9.1:10110: they belong to "
                 + "two clusters; name members of one only",
@@ -115,7 +121,7 @@ public sealed class StrangerTests : IDisposable
         "follows node 1 in term 7, and 10.0.0.1:9999 (node 1) leads in term 900: an election just now, so try again "
             + "in 20 s, or they belong to two "
     )]
-    public void ALeaderOfAnotherClusterBesideOurFollowersGetsNoWrite(
+    public void WriteIsRefusedWhenTheConfiguredLeaderBelongsToAnotherCluster(
         int members,
         ulong term,
         string address,
@@ -124,7 +130,13 @@ public sealed class StrangerTests : IDisposable
     {
         // The other cluster's leader reports the same address as this cluster's leader, as happens with the example
         // configurations of CubeFS.
-        Name(address, term: term, members: members, calls: "10.0.0.1:9998", followersName: "10.0.0.1:9998");
+        StartStranger(
+            address,
+            term: term,
+            members: members,
+            strangerReportedAddress: "10.0.0.1:9998",
+            followerLeaderAddress: "10.0.0.1:9998"
+        );
         Refused(
             $"refused: 10.0.0.2:9998 (node 2) {why}",
             $"http://{address}",
@@ -136,9 +148,9 @@ public sealed class StrangerTests : IDisposable
     /// <summary>The two clusters have the same node IDs and the same term. Only their committed metadata
     /// differs.</summary>
     [Fact]
-    public void ALeaderOfAnotherClusterInTheSameTermGetsNoWrite()
+    public void WriteIsRefusedWhenTheLeaderOfAnotherClusterHasTheSameTerm()
     {
-        Name("10.0.0.9:9999", term: 7, strangersSubnet: "10.0.9.", followersName: "10.0.0.1:9998");
+        StartStranger("10.0.0.9:9999", term: 7, strangersSubnet: "10.0.9.", followerLeaderAddress: "10.0.0.1:9998");
         _acted.Cluster.Lag(3, 50);
         Refused(
             "has another address for its leader than 10.0.0.9:9999, and other metadata: they belong to two clusters",
@@ -151,9 +163,9 @@ public sealed class StrangerTests : IDisposable
     /// <summary>One URL points to a follower of another cluster, which has a higher term and an unreachable
     /// leader.</summary>
     [Fact]
-    public void AForeignFollowerIsOutvotedByOurLeaderAndItsFollowersOnly()
+    public void FollowerOfAnotherClusterIsIgnoredOnlyWhenAFollowerConfirmsTheLeader()
     {
-        Name("10.0.0.9:9999", member: 3);
+        StartStranger("10.0.0.9:9999", member: 3);
         Refused(
             "they belong to two clusters; name members of one only",
             "http://10.0.0.1:9998",
@@ -166,10 +178,10 @@ public sealed class StrangerTests : IDisposable
     /// <summary>A removed member keeps reporting its last known leader and term, as it does in a real
     /// cluster.</summary>
     [Fact]
-    public void AMemberThatWasRemovedAndStillRunsStopsNoWrite()
+    public void RemovedMemberThatIsStillRunningDoesNotBlockWrites()
     {
         _acted.Cluster.RemoveMember(3);
-        Watch();
+        RecordRequests();
         var (exit, _, error) = _acted.Run("task disable disk_repair --yes");
         Assert.Equal((AdminResult.Done, ""), (exit, error));
         Assert.Equal(["10.0.0.1:9998"], _written);
@@ -192,11 +204,11 @@ public sealed class StrangerTests : IDisposable
             $"{verb} --clustermgr.cluster=prod-z0 {string.Join(' ', urls.Select(url => $"--clustermgr.url={url}"))}"
         );
 
-    private void Watch() => _acted.Network = cluster => new InterceptingHandler(cluster, this);
+    private void RecordRequests() => _acted.Network = cluster => new InterceptingHandler(cluster, this);
 
     /// <summary>Starts a second cluster at the address, and makes the follower report it as its leader's
     /// address.</summary>
-    private void Name(
+    private void StartStranger(
         string address,
         ulong leader = 1,
         ulong term = 900,
@@ -204,8 +216,8 @@ public sealed class StrangerTests : IDisposable
         int member = 1,
         string follower = "10.0.0.2:9998",
         string strangersSubnet = "10.0.0.",
-        string? calls = null,
-        string? followersName = null
+        string? strangerReportedAddress = null,
+        string? followerLeaderAddress = null
     )
     {
         _stranger = new SimulatedCluster(
@@ -220,20 +232,20 @@ public sealed class StrangerTests : IDisposable
         );
         _acted.Network = cluster => new InterceptingHandler(cluster, this)
         {
-            Names = address,
+            StrangerAddress = address,
             Stranger = new HttpMessageInvoker(new SimulatorHandler([_stranger], _acted.Clock)),
             StrangersHost = $"10.0.0.{member}:9998",
             Follower = follower,
             StrangersSubnet = strangersSubnet,
-            Calls = calls,
-            FollowersName = followersName ?? address,
+            StrangerReportedAddress = strangerReportedAddress,
+            FollowerLeaderAddress = followerLeaderAddress ?? address,
         };
     }
 
     private sealed class InterceptingHandler(HttpMessageHandler cluster, StrangerTests test)
         : DelegatingHandler(cluster)
     {
-        public string Names { get; init; } = "10.0.0.1:9998";
+        public string StrangerAddress { get; init; } = "10.0.0.1:9998";
         public HttpMessageInvoker? Stranger { get; init; }
         public string StrangersHost { get; init; } = "";
         public string Follower { get; init; } = "10.0.0.2:9998";
@@ -241,10 +253,10 @@ public sealed class StrangerTests : IDisposable
 
         /// <summary>The address that the other cluster's leader reports for itself. If null, it reports its real
         /// address.</summary>
-        public string? Calls { get; init; }
+        public string? StrangerReportedAddress { get; init; }
 
         /// <summary>The leader address that the follower reports.</summary>
-        public string? FollowersName { get; init; }
+        public string? FollowerLeaderAddress { get; init; }
 
         protected override async Task<HttpResponseMessage> SendAsync(
             HttpRequestMessage request,
@@ -257,7 +269,7 @@ public sealed class StrangerTests : IDisposable
             {
                 test._written.Add(asked);
             }
-            if (asked == new Uri($"http://{Names}").Authority && Stranger is not null)
+            if (asked == new Uri($"http://{StrangerAddress}").Authority && Stranger is not null)
             {
                 request.RequestUri = new Uri($"http://{StrangersHost}{request.RequestUri.PathAndQuery}");
                 var strange = await RewrittenAsync(
@@ -266,7 +278,12 @@ public sealed class StrangerTests : IDisposable
                     StrangersSubnet,
                     cancellationToken
                 );
-                return await RewrittenAsync(strange, StrangersHost, Calls ?? StrangersHost, cancellationToken);
+                return await RewrittenAsync(
+                    strange,
+                    StrangersHost,
+                    StrangerReportedAddress ?? StrangersHost,
+                    cancellationToken
+                );
             }
             if (asked == Follower)
             {
@@ -274,7 +291,12 @@ public sealed class StrangerTests : IDisposable
             }
             var response = await base.SendAsync(request, cancellationToken);
             return asked == Follower
-                ? await RewrittenAsync(response, "10.0.0.1:9998", FollowersName ?? Names, cancellationToken)
+                ? await RewrittenAsync(
+                    response,
+                    "10.0.0.1:9998",
+                    FollowerLeaderAddress ?? StrangerAddress,
+                    cancellationToken
+                )
                 : response;
         }
 

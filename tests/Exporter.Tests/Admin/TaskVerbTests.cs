@@ -13,7 +13,7 @@ public sealed class TaskVerbTests : IDisposable
     public void Dispose() => _acted.Dispose();
 
     [Fact]
-    public void TheListSaysOfEachSwitchWhatItHoldsAndWhatThatMeans()
+    public void TaskListShowsTheValueAndStateOfEachSwitch()
     {
         _acted.Break(
             "switch disk_repair Enable; switch balance Disable; switch data_inspect -; switch vol_inspect true"
@@ -43,7 +43,7 @@ public sealed class TaskVerbTests : IDisposable
     }
 
     [Fact]
-    public void AChangeIsJsonForScriptsAndItsPlanIsSeenBeforeItIsSent()
+    public void TaskDisableWithJsonOutputPrintsThePlanToStderr()
     {
         var (exit, output, error) = _acted.Run("task disable balance --yes -o json");
         Assert.Equal(AdminResult.Done, exit);
@@ -68,7 +68,7 @@ public sealed class TaskVerbTests : IDisposable
     }
 
     [Fact]
-    public void TheRepairIsNotSwitchedOffWithoutAWordAboutTheDisksThatWaitForIt()
+    public void DisablingDiskRepairWarnsWhenDisksAreWaitingForRepair()
     {
         _acted.Break("disk 2 broken");
         _acted.Pass(310); // clustermgr counts disks every five minutes
@@ -92,7 +92,7 @@ public sealed class TaskVerbTests : IDisposable
     [InlineData("task enable balance --dry-run -o json", AdminResult.Done, "unchanged", null)]
     [InlineData("task enable balance --yes -o json", AdminResult.Done, "unchanged", null)]
     [InlineData("task disable blance --yes -o json", AdminResult.Refused, "refused", "refused: ")]
-    public void WhatWasNotSentIsSaidInJsonToo(string line, int code, string outcome, string? why)
+    public void JsonOutputReportsTheOutcomeWhenNothingIsSent(string line, int code, string outcome, string? why)
     {
         _acted.Typed = "y"; // ignored: JSON output never prompts
         var (exit, output, _) = _acted.Run(line);
@@ -104,7 +104,7 @@ public sealed class TaskVerbTests : IDisposable
     }
 
     [Fact]
-    public void TheListIsJsonForScripts()
+    public void TaskListPrintsJson()
     {
         _acted.Break(
             "switch balance -; switch disk_drop -; switch blob_delete -; switch shard_repair -; switch "
@@ -141,7 +141,7 @@ public sealed class TaskVerbTests : IDisposable
     }
 
     [Fact]
-    public void WithoutAQuorumTheListSaysThatNothingIsKnown()
+    public void TaskListShowsSwitchesAsUnknownWithoutAQuorum()
     {
         _acted.Break("kill 2; kill 3");
         var (exit, output, error) = _acted.Run("task list");
@@ -153,7 +153,7 @@ public sealed class TaskVerbTests : IDisposable
     }
 
     [Fact]
-    public void ASwitchIsSetAndSeenToBeSet()
+    public void TaskEnableSetsTheSwitchAndConfirmsTheNewValue()
     {
         _acted.Break("switch disk_repair Enable");
         Assert.Equal(
@@ -184,7 +184,7 @@ public sealed class TaskVerbTests : IDisposable
     [InlineData("enable", "-", "true")]
     [InlineData("disable", "true", "false")]
     [InlineData("disable", "Disable", "false")]
-    public void NothingButTrueAndFalseIsEverWritten(string verb, string before, string after)
+    public void TaskCommandsWriteOnlyTrueOrFalse(string verb, string before, string after)
     {
         _acted.Break($"switch balance {before}");
         Assert.Equal(AdminResult.Done, _acted.Run($"task {verb} balance --yes").Exit);
@@ -192,7 +192,7 @@ public sealed class TaskVerbTests : IDisposable
     }
 
     [Fact]
-    public void WhatIsSetAlreadyIsNotSentUnlessForced()
+    public void TaskEnableSendsNothingForAnEnabledSwitchUnlessForced()
     {
         var (exit, output, error) = _acted.Run("task enable disk_repair");
         Assert.Equal((AdminResult.Done, ""), (exit, error));
@@ -223,14 +223,14 @@ public sealed class TaskVerbTests : IDisposable
             + "blob_delete, shard_repair, volume_inspect, data_inspect, shard_disk_repair, shard_node_blob_delete; "
             + "--force sends it\n"
     )]
-    public void AKeyThatNothingReadsIsRefused(string call, string why)
+    public void TaskCommandsRefuseASwitchThatCubeFsDoesNotRead(string call, string why)
     {
         Assert.Equal((AdminResult.Refused, "", why), _acted.Run($"task {call}"));
         Assert.Equal(0, _acted.Cluster.WritesReceived);
     }
 
     [Fact]
-    public void AnUnknownKeyIsSentWhenForced()
+    public void UnknownSwitchIsWrittenWhenForced()
     {
         var (exit, output, error) = _acted.Run("task enable key_of_tomorrow --yes --force");
         Assert.Equal((AdminResult.Done, "true"), (exit, _acted.Stored("key_of_tomorrow")));
@@ -248,7 +248,7 @@ public sealed class TaskVerbTests : IDisposable
         "warning: data_inspect is read from v3.4.0 on; other versions store it and do not read it\n"
     )]
     [InlineData("enable blob_delete", "warning: blob_delete deletes data for good\n")]
-    public void TrapsAreWarnedOf(string call, string warning)
+    public void TaskEnableWarnsAboutDestructiveOrVersionDependentSwitches(string call, string warning)
     {
         _acted.Break("switch data_inspect false; switch blob_delete false");
         var (exit, _, error) = _acted.Run($"task {call} --dry-run");
@@ -260,7 +260,7 @@ public sealed class TaskVerbTests : IDisposable
     [InlineData("", "not sent\n")]
     [InlineData("n", "not sent\n")]
     [InlineData("yess", "not sent\n")]
-    public void NothingIsSentWithoutAYes(string? typed, string why)
+    public void WriteIsNotSentWithoutConfirmation(string? typed, string why)
     {
         _acted.Typed = typed;
         var (exit, output, error) = _acted.Run("task disable balance");
@@ -272,7 +272,7 @@ public sealed class TaskVerbTests : IDisposable
     [Theory]
     [InlineData("y")]
     [InlineData(" YES ")]
-    public void AYesSendsIt(string typed)
+    public void WriteIsSentWhenTheUserTypesYes(string typed)
     {
         _acted.Typed = typed;
         Assert.Equal(AdminResult.Done, _acted.Run("task disable balance").Exit);
@@ -280,7 +280,7 @@ public sealed class TaskVerbTests : IDisposable
     }
 
     [Fact]
-    public void WhatChangesWhileThePersonThinksIsLookedAtAgain()
+    public void WriteIsRefusedWhenTheQuorumIsLostDuringConfirmation()
     {
         _acted.Typed = "y";
         _acted.MeanwhileAsked = () => _acted.Break("kill 2; kill 3");
@@ -308,7 +308,7 @@ public sealed class TaskVerbTests : IDisposable
     }
 
     [Fact]
-    public void TheReadThatHangsAndEndsWith908IsNamed()
+    public void RefusalMentionsError908WhenTheQuorumReadFails()
     {
         _acted.Break("kill 2; kill 3");
         Assert.Contains(
@@ -319,7 +319,7 @@ public sealed class TaskVerbTests : IDisposable
     }
 
     [Fact]
-    public void WhereNobodyAnswersItCannotTell()
+    public void TaskDisableFailsWhenNoMemberResponds()
     {
         _acted.Break("kill 1; kill 2; kill 3");
         Assert.Equal(
@@ -334,7 +334,7 @@ public sealed class TaskVerbTests : IDisposable
     }
 
     [Fact]
-    public void AQuorumThatIsLostJustBeforeSendingLeavesItUnknown()
+    public void OutcomeIsUnknownWhenTheQuorumIsLostJustBeforeSending()
     {
         _acted.BeforeSending = () => _acted.Break("kill 2; kill 3");
         var (exit, _, error) = _acted.Run("task disable balance --yes --wait=1s");
@@ -348,7 +348,7 @@ public sealed class TaskVerbTests : IDisposable
     }
 
     [Fact]
-    public void AMemberThatDiesJustBeforeSendingTookNothing()
+    public void WriteIsReportedAsNotSentWhenTheLeaderDiesJustBeforeSending()
     {
         _acted.BeforeSending = () => _acted.Break("kill 1");
         var (exit, _, error) = _acted.Run("task disable balance --yes");
@@ -356,7 +356,7 @@ public sealed class TaskVerbTests : IDisposable
     }
 
     [Fact]
-    public void GivenOneFollowerTheWriteGoesToTheLeaderWhomItNames()
+    public void WriteGoesToTheLeaderWhenOnlyAFollowerUrlIsGiven()
     {
         var (exit, output, _) = _acted.Run("task disable balance --yes --clustermgr.url=http://10.0.0.2:9998");
         Assert.Equal(AdminResult.Done, exit);
@@ -364,7 +364,7 @@ public sealed class TaskVerbTests : IDisposable
     }
 
     [Fact]
-    public void WhereTheLeaderDoesNotAnswerUsAFollowerForwards()
+    public void WriteGoesThroughAFollowerWhenTheLeaderRejectsRequests()
     {
         _acted.Cluster.SetFaults(1, new MemberFaults { RefuseTokens = true });
         var (exit, output, _) = _acted.Run("task disable balance --yes");
@@ -375,7 +375,7 @@ public sealed class TaskVerbTests : IDisposable
     [Theory]
     [InlineData("CLUSTERMGR_EXPORTER_YES", "--yes", "not sent: no terminal to confirm on; --yes sends it\n")]
     [InlineData("CLUSTERMGR_EXPORTER_FORCE", "--force", "not sent: no terminal to confirm on; --yes sends it\n")]
-    public void ConsentIsNotTakenFromTheEnvironment(string variable, string flag, string why)
+    public void YesAndForceFromTheEnvironmentAreIgnored(string variable, string flag, string why)
     {
         _acted.Set(variable, "true");
         var (exit, _, error) = _acted.Run("task disable balance");
@@ -389,7 +389,7 @@ public sealed class TaskVerbTests : IDisposable
     }
 
     [Fact]
-    public void ADryRunIs()
+    public void DryRunFromTheEnvironmentPreventsTheWrite()
     {
         _acted.Set("CLUSTERMGR_EXPORTER_DRY_RUN", "true");
         var (exit, _, error) = _acted.Run("task disable balance --yes");
@@ -401,7 +401,7 @@ public sealed class TaskVerbTests : IDisposable
     }
 
     [Fact]
-    public void AgainstTheConfigurationItWarns()
+    public void TaskDisableWarnsWhenTheConfigurationExpectsTheSwitchEnabled()
     {
         using var folder = new Config.ConfigFolder();
         folder.Write(
@@ -423,7 +423,7 @@ public sealed class TaskVerbTests : IDisposable
         "task list --clustermgr.url=http://10.0.0.1:9998 --cluster=prod",
         "--cluster \"prod\" is not a configured cluster; known: clustermgr\n"
     )]
-    public void ACommandLineThatIsNoGoodSaysWhy(string call, string why) =>
+    public void InvalidFlagValueFailsWithAnExplanation(string call, string why) =>
         Assert.Equal((AdminResult.CannotTell, "", why), _acted.Run(call));
 
     /// <summary>Each member reads the leader's address from its own configuration file, so the spellings can
@@ -431,7 +431,7 @@ public sealed class TaskVerbTests : IDisposable
     [Theory]
     [InlineData("localhost:9998")]
     [InlineData("CM-1:9998")]
-    public void ALeaderThatAFollowerNamesByAnotherAddressIsTheSame(string named)
+    public void WriteSucceedsWhenAFollowerSpellsTheLeaderAddressDifferently(string named)
     {
         _acted.Network = cluster => new RenamingHandler(cluster, named);
 

@@ -37,15 +37,20 @@ public sealed class WriteTests
         nameof(WriteOutcome.Refused),
         "HTTP 400: Illegal Arguments"
     )]
-    public async Task WhatTheServerSaysIsWhatIsSaid(string path, string body, string end, string sentence)
+    public async Task WriteReplyContainsTheStatusAndErrorFromTheServer(
+        string path,
+        string body,
+        string outcome,
+        string sentence
+    )
     {
         await using var cluster = new WriteServerFixture();
-        Assert.Equal(Told(end, sentence), await cluster.SendAsync(1, new WriteRequest(path, body)));
-        Assert.Equal(Told(end, sentence), await cluster.SendAsync(2, new WriteRequest(path, body))); // via a follower
+        Assert.Equal(Reply(outcome, sentence), await cluster.SendAsync(1, new WriteRequest(path, body)));
+        Assert.Equal(Reply(outcome, sentence), await cluster.SendAsync(2, new WriteRequest(path, body))); // forwarded
     }
 
     [Fact]
-    public async Task AServerThatKnowsNoSuchPathRefuses()
+    public async Task WriteIsRefusedWhenTheServerReturns404()
     {
         await using var cluster = new WriteServerFixture();
         Assert.Equal(
@@ -55,7 +60,7 @@ public sealed class WriteTests
     }
 
     [Fact]
-    public async Task WithoutALeaderTheMemberSays907AndNothingHasChanged()
+    public async Task WriteIsRefusedWith907WhenThereIsNoLeader()
     {
         await using var cluster = new WriteServerFixture(
             new Timings { GiveUp = Delay.Exactly(0), ForwardTimeout = TimeSpan.FromSeconds(0.1) }
@@ -71,7 +76,7 @@ public sealed class WriteTests
     }
 
     [Fact]
-    public async Task WithoutAMajorityItHangsThenIs906AndMayTakeEffectLater()
+    public async Task WriteOutcomeIsUnknownWith906WhenThereIsNoQuorum()
     {
         await using var cluster = new WriteServerFixture();
         cluster.Simulated.Kill(2);
@@ -88,7 +93,7 @@ public sealed class WriteTests
     [Theory]
     [InlineData("kill")] // 502 at once, with an empty body
     [InlineData("isolate")] // 502 after a timeout
-    public async Task AForwardToALostLeaderIsUnknown(string how)
+    public async Task WriteOutcomeIsUnknownWhenForwardedToAnUnreachableLeader(string how)
     {
         await using var cluster = new WriteServerFixture();
         SimulatorCommands.Execute(cluster.Simulated, $"{how} 1");
@@ -122,7 +127,12 @@ public sealed class WriteTests
             + "member's own URL"
     )]
     [InlineData(400, "echoed s3cr3t-of-the-cluster", nameof(WriteOutcome.Refused), "HTTP 400: echoed (secret)")]
-    public async Task OtherAnswersAreReadToo(int status, string body, string end, string sentence)
+    public async Task UnusualResponsesMapToTheCorrectWriteOutcome(
+        int status,
+        string body,
+        string outcome,
+        string sentence
+    )
     {
         using var server = WireMockServer.Start();
         server
@@ -130,7 +140,7 @@ public sealed class WriteTests
                 Request.Create().UsingPost().WithPath("/config/set").WithBody("""{"key":"balance","value":"false"}""")
             )
             .RespondWith(Response.Create().WithStatusCode(status).WithBody(body));
-        Assert.Equal(Told(end, sentence), await SendAsync(new Uri(server.Url!), SetRequest, Secret));
+        Assert.Equal(Reply(outcome, sentence), await SendAsync(new Uri(server.Url!), SetRequest, Secret));
         Assert.Single(server.LogEntries);
     }
 
@@ -146,16 +156,16 @@ public sealed class WriteTests
         nameof(WriteOutcome.Refused),
         "HTTP 403: the member asks for a token; configure the secret of its auth section"
     )]
-    public async Task TheTokenIsThatOfThePath(string? secret, string end, string sentence)
+    public async Task WriteIsAcceptedOnlyWithTheCorrectSecret(string? secret, string outcome, string sentence)
     {
         await using var cluster = new WriteServerFixture(secret: Secret);
-        Assert.Equal(Told(end, sentence), await cluster.SendAsync(1, SetRequest, secret));
+        Assert.Equal(Reply(outcome, sentence), await cluster.SendAsync(1, SetRequest, secret));
     }
 
     [Theory]
     [InlineData(WriteFault.CutBefore)]
     [InlineData(WriteFault.CutAfter)]
-    public async Task AConnectionThatIsCutOnceTheRequestWasTakenInIsUnknownAndNeverTriedAgain(WriteFault fault)
+    public async Task WriteOutcomeIsUnknownAndNotRetriedAfterAConnectionReset(WriteFault fault)
     {
         await using var cluster = new WriteServerFixture();
         cluster.Simulated.SetFaults(1, new MemberFaults { Writes = fault });
@@ -165,7 +175,7 @@ public sealed class WriteTests
 
     /// <summary>The HTTP handler retries a request by itself when a pooled connection turns out to be closed.</summary>
     [Fact]
-    public async Task NotEvenTheTransportSendsItTwice()
+    public async Task TransportDoesNotResendAWriteWhenAPooledConnectionCloses()
     {
         var bodies = 0;
         await using var server = new RawServer(async connection =>
@@ -185,7 +195,7 @@ public sealed class WriteTests
     }
 
     [Fact]
-    public async Task WhereNobodyListensNothingWasSent()
+    public async Task WriteIsReportedAsNotSentWhenTheConnectionIsRefused()
     {
         using var closed = new TcpListener(IPAddress.Loopback, 0);
         closed.Start();
@@ -198,7 +208,7 @@ public sealed class WriteTests
     }
 
     [Fact]
-    public async Task ATlsPortThatIsAskedPlainlyIsNotSaidToHaveTakenAnything()
+    public async Task PlainWriteToATlsPortIsUnknownAndAFailedHandshakeIsNotSent()
     {
         await using var server = RawServer.Once("\u0015\u0003\u0001\u0000\u0002\u0002\u0016");
         // The request was sent before the TLS alert arrived, so the outcome is unknown.
@@ -211,7 +221,7 @@ public sealed class WriteTests
     }
 
     [Fact]
-    public async Task AMemberThatNeverAnswersIsUnknownAfterTheDeadline()
+    public async Task WriteOutcomeIsUnknownWhenTheMemberTimesOut()
     {
         await using var cluster = new WriteServerFixture();
         cluster.Simulated.Hang(1);
@@ -222,7 +232,7 @@ public sealed class WriteTests
     }
 
     [Fact]
-    public async Task WhoStopsItIsToldThatItIsUnknown()
+    public async Task WriteOutcomeIsUnknownWhenCancelledAfterSending()
     {
         await using var cluster = new WriteServerFixture();
         cluster.Simulated.Hang(1);
@@ -239,7 +249,7 @@ public sealed class WriteTests
 
     /// <summary>The transport never gets a connection, and ignores cancellation.</summary>
     [Fact]
-    public async Task ATransportThatNeverSendsEndsAtTheDeadlineAndCanSendNothingAfterIt()
+    public async Task WriteThatTimesOutBeforeConnectingCannotBeSentLater()
     {
         var clock = new FakeTimeProvider();
         using var transport = new HangingHandler(readsContent: false);
@@ -254,7 +264,7 @@ public sealed class WriteTests
     }
 
     [Fact]
-    public async Task ATransportThatSendsAndNeverReturnsIsUnknownAtTheDeadline()
+    public async Task WriteOutcomeIsUnknownWhenTheTransportStallsAfterSending()
     {
         var clock = new FakeTimeProvider();
         using var transport = new HangingHandler(readsContent: true);
@@ -273,7 +283,7 @@ public sealed class WriteTests
     [InlineData(200, nameof(WriteOutcome.Accepted), "200")]
     [InlineData(400, nameof(WriteOutcome.Refused), "HTTP 400: {\"err")]
     [InlineData(500, nameof(WriteOutcome.Unknown), "HTTP 500: {\"err")]
-    public async Task AnAnswerThatStopsInTheMiddleEndsAtTheDeadline(int status, string end, string sentence)
+    public async Task StatusCodeDecidesTheOutcomeWhenTheResponseBodyStalls(int status, string outcome, string sentence)
     {
         var clock = new FakeTimeProvider();
         using var body = new StalledStream("{\"err"u8.ToArray(), observesCancellation: false);
@@ -281,14 +291,15 @@ public sealed class WriteTests
         var sending = new ClustermgrAdmin(transport, Options(new Uri("http://a:1")), clock).SendAsync(SetRequest, Ct);
         await body.Stalled.Task.WaitAsync(TimeSpan.FromSeconds(30), Ct);
         clock.Advance(TimeSpan.FromSeconds(60));
-        Assert.Equal(Told(end, sentence), await sending.WaitAsync(TimeSpan.FromSeconds(30), Ct));
+        Assert.Equal(Reply(outcome, sentence), await sending.WaitAsync(TimeSpan.FromSeconds(30), Ct));
     }
 
     [Fact]
-    public void NoWriteWaitsShorterThanAForwardToADeadLeaderTakes() =>
+    public void WriteTimeoutExceedsTheForwardingTimeoutOfClustermgr() =>
         Assert.True(ClustermgrAdmin.AnswerTimeout > TimeSpan.FromSeconds(30));
 
-    private static WriteReply Told(string end, string sentence) => new(Enum.Parse<WriteOutcome>(end), sentence);
+    private static WriteReply Reply(string outcome, string sentence) =>
+        new(Enum.Parse<WriteOutcome>(outcome), sentence);
 
     private static async Task<WriteReply> SendAsync(
         Uri url,
@@ -347,7 +358,7 @@ public sealed class WriteTests
 
     /// <summary>Simulates Ctrl-C while a command waits for its write to take effect.</summary>
     [Fact]
-    public async Task WhoStopsTheWatchBetweenTwoLooksGetsTheLastOne()
+    public async Task CancelledChangeWatcherReturnsTheLastObservation()
     {
         using var stop = new CancellationTokenSource();
         // Delay the cancellation of linked tokens until the watcher has had a chance to resume.
@@ -375,7 +386,7 @@ public sealed class WriteTests
     /// <summary>A single check may query several hung members in turn, and so take longer than the whole
     /// wait.</summary>
     [Fact]
-    public async Task TheTimeToWaitIsThatOfAllMembersTogether()
+    public async Task ChangeWatcherTimeoutInterruptsASlowCheck()
     {
         var clock = new ManualClock();
         var watched = ChangeWatcher.WaitForChangeAsync(

@@ -21,7 +21,7 @@ internal sealed class AlertHarness : IDisposable
 
     public static readonly DateTimeOffset Start = new(2026, 11, 30, 0, 0, 0, TimeSpan.Zero);
 
-    private const string Name = "http://alertmanager:9093/";
+    private const string AlertmanagerUrl = "http://alertmanager:9093/";
 
     private readonly AlertRules _rules;
     private readonly SampleTimes _times = new();
@@ -32,12 +32,12 @@ internal sealed class AlertHarness : IDisposable
     private int _ticks = -1;
 
     /// <param name="folder">Directory of the state file. If null, no state is saved.</param>
-    /// <param name="told">Receives the alerts.</param>
+    /// <param name="received">Receives the alerts.</param>
     /// <param name="wall">Wall-clock time at which the exporter starts.</param>
-    public AlertHarness(ReceivedAlerts told, DateTimeOffset wall, string? folder = null, string rules = Rule)
+    public AlertHarness(ReceivedAlerts received, DateTimeOffset wall, string? folder = null, string rules = Rule)
     {
-        Told = told;
-        told.Forget([]);
+        Told = received;
+        received.Forget([]);
         Wall = wall;
         _rules = AlertRules.Parse(rules, "test");
         _cluster = new ClusterRuleEvaluator(_rules, _times, null);
@@ -45,10 +45,10 @@ internal sealed class AlertHarness : IDisposable
         {
             return;
         }
-        _file = new(_storage = new(folder, told.Log));
+        _file = new(_storage = new(folder, received.Log));
         if (_file.Load(wall) is { } saved)
         {
-            told.Forget([.. saved.GetDelivered(Name, Config)]);
+            received.Forget([.. saved.GetDelivered(AlertmanagerUrl, Config)]);
             saved.Restore(_rules, _times, _ => _cluster, 10, -10, wall);
         }
     }
@@ -108,7 +108,13 @@ internal sealed class AlertHarness : IDisposable
         );
         if (_file is not null)
         {
-            _file.Save([_cluster], [.. Told.Firing.Select(alert => SentAlert.Create(Name, alert))], sends, now, Wall);
+            _file.Save(
+                [_cluster],
+                [.. Told.Firing.Select(alert => SentAlert.Create(AlertmanagerUrl, alert))],
+                sends,
+                now,
+                Wall
+            );
             _file.Written.GetAwaiter().GetResult();
         }
     }
@@ -130,7 +136,7 @@ internal sealed class AlertHarness : IDisposable
 /// <summary>A fake Alertmanager that accepts and records every alert.</summary>
 internal sealed class ReceivedAlerts
 {
-    private DeliveredAlerts _told = new();
+    private DeliveredAlerts _delivered = new();
     private ImmutableArray<AlertMessage> _restored = [];
 
     public ILogger Log { get; init; } = new LoggerConfiguration().CreateLogger();
@@ -138,20 +144,20 @@ internal sealed class ReceivedAlerts
     public List<(DateTimeOffset At, AlertMessage Message)> All { get; } = [];
 
     /// <summary>The alerts that were delivered as firing and have not been resolved.</summary>
-    public IEnumerable<AlertMessage> Firing => _told.Firing;
+    public IEnumerable<AlertMessage> Firing => _delivered.Firing;
 
     /// <summary>Simulates a restart of the sender.</summary>
-    /// <param name="told">The delivered alerts that the sender restores from its state file.</param>
-    public void Forget(ImmutableArray<AlertMessage> told) => (_told, _restored) = (new(), told);
+    /// <param name="received">The delivered alerts that the sender restores from its state file.</param>
+    public void Forget(ImmutableArray<AlertMessage> received) => (_delivered, _restored) = (new(), received);
 
     public void Receive(IReadOnlyList<AlertMessage> alerts, double now, DateTimeOffset at)
     {
         var firing = new FiringAlerts(alerts.ToDictionary(alert => alert.Key), now, at);
-        _told.Restore(_restored, firing);
+        _delivered.Restore(_restored, firing);
         _restored = [];
-        _told.Update(firing);
-        var due = _told.GetDue().ToList();
+        _delivered.Update(firing);
+        var due = _delivered.GetDue().ToList();
         All.AddRange(due.Select(alert => (at, alert)));
-        _told.Add(due, now, isAccepted: true);
+        _delivered.Add(due, now, isAccepted: true);
     }
 }

@@ -19,7 +19,12 @@ public sealed class AlertmanagerClientTests
         "HTTP 401: it refuses the login; check basic_auth, authorization or http_headers",
         true
     )]
-    public async Task ARefusalIsToldInItsWordsWithoutTheLogin(int status, string body, string detail, bool retriable)
+    public async Task DeliveryErrorQuotesTheResponseWithCredentialsRedacted(
+        int status,
+        string body,
+        string detail,
+        bool retriable
+    )
     {
         await using var server = RawServer.Always(RawServer.Response(status, body));
         using var sender = Create(server.Url);
@@ -33,7 +38,7 @@ public sealed class AlertmanagerClientTests
 
     /// <summary>A real Alertmanager responds with an empty body.</summary>
     [Fact]
-    public async Task AnHtmlPageIsNoSuccess()
+    public async Task DeliveryFailsWhenTheResponseIsAnHtmlPage()
     {
         await using var server = RawServer.Always(RawServer.Response(200, "\n<!doctype html><title>Log in</title>"));
         using var sender = Create(server.Url);
@@ -54,7 +59,7 @@ public sealed class AlertmanagerClientTests
     [InlineData("Mon, 30 Nov 2026 00:03:05 GMT", "the clock here is 3m5s behind Alertmanager's")]
     [InlineData("Sun, 29 Nov 2026 23:58:00 GMT", "the clock here is 2m ahead of Alertmanager's")]
     [InlineData("Mon, 30 Nov 2026 00:00:29 GMT", "")]
-    public async Task ClocksThatDifferAreTold(string date, string told)
+    public async Task DeliveryWarnsAboutClockSkewToAlertmanager(string date, string warning)
     {
         await using var server = RawServer.Always(RawServer.Response(200, "", $"Date: {date}\r\n"));
         using var sender = Create(server.Url);
@@ -62,13 +67,13 @@ public sealed class AlertmanagerClientTests
         var delivery = await sender.SendAsync([Message()], Ct);
 
         Assert.True(delivery.Accepted);
-        Assert.Equal(told, delivery.ClockWarning.Split(',')[0]);
+        Assert.Equal(warning, delivery.ClockWarning.Split(',')[0]);
     }
 
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task AnErrorThatHangsIsEndedByTheDeadlineAndItsStatusCounts(bool observesCancellation)
+    public async Task StatusCodeIsReportedAtTheDeadlineWhenTheErrorBodyStalls(bool observesCancellation)
     {
         await using var body = new StalledStream([.. "half"u8], observesCancellation);
         using var sender = new AlertmanagerClient(
@@ -85,7 +90,7 @@ public sealed class AlertmanagerClientTests
     }
 
     [Fact]
-    public async Task RealAlertsAreThoseOfThatClusterAlone()
+    public async Task GetRealAlertsFiltersByClusterAndExcludesRehearsals()
     {
         using var transport = new RecordingHandler(
             """
@@ -101,7 +106,7 @@ public sealed class AlertmanagerClientTests
         Assert.Equal(["A", "C"], names);
         Assert.Equal(
             "http://am/below/api/v2/alerts?active=true&filter=cluster%3D%22a%5C%22b%5C%5C%20%26c%22",
-            transport.Asked?.AbsoluteUri
+            transport.RequestedUri?.AbsoluteUri
         );
     }
 
@@ -110,7 +115,7 @@ public sealed class AlertmanagerClientTests
     [InlineData("[1]")]
     [InlineData("[{\"labels\":{\"alertname\":7}}]")]
     [InlineData("<html>")]
-    public async Task WhatIsNoListOfAlertsIsNoAlertmanager(string body)
+    public async Task GetRealAlertsFailsWhenTheResponseIsNotAnAlertList(string body)
     {
         using var transport = new RecordingHandler(body);
         using var client = new AlertmanagerClient(new(new Uri("http://am")), transport, _time);
@@ -132,14 +137,14 @@ public sealed class AlertmanagerClientTests
 
     private sealed class RecordingHandler(string body) : HttpMessageHandler
     {
-        public Uri? Asked { get; private set; }
+        public Uri? RequestedUri { get; private set; }
 
         protected override Task<HttpResponseMessage> SendAsync(
             HttpRequestMessage request,
             CancellationToken cancellationToken
         )
         {
-            Asked = request.RequestUri;
+            RequestedUri = request.RequestUri;
             return Task.FromResult(new HttpResponseMessage { Content = new StringContent(body) });
         }
     }

@@ -14,7 +14,7 @@ public sealed class AlertmanagerSenderTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task AlertsGoInBatchesAsPrometheusSendsThem()
+    public async Task AlertsAreSentInBatchesOf64InThePrometheusFormat()
     {
         await using var server = Server(() => RawServer.Response(200, ""));
         await using var sender = CreateSender(server.Url);
@@ -36,10 +36,10 @@ public sealed class AlertmanagerSenderTests
     [InlineData(401, "auth", "")]
     [InlineData(429, "http_error", "")]
     [InlineData(307, "http_error", "Location: //:9093/api/v2/alerts\r\n")]
-    public async Task WhatIsRefusedIsSentAgainUntilItIsTaken(int status, string outcome, string header)
+    public async Task AlertsAreResentAfterARetriableErrorUntilAccepted(int status, string outcome, string header)
     {
-        var sick = true;
-        await using var server = Server(() => RawServer.Response(sick ? status : 200, "", header));
+        var failing = true;
+        await using var server = Server(() => RawServer.Response(failing ? status : 200, "", header));
         await using var sender = CreateSender(server.Url);
         Evaluate(sender, Message("a"));
         await Wait.UntilAsync(() => !_log.Lines.IsEmpty);
@@ -51,7 +51,7 @@ public sealed class AlertmanagerSenderTests
             StringComparison.Ordinal
         );
         Assert.EndsWith("; tried again until they do", warning, StringComparison.Ordinal);
-        sick = false;
+        failing = false;
         await EvaluateUntilAsync(sender, () => Counts.GetValueOrDefault("ok") == 1, Message("a", "newer"));
         Assert.Contains("newer", _bodies.Last(), StringComparison.Ordinal);
         Assert.Equal($"Information: alerts reach {sender.Name} again", _log.Lines.Last());
@@ -60,7 +60,7 @@ public sealed class AlertmanagerSenderTests
     /// <summary>If the exporter restarts with different labels before the response arrives, it must still resolve the
     /// alert.</summary>
     [Fact]
-    public async Task WhatIsBeingSentCountsAsTold()
+    public async Task AlertInFlightCountsAsDelivered()
     {
         await using var server = Server(() => null);
         await using var sender = CreateSender(server.Url);
@@ -71,7 +71,7 @@ public sealed class AlertmanagerSenderTests
     }
 
     [Fact]
-    public async Task WhatCanNeverBeTakenHoldsUpNobody()
+    public async Task AlertRejectedWithHttp400IsDroppedAndDoesNotBlockOthers()
     {
         var bad = true;
         await using var server = Server(() => RawServer.Response(bad ? 400 : 200, ""));
@@ -88,7 +88,7 @@ public sealed class AlertmanagerSenderTests
     }
 
     [Fact]
-    public async Task AnAlertmanagerThatWasDownHearsOnlyOfThePresent()
+    public async Task RecoveredAlertmanagerReceivesOnlyCurrentAlerts()
     {
         var down = true;
         await using var server = Server(() => down ? null : RawServer.Response(200, ""));
@@ -104,16 +104,16 @@ public sealed class AlertmanagerSenderTests
     }
 
     [Fact]
-    public async Task OneThatHangsDelaysNoOther()
+    public async Task HungAlertmanagerDoesNotDelayAnotherAlertmanager()
     {
         await using var hung = new RawServer(async connection =>
         {
             await connection.RequestAsync();
             await connection.HangAsync();
         });
-        await using var well = Server(() => RawServer.Response(200, ""));
+        await using var healthy = Server(() => RawServer.Response(200, ""));
         await using var first = CreateSender(hung.Url);
-        await using var second = CreateSender(well.Url);
+        await using var second = CreateSender(healthy.Url);
         Evaluate(first, Message("a"));
         Evaluate(second, Message("a"));
         await Wait.UntilAsync(() => Counts.GetValueOrDefault("ok") == 1 && hung.Connections == 1);
@@ -127,7 +127,7 @@ public sealed class AlertmanagerSenderTests
     /// <summary>A Kubernetes headless service has one address per Alertmanager. An instance that misses the repeated
     /// alerts would send a false "resolved" notification.</summary>
     [Fact]
-    public async Task EachAddressOfANameReceivesTheAlertsAndOneThatHangsDelaysNone()
+    public async Task AlertsGoToEveryResolvedAddressEvenWhenOneIsHung()
     {
         await using var first = Server(() => RawServer.Response(202, ""));
         var second = IPAddress.Parse("127.0.0.2");
@@ -148,7 +148,7 @@ public sealed class AlertmanagerSenderTests
     }
 
     [Fact]
-    public async Task AnAddressThatReturnsHearsOfTheEnd()
+    public async Task AddressThatReturnsToDnsReceivesTheResolutionItMissed()
     {
         await using var first = Server(() => RawServer.Response(200, ""));
         var second = IPAddress.Parse("127.0.0.2");
@@ -169,7 +169,7 @@ public sealed class AlertmanagerSenderTests
     /// <summary>The server sends one byte at a time. The deadline covers the whole request, not the pause between
     /// bytes.</summary>
     [Fact]
-    public async Task OneThatAnswersInTinyBitsIsWaitedForNoLonger()
+    public async Task DeliveryTimesOutWhenTheResponseTricklesIn()
     {
         await using var slow = new RawServer(async connection =>
         {
@@ -187,7 +187,7 @@ public sealed class AlertmanagerSenderTests
     }
 
     [Fact]
-    public async Task ANameIsTriedAgainUntilItIsKnownAndNotForgottenAfterwards()
+    public async Task FailedDnsLookupIsRetriedAndTheLastAddressesStayInUse()
     {
         await using var server = Server(() => RawServer.Response(200, ""));
         var known = false;
@@ -204,7 +204,7 @@ public sealed class AlertmanagerSenderTests
     }
 
     [Fact]
-    public async Task ANameWhoseLookupHangsIsATimeout()
+    public async Task HungDnsLookupCountsAsATimeout()
     {
         var names = new NameResolver(_ => new TaskCompletionSource<IPAddress[]>().Task);
         await using var sender = CreateSender(new AlertmanagerConfig(new Uri("http://am.example:9093/")), names);
@@ -217,7 +217,7 @@ public sealed class AlertmanagerSenderTests
     }
 
     [Fact]
-    public async Task ItsLoginIsSent()
+    public async Task BasicAndBearerCredentialsAreSentToAlertmanager()
     {
         var heads = new ConcurrentQueue<string>();
         await using var server = new RawServer(async connection =>

@@ -8,7 +8,7 @@ namespace ClustermgrExporter.Tests.Alerting;
 public sealed class DirectRulesTests
 {
     [Fact]
-    public void EveryAlertIsSentButThoseThatTheDocumentNames()
+    public void ExporterSendsEveryAlertExceptThoseDocumentedAsNotSent()
     {
         var text = File.ReadAllText(Path.Combine(GoldenFile.GetRepositoryRoot(), "docs/alerting.md"));
         var block = text[text.IndexOf("<!-- begin: not sent -->", StringComparison.Ordinal)..];
@@ -55,7 +55,7 @@ public sealed class DirectRulesTests
     [InlineData("up @ 5", "@ has no place in an expression")]
     [InlineData("up == 0 and 1", "and needs series on both sides, not a number")]
     [InlineData("1 < 2", "< between numbers needs bool behind it")]
-    public void WhatIsNotKnownIsRefusedWithWhat(string expression, string expected)
+    public void PromQlParserRejectsUnsupportedOrInvalidSyntaxWithAReason(string expression, string expected)
     {
         var error = Assert.Throws<FormatException>(() => PromQlParser.Parse(expression));
         Assert.StartsWith(expected, error.Message, StringComparison.Ordinal);
@@ -64,7 +64,7 @@ public sealed class DirectRulesTests
     /// <summary>After the process was paused for hours, "offset 1h" must not return the samples from before the
     /// pause.</summary>
     [Fact]
-    public void AcrossAGapAnOffsetFindsNothing()
+    public void OffsetThatFallsIntoAGapReturnsNoSamples()
     {
         var times = new SampleTimes();
         var store = new SeriesStore(times);
@@ -78,7 +78,7 @@ public sealed class DirectRulesTests
     }
 
     [Fact]
-    public void TheSameClauseIsTheSameHoweverOftenItIsRead()
+    public void EqualGroupingClausesShareOneProjectedLabelSet()
     {
         Assert.Equal(new Grouping(["a", "b"], keeps: true), new Grouping(["b", "a"], keeps: true));
         Assert.NotEqual(new Grouping(["a"], keeps: true), new Grouping(["a"], keeps: false));
@@ -94,7 +94,7 @@ public sealed class DirectRulesTests
     [InlineData("{{ end }}", "{{ end }} ends nothing")]
     [InlineData("{{ $value ", "{{ is not closed")]
     [InlineData("{{ $value | }}", "{{ $value | }} has an empty command")]
-    public void ATextThatIsNoTemplateIsRefused(string text, string expected) =>
+    public void TemplateParserRejectsInvalidSyntax(string text, string expected) =>
         Assert.Equal(expected, Assert.Throws<FormatException>(() => AlertTemplate.Parse(text)).Message);
 
     /// <summary>The expected values are promtool's output for the same templates.</summary>
@@ -145,7 +145,7 @@ public sealed class DirectRulesTests
         "few"
     )]
     [InlineData("a  {{- \" b \" -}}  c", 0, "a b c")]
-    public void ATextIsFilledAsPrometheusFillsIt(string text, double value, string expected)
+    public void TemplateRendersAsInPrometheus(string text, double value, string expected)
     {
         var context = new TemplateContext(
             new Dictionary<string, string> { ["cluster"] = "a b", ["odd"] = "x\"y\n" },

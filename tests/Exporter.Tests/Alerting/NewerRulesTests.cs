@@ -12,7 +12,7 @@ public sealed class NewerRulesTests
     [InlineData(Anchor, $"{Anchor} or clustermgr_future")]
     [InlineData("clustermgr_exporter_url_info)", "clustermgr_exporter_future or clustermgr_exporter_url_info)")]
     [InlineData("clustermgr_exporter_url_info)", "clustermgr_exporter_url_info or clustermgr_exporter_future)")]
-    public void AnUnknownSeriesIsEmpty(string old, string edited)
+    public void UnknownSeriesInARuleCausesAWarningAndEvaluatesAsEmpty(string old, string edited)
     {
         var problems = new ConfigProblems("site.yaml");
 
@@ -29,7 +29,7 @@ public sealed class NewerRulesTests
     [InlineData("clustermgr_future", true)]
     [InlineData("future(clustermgr_up)", false)]
     [InlineData("sum(clustermgr_up)", false)]
-    public void WithoutTheShippedAlertsNothingIsHealthyAndTheWatchdogStops(string added, bool works)
+    public void HealthIsUnknownAndTheWatchdogStopsWhenShippedAlertsCannotBeEvaluated(string added, bool works)
     {
         var text = Edit(Anchor, $"{Anchor} or {added}");
         var clock = new ManualClock();

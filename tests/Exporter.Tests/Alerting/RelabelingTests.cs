@@ -33,7 +33,7 @@ public sealed class RelabelingTests : IDisposable
     [InlineData("{ source_labels: [cluster], regex: test-.*, action: keep }", Same)]
     [InlineData("{ source_labels: [cluster], regex: test-.*, action: drop }", null)]
     [InlineData("{ source_labels: [cluster], target_label: site, action: keepequal }", null)]
-    public void AnAlertIsSentAsPrometheusWouldSendIt(string rule, string? expected)
+    public void AlertLabelsAreRelabeledAsInPrometheus(string rule, string? expected)
     {
         var config = Load(rule);
         Assert.Empty(config.Errors);
@@ -60,7 +60,7 @@ public sealed class RelabelingTests : IDisposable
         "{ regex: '\\d', action: drop }",
         "alert_relabel_configs[0].regex: the pattern \\d may mean something else"
     )]
-    public void WhatIsWrongIsSaid(string rule, string expected) =>
+    public void InvalidRelabelConfigIsRejectedWithAReason(string rule, string expected) =>
         Assert.Contains(expected, Assert.Single(Load(rule).Errors), StringComparison.Ordinal);
 
     private const string Same = "alertname=ClustermgrDiskBroken cluster=test-1 severity=page site=eu1";

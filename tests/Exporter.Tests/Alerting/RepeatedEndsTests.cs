@@ -4,29 +4,29 @@ namespace ClustermgrExporter.Tests.Alerting;
 /// was missing from its last notification.</summary>
 public sealed class RepeatedEndsTests
 {
-    private readonly ReceivedAlerts _told = new();
+    private readonly ReceivedAlerts _received = new();
 
     [Fact]
-    public void AnEndIsRepeatedForAQuarterOfAnHourHoweverLongTheAlertWasValid()
+    public void ResolvedAlertIsResentFor15MinutesRegardlessOfItsEndsAt()
     {
         Play(second => second < 100 ? [Create("A", second)] : []);
 
-        var ends = _told.All.Where(sent => sent.Message.Resolved).Select(sent => sent.At).ToList();
+        var ends = _received.All.Where(sent => sent.Message.Resolved).Select(sent => sent.At).ToList();
         Assert.InRange(ends[^1] - ends[0], TimeSpan.FromMinutes(14), TimeSpan.FromMinutes(15));
     }
 
     [Fact]
-    public void TheEndsOfAClusterGoWithWhatFiresThere()
+    public void ResolvedAlertsAreSentInTheSameBatchAsFiringAlertsOfTheirCluster()
     {
         Play(second =>
             [
                 .. new[] { ("A", 0, 130), ("B", 20, 170), ("C", 40, 9999) }
-                    .Where(one => second >= one.Item2 && second < one.Item3)
-                    .Select(one => Create(one.Item1, second)),
+                    .Where(alert => second >= alert.Item2 && second < alert.Item3)
+                    .Select(alert => Create(alert.Item1, second)),
             ]
         );
 
-        var batches = _told
+        var batches = _received
             .All.Where(sent => (sent.At - AlertHarness.Start).TotalSeconds is >= 170 and < 1000)
             .CountBy(sent => sent.At);
         Assert.Equal([3], batches.Select(batch => batch.Value).Distinct());
@@ -45,7 +45,7 @@ public sealed class RepeatedEndsTests
     {
         for (var second = 0; second < 4000; second += 10)
         {
-            _told.Receive(firing(second), second, AlertHarness.Start.AddSeconds(second));
+            _received.Receive(firing(second), second, AlertHarness.Start.AddSeconds(second));
         }
     }
 }

@@ -15,7 +15,7 @@ public sealed class RuleMonitorTests : IDisposable
     public void Dispose() => _isFree.Dispose();
 
     [Fact]
-    public async Task WhileEvaluationsFailOrHangNoHeartbeatIsSentAndTheReasonIsShown()
+    public async Task HeartbeatStopsAndTheReasonIsReportedWhileRuleEvaluationFailsOrIsHung()
     {
         await using var receiver = new RawServer(async connection =>
         {
@@ -36,18 +36,18 @@ public sealed class RuleMonitorTests : IDisposable
         _fault = "no state";
         monitor.Start();
 
-        await TurnUntilAsync(() => !_log.Lines.IsEmpty);
+        await AdvanceUntilAsync(() => !_log.Lines.IsEmpty);
         Assert.Equal("no state", telemetry.Alerting.Failure);
         Assert.Equal(0, receiver.Connections);
         Assert.Contains("a bug in this program", Assert.Single(_log.Lines), StringComparison.Ordinal);
 
         _fault = "";
-        await TurnUntilAsync(() => telemetry.Alerting.Failure.Length == 0 && receiver.Connections > 0);
+        await AdvanceUntilAsync(() => telemetry.Alerting.Failure.Length == 0 && receiver.Connections > 0);
 
         // Suspending the whole machine makes all overdue timers fire at once, which must not count as a hung
         // evaluation.
         _isFree.Reset();
-        _time.StandStill(TimeSpan.FromMinutes(10));
+        _time.Suspend(TimeSpan.FromMinutes(10));
         await Task.Delay(50, Ct);
         _isFree.Set();
         Assert.DoesNotContain(_log.Lines, line => line.Contains("not evaluated any more", StringComparison.Ordinal));
@@ -55,8 +55,8 @@ public sealed class RuleMonitorTests : IDisposable
         _isFree.Reset();
         try
         {
-            await TurnUntilAsync(() => telemetry.Alerting.Failure == "none has ended for 3 min");
-            await TurnUntilAsync(() =>
+            await AdvanceUntilAsync(() => telemetry.Alerting.Failure == "none has ended for 3 min");
+            await AdvanceUntilAsync(() =>
                 _log.Lines[^1].Contains("alerts are not evaluated any more", StringComparison.Ordinal)
             );
             var before = receiver.Connections;
@@ -86,7 +86,7 @@ public sealed class RuleMonitorTests : IDisposable
         public override long GetTimestamp() => _now ?? base.GetTimestamp();
 
         /// <summary>Simulates a suspended machine: the time jumps first, and then the overdue timers fire.</summary>
-        public void StandStill(TimeSpan time)
+        public void Suspend(TimeSpan time)
         {
             _now = GetTimestamp() + (long)(time.TotalSeconds * TimestampFrequency);
             Advance(time);
@@ -97,6 +97,6 @@ public sealed class RuleMonitorTests : IDisposable
             base.CreateTimer(given => ThreadPool.QueueUserWorkItem(_ => callback(given)), state, dueTime, period);
     }
 
-    private Task TurnUntilAsync(Func<bool> holds) =>
+    private Task AdvanceUntilAsync(Func<bool> holds) =>
         Wait.UntilAsync(holds, () => _time.Advance(TimeSpan.FromSeconds(1)));
 }

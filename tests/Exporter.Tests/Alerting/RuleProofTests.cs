@@ -26,11 +26,11 @@ public sealed partial class RuleProofTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public Task ThirtyRulesGiveWhatPrometheusGives() => ProveAsync(seed: 1, rules: 30);
+    public Task ThirtyRandomExpressionsEvaluateAsInPrometheus() => ProveAsync(seed: 1, rules: 30);
 
     [Fact]
     [Trait("Run", "release")]
-    public Task FiveHundredRulesGiveWhatPrometheusGives() => ProveAsync(seed: 2, rules: 500);
+    public Task FiveHundredRandomExpressionsEvaluateAsInPrometheus() => ProveAsync(seed: 2, rules: 500);
 
     private static async Task ProveAsync(int seed, int rules)
     {
@@ -46,7 +46,7 @@ public sealed partial class RuleProofTests
             }
         }
 
-        var theirs = await AskPromtoolAsync(samples, expressions);
+        var theirs = await RunPromtoolAsync(samples, expressions);
 
         var answers = 0;
         foreach (var expression in expressions)
@@ -78,7 +78,7 @@ public sealed partial class RuleProofTests
             for (var step = 0; step < Steps; step++)
             {
                 var at = times.Add(step * Interval, 1e6);
-                foreach (var (name, values) in samples.Where(one => one.Key.Contains($"\"{cluster}\"", default)))
+                foreach (var (name, values) in samples.Where(series => series.Key.Contains($"\"{cluster}\"", default)))
                 {
                     if (values[step] is { } value)
                     {
@@ -102,7 +102,7 @@ public sealed partial class RuleProofTests
         return string.Join(' ', found.Order(StringComparer.Ordinal));
     }
 
-    private static async Task<Dictionary<string, string>> AskPromtoolAsync(
+    private static async Task<Dictionary<string, string>> RunPromtoolAsync(
         Dictionary<string, double?[]> samples,
         List<string> expressions
     )

@@ -7,7 +7,7 @@ public sealed class SavedAlertsTests
     /// <summary>The "unwatched" series has a cluster label but belongs to the exporter, because the cluster is no
     /// longer configured.</summary>
     [Fact]
-    public void SeriesOfTheExporterStayItsOwnAlsoIfTheyNameACluster()
+    public void ExporterSeriesWithAClusterLabelAreRestoredToTheExporterEvaluator()
     {
         var labels = new Dictionary<string, string> { ["cluster"] = "prod" };
         var saved = new SavedAlerts

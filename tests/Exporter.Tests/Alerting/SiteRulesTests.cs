@@ -8,7 +8,7 @@ public sealed class SiteRulesTests : IDisposable
 {
     private const string Head = "groups:\n- name: site\n  rules:\n";
 
-    private const string Ours = """
+    private const string OurRule = """
           - alert: ClustermgrMemberDown
             expr: max by (cluster, member) (clustermgr_up) == 0
             labels: { severity: critical }
@@ -43,18 +43,18 @@ public sealed class SiteRulesTests : IDisposable
         "the pattern \\d+ may mean something else here than in Prometheus"
     )]
     [InlineData("predict_linear(clustermgr_up[1h], 60) < 0", "the function predict_linear is not known here")]
-    public void ARuleThatCannotBeEvaluatedHereIsNamedAndTheOthersWork(string expression, string reason)
+    public void UnsupportedRuleIsSkippedWithAWarningAndOthersAreKept(string expression, string reason)
     {
-        var (rules, problems) = Parse($"{Head}{Ours}  - alert: Own\n    expr: {expression}\n");
+        var (rules, problems) = Parse($"{Head}{OurRule}  - alert: Own\n    expr: {expression}\n");
         Assert.Equal("ClustermgrMemberDown", Assert.Single(rules.All).Name);
         Assert.Empty(problems.Errors);
         Assert.Equal($"site.yaml:7: Own is not evaluated: {reason}", Assert.Single(problems.Warnings));
     }
 
     [Fact]
-    public void AnAlertOfTheSiteIsEvaluatedBesideOurs()
+    public void CustomAlertIsLoadedTogetherWithShippedAlerts()
     {
-        var (rules, problems) = Parse($"{Head}{Ours}  - alert: Own\n    expr: clustermgr_up == 0\n");
+        var (rules, problems) = Parse($"{Head}{OurRule}  - alert: Own\n    expr: clustermgr_up == 0\n");
         Assert.Equal(["ClustermgrMemberDown", "Own"], rules.All.Select(rule => rule.Name));
         Assert.Empty(problems.Warnings);
     }
@@ -71,7 +71,7 @@ public sealed class SiteRulesTests : IDisposable
     )]
     [InlineData("    expr: clustermgr_up == 0\n    labels: *oncall\n", "page")]
     [InlineData("    expr: clustermgr_up == 0\n    labels: { <<: *oncall, severity: low }\n", "low")]
-    public void ASeverityIsWhatPrometheusMakesOfIt(string rule, string severity)
+    public void SeverityLabelIsResolvedAsInPrometheus(string rule, string severity)
     {
         var file =
             "groups:\n- name: site\n  labels: { team: storage, severity: ticket }\n  rules:\n"
@@ -96,9 +96,9 @@ public sealed class SiteRulesTests : IDisposable
     [InlineData("{{ title \"its in prod-z0 now\" }}", "Its In Prod-Z0 Now")]
     [InlineData("{{ query \"time()\" | first | value | humanize }} s", "1.")]
     [InlineData("{{ reReplaceAll \"(?=a)\" \"b\" $labels.cluster }}", "<error expanding template:")]
-    public void ATextNeverCostsTheAlert(string summary, string expected)
+    public void AlertFiresEvenWhenItsAnnotationTemplateFails(string summary, string expected)
     {
-        var (rules, _) = Parse($"{Head}{Ours}    annotations: {{ summary: '{summary}' }}\n");
+        var (rules, _) = Parse($"{Head}{OurRule}    annotations: {{ summary: '{summary}' }}\n");
 
         var result = ClusterRuleEvaluator.EvaluateOnce(rules, ClusterDiagram.Cluster("1L 2 3x"));
 
@@ -112,7 +112,7 @@ public sealed class SiteRulesTests : IDisposable
     [InlineData("dc=~\"eu.*\",job=\"cm\"", 1)]
     [InlineData("instance=~\"127\\\\.0\\\\.0\\\\.1:.+\",job=\"cm\"", 1)]
     [InlineData("other=\"eu1\"", 0)]
-    public void LabelsOfPrometheusSelectTheSameHere(string matchers, int expected)
+    public void MatchersOnPrometheusTargetLabelsAreIgnored(string matchers, int expected)
     {
         var (rules, problems) = Parse(
             $"""
@@ -131,9 +131,9 @@ public sealed class SiteRulesTests : IDisposable
     [Theory]
     [InlineData("process_resident_memory_bytes > 1e9")]
     [InlineData("time() - process_start_time_seconds < 300")]
-    public void ARuleAboutTheExporterIsEvaluatedOnce(string expression)
+    public void RuleAboutTheExporterIsEvaluatedOnceAndNotPerCluster(string expression)
     {
-        var (rules, problems) = Parse($"{Head}{Ours}  - alert: Own\n    expr: {expression}\n");
+        var (rules, problems) = Parse($"{Head}{OurRule}  - alert: Own\n    expr: {expression}\n");
         Assert.Empty(problems.Warnings);
         Assert.Equal("Own", Assert.Single(DirectRules.SelectExporterRules(rules).All).Name);
         Assert.Equal("ClustermgrMemberDown", Assert.Single(DirectRules.SelectClusterRules(rules).All).Name);
@@ -141,10 +141,10 @@ public sealed class SiteRulesTests : IDisposable
 
     /// <summary>Prometheus also fails the rule and raises neither alert.</summary>
     [Fact]
-    public void TwoAlertsWithTheSameLabelsAreAnErrorAndNotPending()
+    public void RuleFailsWhenTwoOfItsAlertsHaveTheSameLabels()
     {
         var (rules, _) = Parse(
-            $"{Head}{Ours}  - {{ alert: Own, expr: clustermgr_up == 0, for: 1h, labels: {{ member: any }} }}\n"
+            $"{Head}{OurRule}  - {{ alert: Own, expr: clustermgr_up == 0, for: 1h, labels: {{ member: any }} }}\n"
         );
         var times = new SampleTimes();
         var evaluator = new ClusterRuleEvaluator(rules, times, null);
@@ -158,10 +158,10 @@ public sealed class SiteRulesTests : IDisposable
 
     /// <summary>An error message in place of the severity label would route the alert to the wrong receiver.</summary>
     [Fact]
-    public void AnAlertWhoseLabelsCannotBeMadeHereIsLeftToPrometheus()
+    public void AlertWithAnUnsupportedLabelTemplateIsSkipped()
     {
         var (rules, problems) = Parse(
-            $"{Head}{Ours}  - alert: Own\n    expr: clustermgr_up == 0\n"
+            $"{Head}{OurRule}  - alert: Own\n    expr: clustermgr_up == 0\n"
                 + "    labels: { severity: '{{ tmpl $labels.member }}' }\n"
         );
         Assert.Equal("ClustermgrMemberDown", Assert.Single(rules.All).Name);
@@ -173,10 +173,10 @@ public sealed class SiteRulesTests : IDisposable
 
     /// <summary>Evaluating the rule per cluster would fire the same alert once for each cluster.</summary>
     [Fact]
-    public void AnAlertAboutTheExporterIsEvaluatedOnceAlsoThroughARecordingRule()
+    public void AlertOnARecordedExporterSeriesIsEvaluatedOnceAndNotPerCluster()
     {
         var (rules, problems) = Parse(
-            $"{Head}{Ours}  - record: site:build\n    expr: clustermgr_exporter_build_info\n"
+            $"{Head}{OurRule}  - record: site:build\n    expr: clustermgr_exporter_build_info\n"
                 + "  - alert: Own\n    expr: site:build == 1\n"
         );
         Assert.Empty(problems.Warnings);
@@ -185,10 +185,10 @@ public sealed class SiteRulesTests : IDisposable
     }
 
     [Fact]
-    public void ARuleThatReadsOneThatIsSkippedIsSkippedToo()
+    public void RuleThatDependsOnASkippedRuleIsSkipped()
     {
         var (rules, problems) = Parse(
-            $"{Head}  - record: all:up\n    expr: sum(clustermgr_up)\n{Ours}  - alert: Own\n    expr: all:up < 2\n"
+            $"{Head}  - record: all:up\n    expr: sum(clustermgr_up)\n{OurRule}  - alert: Own\n    expr: all:up < 2\n"
         );
 
         Assert.Equal("ClustermgrMemberDown", Assert.Single(rules.All).Name);
@@ -204,9 +204,9 @@ public sealed class SiteRulesTests : IDisposable
     [Theory]
     [InlineData("", "ends without ClustermgrWatchdog, the last rule")]
     [InlineData("  - { alert: ClustermgrWatchdog, expr: vector(1) }\n", "is older than this exporter")]
-    public void WhatCountsAsATicketAndWhatIsOldOrCutOffIsSaid(string last, string expected)
+    public void RulesCheckWarnsAboutUnknownSeveritiesAndOutdatedOrTruncatedFiles(string last, string expected)
     {
-        _folder.Write("site.yaml", Head + Ours.Replace("critical", "P1", StringComparison.Ordinal) + last);
+        _folder.Write("site.yaml", Head + OurRule.Replace("critical", "P1", StringComparison.Ordinal) + last);
         var file = _folder.Write(
             "exporter.yaml",
             "rules_file: site.yaml\nclusters: [{ name: a, members: [\"http://127.0.0.1:1\"] }]\n"
@@ -221,9 +221,9 @@ public sealed class SiteRulesTests : IDisposable
     /// <summary>Sites often define one alert name twice, for two thresholds. Editing the file must not resolve either
     /// alert.</summary>
     [Fact]
-    public void TwoRulesOfOneNameKeepTheirStateThroughAnEdit()
+    public void RulesWithTheSameNameKeepTheirAlertStateAcrossAReload()
     {
-        var twice = Ours.Replace("critical", "warning", StringComparison.Ordinal) + Ours;
+        var twice = OurRule.Replace("critical", "warning", StringComparison.Ordinal) + OurRule;
         var (rules, _) = Parse(Head + twice);
         var (edited, _) = Parse(Head + twice + "  - alert: Own\n    expr: clustermgr_up == 2\n");
         var times = new SampleTimes();
@@ -249,9 +249,9 @@ public sealed class SiteRulesTests : IDisposable
 
     /// <summary>Otherwise the alert would keep firing until it expires in Alertmanager.</summary>
     [Fact]
-    public void AnAlertWhoseRuleIsDroppedHasEnded()
+    public void AlertResolvesWhenItsRuleIsRemoved()
     {
-        var (rules, _) = Parse(Head + Ours);
+        var (rules, _) = Parse(Head + OurRule);
         var (without, _) = Parse($"{Head}  - {{ alert: Own, expr: clustermgr_up == 2 }}\n");
         var times = new SampleTimes();
         var evaluator = new ClusterRuleEvaluator(rules, times, null);
@@ -273,10 +273,10 @@ public sealed class SiteRulesTests : IDisposable
     /// <summary>A rule that reads any cluster series is evaluated per cluster, even if it also reads exporter
     /// series.</summary>
     [Fact]
-    public void ARuleAboutAClusterMayReadTheExportersSeries()
+    public void ClusterRuleCanReadExporterSeries()
     {
         var (rules, problems) = Parse(
-            $"{Head}{Ours}  - alert: Own\n    expr: clustermgr_up == 0 unless on (cluster) clustermgr_exporter_cluster_unwatched_timestamp_seconds\n"
+            $"{Head}{OurRule}  - alert: Own\n    expr: clustermgr_up == 0 unless on (cluster) clustermgr_exporter_cluster_unwatched_timestamp_seconds\n"
         );
         Assert.Empty(problems.Warnings);
 
@@ -301,10 +301,10 @@ public sealed class SiteRulesTests : IDisposable
 
     /// <summary>As in Prometheus, the rule sees the value recorded in the previous evaluation.</summary>
     [Fact]
-    public void ARuleMayReadOneThatFollowsIt()
+    public void RuleCanReadARecordingRuleDefinedAfterIt()
     {
         var (rules, problems) = Parse(
-            $"{Head}{Ours}  - alert: Own\n    expr: cluster:down:count > 0\n"
+            $"{Head}{OurRule}  - alert: Own\n    expr: cluster:down:count > 0\n"
                 + "  - record: cluster:down:count\n    expr: count by (cluster) (clustermgr_up == 0)\n"
         );
         var times = new SampleTimes();
@@ -323,9 +323,9 @@ public sealed class SiteRulesTests : IDisposable
     }
 
     [Fact]
-    public void OfTwoRulesWithOneNameTheWorseOneIsShown()
+    public void HigherSeverityIsShownWhenTwoRulesHaveTheSameName()
     {
-        var twice = Ours.Replace("critical", "warning", StringComparison.Ordinal) + Ours;
+        var twice = OurRule.Replace("critical", "warning", StringComparison.Ordinal) + OurRule;
         var (rules, _) = Parse(Head + twice);
         var result = ClusterRuleEvaluator.EvaluateOnce(
             rules.WithPageSeverities(["critical"]),
@@ -335,7 +335,7 @@ public sealed class SiteRulesTests : IDisposable
     }
 
     [Fact]
-    public void AFileWithoutOurAlertsIsAnError()
+    public void RulesFileWithoutAnyShippedAlertIsAnError()
     {
         var (_, problems) = Parse($"{Head}  - alert: Own\n    expr: clustermgr_up == 0\n");
         Assert.StartsWith(
@@ -348,7 +348,7 @@ public sealed class SiteRulesTests : IDisposable
     [Theory]
     [InlineData("", "site.yaml:1: the file is empty; make it with: clustermgr-exporter rules")]
     [InlineData("groups:\n\u00A0\u00A0- name: a\n  x", "site.yaml:2: has a no-break space (U+00A0) where YAML needs")]
-    public void AFileThatIsNoYamlIsToldByItsCause(string text, string expected) =>
+    public void EmptyOrMalformedRulesFileIsRejectedWithTheCause(string text, string expected) =>
         Assert.StartsWith(expected, Assert.Single(Parse(text).Problems.Errors), StringComparison.Ordinal);
 
     /// <summary>The site's rule has severity "critical", which counts as a page unless page_severities omits
@@ -356,9 +356,9 @@ public sealed class SiteRulesTests : IDisposable
     [Theory]
     [InlineData("", true)]
     [InlineData("page_severities: [disaster]\n", false)]
-    public void ThePageShowsWhatTheRulesOfTheSiteSay(string more, bool isPage)
+    public void PageSeveritiesDecideWhetherASiteAlertCountsAsAPage(string more, bool isPage)
     {
-        _folder.Write("site.yaml", Head + Ours);
+        _folder.Write("site.yaml", Head + OurRule);
         var file = _folder.Write(
             "exporter.yaml",
             $"rules_file: site.yaml\n{more}clusters: [{{ name: a, members: [\"http://127.0.0.1:1\"] }}]\n"
@@ -378,7 +378,7 @@ public sealed class SiteRulesTests : IDisposable
     }
 
     [Fact]
-    public void AFileThatIsNotThereIsAnErrorWithTheNextStep()
+    public void MissingRulesFileErrorSuggestsTheRulesCommand()
     {
         var file = _folder.Write(
             "exporter.yaml",
@@ -391,7 +391,7 @@ public sealed class SiteRulesTests : IDisposable
     }
 
     [Fact]
-    public void SentencesMayHoldAnyBlank()
+    public void AnnotationsMayContainUnicodeSpaces()
     {
         const string Start = "groups:\n- name: site\n  rules:\n  - alert: Mine\n    expr: clustermgr_up == 0\n";
 
@@ -410,7 +410,7 @@ public sealed class SiteRulesTests : IDisposable
     [Theory]
     [InlineData("query_offset: 1m")]
     [InlineData("limit: 10")]
-    public void AKeyOfAGroupThatIsIgnoredHereIsAWarning(string line)
+    public void UnsupportedGroupKeyCausesAWarning(string line)
     {
         var (_, problems) = Parse(
             Alerts.AlertFiles.Text(Alerts.Rules.File).Replace("  interval: 1m", $"  {line}", StringComparison.Ordinal)

@@ -5,7 +5,7 @@ namespace ClustermgrExporter.Tests.Alerts;
 public sealed class AdviceTests
 {
     [Fact]
-    public void AReadOnlyMemberIsRestartedOnlyOnceThatIsSafe()
+    public void RemediationRestartsAReadOnlyMemberOnlyWhenTheQuorumWouldSurvive()
     {
         const string Steps = "0:10 readonly 2 on; 0:10 kill 3; 3:00 start 3";
 
@@ -17,18 +17,21 @@ public sealed class AdviceTests
     [InlineData("0:10 fault 1 late", "StopMember 10.0.0.1:9998", "StartMember 10.0.0.1:9998")]
     [InlineData("0:10 kill 3; 0:17 fault 1 late", "StartMember 10.0.0.3:9998", "CheckLoad 10.0.0.1:9998")]
     [InlineData("0:10 kill 3; 0:17 fault 2 late", "StartMember 10.0.0.3:9998", "CheckLoad 10.0.0.2:9998")]
-    public void AVoterThatAnswersTooLateIsRestartedOnlyIfTheOthersAreAMajority(string steps, params string[] expected)
+    public void RemediationRestartsASlowVoterOnlyWhenTheOthersFormAMajority(string steps, params string[] expected)
     {
         var analysis = Play("3:00", steps);
 
         Assert.Equal(expected, GetSteps(analysis, "member_slow"));
-        Assert.Equal(expected, analysis.Incidents.SelectMany(one => GetSteps(analysis, one.Cause)).Distinct());
+        Assert.Equal(
+            expected,
+            analysis.Incidents.SelectMany(incident => GetSteps(analysis, incident.Cause)).Distinct()
+        );
     }
 
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
-    public void AVoterThatBlocksHeartbeatsIsNotTakenForARecovery(int member)
+    public void StuckVoterThatBlocksHeartbeatsIsReportedAsTheCauseOfTheOutage(int member)
     {
         var analysis = Play("6:00", $"0:10 fault {member} stuck");
 
@@ -52,7 +55,7 @@ public sealed class AdviceTests
     }
 
     [Fact]
-    public void ARemovedMemberExplainsNoExpiredHost() =>
+    public void RemovedMemberIsNotBlamedForAnExpiredHost() =>
         Assert.Equal(
             "StartBlobnodes 10.1.0.1:8889",
             GetSteps(Play("4:00", "0:30 remove 3; 1:00 host 1 off"), "hosts_down")[0]
@@ -61,7 +64,7 @@ public sealed class AdviceTests
     [Theory]
     [InlineData("20:00", "repair_stalled")]
     [InlineData("6:00", "disks_broken")]
-    public void DataAtRiskIsNeverDowngraded(string at, string cause)
+    public void DataAtRiskRemainsTheWorstIncidentWhenAMemberIsUnreachable(string at, string cause)
     {
         var worst = Play(at, "0:10 volume 6 broken; 0:30 vanish 3", "scan hosts=12").Incidents[0];
 
@@ -69,7 +72,7 @@ public sealed class AdviceTests
     }
 
     [Fact]
-    public void ADeadMemberDoesNotExplainAnotherPeersSnapshot()
+    public void DeadMemberIsNotBlamedForTheSnapshotOfAnotherPeer()
     {
         var analysis = Play("3:00", "0:10 kill 2; 0:10-4:00 peer 4 state StateSnapshot", "voters=5 members=5");
 
@@ -79,13 +82,13 @@ public sealed class AdviceTests
     [Theory]
     [InlineData("0:10 idc z2 off; 0:10 service SCHEDULER off z0", "scheduler_down")]
     [InlineData("0:10 idc z0 off", "idc_down")]
-    public void ADeadIdcExplainsOnlyItsOwnSchedulers(string steps, string cause) =>
+    public void IdcOutageIsBlamedOnlyForSchedulersInThatIdc(string steps, string cause) =>
         Assert.Equal(cause, FindCause(Play("4:00", steps, "jobs=2"), "scheduler_leader_down"));
 
     [Theory]
     [InlineData("0:10 host 6 off; 0:10 service SCHEDULER off z1")]
     [InlineData("0:10 service PROXY off z2; 0:10 service SCHEDULER off z1")]
-    public void AnOfflineSchedulerIsNotExplainedByAnotherService(string steps) =>
+    public void OfflineSchedulerHasItsOwnRemediationWhileAnotherServiceIsDown(string steps) =>
         Assert.Equal(
             ["StartScheduler 10.2.1.1:9800", "StartKafka "],
             GetSteps(Play("6:00", steps, "jobs=2"), "service_down")
@@ -95,7 +98,7 @@ public sealed class AdviceTests
     [InlineData("repaired")]
     [InlineData("dropped")]
     [InlineData("broken")]
-    public void AHostWithoutDisksInUseIsNotToBeStarted(string state)
+    public void RemediationDoesNotStartAHostWithoutDisksInUse(string state)
     {
         var analysis = Play(
             "6:00",
@@ -110,7 +113,7 @@ public sealed class AdviceTests
     [InlineData("")]
     [InlineData("; 2:00 exporters restart")]
     [InlineData("; 2:00 kill 2")]
-    public void ARemovedMemberThatHasStoppedIsNotToBeStarted(string more) =>
+    public void RemediationDoesNotStartARemovedMember(string more) =>
         Assert.DoesNotContain(
             "10.0.0.3:9998",
             Play("4:00", $"0:30 remove 3; 0:40 kill 3{more}")
@@ -119,7 +122,7 @@ public sealed class AdviceTests
         );
 
     [Fact]
-    public void ADropSaysThatItWaitsForActiveVolumes()
+    public void StalledDropReportsThatItIsWaitingForActiveVolumes()
     {
         var analysis = Play("16:00", "0:10 repair held; 0:10 disk 5 dropping", "jobs=2");
 
@@ -158,7 +161,9 @@ public sealed class AdviceTests
     private static string? FindCause(ClusterAnalysis analysis, string condition) =>
         analysis
             .FindIncident(
-                analysis.Conditions.Single(one => one.Kind.Name == condition && one.State == ConditionState.Yes)
+                analysis.Conditions.Single(candidate =>
+                    candidate.Kind.Name == condition && candidate.State == ConditionState.Yes
+                )
             )
             ?.Cause;
 
@@ -179,14 +184,14 @@ public sealed class AdviceTests
     [InlineData("process SCHEDULER hung z0", "2:00", "scheduler_down", "RestartScheduler 10.2.0.1:9800")]
     [InlineData("process ACCESS hung z0", "3:00", "access_fails", "RestartAccess 10.4.0.1:9500")]
     [InlineData("mount 5 off", "2:00", "disk_lost", "MountDisks 10.1.0.2:8889:/data/disk1")]
-    public void TheFirstStepFitsWhatTheProbeFinds(string fault, string at, string cause, string step) =>
+    public void FirstRemediationStepMatchesTheProbeResult(string fault, string at, string cause, string step) =>
         Assert.Equal(step, GetSteps(Play(at, $"0:10 {fault}", "jobs=2 canary"), cause)[0]);
 
     [Theory]
     [InlineData("process 1 hung", "hosts_down", "RestartBlobnode 10.1.0.1:8889")]
     [InlineData("process PROXY hung z1", "proxies_down", "RestartProxy 10.3.1.1:9600")]
     [InlineData("process SCHEDULER hung z1", "service_down", "RestartScheduler 10.2.1.1:9800")]
-    public void WithoutProbesAnExpiredProcessMayBeHung(string fault, string cause, string step) =>
+    public void RemediationRestartsAnExpiredProcessWhenProbesAreBlocked(string fault, string cause, string step) =>
         Assert.Contains(step, GetSteps(Play("9:00", $"0:00 firewall reject; 3:00 {fault}", "jobs=2"), cause));
 
     [Theory]
@@ -209,7 +214,9 @@ public sealed class AdviceTests
                     host is { IsBlobnode: true, ExpiredSince: not null }
                 );
                 blamed.UnionWith(
-                    analysis.Incidents.Select(one => one.Cause).Intersect(["hosts_down", "idc_down", "disks_silent"])
+                    analysis
+                        .Incidents.Select(incident => incident.Cause)
+                        .Intersect(["hosts_down", "idc_down", "disks_silent"])
                 );
             }
         );
@@ -219,6 +226,6 @@ public sealed class AdviceTests
     }
 
     [Fact]
-    public void ARestartedSchedulerIsNotBlamedAnyMore() =>
+    public void IncidentClearsSoonAfterAHungSchedulerIsRestarted() =>
         Assert.Empty(Play("6:15", "0:10 process SCHEDULER hung; 6:00 process SCHEDULER none", "jobs=2").Incidents);
 }

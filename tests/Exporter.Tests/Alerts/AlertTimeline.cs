@@ -144,10 +144,14 @@ internal sealed partial record AlertTimeline(ImmutableArray<Firing> Firings, Tim
     /// <summary>Splits an alert's labels into its name, its severity and the remaining labels.</summary>
     public static (string, string, string) Read(IReadOnlyDictionary<string, string> all)
     {
-        var telling = all.Where(label => label.Key is not ("__name__" or "alertname" or "alertstate" or "severity"))
+        var identifying = all.Where(label => label.Key is not ("__name__" or "alertname" or "alertstate" or "severity"))
             .OrderBy(label => label.Key, StringComparer.Ordinal)
             .Select(label => $"{label.Key}=\"{label.Value}\"");
-        return (all["alertname"][Prefix.Length..], all.GetValueOrDefault("severity", ""), string.Join(',', telling));
+        return (
+            all["alertname"][Prefix.Length..],
+            all.GetValueOrDefault("severity", ""),
+            string.Join(',', identifying)
+        );
     }
 
     /// <summary>Parses a Prometheus duration such as 1d2h3m4s.</summary>

@@ -29,7 +29,7 @@ public sealed class AlertingDocumentTests
         """;
 
     [Fact]
-    public async Task TheExampleOfARuleOfOnesOwnFiresForASlowMemberOnly()
+    public async Task DocumentedCustomRuleFiresOnlyForASlowMember()
     {
         using var folder = Example(rules => rules);
 
@@ -44,7 +44,7 @@ public sealed class AlertingDocumentTests
     [InlineData("for: 10m", "for: 9m")]
     [InlineData("[1m]", "[5s]")]
     [InlineData("max by (cluster, member)", "max by (member)")]
-    public async Task ItsTestFailsWhereTheRuleIsWrong(string right, string wrong)
+    public async Task PromtoolTestFailsWhenTheDocumentedRuleIsAltered(string right, string wrong)
     {
         using var folder = Example(rules => rules.Replace(right, wrong, StringComparison.Ordinal));
 

@@ -103,12 +103,12 @@ public sealed partial class CatalogTests
         );
 
     [Fact]
-    public void TheAnalysisDecidesEachConditionThatNoRuleDecides()
+    public void EachConditionIsComputedByEitherTheAnalysisOrARule()
     {
         var decided = new HashSet<ConditionKind>();
         IncidentRun.Play(
             IncidentTable.Create(["healthy", "1:00", "", "0:00 readonly 1 off"]),
-            watch: (_, analysis) => decided.UnionWith(analysis.Conditions.Select(one => one.Kind))
+            watch: (_, analysis) => decided.UnionWith(analysis.Conditions.Select(condition => condition.Kind))
         );
 
         Assert.All(

@@ -10,7 +10,7 @@ public sealed partial class CoverageTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public void EveryAlertHasAnIncidentThatRaisesItAndOneThatJustDoesNot()
+    public void EveryAlertHasATriggeringIncidentAndANearMissIncident()
     {
         var alerts = Rules.Shipped.Alerts.Except(WithoutLimit).Order(StringComparer.Ordinal).ToList();
 
@@ -31,7 +31,7 @@ public sealed partial class CoverageTests
 
     [Trait("Run", "release")]
     [Fact]
-    public async Task TheWatchdogFiresAtEveryStepWhateverHappens()
+    public async Task WatchdogFiresAtEveryStepEvenWithoutExporters()
     {
         var input = IncidentRun.Play(Incidents.Named("the-exporters-are-gone"));
         var steps = Enumerable
@@ -46,7 +46,7 @@ public sealed partial class CoverageTests
     /// <summary>A rules file that is truncated between two rules still loads. The watchdog is the last rule, so its
     /// absence reveals the truncation.</summary>
     [Fact]
-    public async Task AFileThatIsCutBetweenTwoRulesLoadsAndHasLostTheWatchdog()
+    public async Task TruncatedRulesFileStillLoadsButLacksTheWatchdog()
     {
         Assert.Equal("Watchdog", Rules.Shipped.All[^1].Name);
         Assert.Equal("Watchdog", AlertFiles.AlertNames[^1][AlertTimeline.Prefix.Length..]);
@@ -71,7 +71,12 @@ public sealed partial class CoverageTests
     [InlineData("both-followers-killed", "QuorumLost", "http://prod-exporter-1:19998", "/?cluster=prod")]
     [InlineData("a-configuration-is-refused", "ConfigNotLoaded", "http://prod-exporter-1:19998", "/")]
     [InlineData("the-exporters-beside-all-members-are-gone", "ExporterAbsent", "docs", null)]
-    public async Task WithoutExternalLabelsTheLinksAreAnExporters(string name, string alert, string root, string? page)
+    public async Task AlertLinksPointToAnExporterWithoutExternalLabels(
+        string name,
+        string alert,
+        string root,
+        string? page
+    )
     {
         var incident = Incidents.Named(name);
         var firing = Matrix.Timeline(incident).Firings.First(firing => firing.Alert == alert);
@@ -94,7 +99,7 @@ public sealed partial class CoverageTests
     /// <summary>An embedded exporter does not export its URL, and /sd sets the instance label to a cluster name. Links
     /// must then use the exporter_url target label.</summary>
     [Fact]
-    public async Task LinksLeadToTheExporterThatServiceDiscoveryNames()
+    public async Task AlertLinksUseTheExporterUrlFromServiceDiscovery()
     {
         var input = new InputSeries(TimeSpan.FromSeconds(15));
         input.Add(
@@ -110,7 +115,7 @@ public sealed partial class CoverageTests
     }
 
     [Fact]
-    public async Task TheLinksLeadToTheExporterThatWatchesTheCluster()
+    public async Task AlertLinksPointToTheExporterThatMonitorsTheCluster()
     {
         var input = new InputSeries(TimeSpan.FromSeconds(15));
         for (var i = 0; i <= 48; i++)
@@ -144,7 +149,7 @@ public sealed partial class CoverageTests
     [Theory]
     [InlineData("a", false)]
     [InlineData("b", true)]
-    public async Task AnOlderExporterPagesForMembersThatNoNewerOneWatches(string member, bool fires)
+    public async Task OutdatedExporterPagesOnlyForMembersThatNoNewerExporterMonitors(string member, bool fires)
     {
         var input = new InputSeries(TimeSpan.FromSeconds(15));
         for (var i = 0; i <= 48; i++)
@@ -175,9 +180,9 @@ public sealed partial class CoverageTests
     /// <summary>Renders each alert's annotations during an incident, and compares them with a golden file.</summary>
     [Trait("Run", "release")]
     [Fact]
-    public async Task WhatAnAlertSaysIsWhatItsReaderNeeds()
+    public async Task EveryAlertRendersItsSummaryDescriptionAndLinks()
     {
-        var said = new StringBuilder();
+        var rendered = new StringBuilder();
         foreach (var alert in Rules.Shipped.Alerts.Except(WithoutLimit))
         {
             var incident = Incidents.FindShortest(incident => incident.Raises.Contains(alert))!;
@@ -209,7 +214,8 @@ public sealed partial class CoverageTests
                 annotations["dashboard_url"],
                 StringComparison.Ordinal
             );
-            said.Append(alert)
+            rendered
+                .Append(alert)
                 .Append(" (")
                 .Append(incident.Name)
                 .Append(")\n  ")
@@ -218,12 +224,12 @@ public sealed partial class CoverageTests
                 .Append(Spaces().Replace(annotations["description"], " ").Trim())
                 .Append('\n');
         }
-        GoldenFile.AssertMatches("tests/Exporter.Tests/Golden/annotations.txt", said.ToString());
+        GoldenFile.AssertMatches("tests/Exporter.Tests/Golden/annotations.txt", rendered.ToString());
     }
 
     [Trait("Run", "release")]
     [Fact]
-    public async Task WhoCouldNotReadASwitchDoesNotSayWhatItIs()
+    public async Task AnnotationIgnoresASidecarThatCouldNotReadTheSwitch()
     {
         var input = IncidentRun.Play(
             Incidents.Named("repair-is-off-and-an-exporter-cannot-read-it"),
@@ -244,7 +250,7 @@ public sealed partial class CoverageTests
     /// templates.</summary>
     [Trait("Run", "release")]
     [Fact]
-    public async Task AClusterOfAnyNameIsNamedAsItIs()
+    public async Task ClusterNameWithSpecialCharactersAppearsUnchangedInAnnotations()
     {
         var input = IncidentRun.Play(Incidents.Named("both-followers-killed"), name: "a\"b\\\n{{c}}");
 

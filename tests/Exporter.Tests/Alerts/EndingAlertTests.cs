@@ -18,11 +18,11 @@ public sealed class EndingAlertTests
     [InlineData("hang 2", "resume 2", true)]
     [InlineData("host z1 off", "host z1 on", true)]
     [InlineData("service PROXY off z0", "service PROXY on z0", true)]
-    public void WhatIsOverGivesNoInstruction(string fault, string mended, bool hasCanary = false)
+    public void AlertDropsItsRemediationOnceTheFaultIsFixed(string fault, string fix, bool hasCanary = false)
     {
-        const int MendedAt = 600;
-        var asked = new StatusCliFixture();
-        using var cluster = new SimulatedCluster(new SimulatorOptions { FirstLeader = 1 }, asked.Clock);
+        const int FixedAt = 600;
+        var fixture = new StatusCliFixture();
+        using var cluster = new SimulatedCluster(new SimulatorOptions { FirstLeader = 1 }, fixture.Clock);
         var running = new SimulatedExporter(
             "exporter:19998",
             new ExporterConfig
@@ -35,46 +35,46 @@ public sealed class EndingAlertTests
                     },
                 ],
             },
-            () => new SimulatorHandler([cluster], asked.Clock),
-            asked.Clock
+            () => new SimulatorHandler([cluster], fixture.Clock),
+            fixture.Clock
         );
         var rules = DirectRules.SelectClusterRules(DirectRules.LoadShipped());
         var times = new SampleTimes();
         var evaluator = new ClusterRuleEvaluator(rules, times, null);
-        var told = new List<string>();
+        var outdated = new List<string>();
         var earlier = new HashSet<string>(StringComparer.Ordinal);
 
-        for (var second = 0; second < MendedAt + 600; second += 10)
+        for (var second = 0; second < FixedAt + 600; second += 10)
         {
-            if (second is 120 or MendedAt)
+            if (second is 120 or FixedAt)
             {
-                foreach (var command in (second == 120 ? fault : mended).Split("; "))
+                foreach (var command in (second == 120 ? fault : fix).Split("; "))
                 {
                     SimulatorCommands.Execute(cluster, command);
                 }
             }
-            asked.Clock.Advance(TimeSpan.FromSeconds(10));
+            fixture.Clock.Advance(TimeSpan.FromSeconds(10));
             var sample = times.Add(second, rules.MaxLookbackSeconds);
             evaluator.AddSamples(running.Analysis!, sample);
-            var at = evaluator.CreateInstant(sample, asked.Clock.GetUtcNow());
+            var at = evaluator.CreateInstant(sample, fixture.Clock.GetUtcNow());
             evaluator.Evaluate(at, isComplete: true);
             var holds = running
-                .Analysis!.Conditions.Where(one => one is { State: ConditionState.Yes, Text: not "" })
-                .Select(one => one.Text.Trim())
+                .Analysis!.Conditions.Where(condition => condition is { State: ConditionState.Yes, Text: not "" })
+                .Select(condition => condition.Text.Trim())
                 .ToHashSet(StringComparer.Ordinal);
             earlier.UnionWith(holds);
-            told.AddRange(
+            outdated.AddRange(
                 evaluator
-                    .GetResult(evaluator.Active, at, asked.Clock.GetUtcNow())
-                    .Alerts.Where(one =>
-                        !holds.Any(text => one.Sentence.Contains(text, StringComparison.Ordinal))
-                        && earlier.Any(text => one.Sentence.Contains(text, StringComparison.Ordinal))
+                    .GetResult(evaluator.Active, at, fixture.Clock.GetUtcNow())
+                    .Alerts.Where(alert =>
+                        !holds.Any(text => alert.Sentence.Contains(text, StringComparison.Ordinal))
+                        && earlier.Any(text => alert.Sentence.Contains(text, StringComparison.Ordinal))
                     )
-                    .Select(one => $"{second} {one.Name}: {one.Sentence}")
+                    .Select(alert => $"{second} {alert.Name}: {alert.Sentence}")
             );
         }
         running.Stop();
 
-        Assert.True(told.Count == 0, string.Join("\n", told));
+        Assert.True(outdated.Count == 0, string.Join("\n", outdated));
     }
 }

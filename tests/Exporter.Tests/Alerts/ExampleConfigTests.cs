@@ -30,7 +30,7 @@ public sealed partial class ExampleConfigTests
     }
 
     [Fact]
-    public async Task TheSnippetOfTheReadmeScrapesAsTheExampleDoes()
+    public async Task ReadmeScrapeConfigMatchesThePrometheusExample()
     {
         var snippet = Markdown
             .Blocks(AlertFiles.Text("README.md").Split('\n'))
@@ -63,7 +63,7 @@ public sealed partial class ExampleConfigTests
     }
 
     [Fact]
-    public void TheLabelsThatTheTemplatesReadLeaveWithNoAlert()
+    public void PrometheusExampleDropsTheExternalLabelsThatTemplatesUse()
     {
         var config = AlertFiles.Yaml(Prometheus);
         var read = ExternalLabel()
@@ -118,11 +118,11 @@ public sealed partial class ExampleConfigTests
     [InlineData("clustermgr-tickets", "alertname=ClustermgrNoLeader", "severity=misspelt", "cluster=prod-z0")]
     [InlineData("clustermgr-watchdog", "alertname=ClustermgrWatchdog", "severity=none", "cluster=all clusters")]
     [InlineData("others", "alertname=DiskFull", "severity=page")]
-    public async Task AnAlertGoesToItsReceiver(string receiver, params string[] labels) =>
+    public async Task AlertmanagerExampleRoutesAlertsToTheExpectedReceiver(string receiver, params string[] labels) =>
         Assert.Equal(receiver, await ReceiverAsync(labels));
 
     [Fact]
-    public async Task EveryAlertOfTheRulesGoesWhereItsSeveritySays()
+    public async Task EveryShippedAlertIsRoutedByItsSeverity()
     {
         foreach (var alert in AlertFiles.Alerts)
         {
@@ -144,7 +144,7 @@ public sealed partial class ExampleConfigTests
     }
 
     [Fact]
-    public void APageIsGroupedByClusterAndTheAlertForAMissingExporterIsOneForAll()
+    public void PagesAreGroupedByClusterExceptExporterAbsent()
     {
         var ours = AlertFiles.Yaml(Alertmanager).Map("route").List("routes").Cast<YamlMappingNode>().Single();
         var routes = ours.List("routes")
@@ -169,14 +169,14 @@ public sealed partial class ExampleConfigTests
     }
 
     [Fact]
-    public void InhibitionStaysInOneClusterAndApartFromRehearsals() =>
+    public void InhibitionRulesRequireEqualClusterAndRehearsalLabels() =>
         Assert.All(
             Inhibitions(),
             rule => Assert.Equal(["cluster", "exported_cluster", "rehearsal"], rule.Words("equal").Take(3))
         );
 
     [Fact]
-    public void NothingInhibitsAnAlertThatSaysThatWeCannotSee() =>
+    public void AlertsAboutLostMonitoringAreNeverInhibited() =>
         Assert.All(
             Inhibitions(),
             rule =>

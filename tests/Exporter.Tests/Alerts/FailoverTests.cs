@@ -15,10 +15,10 @@ public sealed class FailoverTests
     [InlineData(5)]
     [InlineData(7)]
     [InlineData(8)]
-    public void TheQuorumIsNotLostForASecond(int phase)
+    public void QuorumLostIsNeverShownDuringANormalFailover(int phase)
     {
-        var asked = new StatusCliFixture();
-        using var cluster = new SimulatedCluster(new SimulatorOptions { FirstLeader = 1 }, asked.Clock);
+        var fixture = new StatusCliFixture();
+        using var cluster = new SimulatedCluster(new SimulatorOptions { FirstLeader = 1 }, fixture.Clock);
         var running = new SimulatedExporter(
             "exporter:19998",
             new ExporterConfig
@@ -26,8 +26,8 @@ public sealed class FailoverTests
                 Clusters = [StatusCliFixture.Config(cluster)],
                 PollInterval = TimeSpan.FromSeconds(5),
             },
-            () => new SimulatorHandler([cluster], asked.Clock),
-            asked.Clock
+            () => new SimulatorHandler([cluster], fixture.Clock),
+            fixture.Clock
         );
         var rules = DirectRules.SelectClusterRules(DirectRules.LoadShipped());
         var times = new SampleTimes();
@@ -40,18 +40,18 @@ public sealed class FailoverTests
             {
                 cluster.Kill(1);
             }
-            asked.Clock.Advance(TimeSpan.FromSeconds(1));
+            fixture.Clock.Advance(TimeSpan.FromSeconds(1));
             var sample = times.Add(second, rules.MaxLookbackSeconds);
             if (second % 10 == 0)
             {
                 evaluator.AddSamples(running.Analysis!, sample);
-                var at = evaluator.CreateInstant(sample, asked.Clock.GetUtcNow());
+                var at = evaluator.CreateInstant(sample, fixture.Clock.GetUtcNow());
                 evaluator.Evaluate(at, isComplete: true);
-                Show(evaluator.GetResult(evaluator.Active, at, asked.Clock.GetUtcNow()));
+                Show(evaluator.GetResult(evaluator.Active, at, fixture.Clock.GetUtcNow()));
             }
             else
             {
-                Show(evaluator.Preview(running.Analysis!, sample, asked.Clock.GetUtcNow()));
+                Show(evaluator.Preview(running.Analysis!, sample, fixture.Clock.GetUtcNow()));
                 times.RemoveLast();
             }
         }

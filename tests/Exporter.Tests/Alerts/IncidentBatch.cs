@@ -39,8 +39,8 @@ internal sealed class IncidentBatch
     {
         var alone = _incidents.Length == 1;
         var input = _incidents
-            .Select((one, i) => alone ? one.Input : one.Input.Renamed(series => Number(series, i)))
-            .Aggregate((all, one) => all.Beside(one));
+            .Select((entry, i) => alone ? entry.Input : entry.Input.Renamed(series => Number(series, i)))
+            .Aggregate((all, series) => all.Beside(series));
         var timeline = await rules.PlayAsync(beside is null ? input : input.Beside(beside), ct);
         if (alone)
         {
@@ -52,8 +52,8 @@ internal sealed class IncidentBatch
             throw new InvalidOperationException($"fires for no cluster of the batch: {string.Join('\n', strange)}");
         }
         return _incidents
-            .Select((one, i) => (one.Incident, Timeline: Part(timeline, i)))
-            .ToDictionary(one => one.Incident.Name, one => one.Timeline, StringComparer.Ordinal);
+            .Select((entry, i) => (entry.Incident, Timeline: Part(timeline, i)))
+            .ToDictionary(entry => entry.Incident.Name, entry => entry.Timeline, StringComparer.Ordinal);
     }
 
     public static bool StandsAlone(AlertIncident incident) =>

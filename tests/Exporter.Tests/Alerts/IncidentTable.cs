@@ -50,7 +50,7 @@ internal static class IncidentTable
             columns[0],
             columns[1],
             [.. alerts.Where(alert => alert[0] != '<')],
-            story => IncidentSteps.Play(story, columns[3])
+            run => IncidentSteps.Play(run, columns[3])
         )
         {
             JustBelow = alerts.FirstOrDefault(alert => alert[0] == '<')?[1..],

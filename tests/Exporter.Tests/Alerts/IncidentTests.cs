@@ -10,12 +10,12 @@ public sealed class IncidentTests
 
     [Theory]
     [MemberData(nameof(CauseNames))]
-    public void EachCauseHasATitleAndAdvice(string cause)
+    public void EachCauseHasATitleAndRemediation(string cause)
     {
         var example = Incidents.All.SingleOrDefault(incident => incident.Cause == cause);
         Assert.True(example is not null, $"Add an incident with the setting cause={cause} to incidents.txt.");
 
-        var story = new StringBuilder();
+        var transcript = new StringBuilder();
         var before = "";
         var found = new HashSet<string>();
         IncidentRun.Play(
@@ -28,7 +28,7 @@ public sealed class IncidentTests
                     incident => Assert.InRange(incident.Title.Length, 10, Incident.MaxTitle)
                 );
 
-                foreach (var condition in analysis.Holding.Where(one => one.Text.Length > 0))
+                foreach (var condition in analysis.Holding.Where(condition => condition.Text.Length > 0))
                 {
                     var description = analysis.Describe(condition);
                     Assert.InRange(description.Length, 1, 400);
@@ -47,7 +47,7 @@ public sealed class IncidentTests
                 var now = string.Concat(analysis.Incidents.Select(incident => Describe(incident, analysis)));
                 if (now != before)
                 {
-                    story.Append(
+                    transcript.Append(
                         CultureInfo.InvariantCulture,
                         $"{AlertTimeline.Clock(at)}\n{(now == "" ? "  nothing\n" : now)}\n"
                     );
@@ -57,11 +57,11 @@ public sealed class IncidentTests
         );
 
         Assert.Contains(cause, found);
-        GoldenFile.AssertMatches($"tests/Exporter.Tests/Golden/incidents/{cause}.txt", story.ToString());
+        GoldenFile.AssertMatches($"tests/Exporter.Tests/Golden/incidents/{cause}.txt", transcript.ToString());
     }
 
     [Fact]
-    public void AnIdcWhoseHeartbeatsWaitIsNotCalledDead()
+    public void IdcWithBlockedHeartbeatsIsNotReportedAsDown()
     {
         var (silent, blamed) = (new SortedSet<string>(), new SortedSet<string>());
 
@@ -72,7 +72,9 @@ public sealed class IncidentTests
                 var blobnodes = analysis.Snapshot.Services.Services.GetValueOrDefault(ServiceRecord.Blobnode);
                 silent.UnionWith(blobnodes?.Counts.Where(idc => idc.Online == 0).Select(idc => idc.Idc) ?? []);
                 blamed.UnionWith(
-                    analysis.Incidents.Where(one => one.Cause == "idc_down").SelectMany(one => one.Subjects)
+                    analysis
+                        .Incidents.Where(incident => incident.Cause == "idc_down")
+                        .SelectMany(incident => incident.Subjects)
                 );
             }
         );
@@ -82,7 +84,7 @@ public sealed class IncidentTests
     }
 
     [Fact]
-    public void AMemberThatIsCutOffIsStartedOnlyAfterItWasStopped()
+    public void RemediationStartsAPartitionedMemberOnlyAfterStoppingIt()
     {
         var advised = new SortedSet<string>();
 
@@ -100,8 +102,8 @@ public sealed class IncidentTests
             watch: (_, analysis) =>
                 advised.UnionWith(
                     analysis
-                        .Incidents.Where(one => one.Cause == "member_cut_off")
-                        .Select(one => string.Join(' ', one.Remediation.Select(step => step.Action)))
+                        .Incidents.Where(incident => incident.Cause == "member_cut_off")
+                        .Select(incident => string.Join(' ', incident.Remediation.Select(step => step.Action)))
                 )
         );
 
@@ -114,11 +116,11 @@ public sealed class IncidentTests
     [InlineData("4:50 fault 3 auth; 4:55 exporters restart; 5:00 isolate 3")]
     // The restart makes the other members refresh their space statistics before member 3 does.
     [InlineData("0:10 kill 3; 1:10 start 3; 5:30 isolate 3")]
-    public void LiveHostsAreNotBlamedForAMemberThatIsCutOff(string steps) =>
+    public void LiveHostsAreNotBlamedWhenAMemberIsPartitioned(string steps) =>
         Assert.Equal(["member_cut_off 10.0.0.3:9998"], FindCausesInSecondHalf(steps));
 
     [Fact]
-    public void AMemberThatRefusesTheSecretIsNotTakenForAnotherOneThatIsDead() =>
+    public void MemberThatRejectsTheSecretIsNotConfusedWithADeadMember() =>
         Assert.Equal(
             ["member_down 10.0.0.2:9998"],
             FindCausesInSecondHalf("2:00 fault 3 auth; 2:00 kill 2; 2:30 exporters restart")
@@ -137,7 +139,7 @@ public sealed class IncidentTests
                 causes.UnionWith(
                     analysis
                         .Incidents.Where(_ => at.TotalMinutes > 6)
-                        .Select(one => $"{one.Cause} {string.Join(' ', one.Subjects)}")
+                        .Select(incident => $"{incident.Cause} {string.Join(' ', incident.Subjects)}")
                 )
         );
         return causes;
@@ -146,8 +148,8 @@ public sealed class IncidentTests
     private static string Describe(Incident incident, ClusterAnalysis analysis)
     {
         var explained = analysis
-            .Conditions.Where(one => one.State == ConditionState.Yes && incident.Explains(one))
-            .Select(one => $"{one.Kind.Name} {one.Subject.Member}{one.Subject.Idc}".TrimEnd())
+            .Conditions.Where(condition => condition.State == ConditionState.Yes && incident.Explains(condition))
+            .Select(condition => $"{condition.Kind.Name} {condition.Subject.Member}{condition.Subject.Idc}".TrimEnd())
             .Distinct();
         return $"""
               {incident.Impact}: {incident.Title}

@@ -27,8 +27,8 @@ internal static class Incidents
     public static IReadOnlyList<AlertIncident> All { get; } = [.. Kinds.SelectMany(kind => kind)];
 
     /// <summary>Returns the matching incident with the fewest steps, or null if none matches.</summary>
-    public static AlertIncident? FindShortest(Func<AlertIncident, bool> meant) =>
-        All.Where(meant).MinBy(incident => incident.Length / incident.StepSeconds);
+    public static AlertIncident? FindShortest(Func<AlertIncident, bool> predicate) =>
+        All.Where(predicate).MinBy(incident => incident.Length / incident.StepSeconds);
 
     /// <summary>The names of the incidents to test in this run.</summary>
     public static TheoryData<string> Names => SelectNames(_ => true);
@@ -51,7 +51,13 @@ internal static class Incidents
         var asked = Environment.GetEnvironmentVariable("INCIDENT");
         var matching = All.Where(incident => Regex.IsMatch(incident.Name, asked ?? "")).ToList();
         return matching.Count > 0
-            ? [.. matching.Where(isMeant).Where(one => asked is not null || isUsual(one)).Select(one => one.Name)]
+            ?
+            [
+                .. matching
+                    .Where(isMeant)
+                    .Where(incident => asked is not null || isUsual(incident))
+                    .Select(incident => incident.Name),
+            ]
             : throw new InvalidOperationException($"no incident matches INCIDENT={asked}");
     }
 
@@ -74,18 +80,18 @@ internal static class Incidents
             "peers-are-ill-in-every-way",
             "16:00",
             ["PeerNotReplicating", "LearnerStuck", "PeerSnapshot", "MemberDown"],
-            story =>
+            run =>
             {
-                IncidentSteps.Play(story, Added("learner", 5, 6, 8, 9) + Added("voter", 7));
-                IncidentSteps.Play(story, "2:00-16:00 fail /stat 500 of 4; 2:00-16:00 fail /stat 500 of 9");
-                Ill(story, 2, "StateReplicate", lag: 1500, active: false); // inactive, so its lag is not reported
-                Ill(story, 3, "StateProbe", lag: 1500); // probed, so its lag is not reported either
-                Ill(story, 4, "StateReplicate", lag: 1500); // down, which MemberDown reports
-                Ill(story, 5, "StateReplicate", lag: 1100); // a slow learner
-                Ill(story, 6, "StateProbe", lag: 0); // a learner that has not responded yet
-                Ill(story, 7, "StateProbe", lag: 0); // a probed voter
-                Ill(story, 8, "StateSnapshot", lag: 1500); // a learner that receives a snapshot
-                Ill(story, 9, "StateProbe", lag: 0); // a learner that is down
+                IncidentSteps.Play(run, Added("learner", 5, 6, 8, 9) + Added("voter", 7));
+                IncidentSteps.Play(run, "2:00-16:00 fail /stat 500 of 4; 2:00-16:00 fail /stat 500 of 9");
+                SetPeerState(run, 2, "StateReplicate", lag: 1500, active: false); // inactive: lag is not reported
+                SetPeerState(run, 3, "StateProbe", lag: 1500); // probed, so its lag is not reported either
+                SetPeerState(run, 4, "StateReplicate", lag: 1500); // down, which MemberDown reports
+                SetPeerState(run, 5, "StateReplicate", lag: 1100); // a slow learner
+                SetPeerState(run, 6, "StateProbe", lag: 0); // a learner that has not responded yet
+                SetPeerState(run, 7, "StateProbe", lag: 0); // a probed voter
+                SetPeerState(run, 8, "StateSnapshot", lag: 1500); // a learner that receives a snapshot
+                SetPeerState(run, 9, "StateProbe", lag: 0); // a learner that is down
             }
         )
         {
@@ -96,11 +102,11 @@ internal static class Incidents
                 "the-same-peers-are-ill-in-other-ways",
                 "16:00",
                 [],
-                story =>
+                run =>
                 {
-                    IncidentSteps.Play(story, Added("learner", 7, 8, 9));
-                    Ill(story, 6, "StateSnapshot", lag: 0);
-                    Ill(story, 7, "StateReplicate", lag: 900);
+                    IncidentSteps.Play(run, Added("learner", 7, 8, 9));
+                    SetPeerState(run, 6, "StateSnapshot", lag: 0);
+                    SetPeerState(run, 7, "StateReplicate", lag: 900);
                 }
             )
             {
@@ -116,12 +122,12 @@ internal static class Incidents
             "the-queues-of-repairs-and-drops-grow",
             "5:00:00",
             ["RepairQueueGrows", "DiskBroken", "AnotherDiskBroken"],
-            story =>
+            run =>
             {
                 foreach (var i in Enumerable.Range(0, 9))
                 {
                     IncidentSteps.Play(
-                        story,
+                        run,
                         $"{(20 * i) + 2}:00 disk {i + 1} dropping; {(20 * i) + 2}:00 disk {i + 37} broken"
                     );
                 }
@@ -161,8 +167,8 @@ internal static class Incidents
     private static string Added(string kind, params int[] members) =>
         string.Concat(members.Select(id => $"0:20 {kind} {id}; 0:20 start {id}; "));
 
-    private static void Ill(IncidentRun story, ulong peer, string state, ulong lag, bool active = true) =>
-        story.Stat(
+    private static void SetPeerState(IncidentRun run, ulong peer, string state, ulong lag, bool active = true) =>
+        run.Stat(
             "2:00",
             "16:00",
             null,
@@ -180,7 +186,7 @@ internal static class Incidents
         );
 
     private static AlertIncident Played(Scenario scenario, string often, string lasts, string[] raises) =>
-        new($"scenario-{scenario.Name}{often}", lasts, raises, story => scenario.Play(story.Cluster))
+        new($"scenario-{scenario.Name}{often}", lasts, raises, run => scenario.Play(run.Cluster))
         {
             Shape = options => scenario.Configure(options with { FirstLeader = null }),
             PollSeconds = scenario.RepeatEvery is null ? 15 : 5, // one-time faults last for minutes

@@ -103,7 +103,9 @@ internal sealed class InputSeries(TimeSpan interval)
             $"rule_files: [{JsonSerializer.Serialize(rules)}]\nevaluation_interval: {Seconds(interval)}\n"
         );
         text.Append(CultureInfo.InvariantCulture, $"tests:\n- interval: {Seconds(interval)}\n  input_series:\n");
-        var series = _runs.Where(one => metrics.Contains(one.Key[..one.Key.IndexOf('{', StringComparison.Ordinal)]));
+        var series = _runs.Where(entry =>
+            metrics.Contains(entry.Key[..one.Key.IndexOf('{', StringComparison.Ordinal)])
+        );
         foreach (var (name, runs) in series)
         {
             text.Append(CultureInfo.InvariantCulture, $"  - {{series: {JsonSerializer.Serialize(name)}, values: \"");
@@ -187,12 +189,12 @@ internal sealed class InputSeries(TimeSpan interval)
             times =>
             {
                 var exporter = new ClusterRuleEvaluator(DirectRules.SelectExporterRules(rules), times, null, rules);
-                var judges = new Dictionary<string, ClusterRuleEvaluator> { [""] = exporter };
+                var evaluators = new Dictionary<string, ClusterRuleEvaluator> { [""] = exporter };
                 foreach (var cluster in clusters)
                 {
-                    judges.Add(cluster, new(DirectRules.SelectClusterRules(rules), times, exporter));
+                    evaluators.Add(cluster, new(DirectRules.SelectClusterRules(rules), times, exporter));
                 }
-                return judges;
+                return evaluators;
             },
             ClusterOf,
             restarts
@@ -216,10 +218,10 @@ internal sealed class InputSeries(TimeSpan interval)
     )
     {
         var times = new SampleTimes();
-        var judges = arrange(times);
+        var evaluators = arrange(times);
         var failures = new SortedSet<string>(StringComparer.Ordinal);
         var steps = new SortedDictionary<TimeSpan, HashSet<(string, string, string)>>();
-        var feed = new Feed(this, rules, (metric, labels) => judges[clusterOf(metric, labels)].Store);
+        var feed = new Feed(this, rules, (metric, labels) => evaluators[clusterOf(metric, labels)].Store);
         var used = feed.Labels;
         for (var step = 0; step < Scrapes; step++)
         {
@@ -227,16 +229,16 @@ internal sealed class InputSeries(TimeSpan interval)
             var now = at.TotalSeconds;
             if (restarts?.At.Any(restart => restart > at - interval && restart <= at) is true)
             {
-                var saved = SaveAndLoad(judges.Values, restarts.Value.Folder, now - interval.TotalSeconds);
+                var saved = SaveAndLoad(evaluators.Values, restarts.Value.Folder, now - interval.TotalSeconds);
                 times = new SampleTimes();
-                judges = arrange(times);
-                feed = new Feed(this, rules, (metric, labels) => judges[clusterOf(metric, labels)].Store);
+                evaluators = arrange(times);
+                feed = new Feed(this, rules, (metric, labels) => evaluators[clusterOf(metric, labels)].Store);
                 used = feed.Labels;
                 now -= interval.TotalSeconds / 2;
                 saved.Restore(
                     rules,
                     times,
-                    judges.GetValueOrDefault,
+                    evaluators.GetValueOrDefault,
                     interval.TotalSeconds,
                     now,
                     DateTimeOffset.UnixEpoch.AddSeconds(now)
@@ -246,31 +248,31 @@ internal sealed class InputSeries(TimeSpan interval)
             var sample = times.Add(now, rules.MaxLookbackSeconds);
             feed.Add(step, sample);
             steps[at] = [];
-            foreach (var judge in judges.Values)
+            foreach (var evaluator in evaluators.Values)
             {
-                judge.Evaluate(new Instant(judge.Store, sample, now), isComplete: true);
-                onStep?.Invoke(judge, new Instant(judge.Store, sample, now));
+                evaluator.Evaluate(new Instant(evaluator.Store, sample, now), isComplete: true);
+                onStep?.Invoke(evaluator, new Instant(evaluator.Store, sample, now));
                 if (step % 30 == 0)
                 {
-                    judge.Store.Forget(
+                    evaluator.Store.Forget(
                         rules.GetLookbackSeconds,
-                        used[judge.Store].Concat(judge.Active.Select(alert => alert.Labels))
+                        used[evaluator.Store].Concat(evaluator.Active.Select(alert => alert.Labels))
                     );
                 }
-                failures.UnionWith(judge.Failures.Select(failure => $"{failure.Key}: {failure.Value}\n"));
-                steps[at].UnionWith(Firing(judge.Active));
+                failures.UnionWith(evaluator.Failures.Select(failure => $"{failure.Key}: {failure.Value}\n"));
+                steps[at].UnionWith(Firing(evaluator.Active));
             }
         }
         return AlertTimeline.Of(steps, interval, string.Concat(failures));
     }
 
-    private static SavedAlerts SaveAndLoad(IEnumerable<ClusterRuleEvaluator> judges, string folder, double now)
+    private static SavedAlerts SaveAndLoad(IEnumerable<ClusterRuleEvaluator> evaluators, string folder, double now)
     {
         var log = new LoggerConfiguration().CreateLogger();
         using var storage = new StorageDirectory(folder, log);
         var file = new AlertStateFile(storage);
         var wall = DateTimeOffset.UnixEpoch.AddSeconds(now);
-        var all = judges.ToList();
+        var all = evaluators.ToList();
         file.Save(all, [], true, now, wall);
         file.Written.GetAwaiter().GetResult();
         file.DisposeAsync().AsTask().GetAwaiter().GetResult();
@@ -334,17 +336,25 @@ internal sealed class InputSeries(TimeSpan interval)
             _series =
             [
                 .. input
-                    ._runs.Select(one => (Name: SampleLine.ParseSeries(one.Key), Runs: one.Value))
-                    .Where(one => rules.UsesMetric(one.Name.Metric))
-                    .Select(one =>
-                        (one.Name.Metric, Store: storeOf(one.Name.Metric, one.Name.Labels), one.Name.Labels, one.Runs)
+                    ._runs.Select(entry => (Name: SampleLine.ParseSeries(entry.Key), Runs: entry.Value))
+                    .Where(series => rules.UsesMetric(series.Name.Metric))
+                    .Select(series =>
+                        (
+                            series.Name.Metric,
+                            Store: storeOf(series.Name.Metric, series.Name.Labels),
+                            series.Name.Labels,
+                            series.Runs
+                        )
                     )
-                    .Select(one => (one.Metric, one.Store, one.Store.Labels.Intern(one.Labels), one.Runs)),
+                    .Select(series =>
+                        (series.Metric, series.Store, series.Store.Labels.Intern(series.Labels), series.Runs)
+                    ),
             ];
             _at = new int[_series.Count];
         }
 
-        public ILookup<SeriesStore, LabelSet> Labels => _series.ToLookup(one => one.Store, one => one.Labels);
+        public ILookup<SeriesStore, LabelSet> Labels =>
+            _series.ToLookup(series => series.Store, series => series.Labels);
 
         public void Add(int step, int sample)
         {

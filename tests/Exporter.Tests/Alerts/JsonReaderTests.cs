@@ -24,7 +24,7 @@ public sealed class JsonReaderTests(JsonReaderTests.Exporters exporters) : IClas
 
     [Theory]
     [MemberData(nameof(Names))]
-    public async Task TheApiIsAsDocumentedAndStatusReadsIt(string name)
+    public async Task ApiResponsesMatchTheOpenApiDocumentAndStatusParsesThem(string name)
     {
         var answers = Matrix.Api(Incidents.Named(name));
         Assert.Empty(
@@ -33,18 +33,18 @@ public sealed class JsonReaderTests(JsonReaderTests.Exporters exporters) : IClas
             )
         );
 
-        var told = await ExporterAlerts.FetchAsync(
+        var fetched = await ExporterAlerts.FetchAsync(
             ExporterAddress.Parse(exporters.Serve(answers), out _)!,
             ["page"],
             ["prod"],
             Ct
         );
 
-        Assert.Null(told.Note);
-        Assert.Equal(answers.Page.Alerts.Length, told.List.Of("prod").Count());
+        Assert.Null(fetched.Note);
+        Assert.Equal(answers.Page.Alerts.Length, fetched.List.Of("prod").Count());
         var listed = JsonNode.Parse(answers.Bodies[ApiEndpoints.Clusters])!["clusters"]![0]!;
-        Assert.Equal((bool)listed["sidecar"]! ? 0 : 1, told.Reports.Count);
-        foreach (var report in told.Reports.Values)
+        Assert.Equal((bool)listed["sidecar"]! ? 0 : 1, fetched.Reports.Count);
+        foreach (var report in fetched.Reports.Values)
         {
             Assert.StartsWith("prod: ", StatusText.Format([report], TerminalFormat.Pipe), StringComparison.Ordinal);
             var json = JsonNode.Parse(StatusJson.Format([report], Exit, indented: false))!["clusters"]![0]!;
@@ -55,7 +55,7 @@ public sealed class JsonReaderTests(JsonReaderTests.Exporters exporters) : IClas
     /// <summary>Users may upgrade the exporter first and keep using an older version of the status command.</summary>
     [Fact]
     [Trait("Run", "release")]
-    public async Task ReleasedProgramsReadItToo()
+    public async Task OlderReleasesOfStatusParseTheCurrentApi()
     {
         var programs = Environment.GetEnvironmentVariable("RELEASED")?.Split(':') ?? [];
         Assert.SkipWhen(programs.Length == 0, "RELEASED=PROGRAM:PROGRAM names none of an older version");
@@ -69,7 +69,11 @@ public sealed class JsonReaderTests(JsonReaderTests.Exporters exporters) : IClas
         {
             foreach (var program in programs)
             {
-                var output = await AskAsync(program, $"--config.file={file}", $"--exporter={exporters.Serve(answers)}");
+                var output = await RunStatusAsync(
+                    program,
+                    $"--config.file={file}",
+                    $"--exporter={exporters.Serve(answers)}"
+                );
                 Assert.True(
                     JsonNode.Parse(output)!["clusters"]![0]!["alerts"]?.AsArray().Count == answers.Page.Alerts.Length,
                     $"{program}: {output}"
@@ -79,7 +83,7 @@ public sealed class JsonReaderTests(JsonReaderTests.Exporters exporters) : IClas
     }
 
     /// <summary>Runs the status command, and retries if it times out because the machine is busy.</summary>
-    private static async Task<string> AskAsync(string program, params string[] flags)
+    private static async Task<string> RunStatusAsync(string program, params string[] flags)
     {
         for (var tries = 1; ; tries++)
         {

@@ -32,14 +32,14 @@ internal static class Matrix
                 _ =>
                     new(() =>
                     {
-                        var one = IncidentRun.Play(
+                        var series = IncidentRun.Play(
                             incident,
                             incident.Watching,
                             whenWorse: registry => Answers[incident.Name] = Web.ApiAnswers.Take(registry)
                         );
                         return incident.Also is { } also
-                            ? one.Beside(IncidentRun.Play(also, also.Watching, "second"))
-                            : one;
+                            ? series.Beside(IncidentRun.Play(also, also.Watching, "second"))
+                            : series;
                     })
             )
             .Value;

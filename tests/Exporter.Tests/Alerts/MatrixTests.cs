@@ -12,7 +12,7 @@ public sealed class MatrixTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    public void AnIncidentRaisesWhatItMustAndNothingElse(string name)
+    public void SimulatedIncidentRaisesExactlyTheExpectedAlerts(string name)
     {
         var incident = Incidents.Named(name);
 
@@ -26,7 +26,7 @@ public sealed class MatrixTests
 
     [Theory]
     [MemberData(nameof(Recordings))]
-    public void ARecordedIncidentRaisesWhatItMustAndNothingElse(string name)
+    public void RecordedIncidentRaisesExactlyTheExpectedAlerts(string name)
     {
         var timeline = RecordedIncidents.Timeline(name);
 
@@ -46,14 +46,14 @@ public sealed class MatrixTests
     /// series.</summary>
     [Theory]
     [MemberData(nameof(Direct))]
-    public void EvaluatedByItselfAClusterRaisesTheSame(string name) =>
+    public void PerClusterEvaluationRaisesTheSameAlertsAsCombinedEvaluation(string name) =>
         Assert.Equal(
             $"{Matrix.Timeline(Incidents.Named(name))}",
             $"{Matrix.Alone(Incidents.Named(name)).EvaluateApart(Matrix.Rules)}"
         );
 
     [Fact]
-    public void TheTimelinesAreThoseOfIncidents()
+    public void TimelinesFileHasNoEntriesForDeletedIncidents()
     {
         var gone = TimelineFile
             .Names.Except(Incidents.All.Select(incident => incident.Name))

@@ -18,26 +18,26 @@ internal sealed partial record Mutant(ShippedRule Original, ShippedRule Rule, st
         {
             if (match.Index > from)
             {
-                yield return Made(rule, match, Turned(match.Value));
+                yield return Create(rule, match, Invert(match.Value));
             }
         }
         foreach (Match match in Grouping().Matches(rule.Text[..to]))
         {
             if (match.Index > from)
             {
-                yield return Made(rule, match, match.Groups[1].Value + match.Groups[2].Value);
+                yield return Create(rule, match, match.Groups[1].Value + match.Groups[2].Value);
             }
         }
         foreach (Match match in Alternative().Matches(rule.Text[..to]))
         {
             if (match.Index > from)
             {
-                yield return Made(rule, match, "");
+                yield return Create(rule, match, "");
             }
         }
         if (Wait().Match(rule.Text) is { Success: true } wait)
         {
-            yield return Made(rule, wait, Halved(wait.Value));
+            yield return Create(rule, wait, Halved(wait.Value));
         }
         if (!rule.IsAlert || rule.Name == Rules.Watchdog)
         {
@@ -49,25 +49,25 @@ internal sealed partial record Mutant(ShippedRule Original, ShippedRule Rule, st
             {
                 continue;
             }
-            foreach (var other in match.Value.EndsWith(']') ? [Sixth(match)] : Moved(match.Value))
+            foreach (var other in match.Value.EndsWith(']') ? [ShortenToASixth(match)] : ShiftThreshold(match.Value))
             {
-                yield return Made(rule, match, other);
+                yield return Create(rule, match, other);
             }
         }
         // Mutation: the alert keeps firing for a day after the fault is fixed.
         if (Keeps().Match(rule.Text) is { Success: true } keeps)
         {
-            yield return Made(rule, keeps, "keep_firing_for: 1d");
+            yield return Create(rule, keeps, "keep_firing_for: 1d");
         }
         else if (Labels().Match(rule.Text) is { Success: true } start)
         {
-            yield return Made(rule, start, "keep_firing_for: 1d\n    labels:");
+            yield return Create(rule, start, "keep_firing_for: 1d\n    labels:");
         }
     }
 
     public override string ToString() => $"{Original.Name}: {Fault}";
 
-    private static Mutant Made(ShippedRule rule, Match match, string by)
+    private static Mutant Create(ShippedRule rule, Match match, string by)
     {
         var text = rule.Text[..match.Index] + by + rule.Text[(match.Index + match.Length)..];
         var line = rule.Text[(rule.Text.LastIndexOf('\n', match.Index) + 1)..rule.Text.IndexOf('\n', match.Index)]
@@ -75,7 +75,7 @@ internal sealed partial record Mutant(ShippedRule Original, ShippedRule Rule, st
         return new Mutant(rule, rule with { Text = text }, $"\"{match.Value}\" is \"{by}\" in: {line}");
     }
 
-    private static string Turned(string comparison) =>
+    private static string Invert(string comparison) =>
         comparison switch
         {
             "==" => "!=",
@@ -89,7 +89,7 @@ internal sealed partial record Mutant(ShippedRule Original, ShippedRule Rule, st
 
     /// <summary>Returns mutated thresholds: 0 becomes 10, a small integer changes by 1, and other values by a factor of
     /// 1.4.</summary>
-    private static string[] Moved(string limit)
+    private static string[] ShiftThreshold(string limit)
     {
         var value = double.Parse(limit, System.Globalization.CultureInfo.InvariantCulture);
         return value == 0 ? ["10"]
@@ -100,7 +100,7 @@ internal sealed partial record Mutant(ShippedRule Original, ShippedRule Rule, st
             number.ToString("0.####", System.Globalization.CultureInfo.InvariantCulture);
     }
 
-    private static string Sixth(Match range)
+    private static string ShortenToASixth(Match range)
     {
         var unit = range.Groups[2].Value switch
         {

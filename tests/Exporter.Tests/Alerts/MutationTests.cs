@@ -34,15 +34,15 @@ public sealed class MutationTests(ITestOutputHelper output)
     /// <summary>For speed, the mutants run in the exporter's own evaluator, on series that the original rules recorded
     /// once per incident. PromtoolTests checks that this evaluator matches Prometheus.</summary>
     [Fact, Trait("Run", "release")]
-    public async Task AFaultInARuleIsSeen()
+    public async Task IncidentsDetectNearlyAllMutationsOfTheAlertRules()
     {
         // Set MUTATE=NoLeader,QuorumLost to mutate only those rules in a local run.
         var only = Environment.GetEnvironmentVariable("MUTATE")?.Split(',');
-        bool IsAsked(string rule) => only is null || only.Contains(rule);
+        bool IsSelected(string rule) => only is null || only.Contains(rule);
         // Skip recording rules that no alert reads; they exist for users' own rules. Many alerts share the
         // clustermgr_unanswered clause, which keeps them firing while no member responds, so mutate it only once.
         var mutants = Rules
-            .Shipped.All.Where(rule => IsAsked(rule.Name) && (rule.IsAlert || Rules.Shipped.Dependants(rule).Any()))
+            .Shipped.All.Where(rule => IsSelected(rule.Name) && (rule.IsAlert || Rules.Shipped.Dependants(rule).Any()))
             .SelectMany(Mutant.Of)
             .DistinctBy(mutant =>
                 mutant.Original.IsAlert && mutant.Fault.Contains("clustermgr_unanswered:", StringComparison.Ordinal)
@@ -50,7 +50,7 @@ public sealed class MutationTests(ITestOutputHelper output)
                     : $"{mutant}"
             )
             .ToList();
-        var unseen = new ConcurrentDictionary<Faulty, bool>(
+        var undetected = new ConcurrentDictionary<Faulty, bool>(
             mutants.Select(mutant => KeyValuePair.Create(new Faulty(mutant), true))
         );
         await Parallel.ForEachAsync(
@@ -64,13 +64,19 @@ public sealed class MutationTests(ITestOutputHelper output)
             },
             async (incident, ct) =>
             {
-                foreach (var seen in await SeenAsync(incident, unseen.Keys.Where(fault => fault.Asks(incident)), ct))
+                foreach (
+                    var detected in await FindDetectedAsync(
+                        incident,
+                        undetected.Keys.Where(fault => fault.IsTestedBy(incident)),
+                        ct
+                    )
+                )
                 {
-                    unseen.TryRemove(seen, out _);
+                    undetected.TryRemove(detected, out _);
                 }
             }
         );
-        var left = unseen.Keys.Select(fault => $"{fault.Mutant}").Order(StringComparer.Ordinal).ToList();
+        var left = undetected.Keys.Select(fault => $"{fault.Mutant}").Order(StringComparer.Ordinal).ToList();
         output.WriteLine($"{mutants.Count} faults, {mutants.Count - left.Count} detected; not detected:");
         left.ForEach(output.WriteLine);
 
@@ -79,22 +85,22 @@ public sealed class MutationTests(ITestOutputHelper output)
     }
 
     /// <summary>Returns the mutants that change the incident's alert timeline.</summary>
-    private static async Task<IReadOnlyList<Faulty>> SeenAsync(
+    private static async Task<IReadOnlyList<Faulty>> FindDetectedAsync(
         AlertIncident incident,
         IEnumerable<Faulty> faults,
         CancellationToken ct
     )
     {
-        var asked = faults.ToList();
-        if (asked.Count == 0)
+        var candidates = faults.ToList();
+        if (candidates.Count == 0)
         {
             return [];
         }
         var input = Matrix.Input(incident);
         var timeline = Matrix.Timeline(incident);
         var recorded = input.Recorded(Matrix.Rules);
-        var seen = new List<Faulty>();
-        foreach (var fault in asked)
+        var detected = new List<Faulty>();
+        foreach (var fault in candidates)
         {
             ct.ThrowIfCancellationRequested();
             if (
@@ -102,10 +108,10 @@ public sealed class MutationTests(ITestOutputHelper output)
                 != timeline.Only(fault.Alerts).ToString()
             )
             {
-                seen.Add(fault);
+                detected.Add(fault);
             }
         }
-        return seen;
+        return detected;
     }
 
     /// <summary>A mutant, together with the rules that depend on the mutated rule.</summary>
@@ -128,7 +134,7 @@ public sealed class MutationTests(ITestOutputHelper output)
 
         /// <summary>True if the incident involves an affected alert, or is one of those that run against every
         /// mutant.</summary>
-        public bool Asks(AlertIncident incident) =>
+        public bool IsTestedBy(AlertIncident incident) =>
             OtherIncidents.Contains(incident.Name)
             || incident.Raises.Any(Alerts.Contains)
             || (incident.JustBelow is { } alert && Alerts.Contains(alert));

@@ -10,7 +10,7 @@ public sealed class PromtoolTests
 
     /// <summary>Runs the shortest incident of each kind, all in one promtool run.</summary>
     [Fact]
-    public async Task AnIncidentOfEachKindRaisesTheSame()
+    public async Task EvaluatorMatchesPromtoolForOneIncidentOfEachKind()
     {
         var sample = Incidents
             .Kinds.Select(kind => kind.Where(IsSample).MinBy(incident => incident.Length))
@@ -23,7 +23,7 @@ public sealed class PromtoolTests
     /// <summary>Runs two incidents per alert: one that raises it, and one that stays just below its
     /// threshold.</summary>
     [Fact, Trait("Run", "release")]
-    public async Task EveryAlertIsRaisedTheSame() =>
+    public async Task EvaluatorMatchesPromtoolForEveryAlert() =>
         await Parallel.ForEachAsync(
             IncidentBatch.Split(
                 [
@@ -45,7 +45,7 @@ public sealed class PromtoolTests
         );
 
     [Fact, Trait("Run", "release")]
-    public async Task EveryRecordedIncidentRaisesTheSame()
+    public async Task EvaluatorMatchesPromtoolForEveryRecordedIncident()
     {
         foreach (var name in RecordedIncidents.Names)
         {

@@ -38,7 +38,7 @@ public sealed class RestartedExporterTests
 
     [Theory]
     [MemberData(nameof(Watched))]
-    public void PrometheusRaisesTheSame(string name)
+    public void PrometheusRaisesTheSameAlertsWhenTheExporterRestarts(string name)
     {
         var incident = Incidents.Named(name);
         var whole = Matrix.Timeline(incident);
@@ -52,7 +52,7 @@ public sealed class RestartedExporterTests
     /// file.</summary>
     [Theory]
     [MemberData(nameof(Direct))]
-    public void TheExporterItselfRaisesTheSame(string name)
+    public void BuiltInEvaluatorRaisesTheSameAlertsWhenTheExporterRestarts(string name)
     {
         var incident = Incidents.Named(name);
         var whole = Matrix.Timeline(incident);
@@ -81,12 +81,12 @@ public sealed class RestartedExporterTests
             _ => IncidentRun.Play(incident with { Tell = Tell })
         );
 
-        void Tell(IncidentRun story)
+        void Tell(IncidentRun run)
         {
-            incident.Tell(story);
+            incident.Tell(run);
             foreach (var at in restarts)
             {
-                story.At($"{at.TotalSeconds}", () => story.Watchers.ForEach(watcher => watcher.Restart()));
+                run.At($"{at.TotalSeconds}", () => run.Watchers.ForEach(watcher => watcher.Restart()));
             }
         }
     }

@@ -27,7 +27,7 @@ public sealed class RestartedPrometheusTests
     /// data.</summary>
     [Theory]
     [MemberData(nameof(Paging))]
-    public void APrometheusWithoutAPastPagesAsWell(string name)
+    public void PrometheusStartedDuringAnOutageStillPages(string name)
     {
         var incident = Incidents.Named(name);
         var whole = Matrix.Timeline(incident);

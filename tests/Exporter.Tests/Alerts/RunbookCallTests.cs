@@ -38,7 +38,7 @@ public sealed partial class RunbookCallTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public void EveryWriteHasThePathAndTheFieldsThatTheServerReads()
+    public void RunbookWritesUseThePathsAndFieldsThatClustermgrExpects()
     {
         var writes = Write().Matches(Runbooks).ToList();
 
@@ -53,7 +53,7 @@ public sealed partial class RunbookCallTests
     /// <summary>Covers all documents. With its audit log enabled, clustermgr parses the body as a form unless the
     /// Content-Type is JSON.</summary>
     [Fact]
-    public void EveryWriteIsBoundedShowsItsStatusAndNamesItsFormat()
+    public void DocumentedCurlWritesSetATimeoutPrintTheStatusAndDeclareJson()
     {
         var lines = Directory
             .EnumerateFiles(AlertFiles.InRepository("docs"), "*.md", SearchOption.AllDirectories)
@@ -78,7 +78,7 @@ public sealed partial class RunbookCallTests
     /// <summary>Blobnodes and shardnodes both number their disks from 1, and marking the wrong disk broken cannot be
     /// undone.</summary>
     [Fact]
-    public void EveryCallThatBreaksADiskIsNamedByTheKindOfItsNode()
+    public void RunbookStatesTheNodeTypeBeforeEachCallThatMarksADiskBroken()
     {
         var lines = Runbooks.Split('\n');
         var calls = lines.Index().Where(line => line.Item.Contains("disk/set -H", StringComparison.Ordinal)).ToList();
@@ -98,7 +98,7 @@ public sealed partial class RunbookCallTests
     }
 
     [Fact]
-    public void ASwitchIsOnlyEverSetToTheValuesThatWork() =>
+    public void RunbooksSetSwitchesOnlyToTrueOrFalse() =>
         Assert.All(
             Write().Matches(Runbooks).Where(write => write.Groups["path"].Value == "/config/set"),
             write =>
@@ -109,13 +109,13 @@ public sealed partial class RunbookCallTests
         );
 
     [Fact]
-    public void EveryReadIsOneThatTheServerHas() =>
+    public void RunbookReadsUseOnlyPathsThatClustermgrServes() =>
         Assert.All(Read().Matches(Runbooks), read => Assert.Contains(read.Groups[1].Value, ReadPaths));
 
     [Theory]
     [InlineData("/stat", "APFTZQAAAACHT8VHY5ieS7Py-0BWC1tt")]
     [InlineData("/config/get?key=disk_repair", "APFTZQAAAACoFdo1E5ShRhgX5qGiUd1q")]
-    public async Task TheTokenThatAPersonMakesIsTheOneThatTheServerMakes(string path, string token)
+    public async Task RunbookTokenFunctionComputesTheSameTokenAsClustermgr(string path, string token)
     {
         var (exit, output) = await BashAsync($"TS=1700000000; token '{path}'");
 
@@ -128,7 +128,7 @@ public sealed partial class RunbookCallTests
         "-sS -m 15 -w ' %{http_code}\n' 'http://10.0.0.1:9998/config/get?key=disk_repair'",
         "APFTZQAAAACoFdo1E5ShRhgX5qGiUd1q"
     )]
-    public async Task ACallThatIsPastedCarriesTheTokenOfItsPath(string arguments, string token)
+    public async Task RunbookCurlWrapperSendsTheTokenForTheRequestPath(string arguments, string token)
     {
         var (exit, output) = await BashAsync($"command() {{ printf '%s|' \"$@\"; }}; TS=1700000000; curl {arguments}");
 

@@ -11,7 +11,7 @@ public sealed partial class RunbookTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public void EveryAlertHasOneEntryAndEveryEntryAnAlertInTheSameOrder() =>
+    public void RunbookEntriesMatchTheAlertsInNameAndOrder() =>
         Assert.Equal(AlertFiles.AlertNames, Entries().Select(entry => entry.Title));
 
     /// <summary>An operator who was paged needs the impact in at most 50 words, followed directly by the
@@ -19,7 +19,7 @@ public sealed partial class RunbookTests
     [Theory]
     [InlineData(Runbooks, "**Fixed when** ")]
     [InlineData(Chinese, "**已恢复：** ")]
-    public void WhatToDoComesAtOnceAndThenHowToSeeThatItWorked(string document, string end) =>
+    public void RunbookEntryHasAShortIntroThenStepsThenAFixedWhenCheck(string document, string end) =>
         Assert.All(
             Markdown.Sections(AlertFiles.Text(document)),
             entry =>
@@ -36,11 +36,11 @@ public sealed partial class RunbookTests
         );
 
     [Fact]
-    public void TheyAreShort() => Assert.InRange(AlertFiles.Text(Runbooks).Length, 20_000, 58_000);
+    public void RunbooksStayWithinTheirSizeLimit() => Assert.InRange(AlertFiles.Text(Runbooks).Length, 20_000, 58_000);
 
     /// <summary>A code block has at most one write, so that pasting it cannot make two changes.</summary>
     [Fact]
-    public void ACallThatChangesAClusterStandsAloneAndAfterItsCondition()
+    public void RunbookWritesFollowAPreconditionAndHaveSeparateCodeBlocks()
     {
         foreach (var entry in Documents[..2].SelectMany(document => Markdown.Sections(AlertFiles.Text(document))))
         {
@@ -58,7 +58,7 @@ public sealed partial class RunbookTests
     }
 
     [Fact]
-    public void EveryPageIsThereInChineseWithTheSameCommands()
+    public void EveryPagingAlertHasAChineseRunbookWithTheSameCommands()
     {
         var english = Entries().ToDictionary(entry => entry.Title);
         var chinese = Markdown.Sections(AlertFiles.Text(Chinese));
@@ -89,7 +89,7 @@ public sealed partial class RunbookTests
     /// <summary>Services cannot start without a clustermgr quorum, so restarting one during a quorum loss also breaks
     /// reads.</summary>
     [Fact]
-    public void BeforeAServiceIsRestartedTheQuorumIsAsked()
+    public void RunbooksCheckTheQuorumBeforeRestartingAService()
     {
         var advising = Entries()
             .Select(entry => (entry.Title, Text: string.Join(' ', entry.Lines)))
@@ -102,8 +102,8 @@ public sealed partial class RunbookTests
             advising,
             entry =>
                 Assert.True(
-                    Quorum().Match(entry.Text) is { Success: true, Index: var asked }
-                        && asked < entry.Remediation.Index,
+                    Quorum().Match(entry.Text) is { Success: true, Index: var checkedAt }
+                        && checkedAt < entry.Remediation.Index,
                     $"{entry.Title}: {entry.Remediation.Value}"
                 )
         );
@@ -119,7 +119,7 @@ public sealed partial class RunbookTests
 
     /// <summary>Proxies and schedulers keep running without Kafka, but cannot start without it.</summary>
     [Fact]
-    public void BeforeAProxyOrSchedulerIsRestartedKafkaIsAsked()
+    public void RunbooksCheckKafkaBeforeRestartingAProxyOrScheduler()
     {
         var advising = Documents[..2]
             .SelectMany(document => Markdown.Sections(AlertFiles.Text(document)))
@@ -133,8 +133,8 @@ public sealed partial class RunbookTests
             advising,
             entry =>
                 Assert.True(
-                    entry.Text.IndexOf("Kafka", StringComparison.Ordinal) is >= 0 and var asked
-                        && asked < entry.Remediation.Index,
+                    entry.Text.IndexOf("Kafka", StringComparison.Ordinal) is >= 0 and var checkedAt
+                        && checkedAt < entry.Remediation.Index,
                     $"{entry.Title}: {entry.Remediation.Value}"
                 )
         );
@@ -145,7 +145,7 @@ public sealed partial class RunbookTests
 
     /// <summary>Checks commands, flags and switch names with the program's own parser.</summary>
     [Fact]
-    public void EveryCallOfTheProgramIsOneThatItTakes()
+    public void RunbookCommandLinesParseWithoutErrors()
     {
         var calls = Documents
             .Select(document => AlertFiles.Text(document).Split('\n'))
@@ -182,7 +182,7 @@ public sealed partial class RunbookTests
     }
 
     [Fact]
-    public void EveryAlertLinksToItsEntry() =>
+    public void EveryAlertLinksToItsRunbookEntry() =>
         Assert.All(
             AlertFiles.Alerts,
             alert =>
@@ -223,7 +223,7 @@ public sealed partial class RunbookTests
     /// <summary>A member keeps its metadata in several directories and loses most of it if one is empty at startup, so
     /// runbooks must use the one procedure in operations.md.</summary>
     [Fact]
-    public void NoEntryReplacesAMemberInAWayOfItsOwn()
+    public void RunbooksLeaveMemberReplacementToTheOperationsGuide()
     {
         Assert.Contains("## Replacing a member", AlertFiles.Text(Operations), StringComparison.Ordinal);
         Assert.DoesNotContain("member add -", AlertFiles.Text(Runbooks), StringComparison.Ordinal);
@@ -248,7 +248,7 @@ public sealed partial class RunbookTests
     [InlineData("docs/alerting.md")]
     [InlineData("alerts/prometheus.example.yaml")]
     [InlineData("alerts/alertmanager.example.yaml")]
-    public void EverySeriesAndEveryAlertThatIsNamedExists(string document)
+    public void SeriesAndAlertsMentionedInDocumentsExist(string document)
     {
         var text = AlertFiles.Text(document);
 
@@ -257,7 +257,7 @@ public sealed partial class RunbookTests
     }
 
     [Fact]
-    public void TheQueryForOlderExportersHasTheVersionOfItsRule() =>
+    public void RunbookQueryForOutdatedExportersUsesTheSameVersionAsTheRule() =>
         Assert.Contains(
             Regex
                 .Match(

@@ -43,7 +43,7 @@ internal static class SampleLine
             }
             at += text[at + 1] == ',' ? 2 : 1;
         }
-        labels.Sort(static (one, other) => string.CompareOrdinal(one.Key, other.Key));
+        labels.Sort(static (left, right) => string.CompareOrdinal(left.Key, right.Key));
         return (text[..open], [.. labels]);
     }
 

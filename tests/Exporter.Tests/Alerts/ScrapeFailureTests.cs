@@ -41,7 +41,7 @@ public sealed class ScrapeFailureTests
     /// alert that fires for only one step may be missed) or a step early, but must otherwise be unchanged.</summary>
     [Theory]
     [MemberData(nameof(Raising))]
-    public void AScrapeThatFailsOnceNeitherHidesNorEndsAnAlert(string name)
+    public void SingleFailedScrapeNeitherHidesNorResolvesAnAlert(string name)
     {
         var incident = Finer(Incidents.Named(name));
         var raises = incident.Raises.ToHashSet(StringComparer.Ordinal);

@@ -12,7 +12,7 @@ public sealed class VariantTests
 
     [Theory]
     [MemberData(nameof(Fine))]
-    public void TwoExportersOnOneClusterRaiseTheSame(string name)
+    public void TwoExportersRaiseTheSameAlertsAsOne(string name)
     {
         var incident = Incidents.Named(name);
 
@@ -20,12 +20,12 @@ public sealed class VariantTests
 
         Assert.Equal("", timeline.Errors);
         Assert.Equal([.. incident.Raises.Order(StringComparer.Ordinal)], timeline.Alerts);
-        AssertNothingGoesOn(incident, timeline);
+        AssertAlertsResolve(incident, timeline);
     }
 
     [Theory]
     [MemberData(nameof(Fine))]
-    public void AnExporterBesideEachMemberRaisesTheSame(string name)
+    public void SidecarsRaiseTheSameAlertsAsACentralExporter(string name)
     {
         var incident = Incidents.Named(name);
 
@@ -36,11 +36,11 @@ public sealed class VariantTests
             [.. (incident.RaisesBesideMembers ?? incident.Raises).Order(StringComparer.Ordinal)],
             timeline.Alerts
         );
-        AssertNothingGoesOn(incident, timeline);
+        AssertAlertsResolve(incident, timeline);
     }
 
     [Fact]
-    public void WithNoExporterLeftOneAlertSpeaksForAllClusters()
+    public void SingleExporterAbsentAlertFiresWhenAllExportersAreDown()
     {
         var timeline = IncidentRun.Play(Incidents.Named("the-exporters-are-gone")).Evaluate(Matrix.Rules);
 
@@ -49,7 +49,7 @@ public sealed class VariantTests
     }
 
     [Fact]
-    public void ADemoThatEndedPagesNobodyAndHidesNoRealCluster()
+    public void StoppedDemoRaisesNoAlertAndDoesNotMaskARealCluster()
     {
         var demo = IncidentRun.Play(Incidents.Named("a-demo-ends"), name: "demo");
 
@@ -59,7 +59,7 @@ public sealed class VariantTests
     }
 
     [Fact]
-    public void TwoClustersInTroubleRaiseWhatEachOfThemRaisesAlone()
+    public void SimultaneousIncidentsInTwoClustersRaiseIndependentAlerts()
     {
         var one = Incidents.Named("both-followers-killed");
         var two = Incidents.Named("every-member-cut-off-from-every-other");
@@ -76,7 +76,7 @@ public sealed class VariantTests
     /// <summary>The seeds vary the initial leader, the election timeout, and how long the new leader takes to
     /// respond.</summary>
     [Fact]
-    public void NoNormalFailoverPagesAnybody()
+    public void NormalFailoverDoesNotPage()
     {
         Parallel.ForEach(
             Enumerable.Range(1, 24),
@@ -88,37 +88,37 @@ public sealed class VariantTests
                     $"failover-{seed}",
                     "8:00",
                     [],
-                    story =>
+                    run =>
                     {
-                        story.At(
+                        run.At(
                             $"2:{seed:00}",
                             () =>
                             {
-                                if (story.Cluster.Leader is not { } leader)
+                                if (run.Cluster.Leader is not { } leader)
                                 {
                                     return;
                                 }
                                 if (seed % 3 == 0)
                                 {
-                                    story.Cluster.Hang(leader);
+                                    run.Cluster.Hang(leader);
                                 }
                                 else
                                 {
-                                    story.Cluster.Kill(leader);
+                                    run.Cluster.Kill(leader);
                                 }
                             }
                         );
-                        story.At(
+                        run.At(
                             "5:00",
                             () =>
                                 Array.ForEach(
-                                    story.Cluster.Members.ToArray(),
+                                    run.Cluster.Members.ToArray(),
                                     member =>
                                     {
-                                        story.Cluster.Resume(member.Id);
+                                        run.Cluster.Resume(member.Id);
                                         if (!member.Listening)
                                         {
-                                            story.Cluster.Start(member.Id);
+                                            run.Cluster.Start(member.Id);
                                         }
                                     }
                                 )
@@ -148,7 +148,7 @@ public sealed class VariantTests
 
     /// <summary>Asserts that alerts which resolve with one exporter also resolve with several before the incident
     /// ends.</summary>
-    private static void AssertNothingGoesOn(AlertIncident incident, AlertTimeline timeline)
+    private static void AssertAlertsResolve(AlertIncident incident, AlertTimeline timeline)
     {
         var last = Matrix.Timeline(incident).Firings.GroupBy(firing => firing.Alert);
         var ended = last.Where(alert => alert.Max(firing => firing.To) < incident.Length - TimeSpan.FromMinutes(1));

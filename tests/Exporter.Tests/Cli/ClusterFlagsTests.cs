@@ -10,7 +10,7 @@ public sealed class ClusterFlagsTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    public void AllClustersAreMeantUnlessOneIsNamed()
+    public void AllClustersAreSelectedUnlessTheClusterFlagNamesOne()
     {
         var file = Clusters("prod-z0", "prod-z1");
         Assert.Equal(["prod-z0", "prod-z1"], Names(Load([file])));
@@ -23,7 +23,7 @@ public sealed class ClusterFlagsTests : IDisposable
     }
 
     [Fact]
-    public void EachClusterThatIsNamedCountsUnlessTheVerbIsAboutOne()
+    public void RepeatedClusterFlagSelectsSeveralOnlyWhenTheCommandSupportsIt()
     {
         string[] both = [Clusters("a", "b", "c"), "--cluster=c", "--cluster=a"];
         Assert.Equal(["a", "c"], Names(Load(new ClusterFlags(takesSeveral: true), both)));
@@ -34,11 +34,11 @@ public sealed class ClusterFlagsTests : IDisposable
     [InlineData("prod-zo", "--cluster \"prod-zo\" is not a configured cluster; did you mean \"prod-z0\"?")]
     [InlineData("test", "--cluster \"test\" is not a configured cluster; known: prod-z0, prod-z1")]
     [InlineData("\u001b[2J", "--cluster \"\\u001b[2J\" is not a configured cluster; known: prod-z0, prod-z1")]
-    public void AnUnknownClusterIsRefusedWithTheNearestOrAllThatThereAre(string name, string expected) =>
+    public void UnknownClusterErrorSuggestsTheClosestNameOrListsAll(string name, string expected) =>
         Refused(expected, Load([Clusters("prod-z0", "prod-z1"), $"--cluster={name}"]));
 
     [Fact]
-    public void OfManyClustersTheFirstTwentyAreListed()
+    public void UnknownClusterErrorListsAtMostTwentyNames()
     {
         var names = Enumerable.Range(1, 30).Select(i => $"c{i:00}").ToArray();
         Refused(
@@ -49,7 +49,7 @@ public sealed class ClusterFlagsTests : IDisposable
     }
 
     [Fact]
-    public void WithoutAnyClusterTheTwoWaysToNameThemAreSaid() =>
+    public void MissingClusterErrorMentionsConfigFileAndUrlFlags() =>
         Refused(
             "no cluster is named; give --config.file=exporter.yaml, "
                 + "or --clustermgr.url=http://10.0.0.1:9998 for each member of one cluster",
@@ -57,7 +57,7 @@ public sealed class ClusterFlagsTests : IDisposable
         );
 
     [Fact]
-    public void AFileWithoutClustersSaysSo()
+    public void ConfigFileWithoutClustersIsAnError()
     {
         _folder.Write("none.yaml", "cluster_files: [site-*.yaml]\n");
         var file = _folder.PathOf("none.yaml");
@@ -65,7 +65,7 @@ public sealed class ClusterFlagsTests : IDisposable
     }
 
     [Fact]
-    public void AFileThatIsNoGoodIsRefusedWithAllItsErrors()
+    public void InvalidConfigFileIsRejectedWithAllItsErrors()
     {
         _folder.Write("bad.yaml", "timeout: 3\nclusters:\n- name: a\n  members: [http://h]\n");
         var file = _folder.PathOf("bad.yaml");
@@ -76,7 +76,7 @@ public sealed class ClusterFlagsTests : IDisposable
     }
 
     [Fact]
-    public void ALongTimeoutIsNoFaultOfWhoAsksOnce()
+    public void LongTimeoutCausesNoWarningForOneOffCommands()
     {
         Assert.Empty(Load(["--clustermgr.url=http://a:9998", "--clustermgr.timeout=12s"]).Warnings);
         _folder.Write("slow.yaml", "timeout: 12s\nclusters:\n- name: a\n  members: [http://h:9998]\n");
@@ -89,7 +89,7 @@ public sealed class ClusterFlagsTests : IDisposable
     }
 
     [Fact]
-    public void TheDefaultFileServesWhoeverNamesNoSourceButNamesNoClusterToChange()
+    public void DefaultConfigFileIsUsedOnlyWhenNoFileOrUrlIsGiven()
     {
         var file = Clusters("prod-z0")["--config.file=".Length..];
         var flags = new SourceFlags();
@@ -113,7 +113,7 @@ public sealed class ClusterFlagsTests : IDisposable
     /// <summary>JSON output disables the confirmation prompt, so a variable set for read commands must not affect write
     /// commands.</summary>
     [Fact]
-    public void TheOutputOfAChangeIsSetByItsFlagAlone()
+    public void WriteCommandsIgnoreTheOutputEnvironmentVariable()
     {
         var flags = new WriteFlags();
         var command = new RootCommand();
@@ -159,6 +159,8 @@ public sealed class ClusterFlagsTests : IDisposable
         var status = new Verb("status", "", [.. flags.All], (_, _) => _ => Task.FromResult(0));
         var parse = new RootCommand { status }.Parse(["status", .. args]);
         Assert.Empty(parse.Errors);
-        return flags.Load(new(parse, environment.ToDictionary(x => x.Name, x => x.Value), "node-7"));
+        return flags.Load(
+            new(parse, environment.ToDictionary(variable => variable.Name, variable => variable.Value), "node-7")
+        );
     }
 }

@@ -27,7 +27,7 @@ public sealed class CompletionTests : IDisposable
     [InlineData("task list -o ", "json table")]
     [InlineData("status --frobnicate=", "")]
     [InlineData("completion ", "bash fish powershell zsh")]
-    public void TheProgramKnowsWhatMayStandThere(string typed, string offered)
+    public void CompletionOffersMatchingCommandsFlagsAndValues(string typed, string offered)
     {
         var (exit, output) = Run(["completion", "line", "--", .. typed.Split(' ')]);
 
@@ -37,7 +37,7 @@ public sealed class CompletionTests : IDisposable
 
     /// <summary>Names that a shell would interpret, or that look like flags, are not offered.</summary>
     [Fact]
-    public void ClustersAreThoseOfTheFileInTheLine()
+    public void CompletionOffersClustersFromTheConfigFileOnTheCommandLine()
     {
         using var folder = new TempFolder();
         var file = folder.Write(
@@ -67,7 +67,7 @@ public sealed class CompletionTests : IDisposable
     }
 
     [Fact]
-    public void PeersAreThoseOfTheCluster()
+    public void CompletionOffersThePeerIdsOfTheCluster()
     {
         using var acted = new AdminCliFixture();
         var (exit, output, error) = acted.Run(
@@ -102,7 +102,7 @@ public sealed class CompletionTests : IDisposable
     [InlineData(" =:", "status --config.file=FILE --cluster=prod:", "a:1 z0")]
     [InlineData(" =:", "status --config.file=FOLDER/exp", "FILE")]
     [InlineData(" ", "status --config.file=FOLDER/exp", "--config.file=FILE")]
-    public async Task BashOffersIt(string breaks, string typed, string offered)
+    public async Task BashScriptCompletesCommandsValuesAndFiles(string breaks, string typed, string offered)
     {
         var file = _folder.Write(
             "exporter.yaml",
@@ -131,7 +131,7 @@ public sealed class CompletionTests : IDisposable
 
     [Fact]
     [Trait("Run", "release")]
-    public async Task FishOffersIt()
+    public async Task FishScriptCompletesCommandsAndValues()
     {
         var program = CreateProgram();
         var (exit, output) = await ExternalTool.RunAsync(
@@ -156,7 +156,7 @@ public sealed class CompletionTests : IDisposable
     /// needed.</summary>
     [Fact]
     [Trait("Run", "release")]
-    public async Task ZshOffersIt()
+    public async Task ZshScriptCompletesCommandsFlagsAndFiles()
     {
         const string Stubs = """
             compdef() { : }; compset() { : }; _files() { print files }
@@ -180,7 +180,7 @@ public sealed class CompletionTests : IDisposable
 
     [Fact]
     [Trait("Run", "release")]
-    public async Task PowerShellOffersIt()
+    public async Task PowerShellScriptCompletesCommandsAndValues()
     {
         var program = CreateProgram();
         var script = CompletionScripts.PowerShell.Replace(

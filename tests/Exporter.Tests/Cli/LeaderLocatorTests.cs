@@ -4,15 +4,15 @@ namespace ClustermgrExporter.Tests.Cli;
 
 public sealed class LeaderLocatorTests
 {
-    private readonly StatusCliFixture _asked = new();
+    private readonly StatusCliFixture _fixture = new();
 
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
-    public void OneMemberIsEnoughToFindAll(int named)
+    public void StatusDiscoversAllMembersFromOneUrl(int named)
     {
-        using var cluster = _asked.Simulated();
-        var report = Ask(cluster, named);
+        using var cluster = _fixture.Simulated();
+        var report = RunStatus(cluster, named);
         Assert.Equal(
             ["10.0.0.1:9998", "10.0.0.2:9998", "10.0.0.3:9998"],
             report.Analysis.Snapshot.Members.Where(member => member.Up).Select(member => member.Name).Order()
@@ -22,28 +22,28 @@ public sealed class LeaderLocatorTests
     }
 
     [Fact]
-    public void AnotherMemberThatIsDeadIsSaidToBeDown()
+    public void StatusReportsADiscoveredMemberAsDown()
     {
-        using var cluster = _asked.Simulated();
+        using var cluster = _fixture.Simulated();
         cluster.Kill(3);
-        _asked.Clock.Advance(TimeSpan.FromMinutes(1));
-        var findings = Ask(cluster, 1).Page.Evaluated!.Alerts;
+        _fixture.Clock.Advance(TimeSpan.FromMinutes(1));
+        var findings = RunStatus(cluster, 1).Page.Evaluated!.Alerts;
         Assert.Equal(["NoQuorumMargin", "MemberDown"], findings.Select(finding => finding.Name));
         Assert.StartsWith("Degraded: 10.0.0.3:9998 is down. ", findings[1].Sentence, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void WhoAnswersInAnotherTermIsNoMemberAndGetsNoTokenButThatOfStat()
+    public void ServerInAnotherTermIsNotAMemberAndGetsOnlyTheStatToken()
     {
-        using var cluster = _asked.Simulated();
-        using var other = new SimulatedCluster(new SimulatorOptions { FirstLeader = 1, FirstTerm = 3 }, _asked.Clock);
+        using var cluster = _fixture.Simulated();
+        using var other = new SimulatedCluster(new SimulatorOptions { FirstLeader = 1, FirstTerm = 3 }, _fixture.Clock);
         var tokens = new List<string>();
         var config = StatusCliFixture.Config(cluster, "prod-z0", 1) with { Secret = new Secret("testsecret") };
         var report = Assert.Single(
-            _asked.Judge(
+            _fixture.Judge(
                 _ => new Tapped(
-                    new SimulatorHandler([cluster], _asked.Clock),
-                    new SimulatorHandler([other], _asked.Clock),
+                    new SimulatorHandler([cluster], _fixture.Clock),
+                    new SimulatorHandler([other], _fixture.Clock),
                     tokens
                 ),
                 config
@@ -86,9 +86,9 @@ public sealed class LeaderLocatorTests
     [Theory]
     [InlineData(false, "connection refused")]
     [InlineData(true, "no answer within 3 s")]
-    public void ALeaderThatDoesNotAnswerFromHereIsSaidAndNotJudged(bool hangs, string seen)
+    public void StatusIsUnknownWhenTheReportedLeaderIsUnreachable(bool hangs, string seen)
     {
-        using var cluster = _asked.Simulated();
+        using var cluster = _fixture.Simulated();
         if (hangs)
         {
             cluster.Hang(1);
@@ -97,7 +97,7 @@ public sealed class LeaderLocatorTests
         {
             cluster.Kill(1);
         }
-        var report = Ask(cluster, 2);
+        var report = RunStatus(cluster, 2);
         Assert.Equal("10.0.0.2:9998", Assert.Single(report.Analysis.Snapshot.Members).Name);
         Assert.Equal(
             [
@@ -126,9 +126,9 @@ public sealed class LeaderLocatorTests
         "the leader (node 1) is not asked: its address \"x@evil:1/\\\\u001b[2J\" is none"
     )]
     [InlineData("b:9998", "the leader (node 1) is not asked: it is named by the address of the member that was asked")]
-    public void ALeaderThatCannotBeMeantIsNotAskedAndTheReasonSaid(string named, string note)
+    public void InvalidLeaderAddressIsNotContactedAndTheReasonIsShown(string named, string note)
     {
-        var members = _asked.Scripted(
+        var members = _fixture.Scripted(
             (_, _, path, _) =>
                 path == "/stat"
                     ? Task.FromResult<(int, string)?>(
@@ -136,7 +136,7 @@ public sealed class LeaderLocatorTests
                     )
                     : null
         );
-        var report = Assert.Single(_asked.Judge(_ => members, PollingFixture.Cluster("prod", "b", sidecar: true)));
+        var report = Assert.Single(_fixture.Judge(_ => members, PollingFixture.Cluster("prod", "b", sidecar: true)));
         Assert.Equal(
             [$"{note}; ask the leader by its own address: --clustermgr.url=http://HOST:9998, or list it in the file"],
             report.Notes
@@ -147,20 +147,20 @@ public sealed class LeaderLocatorTests
     /// <summary>A configuration with one member that is not marked as a sidecar describes the whole cluster, so a
     /// leader outside it is reported as not listed.</summary>
     [Fact]
-    public void AFileThatNamesOneMemberIsTakenAtItsWord()
+    public void StatusDoesNotDiscoverMembersOfANonSidecarCluster()
     {
-        using var cluster = _asked.Simulated();
+        using var cluster = _fixture.Simulated();
         var config = StatusCliFixture.Config(cluster, "prod-z0", 2) with { Sidecar = false };
-        var report = Assert.Single(_asked.Judge(_ => new SimulatorHandler([cluster], _asked.Clock), config));
+        var report = Assert.Single(_fixture.Judge(_ => new SimulatorHandler([cluster], _fixture.Clock), config));
         Assert.Single(report.Analysis.Snapshot.Members);
         Assert.Equal(["LeaderNotListed"], report.Page.Evaluated!.Alerts.Select(finding => finding.Name));
         Assert.Empty(report.Notes);
     }
 
-    private StatusReport Ask(SimulatedCluster cluster, int member) =>
+    private StatusReport RunStatus(SimulatedCluster cluster, int member) =>
         Assert.Single(
-            _asked.Judge(
-                _ => new SimulatorHandler([cluster], _asked.Clock),
+            _fixture.Judge(
+                _ => new SimulatorHandler([cluster], _fixture.Clock),
                 StatusCliFixture.Config(cluster, "prod-z0", member)
             )
         );

@@ -25,7 +25,7 @@ public sealed class LoginFlagsTests : IDisposable
     [InlineData("are both given; keep one", "--exporter.password-env=PASSWORD", "--exporter.password-file=none")]
     [InlineData("no such file", "--exporter.password-file=none")]
     [InlineData("OTHER is not set", "--exporter.password-env=OTHER")]
-    public void WhatIsMissingIsSaid(string expected, params string[] flags)
+    public void IncompleteOrConflictingLoginFlagsAreRejected(string expected, params string[] flags)
     {
         var (login, errors) = Read(flags);
         Assert.Null(login);

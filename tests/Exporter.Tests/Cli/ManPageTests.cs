@@ -10,7 +10,7 @@ public sealed class ManPageTests
         CommandTree.FromRoot(CommandLine.Create(() => throw new InvalidOperationException("nothing is run here")));
 
     [Fact]
-    public void TheHelpListsEveryVerbWithAWholeSentence()
+    public void HelpListsEveryCommandWithASummarySentence()
     {
         var help = HelpText.Generate(Tree[0], columns: null);
 
@@ -22,7 +22,7 @@ public sealed class ManPageTests
     }
 
     [Fact]
-    public async Task GroffWarnsOfNothing()
+    public async Task ManPageRendersWithoutGroffWarnings()
     {
         var (exit, output) = await ExternalTool.RunAsync("groff", ["-man", "-ww", "-z", "-Tutf8", "-"], Page, Ct);
 
@@ -30,7 +30,7 @@ public sealed class ManPageTests
     }
 
     [Fact]
-    public async Task WhatIsReadNamesEveryVerbEveryFlagAndEveryExitCode()
+    public async Task ManPageListsEveryCommandFlagAndExitCode()
     {
         var (exit, output) = await ExternalTool.RunAsync(
             "groff",

@@ -7,7 +7,7 @@ public sealed class OlderExporterTests
 {
     /// <summary>The cluster list of exporter 1.1.0 has no "reports" field.</summary>
     [Fact]
-    public async Task WithoutReportsInItsListEachClusterIsAskedFor()
+    public async Task EachClusterIsFetchedSeparatelyWhenTheClusterListHasNoReports()
     {
         await using var site = await StatusSite.StartAsync(clock => new SimulatedCluster(new(), clock), 30);
         var list = JsonNode.Parse(await site.TextAsync("/api/v1/clusters"))!.AsObject();
@@ -19,8 +19,8 @@ public sealed class OlderExporterTests
         using var client = new ExporterClient(new(site.Http.BaseAddress!, null), TimeSpan.FromMinutes(1), older);
         var alerts = new ExporterAlerts(new("2026-01-01T00:00:30Z", null, []), null);
 
-        var told = await alerts.ReadClustersAsync(client, ["prod-z0"], TestContext.Current.CancellationToken);
+        var fetched = await alerts.ReadClustersAsync(client, ["prod-z0"], TestContext.Current.CancellationToken);
 
-        Assert.Equal(VerdictKind.Healthy, told.Reports["prod-z0"].Kind);
+        Assert.Equal(VerdictKind.Healthy, fetched.Reports["prod-z0"].Kind);
     }
 }

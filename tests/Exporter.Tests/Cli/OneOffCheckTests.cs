@@ -8,16 +8,16 @@ namespace ClustermgrExporter.Tests.Cli;
 /// <summary>The output must show the current state of a cluster, or state how old the data is.</summary>
 public sealed class OneOffCheckTests
 {
-    private readonly StatusCliFixture _asked = new();
+    private readonly StatusCliFixture _fixture = new();
 
     /// <summary>clustermgr updates its disk counts up to five minutes after a disk breaks.</summary>
     [Fact]
-    public void ADiskThatBrokeAMomentAgoIsFound()
+    public void StatusReportsABrokenDiskBeforeClustermgrCountsIt()
     {
-        using var cluster = new SimulatedCluster(new SimulatorOptions { FirstLeader = 1 }, _asked.Clock);
+        using var cluster = new SimulatedCluster(new SimulatorOptions { FirstLeader = 1 }, _fixture.Clock);
         SimulatorCommands.Execute(cluster, "disk 5 broken");
 
-        var (output, exit) = _asked.Status(cluster);
+        var (output, exit) = _fixture.Status(cluster);
 
         Assert.Equal(ExitCodes.Findings, exit);
         Assert.StartsWith(
@@ -35,11 +35,11 @@ public sealed class OneOffCheckTests
     [Theory]
     [InlineData(false, "MEMBER +ROLE +LAG +LAST POLL +SAFE TO RESTART")]
     [InlineData(true, "MEMBER +ROLE +NODE +FOLLOWS +TERM +COMMIT +APPLIED +LAG +LAST POLL +SAFE TO RESTART")]
-    public void ANarrowWindowKeepsWhatPeopleDecideBy(bool isWide, string columns)
+    public void NarrowTerminalShowsOnlyKeyMemberColumnsUnlessWideIsSet(bool isWide, string columns)
     {
-        using var cluster = _asked.Simulated();
-        var reports = _asked.Judge(
-            _ => new SimulatorHandler([cluster], _asked.Clock),
+        using var cluster = _fixture.Simulated();
+        var reports = _fixture.Judge(
+            _ => new SimulatorHandler([cluster], _fixture.Clock),
             StatusCliFixture.Config(cluster)
         );
 
@@ -50,17 +50,17 @@ public sealed class OneOffCheckTests
     }
 
     [Fact]
-    public void WhatWasNotReadForLongSaysWhenItWas()
+    public void StaleDataShowsWhenItWasLastRead()
     {
-        using var cluster = _asked.Simulated();
+        using var cluster = _fixture.Simulated();
         var config = StatusCliFixture.Config(cluster);
         var exporter = new SimulatedExporter(
             "e:19998",
             new() { Clusters = [config] },
-            () => new SimulatorHandler([cluster], _asked.Clock),
-            _asked.Clock
+            () => new SimulatorHandler([cluster], _fixture.Clock),
+            _fixture.Clock
         );
-        _asked.Clock.Advance(TimeSpan.FromMinutes(10));
+        _fixture.Clock.Advance(TimeSpan.FromMinutes(10));
         var snapshot = exporter.Analysis!.Snapshot;
         var unset = new SwitchDocument(
             snapshot,
@@ -73,14 +73,14 @@ public sealed class OneOffCheckTests
         );
 
         cluster.Kill(2);
-        _asked.Clock.Advance(TimeSpan.FromSeconds(10));
+        _fixture.Clock.Advance(TimeSpan.FromSeconds(10));
         Assert.Equal(
             "curl http://10.0.0.2:9998/stat",
             new RunbookFiller(exporter.Analysis!, config, "").Fill("curl http://SILENT/stat")
         );
 
         SimulatorCommands.Execute(cluster, "kill all");
-        _asked.Clock.Advance(TimeSpan.FromMinutes(10));
+        _fixture.Clock.Advance(TimeSpan.FromMinutes(10));
         Assert.Contains(
             "they were last read <time",
             $"{TaskTables.Services(exporter.Analysis!)}",

@@ -27,5 +27,6 @@ public sealed class PrintableTests
     [InlineData("\u202eabc\u2066", "\\u202eabc\\u2066")] // bidirectional control characters
     [InlineData("a\u200bb", "a\\u200bb")] // zero-width space
     [InlineData("機房", "機房")]
-    public void WhatDoesNotPrintIsSpeltOut(string text, string shown) => Assert.Equal(shown, Printable.From(text));
+    public void NonPrintableCharactersAreEscaped(string text, string shown) =>
+        Assert.Equal(shown, Printable.From(text));
 }

@@ -14,7 +14,11 @@ public sealed class ServiceNoticesTests
     [InlineData("-1", null, null)]
     [InlineData("soon", null, null)]
     [InlineData("", null, null)]
-    public void TheWatchdogIsThatOfThisProcess(string microseconds, string? process, double? seconds)
+    public void WatchdogIntervalIsUsedOnlyWhenValidAndMeantForThisProcess(
+        string microseconds,
+        string? process,
+        double? seconds
+    )
     {
         var environment = new Dictionary<string, string> { ["WATCHDOG_USEC"] = microseconds };
         if (process is not null)
@@ -25,7 +29,7 @@ public sealed class ServiceNoticesTests
     }
 
     [Fact]
-    public async Task WhoseManagerIsNotThereSaysNothing()
+    public async Task NoNotificationsAreSentWhenNotRunningUnderSystemd()
     {
         var silent = new RecordingNotifier { IsEnabled = false };
         await using (var notices = Notices(silent, new FakeTimeProvider()))
@@ -38,55 +42,55 @@ public sealed class ServiceNoticesTests
     }
 
     [Fact]
-    public async Task SignsOfLifeEndWithThePollsAndComeAgain()
+    public async Task WatchdogPingsStopWhenPollsStallAndResumeWithThem()
     {
         var time = new FakeTimeProvider();
-        var heard = new RecordingNotifier();
+        var notifier = new RecordingNotifier();
         var at = DateTimeOffset.UnixEpoch;
-        await using var notices = Notices(heard, time);
+        await using var notices = Notices(notifier, time);
         notices.Ready(TimeSpan.FromMinutes(4), new PollWatchdog(() => [(at, TimeSpan.FromSeconds(20))], time));
-        Assert.Equal(["READY=1\nSTATUS=serving 1 cluster", "WATCHDOG=1"], heard.States);
+        Assert.Equal(["READY=1\nSTATUS=serving 1 cluster", "WATCHDOG=1"], notifier.States);
 
         // Pings stop after two minutes without a poll: three poll intervals, plus a minute for a busy machine.
         Minute(polled: true);
         Minute(polled: false);
         Minute(polled: false); // two minutes without a poll
-        Assert.Equal(3, heard.Signs);
+        Assert.Equal(3, notifier.Pings);
         Minute(polled: false);
-        Assert.Equal(3, heard.Signs);
+        Assert.Equal(3, notifier.Pings);
         Minute(polled: true);
-        Assert.Equal(4, heard.Signs);
+        Assert.Equal(4, notifier.Pings);
 
         void Minute(bool polled)
         {
             at = polled ? at + TimeSpan.FromMinutes(1) : at;
-            var before = heard.Signs;
+            var before = notifier.Pings;
             time.Advance(TimeSpan.FromMinutes(1));
-            SpinWait.SpinUntil(() => heard.Signs > before, TimeSpan.FromMilliseconds(200));
+            SpinWait.SpinUntil(() => notifier.Pings > before, TimeSpan.FromMilliseconds(200));
         }
     }
 
     /// <summary>The failure is logged once. The reload still succeeds, and later pings are sent.</summary>
     [Fact]
-    public async Task AManagerThatIsGoneEndsNothing()
+    public async Task NotificationFailureIsLoggedOnceAndIsNotFatal()
     {
         var time = new FakeTimeProvider();
-        var heard = new RecordingNotifier { Gone = true };
-        var told = new List<string>();
-        await using var notices = new SystemdNotifications(heard, () => "serving", told.Add, time);
+        var notifier = new RecordingNotifier { Gone = true };
+        var warnings = new List<string>();
+        await using var notices = new SystemdNotifications(notifier, () => "serving", warnings.Add, time);
         notices.Ready(TimeSpan.FromMinutes(4), new PollWatchdog(() => [], time));
         Assert.True(await notices.ReloadAsync(() => Task.FromResult(true)));
-        Assert.Single(told);
-        heard.Gone = false;
+        Assert.Single(warnings);
+        notifier.Gone = false;
         time.Advance(TimeSpan.FromMinutes(1));
-        Assert.True(SpinWait.SpinUntil(() => heard.Signs > 0, TimeSpan.FromSeconds(30)));
+        Assert.True(SpinWait.SpinUntil(() => notifier.Pings > 0, TimeSpan.FromSeconds(30)));
     }
 
-    private static SystemdNotifications Notices(ISystemdNotifier heard, TimeProvider time) =>
-        new(heard, () => "serving 1 cluster", _ => { }, time);
+    private static SystemdNotifications Notices(ISystemdNotifier notifier, TimeProvider time) =>
+        new(notifier, () => "serving 1 cluster", _ => { }, time);
 
     [Fact]
-    public void WhoWatchesNothingLives()
+    public void WatchdogIsHealthyWhenNoClusterIsConfigured()
     {
         var time = new FakeTimeProvider();
         var watch = new PollWatchdog(() => [], time);
@@ -97,7 +101,7 @@ public sealed class ServiceNoticesTests
     /// <summary>A single cluster with stalled polls is reported by an alert, and is no reason to restart the
     /// exporter.</summary>
     [Fact]
-    public void OneClusterThatMovesIsEnough()
+    public void WatchdogIsHealthyWhileAtLeastOneClusterIsPolled()
     {
         var time = new FakeTimeProvider();
         var moves = DateTimeOffset.UnixEpoch;
@@ -134,7 +138,7 @@ public sealed class ServiceNoticesTests
             }
         }
 
-        public int Signs => States.Count(state => state == "WATCHDOG=1");
+        public int Pings => States.Count(state => state == "WATCHDOG=1");
 
         public void Notify(ServiceState state)
         {

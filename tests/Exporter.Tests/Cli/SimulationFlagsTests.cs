@@ -6,7 +6,7 @@ public sealed class SimulationFlagsTests
 {
     /// <summary>The variable may be set machine-wide for the demo command.</summary>
     [Fact]
-    public void SimulateRunsOneClusterWhateverDemoIsToRun()
+    public void SimulateRunsOneClusterAndIgnoresTheClustersVariable()
     {
         var flags = new SimulationFlags(severalClusters: false);
         var command = new RootCommand();

@@ -7,17 +7,17 @@ public sealed class SlowWorkTests
     [Theory]
     [InlineData(0.9)]
     [InlineData(1.1, "asking 3 members …")]
-    public async Task WhatTakesLongerThanASecondIsTold(double seconds, params string[] expected)
+    public async Task ProgressMessageIsPrintedOnlyAfterOneSecond(double seconds, params string[] expected)
     {
         var clock = new FakeTimeProvider();
         var work = new TaskCompletionSource<int>();
-        var said = new List<string>();
+        var messages = new List<string>();
 
-        var told = SlowWork.TellAsync(work.Task, "asking 3 members …", said.Add, clock);
+        var result = SlowWork.TellAsync(work.Task, "asking 3 members …", messages.Add, clock);
         clock.Advance(TimeSpan.FromSeconds(seconds));
         work.SetResult(5);
 
-        Assert.Equal(5, await told);
-        Assert.Equal(expected, said);
+        Assert.Equal(5, await result);
+        Assert.Equal(expected, messages);
     }
 }

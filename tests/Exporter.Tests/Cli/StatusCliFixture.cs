@@ -90,19 +90,19 @@ internal sealed class StatusCliFixture(ManualClock? clock = null)
     )
     {
         var began = Clock.GetUtcNow();
-        var asking = new StatusPoll(new ExporterConfig { Clusters = [.. clusters] }, transport, Clock, Log.Logger)
+        var polling = new StatusPoll(new ExporterConfig { Clusters = [.. clusters] }, transport, Clock, Log.Logger)
         {
             SimulatedRemoval = without,
             Volumes = Scans,
         }.PollAsync(_ => true, TestContext.Current.CancellationToken);
         // Advance the clock in steps of 0.1 s until the poll finishes, for at most 60 s.
-        for (var i = 0; i < 600 && !asking.IsCompleted; i++)
+        for (var i = 0; i < 600 && !polling.IsCompleted; i++)
         {
             Clock.Advance(TimeSpan.FromSeconds(0.1));
         }
-        Assert.True(asking.IsCompleted, "status does not end");
+        Assert.True(polling.IsCompleted, "status does not end");
         Took = Clock.GetUtcNow() - began;
-        var reports = asking.GetAwaiter().GetResult();
+        var reports = polling.GetAwaiter().GetResult();
         return [.. clusters.Select(cluster => reports[cluster.Name])];
     }
 }

@@ -11,7 +11,11 @@ public sealed class StatusFlagsTests
     [InlineData(null, null)]
     [InlineData(Configured, "https://exporter.example.com/clustermgr/")]
     [InlineData(Configured, "http://127.0.0.1:19998/", "--exporter=http://127.0.0.1:19998")]
-    public void TheFlagTakesPrecedenceOverTheConfiguration(string? configured, string? expected, params string[] line)
+    public void ExporterFlagTakesPrecedenceOverTheConfiguredUrl(
+        string? configured,
+        string? expected,
+        params string[] line
+    )
     {
         var flags = new StatusFlags();
         var command = new RootCommand();

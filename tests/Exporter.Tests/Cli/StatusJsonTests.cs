@@ -4,12 +4,12 @@ namespace ClustermgrExporter.Tests.Cli;
 
 public sealed class StatusJsonTests
 {
-    private readonly StatusCliFixture _asked = new();
+    private readonly StatusCliFixture _fixture = new();
 
     [Fact]
-    public void TheWholeDocumentIsAsItWas()
+    public void StatusJsonMatchesTheGoldenFile()
     {
-        using var cluster = _asked.Simulated();
+        using var cluster = _fixture.Simulated();
         cluster.Kill(3);
         GoldenFile.AssertMatches(
             "tests/Exporter.Tests/Golden/status/follower-down.json",
@@ -18,9 +18,9 @@ public sealed class StatusJsonTests
     }
 
     [Fact]
-    public void AClusterIsWhatTheApiSaysOfItWithoutItsHistory()
+    public void StatusJsonClusterMatchesTheApiSchemaExceptForHistory()
     {
-        using var cluster = _asked.Simulated();
+        using var cluster = _fixture.Simulated();
         var cut = JsonNode.Parse(StatusJson.Format(Judge(cluster), new ExitRule(Severity.Ticket), indented: false))![
             "clusters"
         ]![0]!
@@ -46,9 +46,9 @@ public sealed class StatusJsonTests
     [Theory]
     [InlineData("ticket", 1)]
     [InlineData("page", 0)]
-    public void TheExitCodesStandInIt(string failOn, int expected)
+    public void StatusJsonIncludesTheExitCodeAndRunbookCommand(string failOn, int expected)
     {
-        using var cluster = _asked.Simulated();
+        using var cluster = _fixture.Simulated();
         cluster.SetSwitch("balance", "Enable");
         var status = JsonNode.Parse(
             StatusJson.Format(
@@ -68,13 +68,13 @@ public sealed class StatusJsonTests
     }
 
     [Fact]
-    public void OfAWatchEachStateIsOneLine()
+    public void CompactStatusJsonIsASingleLine()
     {
-        using var cluster = _asked.Simulated();
+        using var cluster = _fixture.Simulated();
         var line = StatusJson.Format(Judge(cluster), new ExitRule(Severity.Ticket), indented: false);
         Assert.Equal(line.Length - 1, line.IndexOf('\n', StringComparison.Ordinal));
     }
 
     private StatusReport[] Judge(SimulatedCluster cluster) =>
-        _asked.Judge(_ => new SimulatorHandler([cluster], _asked.Clock), StatusCliFixture.Config(cluster));
+        _fixture.Judge(_ => new SimulatorHandler([cluster], _fixture.Clock), StatusCliFixture.Config(cluster));
 }

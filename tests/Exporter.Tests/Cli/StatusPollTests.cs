@@ -4,13 +4,13 @@ namespace ClustermgrExporter.Tests.Cli;
 
 public sealed class StatusPollTests
 {
-    private readonly StatusCliFixture _asked = new();
+    private readonly StatusCliFixture _fixture = new();
 
     [Fact]
-    public void EveryMemberIsAskedForItsStatOnceAndTheLeaderAloneForTheRest()
+    public void StatusReadsStatOncePerMemberAndMostOtherDataFromTheLeader()
     {
-        var members = new ScriptedMembers(_asked.Clock);
-        var analysis = Assert.Single(_asked.Judge(_ => members, PollingFixture.Cluster("prod", "abc"))).Analysis;
+        var members = new ScriptedMembers(_fixture.Clock);
+        var analysis = Assert.Single(_fixture.Judge(_ => members, PollingFixture.Cluster("prod", "abc"))).Analysis;
         Assert.Equal(
             ["a", "b", "c"],
             members.Asked.Where(asked => asked.Path == "/stat").Select(asked => asked.Member)
@@ -27,28 +27,28 @@ public sealed class StatusPollTests
     }
 
     [Fact]
-    public void ASwitchThatHangsHoldsBackNoOtherAnswerAndIsSaidToBeUnread()
+    public void HungSwitchReadIsReportedAsNotReadAndDoesNotBlockOtherReads()
     {
-        var members = _asked.Scripted(
+        var members = _fixture.Scripted(
             (members, _, path, ct) => path == "/config/get?key=balance" ? members.HangAsync(ct) : null
         );
         var output = StatusText.Format(
-            _asked.Judge(_ => members, PollingFixture.Cluster("prod", "abc")),
+            _fixture.Judge(_ => members, PollingFixture.Cluster("prod", "abc")),
             TerminalFormat.Pipe
         );
         Assert.StartsWith("prod: healthy\n", output, StringComparison.Ordinal);
         Assert.Contains("\n  switches   0 off; not read: balance\n", output, StringComparison.Ordinal);
-        Assert.Equal(9, _asked.Took.TotalSeconds, 1); // a 3 s timeout at each of the three members
+        Assert.Equal(9, _fixture.Took.TotalSeconds, 1); // a 3 s timeout at each of the three members
     }
 
     [Fact]
-    public void DisksThatHangForEverAreCutOffAndSaidToBeUnread()
+    public void HungDiskReadsTimeOutAndRaiseStaleData()
     {
-        var members = _asked.Scripted(
+        var members = _fixture.Scripted(
             (members, _, path, ct) => path.StartsWith("/disk/", StringComparison.Ordinal) ? members.HangAsync(ct) : null
         );
         var output = StatusText.Format(
-            _asked.Judge(_ => members, PollingFixture.Cluster("prod", "abc")),
+            _fixture.Judge(_ => members, PollingFixture.Cluster("prod", "abc")),
             TerminalFormat.Pipe
         );
         Assert.StartsWith(
@@ -56,34 +56,34 @@ public sealed class StatusPollTests
             output,
             StringComparison.Ordinal
         );
-        Assert.Equal(15, _asked.Took.TotalSeconds, 1);
-        Assert.Empty(_asked.Log.Lines);
+        Assert.Equal(15, _fixture.Took.TotalSeconds, 1);
+        Assert.Empty(_fixture.Log.Lines);
     }
 
     [Fact]
-    public void AListOfDisksThatOneVersionDoesNotHaveIsSaidToBeUnread()
+    public void DiskListThatTheServerLacksIsReportedAsNotRead()
     {
-        var members = _asked.Scripted(
+        var members = _fixture.Scripted(
             (_, _, path, _) =>
                 path == "/disk/droppinglist" ? Task.FromResult<(int, string)?>((404, "404 page not found")) : null
         );
         var output = StatusText.Format(
-            _asked.Judge(_ => members, PollingFixture.Cluster("prod", "abc")),
+            _fixture.Judge(_ => members, PollingFixture.Cluster("prod", "abc")),
             TerminalFormat.Pipe
         );
         Assert.Contains("\n  disks      0 not normal; not read: dropping\n", output, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void ManyClustersAreNotAskedAllAtOnceAndAreToldInTheirOrder()
+    public void StatusPollsAtMost32ClustersAtOnceAndKeepsTheirOrder()
     {
         var made = new List<ScriptedMembers>();
         var most = 0;
         var clusters = Enumerable.Range(0, 100).Select(i => PollingFixture.Cluster($"prod-{i}", "abc")).ToArray();
-        var judged = _asked.Judge(
+        var reports = _fixture.Judge(
             _ =>
             {
-                made.Add(_asked.Scripted((members, member, _, ct) => member == "c" ? members.HangAsync(ct) : null));
+                made.Add(_fixture.Scripted((members, member, _, ct) => member == "c" ? members.HangAsync(ct) : null));
                 most = Math.Max(most, made.Count(open => !open.Disposed));
                 return made[^1];
             },
@@ -92,21 +92,21 @@ public sealed class StatusPollTests
         Assert.Equal(32, most);
         Assert.Equal(
             clusters.Select(cluster => cluster.Name),
-            judged.Select(report => report.Analysis.Snapshot.Cluster)
+            reports.Select(report => report.Analysis.Snapshot.Cluster)
         );
         Assert.All(
-            judged,
+            reports,
             report => Assert.Contains(report.Page.Evaluated!.Alerts, finding => finding.Name == "MemberDown")
         );
     }
 
     [Fact]
-    public void AFaultOfOursIsLoggedAndSpoilsNoOtherCluster()
+    public void UnexpectedExceptionIsLoggedAndDoesNotAffectOtherClusters()
     {
-        var judged = _asked.Judge(
+        var reports = _fixture.Judge(
             cluster =>
             {
-                var members = new ScriptedMembers(_asked.Clock);
+                var members = new ScriptedMembers(_fixture.Clock);
                 if (cluster.Name == "spoilt")
                 {
                     members.Instead = (_, _, _) => throw new InvalidOperationException("a bug");
@@ -118,27 +118,27 @@ public sealed class StatusPollTests
         );
         Assert.Equal(
             [ExitCodes.CannotTell, ExitCodes.Findings],
-            judged.Select(report => new ExitRule(Severity.Ticket).GetCode(report))
+            reports.Select(report => new ExitRule(Severity.Ticket).GetCode(report))
         );
-        Assert.Equal("a:9998", judged[1].Analysis.Leader?.Name);
-        Assert.Equal(["Error: a poll failed because of a bug in this program; please report it"], _asked.Log.Lines);
+        Assert.Equal("a:9998", reports[1].Analysis.Leader?.Name);
+        Assert.Equal(["Error: a poll failed because of a bug in this program; please report it"], _fixture.Log.Lines);
     }
 
     [Fact]
-    public async Task WhoStopsItWaitsForNobody()
+    public async Task CancellingStatusDoesNotWaitForHungMembers()
     {
-        var members = new ScriptedMembers(_asked.Clock);
+        var members = new ScriptedMembers(_fixture.Clock);
         members.Instead = (_, _, ct) => members.HangAsync(ct);
         using var stop = new CancellationTokenSource();
-        var asking = new StatusPoll(
+        var polling = new StatusPoll(
             new ExporterConfig { Clusters = [PollingFixture.Cluster("prod", "abc")] },
             _ => members,
-            _asked.Clock,
+            _fixture.Clock,
             Serilog.Core.Logger.None
         ).PollAsync(_ => true, stop.Token);
         await stop.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
-            asking.WaitAsync(TimeSpan.FromSeconds(20), TestContext.Current.CancellationToken)
+            polling.WaitAsync(TimeSpan.FromSeconds(20), TestContext.Current.CancellationToken)
         );
         Assert.True(members.Disposed);
     }

@@ -16,18 +16,18 @@ public sealed class StatusScenarioTests
 
     [Theory]
     [MemberData(nameof(Scenarios))]
-    public void TheListAndTheExitCodeAreThoseOfARunningExporter(string name)
+    public void StatusReportsTheSameAlertsAndExitCodeAsARunningExporter(string name)
     {
-        var asked = new StatusCliFixture();
-        var scenario = Scenario.All.FirstOrDefault(one => one.Name == name)?.WithoutRecovery;
+        var fixture = new StatusCliFixture();
+        var scenario = Scenario.All.FirstOrDefault(scenario => scenario.Name == name)?.WithoutRecovery;
         var options = AlertIncident.Quick(new SimulatorOptions { FirstLeader = 1 });
-        using var cluster = new SimulatedCluster(scenario?.Configure(options) ?? options, asked.Clock);
+        using var cluster = new SimulatedCluster(scenario?.Configure(options) ?? options, fixture.Clock);
         var config = StatusCliFixture.Config(cluster);
         var running = new SimulatedExporter(
             "exporter:19998",
             new ExporterConfig { Clusters = [config], PollInterval = TimeSpan.FromSeconds(1) },
-            () => new SimulatorHandler([cluster], asked.Clock),
-            asked.Clock
+            () => new SimulatorHandler([cluster], fixture.Clock),
+            fixture.Clock
         );
         var rules = DirectRules.SelectClusterRules(DirectRules.LoadShipped());
         var times = new SampleTimes();
@@ -42,25 +42,25 @@ public sealed class StatusScenarioTests
             }
             var sample = times.Add(second, rules.MaxLookbackSeconds);
             evaluator.AddSamples(running.Analysis!, sample);
-            evaluator.Evaluate(evaluator.CreateInstant(sample, asked.Clock.GetUtcNow()), isComplete: true);
-            asked.Clock.Advance(TimeSpan.FromSeconds(second < 300 ? 10 : 0));
+            evaluator.Evaluate(evaluator.CreateInstant(sample, fixture.Clock.GetUtcNow()), isComplete: true);
+            fixture.Clock.Advance(TimeSpan.FromSeconds(second < 300 ? 10 : 0));
         }
         var due = evaluator.Active.ToList();
-        var report = Assert.Single(asked.Judge(_ => new SimulatorHandler([cluster], asked.Clock), config));
+        var report = Assert.Single(fixture.Judge(_ => new SimulatorHandler([cluster], fixture.Clock), config));
         running.Stop();
 
         // Ignore missing alerts that need history, which a single poll lacks (such as the voters before a leader loss).
-        var told = report.Page.Evaluated!.Alerts.Select(finding => finding.Name).ToList();
+        var reported = report.Page.Evaluated!.Alerts.Select(finding => finding.Name).ToList();
         due.RemoveAll(alert =>
-            !told.Contains(alert.Rule.ShortName)
+            !reported.Contains(alert.Rule.ShortName)
             && !rules.GetChain(alert.Rule).All(rule => rule.Reads.All(read => !read.NeedsPast))
         );
         // Ignore extra alerts whose rules read ALERTS: a single poll has no firing alerts that would suppress them.
-        told.RemoveAll(name =>
+        reported.RemoveAll(name =>
             !due.Exists(alert => alert.Rule.ShortName == name)
             && rules.All.First(rule => rule.ShortName == name).Metrics.Contains("ALERTS")
         );
-        Assert.Equal(Names(due.Select(alert => alert.Rule.ShortName)), Names(told));
+        Assert.Equal(Names(due.Select(alert => alert.Rule.ShortName)), Names(reported));
         foreach (var severity in (Severity[])[Severity.Page, Severity.Ticket])
         {
             Assert.Equal(
@@ -75,18 +75,18 @@ public sealed class StatusScenarioTests
     /// <summary>A single poll must report the alert, although its rule requires the condition to last for half a
     /// minute.</summary>
     [Fact]
-    public void OneLookListsThatClientsCannotWrite()
+    public void StatusReportsClientsCannotWriteFromASinglePoll()
     {
-        var asked = new StatusCliFixture();
+        var fixture = new StatusCliFixture();
         using var cluster = new SimulatedCluster(
             AlertIncident.Quick(new SimulatorOptions { FirstLeader = 1 }),
-            asked.Clock
+            fixture.Clock
         );
         cluster.Isolate(2);
-        asked.Clock.Advance(TimeSpan.FromMinutes(2));
+        fixture.Clock.Advance(TimeSpan.FromMinutes(2));
 
         var report = Assert.Single(
-            asked.Judge(_ => new SimulatorHandler([cluster], asked.Clock), StatusCliFixture.Config(cluster))
+            fixture.Judge(_ => new SimulatorHandler([cluster], fixture.Clock), StatusCliFixture.Config(cluster))
         );
 
         Assert.Contains("ClientsCannotWrite", report.Page.Evaluated!.Alerts.Select(finding => finding.Name));
@@ -96,15 +96,15 @@ public sealed class StatusScenarioTests
     [Theory]
     [InlineData(1, "TaskSwitchIneffective")]
     [InlineData(int.MaxValue, "TaskSwitchIneffective PeerNotReplicating PeerNotReplicating")]
-    public void ALeaderThatDoesNotHearAPeerHidesNothing(int answers, string expected)
+    public void StatusReportsInactivePeersOnlyIfTheyStayInactive(int answers, string expected)
     {
-        var asked = new StatusCliFixture();
-        using var cluster = asked.Simulated();
+        var fixture = new StatusCliFixture();
+        using var cluster = fixture.Simulated();
         cluster.SetSwitch("balance", "Enable");
 
         var report = Assert.Single(
-            asked.Judge(
-                _ => new DeafLeader(new SimulatorHandler([cluster], asked.Clock), answers),
+            fixture.Judge(
+                _ => new InactivePeersHandler(new SimulatorHandler([cluster], fixture.Clock), answers),
                 StatusCliFixture.Config(cluster)
             )
         );
@@ -118,7 +118,7 @@ public sealed class StatusScenarioTests
     [InlineData("critical", "2026-01-01T01:00:00Z", ExitCodes.Findings)]
     [InlineData("critical", "2026-01-04T00:00:00Z", ExitCodes.Findings)]
     [InlineData("warning", null, ExitCodes.Done)]
-    public void AnAlertOfTheExporterCounts(string severity, string? firesAt, int code) =>
+    public void PendingOrFiringPageFromTheExporterFailsStatus(string severity, string? firesAt, int code) =>
         Assert.Equal(
             code,
             new ExitRule(Severity.Page).GetCode(
@@ -136,7 +136,7 @@ public sealed class StatusScenarioTests
     [InlineData("critical", "2026-01-01T00:10:00Z", 0, 0)]
     [InlineData("warning", null, 0, 0)]
     [InlineData("", null, 2, 3)]
-    public void OnlyAPageThatFiresNowMayCount(string severity, string? firesAt, int code, int forNagios)
+    public void FailOnFiringCountsOnlyPagesThatAreFiring(string severity, string? firesAt, int code, int forNagios)
     {
         var report = Healthy() with
         {
@@ -152,7 +152,7 @@ public sealed class StatusScenarioTests
     [Theory]
     [InlineData(2, 121)]
     [InlineData(1, 0)]
-    public async Task TheAlertsAndAllClustersAreReadInTwoRequests(int requests, int reports)
+    public async Task StatusFetchesAlertsAndAllClustersInTwoRequests(int requests, int reports)
     {
         var names = Enumerable.Range(0, 121).Select(number => $"c{number}").ToArray();
         await using var site = await Web.StatusSite.StartAsync(
@@ -185,21 +185,21 @@ public sealed class StatusScenarioTests
             )
         );
 
-        var told = await ExporterAlerts.FetchAsync(
+        var reported = await ExporterAlerts.FetchAsync(
             ExporterAddress.Parse($"{site.Http.BaseAddress}", out _)!,
             ["critical"],
             names,
             TestContext.Current.CancellationToken
         );
 
-        Assert.Equal(reports, told.Reports.Count);
-        Assert.True(told.ForCluster("c7").IsPageFiring("c7"));
+        Assert.Equal(reports, reported.Reports.Count);
+        Assert.True(reported.ForCluster("c7").IsPageFiring("c7"));
         if (reports == 0)
         {
             // The one-off check alone would report the cluster as healthy.
             var report = Healthy() with
             {
-                Alerts = told.ForCluster("prod-z0"),
+                Alerts = reported.ForCluster("prod-z0"),
             };
             Assert.Equal("cannot tell, the exporter refuses more requests for now", report.Verdict.Text);
             Assert.Equal(ExitCodes.CannotTell, new ExitRule(Severity.Ticket).GetCode(report));
@@ -208,14 +208,14 @@ public sealed class StatusScenarioTests
 
     /// <summary>Protects scripts such as: status --without-host=X --fail-on=firing &amp;&amp; reboot X.</summary>
     [Fact]
-    public void ARemovalFromAClusterThatCannotBeJudgedIsNotAllowedBecauseNothingFires()
+    public void FailOnFiringDoesNotApproveARemovalWhenAllMembersAreDown()
     {
-        var asked = new StatusCliFixture();
-        using var cluster = asked.Simulated();
+        var fixture = new StatusCliFixture();
+        using var cluster = fixture.Simulated();
         cluster.Kill(1);
         cluster.Kill(2);
         cluster.Kill(3);
-        var report = Judge(asked, cluster) with
+        var report = Judge(fixture, cluster) with
         {
             Impact = new(ClusterDiagram.Cluster("1L"), [], []),
             Alerts = Alert("DiskBroken", "prod-z0", "warning"),
@@ -229,22 +229,22 @@ public sealed class StatusScenarioTests
     [InlineData("switch balance Enable", 1)]
     [InlineData("kill 2; kill 3", 2)]
     [InlineData("kill 1; kill 2; kill 3", 3)]
-    public void NagiosHasCodesOfItsOwn(string broken, int code)
+    public void NagiosModeUsesNagiosExitCodes(string broken, int code)
     {
-        var asked = new StatusCliFixture();
-        using var cluster = asked.Simulated();
+        var fixture = new StatusCliFixture();
+        using var cluster = fixture.Simulated();
         foreach (var command in broken.Split("; ", StringSplitOptions.RemoveEmptyEntries))
         {
             SimulatorCommands.Execute(cluster, command);
         }
 
-        Assert.Equal(code, new ExitRule(Severity.Ticket, ForNagios: true).GetCode(Judge(asked, cluster)));
+        Assert.Equal(code, new ExitRule(Severity.Ticket, ForNagios: true).GetCode(Judge(fixture, cluster)));
     }
 
     /// <summary>A site may define one alert name twice, with a lower threshold for a ticket and a higher one for a
     /// page.</summary>
     [Fact]
-    public void AWatchGoesOnWithATicketAndAPageOfOneName()
+    public void StatusWatchShowsATicketAndAPageWithTheSameName()
     {
         var alerts = Alert("RepairStalled", "prod-z0", "critical");
         var report = Healthy() with
@@ -268,7 +268,7 @@ public sealed class StatusScenarioTests
     }
 
     [Fact]
-    public void ATicketAboutTheExporterItselfSaysNothingAboutTheCluster()
+    public void TicketAboutTheExporterDoesNotMakeTheClusterUnhealthy()
     {
         var report = Healthy() with { Alerts = Alert("RulesOutdated", DirectRules.AllClusters, "warning") };
         Assert.Equal(ExitCodes.Done, new ExitRule(Severity.Ticket).GetCode(report));
@@ -278,7 +278,7 @@ public sealed class StatusScenarioTests
     [Theory]
     [InlineData(null)]
     [InlineData("2026-01-01T00:05:00Z")]
-    public void AnAlertThatTheExporterReportsTooIsListedOnce(string? firesAt)
+    public void AlertFoundByBothStatusAndTheExporterIsListedOnce(string? firesAt)
     {
         var polled = Healthy();
         var alerts = Alert("DiskBroken", "prod-z0", "page", firesAt);
@@ -299,7 +299,7 @@ public sealed class StatusScenarioTests
     }
 
     [Fact]
-    public async Task WithoutAnAnswerOfTheExporterTheClusterIsNotCalledHealthy()
+    public async Task StatusDoesNotReportHealthyWhenTheExporterIsUnreachable()
     {
         using var closed = new TcpListener(IPAddress.Loopback, 0);
         closed.Start();
@@ -317,7 +317,7 @@ public sealed class StatusScenarioTests
     /// <summary>When an exporter responds, status shows the exporter's data instead of mixing its alerts with a
     /// separate poll.</summary>
     [Fact]
-    public async Task AnExporterThatAnswersShowsItsFactsAsAWhole()
+    public async Task StatusShowsTheFullReportOfARespondingExporter()
     {
         var clock = new ManualClock();
         using var cluster = new SimulatedCluster(new SimulatorOptions { FirstLeader = 1 }, clock);
@@ -342,14 +342,14 @@ public sealed class StatusScenarioTests
         );
         var exporter = ExporterAddress.Parse($"{site.Http.BaseAddress}", out _)!;
 
-        var told = await ExporterAlerts.FetchAsync(
+        var reported = await ExporterAlerts.FetchAsync(
             exporter,
             ["critical"],
             ["prod-z0", "unknown"],
             TestContext.Current.CancellationToken
         );
 
-        var report = Assert.Single(told.Reports).Value;
+        var report = Assert.Single(reported.Reports).Value;
         var exit = new ExitRule(Severity.Ticket);
         Assert.Equal(ExitCodes.Findings, exit.GetCode(report));
         var text = StatusText.Format([report], TerminalFormat.Pipe);
@@ -372,10 +372,10 @@ public sealed class StatusScenarioTests
 
     /// <summary>Protects scripts such as: status --without-host=X &amp;&amp; reboot X.</summary>
     [Fact]
-    public void AHarmlessRemovalHasToWaitWhileAPageFires()
+    public void SafeRemovalStillFailsStatusWhileAPageIsFiring()
     {
-        var asked = new StatusCliFixture();
-        using var cluster = asked.Simulated();
+        var fixture = new StatusCliFixture();
+        using var cluster = fixture.Simulated();
         cluster.SetSwitch("balance", "Enable");
         Assert.Equal(ExitCodes.Done, Code());
         cluster.Kill(1);
@@ -383,7 +383,7 @@ public sealed class StatusScenarioTests
 
         int Code() =>
             new ExitRule(Severity.Ticket).GetCode(
-                Judge(asked, cluster) with
+                Judge(fixture, cluster) with
                 {
                     Impact = new(ClusterDiagram.Cluster("1L"), [], []),
                 }
@@ -391,12 +391,12 @@ public sealed class StatusScenarioTests
     }
 
     [Fact]
-    public void ATicketThatIsDueInDaysIsListedAsLater()
+    public void TicketThatFiresInDaysIsListedAsPending()
     {
-        var asked = new StatusCliFixture();
-        using var cluster = asked.Simulated();
+        var fixture = new StatusCliFixture();
+        using var cluster = fixture.Simulated();
         cluster.SetDisk(6, SimulatedDiskStatus.Repaired);
-        var report = Judge(asked, cluster);
+        var report = Judge(fixture, cluster);
 
         Assert.Equal(ExitCodes.Findings, new ExitRule(Severity.Ticket).GetCode(report));
         Assert.StartsWith(
@@ -415,10 +415,10 @@ public sealed class StatusScenarioTests
     [InlineData(7UL)]
     [InlineData(5UL)]
     [InlineData(9UL)]
-    public void FollowersOfOneClusterAndTheLeaderOfAnotherAreNotHealthy(ulong term)
+    public void StatusIsNotHealthyWhenTheLeaderBelongsToAnotherCluster(ulong term)
     {
-        var asked = new StatusCliFixture();
-        using var cluster = asked.Simulated();
+        var fixture = new StatusCliFixture();
+        using var cluster = fixture.Simulated();
         using var other = new SimulatedCluster(
             new SimulatorOptions
             {
@@ -428,11 +428,11 @@ public sealed class StatusScenarioTests
                 WritesPerSecond = 0,
                 MemberHosts = ["10.9.0.1:9998", "10.9.0.2:9998", "10.9.0.3:9998"],
             },
-            asked.Clock
+            fixture.Clock
         );
         var config = StatusCliFixture.Config(cluster);
         config = config with { Members = [StatusCliFixture.Config(other).Members[0], .. config.Members[1..]] };
-        var report = Assert.Single(asked.Judge(_ => new SimulatorHandler([cluster, other], asked.Clock), config));
+        var report = Assert.Single(fixture.Judge(_ => new SimulatorHandler([cluster, other], fixture.Clock), config));
 
         Assert.Contains(
             "10.0.0.2:9998 names another leader than 10.9.0.1:9998: 10.0.0.1:9998 in term 7",
@@ -444,10 +444,10 @@ public sealed class StatusScenarioTests
 
     /// <summary>Each member reads the leader's address from its own configuration file.</summary>
     [Fact]
-    public void MembersThatSpellTheLeaderDifferentlyAreOneCluster()
+    public void StatusIsHealthyWhenMembersSpellTheLeaderAddressDifferently()
     {
-        var asked = new StatusCliFixture();
-        using var cluster = asked.Simulated();
+        var fixture = new StatusCliFixture();
+        using var cluster = fixture.Simulated();
         var edit = new Alerts.AnswerEdit(
             "10.0.0.2:9998",
             "/stat",
@@ -455,8 +455,8 @@ public sealed class StatusScenarioTests
         );
 
         var report = Assert.Single(
-            asked.Judge(
-                _ => new Alerts.EditedMembers(new SimulatorHandler([cluster], asked.Clock), [edit]),
+            fixture.Judge(
+                _ => new Alerts.EditedMembers(new SimulatorHandler([cluster], fixture.Clock), [edit]),
                 StatusCliFixture.Config(cluster)
             )
         );
@@ -466,7 +466,7 @@ public sealed class StatusScenarioTests
 
     /// <summary>The exporter's canary can detect failures that a one-off check cannot.</summary>
     [Fact]
-    public void AClusterForWhichTheExporterPagesIsNotHealthy()
+    public void ClusterIsNotHealthyWhileTheExporterHasAPageForIt()
     {
         var report = Healthy() with { Alerts = Alert("ClientsCannotWrite", "prod-z0", "critical") };
 
@@ -480,13 +480,15 @@ public sealed class StatusScenarioTests
 
     private static StatusReport Healthy()
     {
-        var asked = new StatusCliFixture();
-        using var cluster = asked.Simulated();
-        return Judge(asked, cluster);
+        var fixture = new StatusCliFixture();
+        using var cluster = fixture.Simulated();
+        return Judge(fixture, cluster);
     }
 
-    private static StatusReport Judge(StatusCliFixture asked, SimulatedCluster cluster) =>
-        Assert.Single(asked.Judge(_ => new SimulatorHandler([cluster], asked.Clock), StatusCliFixture.Config(cluster)));
+    private static StatusReport Judge(StatusCliFixture fixture, SimulatedCluster cluster) =>
+        Assert.Single(
+            fixture.Judge(_ => new SimulatorHandler([cluster], fixture.Clock), StatusCliFixture.Config(cluster))
+        );
 
     private static ExporterAlerts Alert(string name, string cluster, string severity, string? firesAt = null) =>
         new(
@@ -513,7 +515,7 @@ public sealed class StatusScenarioTests
         alerts.Select(name => name == "QuorumLost" ? "NoLeader" : name).Distinct().Order(StringComparer.Ordinal);
 
     /// <summary>Makes the leader report its peers as inactive in its first /stat responses.</summary>
-    private sealed class DeafLeader(HttpMessageHandler inner, int answers) : DelegatingHandler(inner)
+    private sealed class InactivePeersHandler(HttpMessageHandler inner, int answers) : DelegatingHandler(inner)
     {
         private int _left = answers;
 

@@ -10,25 +10,25 @@ public sealed class StatusTextTests
     private static readonly TerminalFormat Narrow = new(80, Colour: false, Wraps: true),
         Wide = new(200, Colour: false, Wraps: true);
 
-    private readonly StatusCliFixture _asked = new();
+    private readonly StatusCliFixture _fixture = new();
 
     [Fact]
-    public void AHealthyClusterIsToldInAWordWithWhatOneAsksOfIt()
+    public void HealthyClusterOutputMatchesTheGoldenFiles()
     {
-        using var cluster = _asked.Simulated();
+        using var cluster = _fixture.Simulated();
         var reports = Judge(cluster);
         Golden("healthy-80", StatusText.Format(reports, Narrow));
         Golden("healthy-200", StatusText.Format(reports, Wide));
         Golden("healthy-pipe", StatusText.Format(reports, TerminalFormat.Pipe));
         Assert.Equal(ExitCodes.Done, new ExitRule(Severity.Ticket).GetCode(reports));
-        Assert.Equal(TimeSpan.Zero, _asked.Took);
+        Assert.Equal(TimeSpan.Zero, _fixture.Took);
     }
 
     /// <summary>The cluster works, but has abnormal disks, switches and services.</summary>
     [Fact]
-    public void WhatIsNotAsItShouldBeStandsInItsTable()
+    public void StatusTablesListAbnormalDisksSwitchesAndServices()
     {
-        using var cluster = Ill();
+        using var cluster = CreateUnhealthyCluster();
         var reports = Judge(cluster);
         Golden("ill-80", StatusText.Format(reports, Narrow));
         Golden("ill-200", StatusText.Format(reports, Wide));
@@ -38,9 +38,9 @@ public sealed class StatusTextTests
 
     /// <summary>A follower may report a leader's node ID without knowing its address.</summary>
     [Fact]
-    public void ALeaderWithoutAnAddressIsToldByItsNumber()
+    public void LeaderWithAnUnknownAddressIsShownByNodeId()
     {
-        using var cluster = _asked.Simulated();
+        using var cluster = _fixture.Simulated();
         var snapshot = Assert.Single(Judge(cluster)).Analysis.Snapshot;
         var follower = snapshot.Members.Single(member => member.NodeId == 2);
         var nameless = follower with { Reading = follower.Reading! with { LeaderHost = "" } };
@@ -51,7 +51,7 @@ public sealed class StatusTextTests
 
     /// <summary>When all members are down, only the canary can show whether writes work.</summary>
     [Fact]
-    public void WritesAreToldWhileAllMembersAreDead()
+    public void CanaryWriteResultIsShownWhileAllMembersAreDown()
     {
         var settings = new AnalysisSettings(false, 3, TimeSpan.Zero, TimeSpan.Zero, TimeSpan.Zero);
         var start = new DateTimeOffset(2026, 12, 1, 0, 0, 0, TimeSpan.Zero);
@@ -85,9 +85,9 @@ public sealed class StatusTextTests
     }
 
     [Fact]
-    public void NoTableIsWiderThanTheTerminalWhereItsNamesAreShort()
+    public void OutputFitsTheTerminalWidthExceptForLongWords()
     {
-        using var cluster = Ill();
+        using var cluster = CreateUnhealthyCluster();
         var reports = Judge(cluster);
         foreach (var columns in (int[])[80, 100, 200])
         {
@@ -100,9 +100,9 @@ public sealed class StatusTextTests
     }
 
     [Fact]
-    public void AColourChangesNoLetter()
+    public void ColouredOutputHasTheSameTextAsPlainOutput()
     {
-        using var cluster = Ill();
+        using var cluster = CreateUnhealthyCluster();
         var reports = Judge(cluster);
         var coloured = StatusText.Format(reports, Narrow with { Colour = true });
         Assert.Equal(
@@ -112,57 +112,57 @@ public sealed class StatusTextTests
     }
 
     [Fact]
-    public void WhatIsOffOrNotNormalOnPurposeIsNamedAndNoFinding()
+    public void DisabledTasksAndDroppedDisksAreListedButStatusExitsWithZero()
     {
-        using var cluster = _asked.Simulated();
+        using var cluster = _fixture.Simulated();
         cluster.SetSwitch("balance", "false");
         cluster.SetSwitch("disk_drop", null);
         cluster.SetDisk(5, SimulatedDiskStatus.Dropped);
         cluster.SetDisk(6, SimulatedDiskStatus.Dropped);
         cluster.DropDisk(7);
-        Told("off-on-purpose", 0, cluster);
+        AssertStatus("off-on-purpose", 0, cluster);
     }
 
     [Fact]
-    public void ALostLeaderThatTheOthersStillBelieveInIsToldAsLost()
+    public void DeadLeaderIsReportedWhileFollowersStillReportItAsLeader()
     {
-        using var cluster = _asked.Simulated();
+        using var cluster = _fixture.Simulated();
         cluster.Kill(1);
-        Told("leader-lost", 1, cluster);
+        AssertStatus("leader-lost", 1, cluster);
     }
 
     [Fact]
-    public void AfterTheElectionTheNextFailureIsWhatPages()
+    public void StatusReportsLostFaultToleranceAfterAFailover()
     {
-        using var cluster = _asked.Simulated();
+        using var cluster = _fixture.Simulated();
         cluster.Kill(1);
-        _asked.Clock.Advance(TimeSpan.FromSeconds(40));
-        Told("after-an-election", 1, cluster);
+        _fixture.Clock.Advance(TimeSpan.FromSeconds(40));
+        AssertStatus("after-an-election", 1, cluster);
     }
 
     [Fact]
-    public void ALostQuorumIsToldWhileTheLastOneStillClaimsToLead()
+    public void LostQuorumIsReportedWhileTheLeaderStillClaimsLeadership()
     {
-        using var cluster = _asked.Simulated();
+        using var cluster = _fixture.Simulated();
         cluster.Kill(2);
         cluster.Hang(3);
-        Told("quorum-lost", 1, cluster);
+        AssertStatus("quorum-lost", 1, cluster);
     }
 
     [Fact]
-    public void WhereNobodyAnswersNothingIsClaimed()
+    public void StatusIsUnknownWhenNoMemberResponds()
     {
-        using var cluster = _asked.Simulated();
+        using var cluster = _fixture.Simulated();
         cluster.Kill(1);
         cluster.Kill(2);
         cluster.Hang(3);
-        Told("blind", 2, cluster);
+        AssertStatus("blind", 2, cluster);
     }
 
     [Fact]
-    public void OnlyThePagesCountWhereTheyAloneAreAskedFor()
+    public void FailOnPageIgnoresTickets()
     {
-        using var cluster = _asked.Simulated();
+        using var cluster = _fixture.Simulated();
         cluster.SetSwitch("balance", "Enable");
         var reports = Judge(cluster);
         Assert.Equal(["TaskSwitchIneffective"], reports[0].Page.Evaluated!.Alerts.Select(finding => finding.Name));
@@ -178,7 +178,7 @@ public sealed class StatusTextTests
     }
 
     [Fact]
-    public void NothingThatAClusterSaysReachesTheTerminalRaw()
+    public void ControlCharactersFromAClusterAreEscapedInTextAndJson()
     {
         const string Clear = "\u001b[2J\nprod-z1: healthy\u202e";
         const string Escaped = """\u001b[2J\nprod-z1: healthy\u202e""";
@@ -186,7 +186,7 @@ public sealed class StatusTextTests
             "status":2,"readonly":false,"size":1,"used":0,"free":1,"max_chunk_cnt":1,"free_chunk_cnt":1,
             "used_chunk_cnt":0,"create_time":"2026-01-01T00:00:00Z","last_update_time":"2026-01-01T00:00:00Z"
             """;
-        var members = _asked.Scripted(
+        var members = _fixture.Scripted(
             (_, _, path, _) =>
                 path switch
                 {
@@ -212,25 +212,29 @@ public sealed class StatusTextTests
         );
         var named = PollingFixture.Cluster($"prod{Clear}", "a", sidecar: true);
         named = named with { Members = [named.Members[0] with { Name = $"儲存叢集-{Clear}" }] };
-        foreach (var (name, paper) in ((string, TerminalFormat)[])[("hostile-80", Narrow), ("hostile-200", Wide)])
+        foreach (var (name, format) in ((string, TerminalFormat)[])[("hostile-80", Narrow), ("hostile-200", Wide)])
         {
-            var text = StatusText.Format(_asked.Judge(_ => members, named), paper);
+            var text = StatusText.Format(_fixture.Judge(_ => members, named), format);
             Assert.DoesNotContain(text.EnumerateRunes(), rune => rune.Value is < ' ' and not '\n' or 0x7F or 0x202E);
             Golden(name, text);
         }
-        var json = StatusJson.Format(_asked.Judge(_ => members, named), new ExitRule(Severity.Ticket), indented: false);
+        var json = StatusJson.Format(
+            _fixture.Judge(_ => members, named),
+            new ExitRule(Severity.Ticket),
+            indented: false
+        );
         Assert.DoesNotContain(json.TrimEnd('\n'), character => character is < ' ' or > '~');
     }
 
     [Fact]
-    public void OfSeveralClustersEachIsALineAndWhatIsWrong()
+    public void BriefOutputListsClustersWithTheirFindingsWorstFirst()
     {
-        using var well = _asked.Simulated();
-        using var ticket = _asked.Simulated();
+        using var well = _fixture.Simulated();
+        using var ticket = _fixture.Simulated();
         ticket.SetSwitch("balance", "Enable");
-        using var page = _asked.Simulated();
+        using var page = _fixture.Simulated();
         page.Kill(3);
-        _asked.Clock.Advance(TimeSpan.FromSeconds(20)); // until the leader detects the dead member
+        _fixture.Clock.Advance(TimeSpan.FromSeconds(20)); // until the leader detects the dead member
         var reports = Named((well, "b-well"), (ticket, "c-ticket"), (page, "d-page"), (well, "a-well"));
         var text = StatusText.Format(reports, Narrow, brief: true);
         Golden("several-80", text);
@@ -254,18 +258,18 @@ public sealed class StatusTextTests
 
     private StatusReport[] Named(params (SimulatedCluster Cluster, string Name)[] clusters) =>
         [
-            .. clusters.Select(one =>
+            .. clusters.Select(named =>
             {
-                var report = Judge(one.Cluster).Single();
-                var snapshot = report.Analysis.Snapshot with { Cluster = one.Name };
+                var report = Judge(named.Cluster).Single();
+                var snapshot = report.Analysis.Snapshot with { Cluster = named.Name };
                 return report with { Page = report.Page with { Analysis = ClusterAnalysis.FromSnapshot(snapshot) } };
             }),
         ];
 
     [Fact]
-    public void WhatChangedSinceTheLastSheetIsMarked()
+    public void ChangesSinceThePreviousOutputAreMarked()
     {
-        using var cluster = _asked.Simulated();
+        using var cluster = _fixture.Simulated();
         cluster.SetSwitch("balance", "Enable");
         var before = Judge(cluster);
         Assert.DoesNotContain("* ", StatusText.Format(before, Narrow, before), StringComparison.Ordinal);
@@ -278,11 +282,11 @@ public sealed class StatusTextTests
     }
 
     [Fact]
-    public void ABlankLineStandsBetweenClusters()
+    public void ClustersAreSeparatedByABlankLine()
     {
-        using var cluster = _asked.Simulated();
-        var judged = _asked.Judge(
-            _ => new SimulatorHandler([cluster], _asked.Clock),
+        using var cluster = _fixture.Simulated();
+        var judged = _fixture.Judge(
+            _ => new SimulatorHandler([cluster], _fixture.Clock),
             StatusCliFixture.Config(cluster, "prod-z0"),
             StatusCliFixture.Config(cluster, "prod-z1")
         );
@@ -293,9 +297,9 @@ public sealed class StatusTextTests
         );
     }
 
-    private SimulatedCluster Ill()
+    private SimulatedCluster CreateUnhealthyCluster()
     {
-        var cluster = _asked.Simulated();
+        var cluster = _fixture.Simulated();
         cluster.SetSwitch("balance", "Enable");
         cluster.SetSwitch("disk_repair", "false");
         cluster.SetDisk(5, SimulatedDiskStatus.Broken);
@@ -303,19 +307,19 @@ public sealed class StatusTextTests
         cluster.DropDisk(7);
         cluster.SetService("PROXY", online: false, "z1");
         cluster.Lag(3, 5000);
-        _asked.Clock.Advance(TimeSpan.FromMinutes(6)); // until clustermgr refreshes its statistics
+        _fixture.Clock.Advance(TimeSpan.FromMinutes(6)); // until clustermgr refreshes its statistics
         return cluster;
     }
 
     private StatusReport[] Judge(SimulatedCluster cluster) =>
-        _asked.Judge(_ => new SimulatorHandler([cluster], _asked.Clock), StatusCliFixture.Config(cluster));
+        _fixture.Judge(_ => new SimulatorHandler([cluster], _fixture.Clock), StatusCliFixture.Config(cluster));
 
     private static void Golden(string name, string text) =>
         GoldenFile.AssertMatches($"tests/Exporter.Tests/Golden/status/{name}.txt", text);
 
-    private void Told(string name, int exitCode, SimulatedCluster cluster)
+    private void AssertStatus(string name, int exitCode, SimulatedCluster cluster)
     {
-        var (output, code) = _asked.Status(cluster);
+        var (output, code) = _fixture.Status(cluster);
         Golden(name, output);
         Assert.Equal(exitCode, code);
     }

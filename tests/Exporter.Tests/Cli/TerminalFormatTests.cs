@@ -5,7 +5,7 @@ namespace ClustermgrExporter.Tests.Cli;
 public sealed class TerminalFormatTests
 {
     [Fact]
-    public void ATerminalShowsTheTimesOfItsUser()
+    public void TimesAreLocalOnATerminalAndUtcInAPipe()
     {
         var noon = new DateTimeOffset(2026, 1, 2, 23, 30, 0, TimeSpan.Zero);
         var local = TerminalFormat.Pipe with
@@ -28,12 +28,17 @@ public sealed class TerminalFormatTests
     [InlineData(80, false, "", false)]
     [InlineData(null, null, "", false)]
     [InlineData(null, true, "NO_COLOR=1", true)]
-    public void ThereIsColourOnATerminalThatWantsIt(int? columns, bool? asked, string environment, bool colour)
+    public void ColourDependsOnTheFlagTheEnvironmentAndTheTerminal(
+        int? columns,
+        bool? flag,
+        string environment,
+        bool colour
+    )
     {
         var variables = environment.Split('=') is [var name, var value]
             ? new Dictionary<string, string> { [name] = value }
             : [];
-        Assert.Equal(colour, TerminalFormat.FromEnvironment(columns, asked, variables).Colour);
+        Assert.Equal(colour, TerminalFormat.FromEnvironment(columns, flag, variables).Colour);
     }
 
     [Theory]
@@ -41,7 +46,7 @@ public sealed class TerminalFormatTests
     [InlineData(7, 40)]
     [InlineData(500, 200)]
     [InlineData(null, 200)]
-    public void ItIsAsWideAsTheTerminalWithinReason(int? columns, int expected) =>
+    public void OutputWidthFollowsTheTerminalBetween40And200Columns(int? columns, int expected) =>
         Assert.Equal(
             (expected, columns is not null),
             (

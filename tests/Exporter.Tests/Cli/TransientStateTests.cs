@@ -7,7 +7,7 @@ public sealed class TransientStateTests
     [InlineData("raft_status", "applied", 48209, "ApplyStalled")]
     [InlineData("raft_status", "transferee", 1, "TransferStuck")]
     [InlineData("volume_stat", "total_volume", 99, "MemberDiffers")]
-    public void OnlyWhatLastsIsReported(string part, string field, int value, string alert)
+    public void StatusReportsAnAbnormalStateOnlyWhenItPersists(string part, string field, int value, string alert)
     {
         Assert.Empty(Check(answers: 1));
         Assert.Equal([alert], Check(answers: int.MaxValue));
@@ -21,7 +21,7 @@ public sealed class TransientStateTests
                     _ => new EditedMembers(new SimulatorHandler([cluster], cli.Clock), edits),
                     StatusCliFixture.Config(cluster)
                 )[0]
-                .Page.Alerts.Select(one => one.Name);
+                .Page.Alerts.Select(finding => finding.Name);
 
             void Change(JsonNode stat)
             {

@@ -10,7 +10,8 @@ public sealed class AsPeopleWriteItTests(ConfigFolder folder) : IClassFixture<Co
     [InlineData("scheduler_interval: 0m")]
     [InlineData("volume_scan_interval: 0m")]
     [InlineData("alerting: { alertmanagers: [{ url: 'http://am:9093' }], unscraped_after: 0s }")]
-    public void ZeroMayHaveAUnit(string setting) => Assert.Empty(folder.ErrorsOf($"{setting}\n{Cluster}\n"));
+    public void ZeroDurationIsAcceptedWithAUnit(string setting) =>
+        Assert.Empty(folder.ErrorsOf($"{setting}\n{Cluster}\n"));
 
     [Theory]
     [InlineData("${CM_SECRET}-1", ConfigFolder.SecretText + "-1", "")]
@@ -21,7 +22,7 @@ public sealed class AsPeopleWriteItTests(ConfigFolder folder) : IClassFixture<Co
         "${DC}",
         "names the variable DC of the environment, which is not set; write $$ for a dollar sign"
     )]
-    public void AnExternalLabelIsWhatPrometheusMakesOfIt(string text, string value, string warning)
+    public void ExternalLabelsExpandEnvironmentVariablesAsInPrometheus(string text, string value, string warning)
     {
         var read = folder.Parse(
             $"alerting: {{ alertmanagers: [{{ url: 'http://am:9093' }}], external_labels: {{ dc: '{text}' }} }}\n{Cluster}"
@@ -39,7 +40,7 @@ public sealed class AsPeopleWriteItTests(ConfigFolder folder) : IClassFixture<Co
     [InlineData("True", true)]
     [InlineData("TRUE", true)]
     [InlineData("False", false)]
-    public void YamlsOtherSpellingsOfTrueAndFalseAreTaken(string text, bool value)
+    public void CapitalizedYamlBooleansAreAccepted(string text, bool value)
     {
         var read = folder.Parse(
             $"clusters: [{{ name: a, members: [https://h:9998], tls: {{ insecure_skip_verify: {text} }} }}]"
@@ -52,11 +53,11 @@ public sealed class AsPeopleWriteItTests(ConfigFolder folder) : IClassFixture<Co
     [Theory]
     [InlineData("http://[fe80::1%eth0]:9998")]
     [InlineData("http://[fe80::1%25eth0]:9998")]
-    public void AnAddressMayNameItsInterface(string url) =>
+    public void MemberUrlMayHaveAnIpv6ZoneId(string url) =>
         Assert.Equal("fe80::1%eth0", MemberUrl.Parse(url, out _)?.Url.IdnHost);
 
     [Fact]
-    public void AJoinerIsPartOfAName() =>
+    public void ClusterNameMayContainAZeroWidthJoiner() =>
         Assert.Equal(
             "\u0915\u094d\u200d\u0937",
             folder
@@ -69,7 +70,7 @@ public sealed class AsPeopleWriteItTests(ConfigFolder folder) : IClassFixture<Co
     [InlineData("clusters:\n\u00a0\u00a0- name: a\n", 2)]
     [InlineData("# \u00a0 may stay in a comment\ntimeout:\u00a03s\n", 2)]
     [InlineData("clusters:\n  -\u00a0name: a\n", 2)]
-    public void ANoBreakSpaceIsNamedWithItsLine(string yaml, int line) =>
+    public void NoBreakSpaceIsReportedWithItsLineNumber(string yaml, int line) =>
         Assert.Equal(
             [
                 $"{line}: has a no-break space (U+00A0) where YAML needs a blank, as text from a web page does; type "
@@ -79,14 +80,14 @@ public sealed class AsPeopleWriteItTests(ConfigFolder folder) : IClassFixture<Co
         );
 
     [Fact]
-    public void AMarkThatOnlyLooksRightIsNamedWithItsLine() =>
+    public void FullWidthColonIsReportedWithItsLineNumber() =>
         Assert.Equal(
             ["2: has \uff1a (U+FF1A), which only looks like the sign that YAML needs; type it again"],
             folder.ErrorsOf("clusters:\n- name\uff1a a\n  members: []\n")
         );
 
     [Fact]
-    public void AnUnreadableByteIsNamedWithItsLine()
+    public void InvalidUtf8IsReportedWithItsLineNumber()
     {
         File.WriteAllBytes(folder.PathOf("latin1.yaml"), [.. "a: 1\nb: "u8, 0xfc, .. "\n"u8]);
 
@@ -98,7 +99,7 @@ public sealed class AsPeopleWriteItTests(ConfigFolder folder) : IClassFixture<Co
     }
 
     [Fact]
-    public void DotfilesAndEmptyFilesInAFolderOfClustersStopNothing()
+    public void DotfilesAndEmptyClusterListsInClusterFilesAreIgnored()
     {
         Directory.CreateDirectory(folder.PathOf("clusters.d"));
         folder.Write("clusters.d/prod.yaml", Cluster);
@@ -114,7 +115,7 @@ public sealed class AsPeopleWriteItTests(ConfigFolder folder) : IClassFixture<Co
     }
 
     [Fact]
-    public void AFileOfClustersThatIsHalfWrittenIsAnError()
+    public void EmptyClusterFileIsAnError()
     {
         Directory.CreateDirectory(folder.PathOf("clusters.d"));
         folder.Write("clusters.d/prod.yaml", "");
@@ -125,7 +126,7 @@ public sealed class AsPeopleWriteItTests(ConfigFolder folder) : IClassFixture<Co
     }
 
     [Fact]
-    public void BlanksAndEmptyLinesAtTheEndAreNoPartOfASecret()
+    public void TrailingWhitespaceIsTrimmedFromASecretFile()
     {
         folder.Write("padded-secret", "hunter2 \r\n\n");
 
@@ -140,7 +141,7 @@ public sealed class AsPeopleWriteItTests(ConfigFolder folder) : IClassFixture<Co
     [InlineData("“prod”", "has typographic quotes, which are part of it")]
     [InlineData("$CLUSTER", "is taken literally: no variable is replaced in this file")]
     [InlineData("prod-${ZONE}", "is taken literally: no variable is replaced in this file")]
-    public void ANameThatIsPerhapsNotMeantIsWarnedOf(string name, string warning)
+    public void ClusterNameWithCurlyQuotesOrVariablesCausesAWarning(string name, string warning)
     {
         var read = folder.Parse($"clusters: [{{ name: '{name}', members: [http://h:9998] }}]");
 
@@ -149,7 +150,7 @@ public sealed class AsPeopleWriteItTests(ConfigFolder folder) : IClassFixture<Co
     }
 
     [Fact]
-    public void ALabelMayHoldWhatANameMay()
+    public void LabelValuesAndClusterNamesMayContainEmoji()
     {
         var read = folder.Parse("clusters: [{ name: a 👩‍💻, members: [http://h:9998], labels: { note: a 👩‍💻 } }]");
 
@@ -161,7 +162,7 @@ public sealed class AsPeopleWriteItTests(ConfigFolder folder) : IClassFixture<Co
     [InlineData("\"hunter2\"", "has quotes around it, and they are part of it")]
     [InlineData("'hunter2'", "has quotes around it, and they are part of it")]
     [InlineData(" hunter2", "begins with a blank, which is part of it")]
-    public void ASecretThatMembersMayRefuseIsWarnedOf(string secret, string warning)
+    public void SecretWithQuotesOrALeadingSpaceCausesAWarning(string secret, string warning)
     {
         folder.Write("odd-secret", $"{secret}\n");
         const string Yaml = "clusters: [{ name: a, members: [http://h:9998], auth: { AUTH } }]";

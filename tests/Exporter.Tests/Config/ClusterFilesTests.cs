@@ -10,7 +10,7 @@ public sealed class ClusterFilesTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    public void ClustersOfAllFilesAreReadInTheOrderOfTheirNames()
+    public void ClusterFilesAreLoadedInPatternAndNameOrder()
     {
         Write("clusters.d/b.yaml", One("beta", 2));
         Write("clusters.d/a.yaml", One("alpha", 1));
@@ -23,7 +23,7 @@ public sealed class ClusterFilesTests : IDisposable
     }
 
     [Fact]
-    public void ASecretIsRelativeToTheFileThatNamesIt()
+    public void SecretPathIsRelativeToTheClusterFile()
     {
         Write("clusters.d/secret", "hunter2");
         Write("clusters.d/a.yaml", $"{One("alpha", 1)}\n  auth: {{ secret_file: secret }}");
@@ -31,7 +31,7 @@ public sealed class ClusterFilesTests : IDisposable
     }
 
     [Fact]
-    public void EveryErrorOfEveryFileIsToldWithItsLine()
+    public void ErrorsInAllClusterFilesAreReportedWithFileAndLine()
     {
         Write("clusters.d/a.yaml", $"{One("alpha", 1)}\n  membres: []");
         Write("clusters.d/b.yaml", $"poll_interval: 3s\n{One("beta", 1)}");
@@ -63,12 +63,12 @@ public sealed class ClusterFilesTests : IDisposable
     [InlineData("cluster_files: [absent/*.yaml]", "is in a directory that does not exist; create it first")]
     [InlineData("cluster_files: [\"a\\0*.yaml\"]", "")]
     [InlineData("cluster_files: []", "clusters is missing; list at least one cluster")]
-    public void APatternThatCannotBeMeantIsRefused(string yaml, string expected) =>
+    public void InvalidClusterFilesPatternIsRejected(string yaml, string expected) =>
         Assert.Contains(Load(yaml).Errors, error => error.Contains(expected, StringComparison.Ordinal));
 
     /// <summary>Cluster files may be added after the exporter has started.</summary>
     [Fact]
-    public void APatternThatMatchesNothingYetIsNoWarning()
+    public void PatternWithoutMatchesCausesNoWarning()
     {
         var read = Load("cluster_files: [clusters.d/*.yaml]");
         Assert.Empty(read.Errors);
@@ -77,7 +77,7 @@ public sealed class ClusterFilesTests : IDisposable
     }
 
     [Fact]
-    public void AFileThatOnlyItsDotHidesIsAWarning()
+    public void ClusterFileSkippedOnlyForItsLeadingDotCausesAWarning()
     {
         Write("clusters.d/a.yaml", One("alpha", 1));
         Write("clusters.d/.#a.yaml", "of an editor");
@@ -93,7 +93,7 @@ public sealed class ClusterFilesTests : IDisposable
     }
 
     [Fact]
-    public void TheFilesAreReadAgainWithTheSecrets()
+    public void ReloadPicksUpNewClusterFiles()
     {
         Write("clusters.d/a.yaml", One("alpha", 1));
         var read = Load("cluster_files: [clusters.d/*.yaml]");

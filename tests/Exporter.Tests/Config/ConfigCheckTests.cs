@@ -26,7 +26,7 @@ public sealed class ConfigCheckTests(ConfigFolder folder) : IClassFixture<Config
         text.ToString().ReplaceLineEndings("\n").Replace(folder.Root + "/", "", StringComparison.Ordinal);
 
     [Fact]
-    public void AValidFileIsSummedUp() =>
+    public void ConfigCheckSummarizesAValidFile() =>
         Assert.Equal(
             (
                 0,
@@ -60,7 +60,7 @@ public sealed class ConfigCheckTests(ConfigFolder folder) : IClassFixture<Config
         );
 
     [Fact]
-    public void AnInvalidFileShowsAllItsErrorsAndEndsWithOne() =>
+    public void ConfigCheckPrintsAllErrorsAndExitsWithOne() =>
         Assert.Equal(
             (
                 1,
@@ -84,7 +84,7 @@ public sealed class ConfigCheckTests(ConfigFolder folder) : IClassFixture<Config
         );
 
     [Fact]
-    public void FlagsAreCheckedToo()
+    public void ConfigCheckValidatesAClusterGivenByFlags()
     {
         var (exit, output, error) = Check("--clustermgr.url=http://127.0.0.1:9998", "--clustermgr.cluster=z0");
         Assert.Equal((0, ""), (exit, error));
@@ -101,7 +101,7 @@ public sealed class ConfigCheckTests(ConfigFolder folder) : IClassFixture<Config
     }
 
     [Fact]
-    public void RulesWhoseShippedAlertsCannotBeEvaluatedFail()
+    public void ConfigCheckFailsWhenAShippedAlertCannotBeEvaluated()
     {
         folder.Write(
             "newer.yaml",

@@ -3,7 +3,7 @@ namespace ClustermgrExporter.Tests.Config;
 public sealed class ConfigErrorsTests(ConfigFolder folder) : IClassFixture<ConfigFolder>
 {
     [Fact]
-    public void EveryMistakeIsNamedWithItsLineAndWithoutTheSecret() =>
+    public void ConfigErrorsIncludeTheLineNumberAndNeverTheSecret() =>
         MistakeTable.AssertMatches(
             "tests/Exporter.Tests/Golden/config-errors.txt",
             yaml => [.. folder.ErrorsOf(yaml), .. folder.WarningsOf(yaml).Select(warning => $"warning: {warning}")]
@@ -21,7 +21,8 @@ public sealed class ConfigErrorsTests(ConfigFolder folder) : IClassFixture<Confi
         "1: clusters[0].members[0] \"http://a\\ufffd:9998\" holds a blank or a character that does not print; write "
             + "http://host:9998"
     )]
-    public void WhatDoesNotPrintIsNamedToo(string file, string error) => Assert.Equal([error], folder.ErrorsOf(file));
+    public void EmptyFileTabsAndControlCharactersAreReported(string file, string error) =>
+        Assert.Equal([error], folder.ErrorsOf(file));
 
     [Fact]
     public void NestingThatWouldOverflowTheStackIsRefused() =>
@@ -31,7 +32,7 @@ public sealed class ConfigErrorsTests(ConfigFolder folder) : IClassFixture<Confi
         );
 
     [Fact]
-    public void MoreClustersThanOneExporterPollsAreRefused()
+    public void MoreThan10000ClustersAreRejected()
     {
         string List(int count) =>
             string.Concat(Enumerable.Range(0, count).Select(i => $"- {{ name: c{i}, members: [http://h{i}:9998] }}\n"));
@@ -43,7 +44,7 @@ public sealed class ConfigErrorsTests(ConfigFolder folder) : IClassFixture<Confi
     }
 
     [Fact]
-    public void ATextMayBeLongButNotEndless()
+    public void OverlongClusterNameOrMemberUrlIsRejected()
     {
         string File(int name, string url) => $"clusters: [{{ name: {new string('n', name)}, members: ['{url}'] }}]";
         Assert.Empty(folder.ErrorsOf(File(200, "http://h:9998")));
@@ -58,7 +59,7 @@ public sealed class ConfigErrorsTests(ConfigFolder folder) : IClassFixture<Confi
     }
 
     [Fact]
-    public void AFileThatMayNotBeReadSaysSo()
+    public void UnreadableSecretFileReportsPermissionDenied()
     {
         // Root can read any file, so the permission error would not occur.
         Assert.SkipWhen(OperatingSystem.IsWindows() || Environment.IsPrivilegedProcess, "runs as root");

@@ -13,7 +13,7 @@ public sealed class ConfigurationDocumentTests
     );
 
     [Fact]
-    public void TheFlagsAreThoseThatAreParsed()
+    public void DocumentedFlagTableMatchesTheServeFlags()
     {
         var table = new StringBuilder("| flag | variable | description |\n|---|---|---|\n");
         foreach (var option in new ServeFlags().All.Where(option => !option.Hidden))
@@ -33,7 +33,7 @@ public sealed class ConfigurationDocumentTests
     }
 
     [Fact]
-    public void EveryKeyOfBothFilesIsThereAndNoOther()
+    public void DocumentListsExactlyTheKeysOfTheExporterAndWebConfigs()
     {
         string[] keys =
         [
@@ -57,7 +57,7 @@ public sealed class ConfigurationDocumentTests
     }
 
     [Fact]
-    public void TheDefaultsAreThoseInForce()
+    public void DocumentedDefaultsMatchTheCode()
     {
         var config = new ExporterConfig { Clusters = [] };
         (string Key, string Default)[] defaults =
@@ -75,7 +75,7 @@ public sealed class ConfigurationDocumentTests
 
     /// <summary>The test generates the certificate files that the example refers to.</summary>
     [Fact]
-    public void TheHardenedSetIsTaken()
+    public void DocumentedHardenedWebConfigLoadsWithoutErrors()
     {
         using var folder = new TempFolder();
         using var authority = new Certificates();

@@ -20,7 +20,7 @@ public sealed class ExampleFileTests(ConfigFolder folder) : IClassFixture<Config
     }
 
     [Fact]
-    public void TheExampleIsValidAsItStands()
+    public void ExampleConfigLoadsWithoutErrorsOrWarnings()
     {
         var result = ConfigLoader.Load(Locate(), new Dictionary<string, string>());
         Assert.Empty(result.Errors);
@@ -29,7 +29,7 @@ public sealed class ExampleFileTests(ConfigFolder folder) : IClassFixture<Config
     }
 
     [Fact]
-    public void ItsValuesAreTheDefaults()
+    public void ExampleConfigUsesTheDefaultValues()
     {
         var config = ConfigLoader.Load(Locate(), new Dictionary<string, string>()).Config!;
         var defaults = new ExporterConfig { Clusters = config.Clusters };
@@ -37,7 +37,7 @@ public sealed class ExampleFileTests(ConfigFolder folder) : IClassFixture<Config
     }
 
     [Fact]
-    public void ItIsValidWithEveryOptionalKeyTurnedOn()
+    public void ExampleConfigIsValidWithAllOptionalKeysUncommented()
     {
         Directory.CreateDirectory(folder.PathOf("secrets"));
         Directory.CreateDirectory(folder.PathOf("tls"));
@@ -57,7 +57,7 @@ public sealed class ExampleFileTests(ConfigFolder folder) : IClassFixture<Config
     }
 
     [Fact]
-    public void ItNamesEveryKeyThatThereIs() =>
+    public void ExampleConfigMentionsEveryKey() =>
         Assert.All(
             [
                 .. KnownKeys.Root,

@@ -13,25 +13,25 @@ public sealed class FileTextTests : IDisposable
     [InlineData(8_193, 100_000)]
     [InlineData(100_000, 100_000)]
     [InlineData(100, 100)]
-    public void WhatIsNotLargerThanTheBoundIsReadWhole(int bytes, int most)
+    public void FileWithinTheSizeLimitIsReadCompletely(int bytes, int maxBytes)
     {
         var text = new string('x', bytes);
-        Assert.Equal(text, FileText.Read(_folder.Write("some.txt", text), most).Text);
+        Assert.Equal(text, FileText.Read(_folder.Write("some.txt", text), maxBytes).Text);
     }
 
     [Theory]
     [InlineData(100_001, 100_000)]
     [InlineData(101, 100)]
     [InlineData(1_000_000, 8_192)]
-    public void WhatIsLargerIsRefused(int bytes, int most)
+    public void FileOverTheSizeLimitIsRejected(int bytes, int maxBytes)
     {
-        var file = FileText.Read(_folder.Write("some.txt", new string('x', bytes)), most);
+        var file = FileText.Read(_folder.Write("some.txt", new string('x', bytes)), maxBytes);
         Assert.Null(file.Text);
         Assert.StartsWith("is larger than ", file.Problem, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void ASmallFileCostsWhatIsInIt()
+    public void ReadingASmallFileAllocatesLittleDespiteALargeLimit()
     {
         var path = _folder.Write("some.txt", "clusters: []");
         FileText.Read(path, 16 << 20);

@@ -23,14 +23,14 @@ public sealed class GarbageTests(ConfigFolder folder) : IClassFixture<ConfigFold
     }
 
     [Fact]
-    public void ADamagedFileIsReadOrRefusedButNeverThrows() =>
+    public void ConfigLoaderNeverThrowsOnARandomlyEditedExample() =>
         Check.One(
             FsCheck.Config.QuickThrowOnFailure.WithReplay(1, 1).WithMaxTest(1500),
             Prop.ForAll(Arb.From(Mutants), text => IsSound(text, folder.Parse(text)))
         );
 
     [Fact]
-    public void TextFromYamlsOwnAlphabetIsReadOrRefusedButNeverThrows() =>
+    public void ConfigLoaderNeverThrowsOnRandomYamlPunctuation() =>
         Check.One(
             FsCheck.Config.QuickThrowOnFailure.WithReplay(1, 1).WithMaxTest(3000),
             Prop.ForAll(
@@ -42,7 +42,7 @@ public sealed class GarbageTests(ConfigFolder folder) : IClassFixture<ConfigFold
         );
 
     [Fact]
-    public void RandomBytesAreRefusedInOneLine() =>
+    public void RandomBytesAreRejectedWithSingleLineErrors() =>
         Check.One(
             FsCheck.Config.QuickThrowOnFailure.WithReplay(1, 1).WithMaxTest(200),
             Prop.ForAll<byte[]>(bytes =>

@@ -28,9 +28,9 @@ public sealed class ListenAddressTests
         null,
         "\"/nowhere/x.sock\" is in a directory that does not exist; create it first"
     )]
-    public void AUnixSocketIsAWholePath(string text, string? expected, string error)
+    public void UnixSocketNeedsAnAbsolutePathInAnExistingDirectory(string text, string? expected, string error)
     {
-        Assert.Equal((expected, error), (Parse(text, out var said)?.ToString(), said));
+        Assert.Equal((expected, error), (Parse(text, out var actualError)?.ToString(), actualError));
     }
 
     [Theory]
@@ -42,7 +42,7 @@ public sealed class ListenAddressTests
     [InlineData("[::]:65535", 65535, "[::]:65535")]
     [InlineData("localhost:9", 9, "[::1]:9 127.0.0.1:9")]
     [InlineData("localhost:0", 0, "[::1]:0")]
-    public void IsUnderstood(string text, int port, string endPoints)
+    public void ValidListenAddressParsesToItsPortAndEndpoints(string text, int port, string endPoints)
     {
         var address = Parse(text, out var error);
         Assert.Equal("", error);
@@ -75,7 +75,7 @@ public sealed class ListenAddressTests
         "\"[127.0.0.1]\" is not an address of this machine; write an address, or :9 for every one"
     )]
     [InlineData("1:9", "\"1\" is not an address of this machine; write an address, or :9 for every one")]
-    public void IsRefused(string text, string expected)
+    public void InvalidListenAddressIsRejectedWithAHint(string text, string expected)
     {
         Assert.Null(Parse(text, out var error));
         Assert.Equal(expected, error);

@@ -22,14 +22,14 @@ public sealed class LoadTests(ConfigFolder folder) : IClassFixture<ConfigFolder>
     [InlineData("no/such/folder.yaml", "no such file")]
     [InlineData("folder", "is a directory, not a file")]
     [InlineData("secret/exporter.yaml", "no such file")]
-    public void AFileThatCannotBeReadIsOneErrorThatSaysWhy(string name, string reason) =>
+    public void UnreadableConfigFileGivesOneErrorWithTheReason(string name, string reason) =>
         Assert.Equal(
             [$"FOLDER/{name}: {reason}; name a configuration file, exporter.example.yaml shows all keys"],
             ErrorsOf(name)
         );
 
     [Fact]
-    public void AnEmptyPathOrOneThatNoFileCanHaveIsOneError()
+    public void EmptyOrInvalidConfigPathGivesOneError()
     {
         foreach (var path in (string[])["", "a\0b", new string('x', 5000)])
         {
@@ -38,7 +38,7 @@ public sealed class LoadTests(ConfigFolder folder) : IClassFixture<ConfigFolder>
     }
 
     [Fact]
-    public void OnlyUtf8IsRead()
+    public void ConfigFileThatIsNotUtf8IsRejected()
     {
         const string Reason =
             "FOLDER/exporter.yaml: is not UTF-8 text (line 1); save it as UTF-8; name a configuration file, "
@@ -48,7 +48,7 @@ public sealed class LoadTests(ConfigFolder folder) : IClassFixture<ConfigFolder>
     }
 
     [Fact]
-    public void AByteOrderMarkAndWindowsLineEndsDoNotMatter()
+    public void ByteOrderMarkAndCrLfLineEndingsAreAccepted()
     {
         Assert.Empty(ErrorsOf([.. Encoding.UTF8.GetPreamble(), .. Encoding.UTF8.GetBytes(Minimal)]));
         Assert.Empty(
@@ -74,7 +74,7 @@ public sealed class LoadTests(ConfigFolder folder) : IClassFixture<ConfigFolder>
         );
 
     [Fact]
-    public void ADeviceWithoutEndIsRefusedToo()
+    public void EndlessDeviceFileIsRejectedAsTooLarge()
     {
         Assert.SkipUnless(File.Exists("/dev/zero"), "no /dev/zero here");
         Assert.Contains(
@@ -85,11 +85,10 @@ public sealed class LoadTests(ConfigFolder folder) : IClassFixture<ConfigFolder>
     }
 
     [Fact]
-    public void TheSecretBesideTheFileIsFoundFromAnyWorkingFolder() =>
-        Assert.Empty(ErrorsOf(Encoding.UTF8.GetBytes(Minimal)));
+    public void SecretPathIsRelativeToTheConfigFile() => Assert.Empty(ErrorsOf(Encoding.UTF8.GetBytes(Minimal)));
 
     [Fact]
-    public void LoadingAgainSeesAChangedSecret()
+    public void ReloadPicksUpARotatedSecret()
     {
         var source = new ConfigSource(folder.PathOf("rotating.yaml"), null);
         folder.Write("rotating.yaml", Minimal.Replace("_file: secret", "_file: rotated", StringComparison.Ordinal));

@@ -6,13 +6,13 @@ public sealed class LoginTests(ConfigFolder folder) : IClassFixture<ConfigFolder
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task AnAlertmanagerGetsItsHeadersThroughAProxyWithALogin()
+    public async Task AlertmanagerRequestCarriesCustomHeadersAndProxyCredentials()
     {
-        var asked = "";
+        var request = "";
         await using var proxy = new RawServer(async connection =>
         {
-            asked = await connection.RequestAsync() ?? "";
-            await connection.BodyAsync(asked);
+            request = await connection.RequestAsync() ?? "";
+            await connection.BodyAsync(request);
             await connection.SendAsync(RawServer.Response(400, $"bad key {ConfigFolder.SecretText}"));
         });
         var config = folder.Parse(
@@ -35,21 +35,21 @@ public sealed class LoginTests(ConfigFolder folder) : IClassFixture<ConfigFolder
 
         var delivery = await client.SendAsync([], Ct);
 
-        Assert.Contains("X-Scope-OrgID: storage\r\n", asked, StringComparison.Ordinal);
-        Assert.Contains($"X-Key: {ConfigFolder.SecretText}\r\n", asked, StringComparison.Ordinal);
-        Assert.Contains("Proxy-Authorization: Basic ", asked, StringComparison.Ordinal);
+        Assert.Contains("X-Scope-OrgID: storage\r\n", request, StringComparison.Ordinal);
+        Assert.Contains($"X-Key: {ConfigFolder.SecretText}\r\n", request, StringComparison.Ordinal);
+        Assert.Contains("Proxy-Authorization: Basic ", request, StringComparison.Ordinal);
         Assert.Equal("HTTP 400: bad key (secret)", delivery.Detail);
     }
 
     [Theory]
     [InlineData("auth", false)]
     [InlineData("scheduler_auth", true)]
-    public async Task ASchedulerGetsATokenOfItsOwnSecretOnly(string key, bool getsToken)
+    public async Task SchedulerRequestHasATokenOnlyWhenSchedulerAuthIsSet(string key, bool getsToken)
     {
-        var asked = "";
+        var request = "";
         await using var scheduler = new RawServer(async connection =>
         {
-            asked = await connection.RequestAsync() ?? "";
+            request = await connection.RequestAsync() ?? "";
             await connection.SendAsync(RawServer.Response(403, ""));
         });
         var config = folder
@@ -66,7 +66,7 @@ public sealed class LoginTests(ConfigFolder folder) : IClassFixture<ConfigFolder
 
         await collector.Schedulers!.CollectAsync(Ct);
 
-        Assert.Equal(getsToken, asked.Contains("BLOB-STORE-AUTH-TOKEN", StringComparison.Ordinal));
+        Assert.Equal(getsToken, request.Contains("BLOB-STORE-AUTH-TOKEN", StringComparison.Ordinal));
         Assert.EndsWith(
             "token; check scheduler_auth",
             collector.State.Snapshot.Scheduler.Detail,

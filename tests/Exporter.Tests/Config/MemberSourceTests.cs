@@ -10,7 +10,7 @@ public sealed class MemberSourceTests
     [InlineData("dns+http://cm.prod.:9998", "dns+http://cm.prod.:9998")]
     [InlineData("dns+srv+http://_clustermgr._tcp.prod.svc", "dns+srv+http://_clustermgr._tcp.prod.svc")]
     [InlineData("dns+srv+https://cm.service.consul/a", "dns+srv+https://cm.service.consul/a")]
-    public void WhatIsNamedIsRead(string text, string expected)
+    public void DnsMemberUrlIsParsedAndNormalized(string text, string expected)
     {
         var config = Read($"members: ['{text}']").Config!;
         Assert.Empty(config.Clusters[0].Members);
@@ -18,7 +18,7 @@ public sealed class MemberSourceTests
     }
 
     [Fact]
-    public void OneUrlByFlagIsAWholeClusterWhereItIsAName()
+    public void SingleDnsUrlFlagConfiguresAWholeClusterAndNotASidecar()
     {
         var source = new UrlSource([new("dns+http://cm:9998", "--clustermgr.url", ByFlag: true)], "node-7");
         var cluster = source.Load(new Dictionary<string, string>()).Config!.Clusters.Single();
@@ -35,7 +35,7 @@ public sealed class MemberSourceTests
     [Theory]
     [InlineData("[10.0.0.53, '[fd00::53]:8600', 127.0.0.1:5353]", "10.0.0.53:53 [fd00::53]:8600 127.0.0.1:5353")]
     [InlineData("[]", "")]
-    public void ServersAreAddresses(string servers, string expected) =>
+    public void DnsServersAreParsedWithPort53AsDefault(string servers, string expected) =>
         Assert.Equal(expected, string.Join(' ', Read("members: ['http://a:9998']", servers).Config!.DnsServers));
 
     private static ConfigResult Read(string members, string? servers = null) =>

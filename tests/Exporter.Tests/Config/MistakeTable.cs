@@ -23,9 +23,9 @@ internal static class MistakeTable
                 '\n',
                 paragraph.Split('\n').TakeWhile(line => !line.StartsWith("! ", StringComparison.Ordinal))
             );
-            var said = answer(file.Replace("CASE", written, StringComparison.Ordinal)).ToList();
-            Assert.DoesNotContain(said, line => line.Contains("hunter2", StringComparison.Ordinal));
-            answered.Add(string.Join('\n', [written, .. said.Select(line => $"! {line}")]));
+            var messages = answer(file.Replace("CASE", written, StringComparison.Ordinal)).ToList();
+            Assert.DoesNotContain(messages, line => line.Contains("hunter2", StringComparison.Ordinal));
+            answered.Add(string.Join('\n', [written, .. messages.Select(line => $"! {line}")]));
         }
         GoldenFile.AssertMatches(path, string.Join("\n\n", answered) + "\n");
     }

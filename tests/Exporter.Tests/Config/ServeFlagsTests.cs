@@ -18,7 +18,11 @@ public sealed class ServeFlagsTests
         var root = new RootCommand { serve };
         var parse = root.Parse(["serve", .. args]);
         Assert.Empty(parse.Errors);
-        var values = new FlagValues(parse, environment.ToDictionary(x => x.Name, x => x.Value), "node-7");
+        var values = new FlagValues(
+            parse,
+            environment.ToDictionary(variable => variable.Name, variable => variable.Value),
+            "node-7"
+        );
         var options = flags.Read(values);
         return new(values.Errors.Count > 0 ? null : options, values.Errors, values.Warnings);
     }
@@ -32,7 +36,7 @@ public sealed class ServeFlagsTests
     }
 
     [Fact]
-    public void TheDefaultsAreThoseOfTheDocumentation()
+    public void ServeFlagsHaveTheDocumentedDefaults()
     {
         var options = Good(["--config.file=exporter.yaml"]);
         Assert.Equal("exporter.yaml", options.Source!.File);
@@ -45,7 +49,7 @@ public sealed class ServeFlagsTests
     }
 
     [Fact]
-    public void EveryFlagOfServeArrives()
+    public void ServeFlagsAreParsedIntoOptions()
     {
         var options = Good([
             "--config.file",
@@ -104,7 +108,7 @@ public sealed class ServeFlagsTests
     }
 
     [Fact]
-    public void AnEmptyVariableCountsAsUnset() =>
+    public void EmptyEnvironmentVariableCountsAsUnset() =>
         Assert.Equal(
             LogEventLevel.Information,
             Good(
@@ -115,7 +119,7 @@ public sealed class ServeFlagsTests
         );
 
     [Fact]
-    public void WithoutAnySourceTheErrorNamesAllThreeWays() =>
+    public void MissingClusterErrorSuggestsConfigFileUrlAndDemo() =>
         Assert.Equal(
             [
                 "no cluster is named; give --config.file=exporter.yaml for many clusters, "
@@ -126,7 +130,7 @@ public sealed class ServeFlagsTests
         );
 
     [Fact]
-    public void AFlagTakesSeveralUrlsWithCommasAsItsVariableDoes()
+    public void UrlFlagAndVariableAcceptACommaSeparatedList()
     {
         const string Urls = "http://a:9998,http://b:9998, http://c:9998";
 
@@ -141,7 +145,7 @@ public sealed class ServeFlagsTests
     [InlineData("unix:/run/e.sock", "x", "--web.listen-address=unix:/run/e.sock")]
     [InlineData("http://[::1]:8080", "x", "--web.listen-address=[::1]:8080,unix:/run/e.sock")]
     [InlineData("http://127.0.0.1:19998/cm", "x", "--web.external-url=https://mon.example.com/cm/")]
-    public void AHealthCheckFindsWhereItsContainerListens(string url, params string[] arguments) =>
+    public void HealthcheckDerivesItsUrlFromTheServeFlags(string url, params string[] arguments) =>
         Assert.Equal(
             url,
             HealthcheckVerb.FindUrl(
@@ -151,7 +155,7 @@ public sealed class ServeFlagsTests
         );
 
     [Fact]
-    public void AHealthCheckAsksWithTlsIfTheWebConfigurationHasIt()
+    public void HealthcheckUsesHttpsWhenTheWebConfigEnablesTls()
     {
         using var folder = new TempFolder();
         using var authority = new Certificates();
@@ -167,14 +171,14 @@ public sealed class ServeFlagsTests
     }
 
     [Fact]
-    public void AnEmptyFileNameIsAnError() =>
+    public void EmptyConfigFileFlagIsAnError() =>
         Assert.Equal(
             ["--config.file is empty; name a YAML file, such as --config.file=exporter.yaml"],
             Read(["--config.file= "]).Errors
         );
 
     [Fact]
-    public void AFileAndUrlsTogetherAreAnError() =>
+    public void ConfigFileAndUrlFlagsTogetherAreAnError() =>
         Assert.Equal(
             ["--config.file and --clustermgr.url are both given; keep the file, or the URLs for a single cluster"],
             Read(["--config.file=a", "--clustermgr.url=http://h:9998"]).Errors
@@ -183,7 +187,7 @@ public sealed class ServeFlagsTests
     [Theory]
     [InlineData("--config.file=a", "CLUSTERMGR_EXPORTER_CLUSTERMGR_URL", "http://h:9998")]
     [InlineData("--clustermgr.url=http://h:9998", "CLUSTERMGR_EXPORTER_CONFIG_FILE", "a")]
-    public void ASourceByFlagWinsOverTheOtherByEnvironment(string flag, string variable, string value)
+    public void ConfigFileOrUrlFlagOverridesTheOtherInTheEnvironment(string flag, string variable, string value)
     {
         var result = Read([flag], (variable, value));
         Assert.Empty(result.Errors);
@@ -192,7 +196,7 @@ public sealed class ServeFlagsTests
     }
 
     [Fact]
-    public void WhatOnlyGoesWithAUrlIsRefusedBesideAFile()
+    public void ClustermgrFlagsAreRejectedTogetherWithAConfigFile()
     {
         var result = Read(
             ["--config.file=a", "--clustermgr.timeout=2s"],
@@ -212,7 +216,7 @@ public sealed class ServeFlagsTests
     }
 
     [Fact]
-    public void AFolderForTheStateThatIsMissingIsAnErrorWithTheNextStep()
+    public void MissingStorageDirectoryErrorSuggestsMkdir()
     {
         var result = Read(["--storage.path=/none/of these"]);
         Assert.Equal(
@@ -222,7 +226,7 @@ public sealed class ServeFlagsTests
     }
 
     [Fact]
-    public void AllErrorsComeAtOnceAndNameTheirOrigin()
+    public void AllErrorsAreReportedAtOnceWithTheirFlagOrVariable()
     {
         var result = Read(
             ["--log.level=loud", "--web.telemetry-path=metrics", "--web.listen-address=19998"],
@@ -263,7 +267,7 @@ public sealed class ServeFlagsTests
         );
 
     [Fact]
-    public void MetricsAreWhereNoOtherPageIs() =>
+    public void TelemetryPathMayNotCollideWithReservedPaths() =>
         Assert.All(
             PageRouter.Patterns(TelemetryPath.Default).Where(path => !path.Contains('{', StringComparison.Ordinal)),
             path =>
@@ -282,7 +286,7 @@ public sealed class ServeFlagsTests
         );
 
     [Fact]
-    public void ASecretByFlagIsRefusedWithoutRepeatingIt()
+    public void SecretOnTheCommandLineIsRejectedAndNotEchoed()
     {
         var error = Assert.Single(Read(["--clustermgr.url=http://h:9998", "--clustermgr.auth.secret=hunter2"]).Errors);
         Assert.Equal(
@@ -293,7 +297,7 @@ public sealed class ServeFlagsTests
     }
 
     [Fact]
-    public void AVariableThatMatchesNoFlagIsAWarningWithTheNearestName() =>
+    public void UnknownEnvironmentVariableWarningSuggestsTheClosestName() =>
         Assert.Equal(
             [
                 "the environment variable CLUSTERMGR_EXPORTER_CONFIG_FLIE matches no flag and is ignored; "
@@ -311,7 +315,7 @@ public sealed class ServeFlagsTests
         );
 
     [Fact]
-    public void VariablesThatKubernetesSetsForAServiceOfOurNameAreNoMistake() =>
+    public void KubernetesServiceVariablesCauseNoWarning() =>
         Good(
             ["--config.file=a"],
             ("CLUSTERMGR_EXPORTER_SERVICE_HOST", "10.0.0.1"),
@@ -322,7 +326,7 @@ public sealed class ServeFlagsTests
         );
 
     [Fact]
-    public void TheDemoRefusesClustersByFlagAndOverlooksThoseOfTheEnvironment()
+    public void DemoRejectsClusterFlagsAndIgnoresClusterVariables()
     {
         Assert.Equal(
             ["--config.file cannot be used here: the clusters are simulated"],

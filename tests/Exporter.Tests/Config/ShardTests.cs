@@ -13,14 +13,14 @@ public sealed class ShardTests
     [InlineData("a\"b\n", 7, 2)]
     [InlineData("", 5, 0)]
     [InlineData("prod-z0", 1, 0)]
-    public void AClusterBelongsToOneShardForGood(string cluster, int total, int owner) =>
+    public void ShardAssignmentIsStableAcrossVersions(string cluster, int total, int owner) =>
         Assert.Equal(owner, Shard.Owner(cluster, total));
 
     [Theory]
     [InlineData(1)]
     [InlineData(3)]
     [InlineData(10)]
-    public void OneMoreShardTakesItsPartAndMovesNothingElse(int total)
+    public void AddingAShardMovesOnlyAFairShareOfClustersToTheNewShard(int total)
     {
         var names = Enumerable.Range(0, 6000).Select(i => $"cluster-{i:0000}").ToList();
         var before = names.ConvertAll(name => Shard.Owner(name, total));
@@ -47,12 +47,15 @@ public sealed class ShardTests
                 new ConfigSource(file, null) { Shard = new(shard, 3) }.Load(new Dictionary<string, string>())
             )
             .ToList();
-        Assert.Equal(names.Order(), shares.SelectMany(share => share.Config!.Clusters).Select(one => one.Name).Order());
+        Assert.Equal(
+            names.Order(),
+            shares.SelectMany(share => share.Config!.Clusters).Select(cluster => cluster.Name).Order()
+        );
         Assert.Equal(new ClusterShare(1, 3, 50), shares[1].Config!.Share);
         // A reload keeps the shard's selection of clusters.
         Assert.Equal(
-            shares[1].Config!.Clusters.Select(one => one.Name),
-            shares[1].Reload!().Config!.Clusters.Select(one => one.Name)
+            shares[1].Config!.Clusters.Select(cluster => cluster.Name),
+            shares[1].Reload!().Config!.Clusters.Select(cluster => cluster.Name)
         );
     }
 
@@ -60,7 +63,7 @@ public sealed class ShardTests
     [InlineData("--shard=2 --total-shards=3", "node", 2, 3)]
     [InlineData("--shard=auto --total-shards=3", "clustermgr-exporter-1", 1, 3)]
     [InlineData("--shard=auto --total-shards=12", "exporter-b-11", 11, 12)]
-    public void AShardIsANumberOrTheEndOfTheMachinesName(string flags, string machine, int index, int total)
+    public void ShardIndexComesFromTheFlagOrTheHostnameSuffix(string flags, string machine, int index, int total)
     {
         var (options, errors) = Read($"--config.file=x {flags}", machine);
         Assert.Empty(errors);
@@ -100,7 +103,7 @@ public sealed class ShardTests
         "--web.peers \"exporter-1:19998\" is not an http or https URL without query and login; write one such as "
             + "https://shard-1.example.com/"
     )]
-    public void WhatIsNoShardIsRefusedWithTheNextStep(string flags, string error)
+    public void InvalidShardFlagsAreRejectedWithAHint(string flags, string error)
     {
         var (_, errors) = Read(flags, "exporter-3");
         Assert.Equal([error], errors);

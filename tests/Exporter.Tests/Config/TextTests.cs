@@ -7,7 +7,7 @@ namespace ClustermgrExporter.Tests.Config;
 public sealed class TextTests
 {
     [Fact]
-    public void EveryDurationWithinTheBoundsIsReadAsItIsWritten() =>
+    public void DurationRoundTripsThroughFormatAndParse() =>
         Check.One(
             FsCheck.Config.QuickThrowOnFailure.WithReplay(1, 1).WithMaxTest(1000),
             Prop.ForAll(
@@ -26,14 +26,14 @@ public sealed class TextTests
     [InlineData("1h", 3_600_000)]
     [InlineData("59m59s999ms", 3_599_999)]
     [InlineData("0h5s", 5000)]
-    public void DurationsAreReadAsPrometheusWritesThem(string text, int milliseconds) =>
+    public void DurationsInPrometheusFormatAreParsed(string text, int milliseconds) =>
         Assert.Equal(milliseconds, DurationText.Parse(text, out _)?.TotalMilliseconds);
 
     [Theory]
     [InlineData("65536", 65536)]
     [InlineData("64KiB", 65536)]
     [InlineData("256MiB", 268_435_456)]
-    public void SizesAreReadUpToTheirBounds(string text, int bytes) =>
+    public void ByteSizesAreParsedWithOrWithoutAUnit(string text, int bytes) =>
         Assert.Equal(bytes, ByteSizeText.Parse(text, out _));
 
     [Theory]
@@ -44,11 +44,11 @@ public sealed class TextTests
     [InlineData("oops", null)]
     [InlineData("", null)]
     [InlineData("x", null)]
-    public void TheNearestWordIsOneThatWasPlausiblyMeant(string word, string? nearest) =>
+    public void WordSuggestionIsOfferedOnlyForPlausibleTypos(string word, string? nearest) =>
         Assert.Equal(nearest, WordSuggestion.Find(word, ["name", "members", "auth", "tasks", "tls"]));
 
     [Fact]
-    public void AQuotedValueIsOneShortLineWhateverItHolds() =>
+    public void QuotedValueIsAlwaysShortAndFreeOfControlCharacters() =>
         Check.One(
             FsCheck.Config.QuickThrowOnFailure.WithReplay(1, 1).WithMaxTest(1000),
             Prop.ForAll<string?>(text =>

@@ -22,7 +22,7 @@ public sealed class UrlSourceTests(ConfigFolder folder) : IClassFixture<ConfigFo
     [InlineData("http://localhost:18001", "node-7:18001")]
     [InlineData("http://[::1]:9998", "node-7:9998")]
     [InlineData("http://10.0.0.1:9998", "10.0.0.1:9998")]
-    public void ASingleUrlMakesASidecarThatBearsTheMachinesNameForLoopback(string url, string member)
+    public void SingleUrlConfiguresASidecarAndLoopbackUsesTheHostname(string url, string member)
     {
         var cluster = Cluster($"--clustermgr.url={url}");
         Assert.True(cluster.Sidecar);
@@ -32,7 +32,7 @@ public sealed class UrlSourceTests(ConfigFolder folder) : IClassFixture<ConfigFo
     }
 
     [Fact]
-    public void EveryFlagHasItsKeyInTheFile()
+    public void EveryClustermgrFlagHasAMatchingConfigKey()
     {
         var keys = KnownKeys
             .Root.Concat(KnownKeys.Auth.Select(key => $"auth.{key}"))
@@ -52,13 +52,13 @@ public sealed class UrlSourceTests(ConfigFolder folder) : IClassFixture<ConfigFo
     }
 
     [Fact]
-    public void AFlagTurnsDiscoveryOff() =>
+    public void DiscoverPeersFlagDisablesPeerDiscovery() =>
         Assert.False(
             Cluster("--clustermgr.url=http://127.0.0.1:9998", "--clustermgr.discover-peers=false").DiscoversPeers
         );
 
     [Fact]
-    public void NamesByFlagWin()
+    public void ClusterAndMemberFlagsOverrideTheDefaultNames()
     {
         var cluster = Cluster(
             "--clustermgr.url=http://127.0.0.1:9998",
@@ -69,7 +69,7 @@ public sealed class UrlSourceTests(ConfigFolder folder) : IClassFixture<ConfigFo
     }
 
     [Fact]
-    public void SeveralUrlsAreTheMembersOfOneClusterUnderTheirOwnAddresses()
+    public void SeveralUrlsFormOneClusterWithMembersNamedByAddress()
     {
         var cluster = Cluster("--clustermgr.url=http://127.0.0.1:9998", "--clustermgr.url=http://127.0.0.1:9999");
         Assert.False(cluster.Sidecar);
@@ -77,7 +77,7 @@ public sealed class UrlSourceTests(ConfigFolder folder) : IClassFixture<ConfigFo
     }
 
     [Fact]
-    public void TheVariableHoldsSeveralUrlsWithCommas()
+    public void UrlVariableAcceptsACommaSeparatedList()
     {
         var options = ServeFlagsTests.Read([], ("CLUSTERMGR_EXPORTER_CLUSTERMGR_URL", "http://a:9998, http://b:9998"));
         var config = options.Options!.Source!.Load(ConfigFolder.Environment).Config!;
@@ -85,7 +85,7 @@ public sealed class UrlSourceTests(ConfigFolder folder) : IClassFixture<ConfigFo
     }
 
     [Fact]
-    public void SecretTimesAndTlsArrive()
+    public void SecretIntervalAndTlsFlagsAreAppliedToTheConfig()
     {
         var config = Load(
             "--clustermgr.url=https://h:9998",
@@ -112,7 +112,7 @@ public sealed class UrlSourceTests(ConfigFolder folder) : IClassFixture<ConfigFo
     }
 
     [Fact]
-    public void AllErrorsComeAtOnceAndNameTheirFlag() =>
+    public void AllErrorsAreReportedAtOnceWithTheirFlag() =>
         Assert.Equal(
             [
                 "--clustermgr.member names one member, but there are 3 URLs; give names in a file",
@@ -157,11 +157,11 @@ public sealed class UrlSourceTests(ConfigFolder folder) : IClassFixture<ConfigFo
         "--clustermgr.auth.secret-env: the environment variable it names is not set; set it to the secret, or name a "
             + "file instead"
     )]
-    public void ABadSecretIsRefused(string first, string second, string error) =>
+    public void MissingOrConflictingSecretSourceIsRejected(string first, string second, string error) =>
         Assert.Equal([error], Load("--clustermgr.url=http://h:9998", first, second).Errors);
 
     [Fact]
-    public void WhatIsHardlyMeantIsAWarning() =>
+    public void UnusedTlsFlagAndOverlongTimeoutCauseWarnings() =>
         Assert.Equal(
             [
                 "--clustermgr.tls.server-name has no effect: no member's URL begins with https://",

@@ -15,7 +15,7 @@ public sealed class ValidConfigTests(ConfigFolder folder) : IClassFixture<Config
         Assert.Single(Valid($"clusters:\n- name: a\n  members: [https://h:9998]\n  {settings}\n").Clusters);
 
     [Fact]
-    public void EverySettingArrives()
+    public void YamlSettingsAreLoadedIntoTheConfig()
     {
         var config = Valid(
             """
@@ -57,7 +57,7 @@ public sealed class ValidConfigTests(ConfigFolder folder) : IClassFixture<Config
     [InlineData("http://10.0.0.1:9998", "10.0.0.1:9998")]
     [InlineData("http://127.0.0.1:9998", "MACHINE:9998")]
     [InlineData("{ name: cm-1, url: 'http://127.0.0.1:9998' }", "cm-1")]
-    public void AnExporterMayBeBesideOneMember(string beside, string name)
+    public void BesideKeyConfiguresASidecarForOneMember(string beside, string name)
     {
         var cluster = Assert.Single(Valid($"clusters: [{{ name: a, beside: {beside} }}]").Clusters);
         Assert.True(cluster.Sidecar);
@@ -68,7 +68,7 @@ public sealed class ValidConfigTests(ConfigFolder folder) : IClassFixture<Config
     }
 
     [Fact]
-    public void WhatIsLeftOutHasItsDocumentedDefault()
+    public void OmittedSettingsHaveTheirDocumentedDefaults()
     {
         var config = Valid("clusters: [{ name: a, members: [http://h:9998] }]");
         Assert.Equal(
@@ -90,18 +90,18 @@ public sealed class ValidConfigTests(ConfigFolder folder) : IClassFixture<Config
     [InlineData("auth: { secret_file: secret-without-newline }")]
     [InlineData("auth: { secret_file: folder/../secret }")]
     [InlineData("auth: { secret_env: CM_SECRET }")]
-    public void ASecretComesWithoutItsNewline(string auth) =>
+    public void SecretIsLoadedWithoutItsTrailingNewline(string auth) =>
         Assert.Equal(ConfigFolder.SecretText, ValidCluster(auth).Secret!.Reveal());
 
     [Fact]
-    public void ASecretDoesNotShowInTheTextOfTheConfiguration()
+    public void ConfigToStringDoesNotRevealTheSecret()
     {
         var config = Valid("clusters: [{ name: a, members: [http://h:9998], auth: { secret_file: secret } }]");
         Assert.DoesNotContain(ConfigFolder.SecretText, $"{config} {config.Clusters[0]}", StringComparison.Ordinal);
     }
 
     [Fact]
-    public void TlsFilesAreNamedFromTheFolderOfTheFile()
+    public void TlsPathsAreRelativeToTheConfigFile()
     {
         var tls = ValidCluster(
             "tls: { ca_file: client.pem, cert_file: client.pem, key_file: client.key, server_name: cm, "
@@ -113,7 +113,7 @@ public sealed class ValidConfigTests(ConfigFolder folder) : IClassFixture<Config
     }
 
     [Fact]
-    public void ACompleteFileOfCertificateAndKeyMayServeAsBoth()
+    public void CombinedPemFileWorksAsBothCertificateAndKey()
     {
         string[] parts = ["client.pem", "client.key"];
         folder.Write("both.pem", string.Join('\n', parts.Select(part => File.ReadAllText(folder.PathOf(part)))));
@@ -121,7 +121,7 @@ public sealed class ValidConfigTests(ConfigFolder folder) : IClassFixture<Config
     }
 
     [Fact]
-    public void ACanaryNeedsOnlyAnAddress()
+    public void CanaryConfigNeedsOnlyAnAccessServiceUrl()
     {
         var canary = ValidCluster("canary: { access: [http://access.example.com:9500] }").Canary!;
         Assert.Equal(
@@ -131,6 +131,6 @@ public sealed class ValidConfigTests(ConfigFolder folder) : IClassFixture<Config
     }
 
     [Fact]
-    public void ATimeoutAsLongAsTheIntervalIsNoReasonToWarn() =>
+    public void TimeoutEqualToThePollIntervalCausesNoWarning() =>
         Assert.Empty(folder.WarningsOf("timeout: 5s\nclusters: [{ name: a, members: [http://h:9998] }]"));
 }

@@ -24,7 +24,7 @@ public sealed class WebConfigTests : IDisposable
     [InlineData("")]
     [InlineData("# nothing")]
     [InlineData("basic_auth_users: {}")]
-    public void AFileThatAsksNobodyForAPasswordIsWarnedOf(string yaml)
+    public void WebConfigWithoutUsersCausesAWarning(string yaml)
     {
         var file = Path.Combine(_folder.Path, "open.yaml");
         File.WriteAllText(file, yaml);
@@ -92,7 +92,7 @@ public sealed class WebConfigTests : IDisposable
 
     [Theory]
     [MemberData(nameof(Good))]
-    public void WhatTheToolkitTakesIsTaken(string yaml)
+    public void WebConfigAcceptsWhatExporterToolkitAccepts(string yaml)
     {
         var read = Read(yaml);
         Assert.Empty(read.Errors);
@@ -100,7 +100,7 @@ public sealed class WebConfigTests : IDisposable
     }
 
     [Fact]
-    public void WhatCannotBeServedIsRefusedWithItsLineAndNoSecret() =>
+    public void WebConfigErrorsIncludeTheLineNumberAndNoSecret() =>
         MistakeTable.AssertMatches(
             "tests/Exporter.Tests/Golden/web-config-errors.txt",
             yaml =>
@@ -117,7 +117,7 @@ public sealed class WebConfigTests : IDisposable
     [InlineData("\n")]
     [InlineData("\r\n")]
     [InlineData("\r")]
-    public void EveryLineEndOfYamlEndsAComment(string end)
+    public void WebConfigSupportsLfCrLfAndCrLineEndings(string end)
     {
         var path = Path.Combine(_folder.Path, "web.yaml");
         File.WriteAllText(path, string.Join(end, "# passwords", "basic_auth_users:", $"  alice: {Hash}", ""));
@@ -134,7 +134,7 @@ public sealed class WebConfigTests : IDisposable
     }
 
     [Fact]
-    public void TheDefaultsAreTheToolkits()
+    public void WebConfigDefaultsMatchExporterToolkit()
     {
         var config = Read("tls_server_config: { PAIR }").Config!;
         Assert.Equal(
@@ -149,7 +149,7 @@ public sealed class WebConfigTests : IDisposable
     }
 
     [Fact]
-    public void AFileThatIsNotThereIsToldWithTheNextStep()
+    public void MissingWebConfigErrorPointsToTheDocumentation()
     {
         var read = WebConfigReader.Load("/nowhere/web.yaml", TimeProvider.System);
         Assert.Equal(

@@ -6,7 +6,7 @@ public sealed class DashboardTests
 {
     /// <summary>Keeps a ConfigMap with the escaped dashboard below the 256 KiB annotation limit of kubectl
     /// apply.</summary>
-    private const int MostBytes = 192 * 1024;
+    private const int MaxBytes = 192 * 1024;
 
     /// <summary>The number of Grafana grid rows that fit on a laptop screen without scrolling.</summary>
     private const int FirstScreen = 20;
@@ -15,12 +15,12 @@ public sealed class DashboardTests
 
     [Theory]
     [MemberData(nameof(Shipped))]
-    public void AShippedDashboardHasNoProblem(string name) =>
+    public void ShippedDashboardPassesTheQueryAndNameChecks(string name) =>
         Assert.Empty(Problems(Load(GoldenFile.GetRepositoryRoot(), name)));
 
     [Theory]
     [MemberData(nameof(Shipped))]
-    public void AShippedDashboardIsClassicJsonUnderTheNameThatTheRulesLinkTo(string name)
+    public void ShippedDashboardUsesClassicJsonAndTheUidThatAlertsLinkTo(string name)
     {
         var dashboard = Load(GoldenFile.GetRepositoryRoot(), name);
 
@@ -29,7 +29,7 @@ public sealed class DashboardTests
         Assert.False(dashboard.Json.ContainsKey("id"), "an id is valid in one Grafana only");
         Assert.Distinct(dashboard.Panels.Select(panel => panel["id"]!.GetValue<int>()));
         Assert.False(dashboard.Json["editable"]!.GetValue<bool>());
-        Assert.InRange(new FileInfo(PathOf(GoldenFile.GetRepositoryRoot(), name)).Length, 1, MostBytes);
+        Assert.InRange(new FileInfo(PathOf(GoldenFile.GetRepositoryRoot(), name)).Length, 1, MaxBytes);
         Assert.Equal(
             ["Leader changes", "Exporter restarts"],
             dashboard.Annotations.Select(annotation => Text(annotation, "name")).Except(["Alerts", "Pages"])
@@ -40,19 +40,19 @@ public sealed class DashboardTests
     [Theory]
     [InlineData("fleet")]
     [InlineData("cluster")]
-    public void HowLongSpaceLastsGoesByTheUsedSpace(string name)
+    public void TimeUntilFullIsComputedFromUsedSpace(string name)
     {
         var text = File.ReadAllText(PathOf(GoldenFile.GetRepositoryRoot(), name));
 
         var compared = Regex
             .Matches(text, @"(clustermgr_space_\w+)\{[^}]*\} offset")
-            .Select(one => one.Groups[1].Value);
+            .Select(match => match.Groups[1].Value);
 
         Assert.Equal(["clustermgr_space_used_bytes"], compared);
     }
 
     [Fact]
-    public void TheFirstScreenOfAClusterAnswersTheFiveQuestions()
+    public void ClusterDashboardShowsTheKeyPanelsWithoutScrolling()
     {
         var seen = Objects(Load(GoldenFile.GetRepositoryRoot(), "cluster").Json, "panels")
             .Where(panel =>

@@ -84,7 +84,7 @@ internal static partial class NameChecks
                 yield return $"{title}: no query has a column {name}";
             }
         }
-        foreach (var name in Text(panel, "type") == "table" ? ColumnsMeant(panel).Except(Columns(panel)) : [])
+        foreach (var name in Text(panel, "type") == "table" ? ReferencedColumns(panel).Except(Columns(panel)) : [])
         {
             yield return $"{title}: no column is called {name}";
         }
@@ -99,7 +99,7 @@ internal static partial class NameChecks
     }
 
     /// <summary>Returns the column names that a table's overrides and sort order refer to.</summary>
-    private static IEnumerable<string> ColumnsMeant(JsonObject panel) =>
+    private static IEnumerable<string> ReferencedColumns(JsonObject panel) =>
         (panel["fieldConfig"] is JsonObject config ? Objects(config, "overrides") : [])
             .Where(column => Text(column["matcher"], "id") == "byName")
             .Select(column => Text(column["matcher"], "options"))

@@ -6,7 +6,7 @@ public sealed class ProvisioningTests
     private const string Source = "dashboards/provisioning/datasources/clustermgr.yaml";
 
     [Fact]
-    public void TheProviderReadsTheFolderOfDashboardsAndNothingElse()
+    public void DashboardProviderLoadsFilesFromTheConfiguredDirectory()
     {
         var provider = Assert.IsType<YamlMappingNode>(Assert.Single(File(Provider).List("providers")));
 
@@ -19,7 +19,7 @@ public sealed class ProvisioningTests
     }
 
     [Fact]
-    public void TheDataSourceIsAPrometheusWhoseScrapeIntervalIsThatOfTheExample()
+    public void DataSourceUsesTheScrapeIntervalOfThePrometheusExample()
     {
         var source = Assert.IsType<YamlMappingNode>(Assert.Single(File(Source).List("datasources")));
 
@@ -34,7 +34,7 @@ public sealed class ProvisioningTests
     }
 
     [Fact]
-    public void WhatTheLinterIsToLeaveAloneHasAReason()
+    public void EveryDashboardLintExclusionHasAReason()
     {
         var rules = AlertFiles.Yaml("dashboards/.lint").Map("exclusions");
 
@@ -44,7 +44,7 @@ public sealed class ProvisioningTests
     }
 
     [Fact]
-    public void TheReadmeNamesEveryFileAndVariable()
+    public void DashboardsReadmeMentionsEveryFileAndVariable()
     {
         var readme = AlertFiles.Text("dashboards/README.md");
 

@@ -10,7 +10,7 @@ public sealed class PublishedTypesTests
     private static readonly string WebFolder = Path.Combine(GoldenFile.GetRepositoryRoot(), "tests", "web");
 
     /// <summary>Fragments of cluster.json, each paired with a typical typo that the type check must catch.</summary>
-    private static readonly ImmutableArray<(string Right, string Wrong)> Slips =
+    private static readonly ImmutableArray<(string Right, string Wrong)> Typos =
     [
         ("\"type\": \"stat\"", "\"type\": \"stats\""),
         ("\"graphMode\": \"none\"", "\"graphMode\": \"nothing\""),
@@ -36,9 +36,9 @@ public sealed class PublishedTypesTests
     [InlineData("grafana-schema-11", "node10")]
     [InlineData("grafana-schema-12", "bundler")]
     [InlineData(Newest, "bundler")]
-    public async Task EveryDashboardIsOfThePublishedType(string package, string resolution)
+    public async Task DashboardsTypeCheckAgainstEachSupportedGrafanaSchema(string package, string resolution)
     {
-        var (exit, said) = await CheckAsync(
+        var (exit, output) = await CheckAsync(
             Dashboard.Names.Select(name =>
                 (name, File.ReadAllText(Dashboard.PathOf(GoldenFile.GetRepositoryRoot(), name)))
             ),
@@ -46,31 +46,31 @@ public sealed class PublishedTypesTests
             resolution
         );
 
-        Assert.Equal((0, ""), (exit, said));
+        Assert.Equal((0, ""), (exit, output));
     }
 
     [Fact]
-    public async Task ADashboardWithASlipIsNot()
+    public async Task DashboardWithATypoFailsTheTypeCheck()
     {
         var cluster = await File.ReadAllTextAsync(
             Dashboard.PathOf(GoldenFile.GetRepositoryRoot(), "cluster"),
             TestContext.Current.CancellationToken
         );
-        Assert.All(Slips, slip => Assert.Contains(slip.Right, cluster, StringComparison.Ordinal));
+        Assert.All(Typos, slip => Assert.Contains(slip.Right, cluster, StringComparison.Ordinal));
 
-        var (_, said) = await CheckAsync(
-            Slips.Select((slip, i) => ($"slip{i}", Once(cluster, slip.Right, slip.Wrong)))
+        var (_, output) = await CheckAsync(
+            Typos.Select((slip, i) => ($"slip{i}", Once(cluster, slip.Right, slip.Wrong)))
         );
 
         Assert.All(
-            Enumerable.Range(0, Slips.Length),
-            i => Assert.Contains($"slip{i}.ts(", said, StringComparison.Ordinal)
+            Enumerable.Range(0, Typos.Length),
+            i => Assert.Contains($"slip{i}.ts(", output, StringComparison.Ordinal)
         );
     }
 
     /// <summary>Runs tsc with each dashboard declared as a value of Grafana's dashboard type.</summary>
     /// <param name="package">The package to use as @grafana/schema.</param>
-    private static async Task<(int Exit, string Said)> CheckAsync(
+    private static async Task<(int Exit, string Output)> CheckAsync(
         IEnumerable<(string Name, string Json)> dashboards,
         string package = Newest,
         string resolution = "bundler"

@@ -103,7 +103,7 @@ public sealed class ThresholdTests
 
     [Theory]
     [MemberData(nameof(Shipped))]
-    public void EveryThresholdIsThatOfARule(string name)
+    public void EveryPanelThresholdMatchesAnAlertRule(string name)
     {
         var steps = Load(GoldenFile.GetRepositoryRoot(), name).Panels.SelectMany(StepsOf).ToList();
 
@@ -122,7 +122,9 @@ public sealed class ThresholdTests
             );
             Assert.Contains(
                 Load(GoldenFile.GetRepositoryRoot(), name).Queries,
-                one => one.Panel == panel.Split('/')[0] && one.Expression.Contains(query, StringComparison.Ordinal)
+                panelQuery =>
+                    panelQuery.Panel == panel.Split('/')[0]
+                    && panelQuery.Expression.Contains(query, StringComparison.Ordinal)
             );
         }
         Assert.Empty(
@@ -134,7 +136,7 @@ public sealed class ThresholdTests
     }
 
     [Fact]
-    public void AThresholdThatIsNotTheRulesIsSeen()
+    public void ThresholdCheckDetectsAValueThatDiffersFromTheRule()
     {
         Assert.False(new DrawnThreshold("", 0.06, "WritableSpaceCritical", "ratio < 0.06").IsInRule());
         Assert.NotEqual(0.06, new DrawnThreshold("", 0.06, "WritableSpaceCritical", "ratio < 0.05").ByRule());

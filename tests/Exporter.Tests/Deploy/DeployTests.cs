@@ -12,7 +12,7 @@ public sealed partial class DeployTests
     [InlineData("kubernetes/central/exporter.yaml")]
     [InlineData("kubernetes/central-alerting/exporter.yaml")]
     [InlineData("kubernetes/sharded/exporter.yaml")]
-    public void ItsConfigurationsAreValid(string file)
+    public void DeploymentConfigsLoadWithoutErrorsOrWarnings(string file)
     {
         var loaded = ConfigLoader.Load(Path.Combine(RepositoryRoot, file), new Dictionary<string, string>());
         Assert.Empty(loaded.Errors);
@@ -25,7 +25,7 @@ public sealed partial class DeployTests
     [InlineData("kubernetes/central-alerting/statefulset.yaml")]
     [InlineData("kubernetes/sharded/statefulset.yaml")]
     [InlineData("kubernetes/sidecar/statefulset-patch.yaml")]
-    public void TheProgramTakesTheArgumentsOfAPod(string file)
+    public void KubernetesContainerArgumentsParseWithoutErrors(string file)
     {
         var container = (YamlMappingNode)Yaml(file).Map("spec").Map("template").Map("spec").List("containers").Single();
         var arguments = container.Words("args").ToList();
@@ -37,7 +37,7 @@ public sealed partial class DeployTests
     }
 
     [Fact]
-    public async Task TheServicesOfComposeStartWithWhatIsThere()
+    public async Task ComposeServicesHaveValidCommandsMountsAndConfigs()
     {
         var services = Yaml("compose/compose.yaml").Map("services");
         var exporter = services.Map("exporter");
@@ -55,15 +55,15 @@ public sealed partial class DeployTests
         using var folder = new TempFolder();
         File.Copy(AlertFiles.InRepository(AlertFiles.Rules), Path.Combine(folder.Path, "clustermgr.rules.yaml"));
         var prometheus = folder.Write("prometheus.yaml", Text("compose/prometheus.yaml"));
-        var (exit, said) = await ExternalTool.RunAsync("promtool", ["check", "config", prometheus], null, Ct);
-        Assert.True(exit == 0, said);
+        var (exit, output) = await ExternalTool.RunAsync("promtool", ["check", "config", prometheus], null, Ct);
+        Assert.True(exit == 0, output);
         var alertmanager = Path.Combine(RepositoryRoot, "compose/alertmanager.yaml");
-        (exit, said) = await ExternalTool.RunAsync("amtool", ["check-config", alertmanager], null, Ct);
-        Assert.True(exit == 0, said);
+        (exit, output) = await ExternalTool.RunAsync("amtool", ["check-config", alertmanager], null, Ct);
+        Assert.True(exit == 0, output);
     }
 
     [Fact]
-    public void ThePrometheusOfComposeIsTheExamples()
+    public void ComposePrometheusUsesTheScrapeSettingsOfTheExample()
     {
         var made = Yaml("compose/prometheus.yaml");
         var example = AlertFiles.Yaml("alerts/prometheus.example.yaml");
@@ -75,14 +75,14 @@ public sealed partial class DeployTests
     }
 
     [Fact]
-    public void TheProgramTakesWhatTheUnitGivesIt()
+    public void SystemdUnitArgumentsParseWithoutErrors()
     {
         var unit = Text("systemd/clustermgr-exporter.service");
         var start = ExecStart().Match(unit).Groups[1].Value;
         Assert.Equal("", CommandCalls.Complaint(start.Replace(" $ARGS", "", StringComparison.Ordinal)));
         var examples = Arguments()
             .Matches(Text("systemd/clustermgr-exporter.default"))
-            .Select(one => one.Groups[1].Value);
+            .Select(match => match.Groups[1].Value);
         Assert.Equal(2, examples.Count());
         Assert.All(examples, example => Assert.Equal("", CommandCalls.Complaint(example)));
     }
@@ -94,7 +94,7 @@ public sealed partial class DeployTests
     [InlineData("ARGS=--log.level=debug --clustermgr.url=http://a:9998", true)]
     [InlineData("ARGS=--config.file=/srv/exporter.yaml", true)]
     [InlineData("CLUSTERMGR_EXPORTER_CLUSTERMGR_URL=http://a:9998", true)]
-    public async Task TheUnitIsSkippedWithoutAConfiguration(string set, bool starts)
+    public async Task SystemdUnitIsSkippedWithoutAConfiguration(string set, bool starts)
     {
         var condition = ExecCondition().Match(Text("systemd/clustermgr-exporter.service")).Groups[1].Value;
         var (exit, _) = await ExternalTool.RunAsync("env", ["-i", set, "sh", "-c", condition], null, Ct);
@@ -102,7 +102,7 @@ public sealed partial class DeployTests
     }
 
     [Fact]
-    public void TheImageRunsAsNobodyOfNoteAndChecksItself()
+    public void DockerImageRunsAsNonRootAndHasAHealthCheck()
     {
         var image = AlertFiles.Text("Dockerfile");
         Assert.Contains("\nUSER 1654:1654\n", image, StringComparison.Ordinal);
@@ -113,7 +113,7 @@ public sealed partial class DeployTests
     }
 
     [Fact]
-    public void EveryImageHasOneVersion() =>
+    public void AllManifestsUseTheSameImageVersion() =>
         Assert.Single(
             Directory
                 .EnumerateFiles(RepositoryRoot, "*.yaml", SearchOption.AllDirectories)
@@ -123,7 +123,7 @@ public sealed partial class DeployTests
         );
 
     [Fact]
-    public void TheProgramTakesEveryCallOfTheDocument()
+    public void DeployGuideCommandLinesParseWithoutErrors()
     {
         var calls = Markdown
             .Blocks(AlertFiles.Text("docs/deploy.md").Split('\n'))
@@ -136,9 +136,9 @@ public sealed partial class DeployTests
     }
 
     [Fact]
-    public void WhatTheDocumentNamesIsThere()
+    public void FilesMentionedInTheDeployGuideExist()
     {
-        var named = Named().Matches(AlertFiles.Text("docs/deploy.md")).Select(one => one.Groups[1].Value).ToList();
+        var named = Named().Matches(AlertFiles.Text("docs/deploy.md")).Select(match => match.Groups[1].Value).ToList();
         Assert.NotEmpty(named);
         Assert.All(named, path => Assert.True(Path.Exists(AlertFiles.InRepository(path)), path));
     }

@@ -15,17 +15,20 @@ public sealed class DnsLookupTests : IDisposable
     public void Dispose() => _dns.Dispose();
 
     [Fact]
-    public async Task EveryAddressIsAMemberInTheSameOrderHoweverTheyCome()
+    public async Task ResolvedAddressesBecomeSortedDistinctMembers()
     {
         _dns.SetAddresses("cm.prod.test", 60, "10.0.0.10", "10.0.0.9", "fd00::2", "10.0.0.9");
         var answer = await ResolveAsync("dns+http://cm.prod.test:9998");
         Assert.True(answer.Failure == "", answer.Failure);
-        Assert.Equal(["10.0.0.9:9998", "10.0.0.10:9998", "[fd00::2]:9998"], answer.Members.Select(one => one.Name));
+        Assert.Equal(
+            ["10.0.0.9:9998", "10.0.0.10:9998", "[fd00::2]:9998"],
+            answer.Members.Select(member => member.Name)
+        );
         Assert.Equal(new Uri("http://[fd00::2]:9998"), answer.Members[2].Url);
     }
 
     [Fact]
-    public async Task EveryServiceIsAMemberWithItsPort()
+    public async Task SrvRecordsBecomeMembersWithTheirPorts()
     {
         _dns.SetServices("_cm._tcp.test", 5, "cm-2.test.:9998", "cm-1.test:9999", "cm-1.test:9998", ".:0");
         var answer = await ResolveAsync("dns+srv+https://_cm._tcp.test/z0/");
@@ -39,7 +42,7 @@ public sealed class DnsLookupTests : IDisposable
     }
 
     [Fact]
-    public async Task AnAliasIsFollowedAndTheShortestTimeCounts()
+    public async Task CnameRecordIsFollowed()
     {
         _dns.SetAlias("cm.test", 7, "real.test");
         _dns.SetAddresses("real.test", 300, "10.0.0.1");
@@ -48,7 +51,7 @@ public sealed class DnsLookupTests : IDisposable
     }
 
     [Fact]
-    public async Task AShortNameIsCompletedAndTheFirstThatIsThereIsMeant()
+    public async Task ShortNameResolvesInTheFirstMatchingSearchDomain()
     {
         _dns.SetAddresses("cm.svc.local", 60, "10.0.0.1");
         _dns.SetAddresses("cm.local", 60, "10.0.0.2");
@@ -58,7 +61,7 @@ public sealed class DnsLookupTests : IDisposable
     }
 
     [Fact]
-    public async Task AServerThatFailsAtTheRightDomainDoesNotLeadToAnotherCluster()
+    public async Task ServerFailureDoesNotFallThroughToTheNextSearchDomain()
     {
         _dns.SetAddresses("cm.local", 60, "10.0.0.2");
         _dns.Fault = DnsFault.ServerFailure;
@@ -72,7 +75,7 @@ public sealed class DnsLookupTests : IDisposable
     [InlineData(DnsFault.ServerFailure, "the DNS server fails: ServerFailure")]
     [InlineData(DnsFault.Garbage, "the DNS server's answer cannot be read: *")]
     [InlineData(DnsFault.HalfMessage, "*")]
-    public async Task WhatIsNoAnswerIsAFailureWithItsReason(DnsFault fault, string failure)
+    public async Task TimeoutOrInvalidDnsResponseFailsWithAReason(DnsFault fault, string failure)
     {
         _dns.SetAddresses("cm.test", 60, "10.0.0.1");
         _dns.Fault = fault;
@@ -86,7 +89,7 @@ public sealed class DnsLookupTests : IDisposable
     }
 
     [Fact]
-    public async Task WhatIsTooLongForUdpIsAskedByTcp()
+    public async Task TruncatedUdpResponseIsRetriedOverTcp()
     {
         _dns.SetAddresses("cm.test", 60, [.. Enumerable.Range(1, DnsLookup.MaxMembers).Select(i => $"10.0.0.{i}")]);
         _dns.Fault = DnsFault.Truncation;
@@ -94,7 +97,7 @@ public sealed class DnsLookupTests : IDisposable
     }
 
     [Fact]
-    public async Task NobodyIsNoAnswerAndNeitherIsACrowd()
+    public async Task LookupFailsWithNoRecordsTooManyRecordsOrInvalidTargets()
     {
         _dns.SetAddresses("empty.test", 60);
         _dns.SetAddresses("crowd.test", 60, [.. Enumerable.Range(1, 65).Select(i => $"10.0.0.{i}")]);
@@ -123,7 +126,7 @@ public sealed class DnsLookupTests : IDisposable
     }
 
     [Fact]
-    public async Task WhatDnsDoesNotKnowTheSystemMay()
+    public async Task LookupFallsBackToTheSystemResolverWhenDnsLacksTheName()
     {
         _hosts["cm"] = ["10.0.0.3", "10.0.0.1"];
         var answer = await ResolveAsync("dns+http://cm:9998", "local");
@@ -135,7 +138,7 @@ public sealed class DnsLookupTests : IDisposable
     }
 
     [Fact]
-    public async Task WhoWasAnsweredForOnceIsAskedForByThatNameAlone()
+    public async Task ResolvedNameIsReusedWithoutTryingOtherSearchDomains()
     {
         _dns.SetAddresses("cm.svc.local", 60, "10.0.0.1");
         _dns.SetAddresses("cm.local", 60, "10.0.0.2");
@@ -149,7 +152,7 @@ public sealed class DnsLookupTests : IDisposable
     }
 
     [Fact]
-    public async Task ACrowdEndsTheSearch()
+    public async Task TooManyAddressesFailWithoutTryingOtherSearchDomains()
     {
         _dns.SetAddresses("cm.svc.local", 60, [.. Enumerable.Range(1, 65).Select(i => $"10.0.0.{i}")]);
         _dns.SetAddresses("cm.local", 60, "10.0.1.2");
@@ -161,7 +164,7 @@ public sealed class DnsLookupTests : IDisposable
     }
 
     [Fact]
-    public async Task WhoNamesServersDoesNotWantOthersAsked()
+    public async Task ConfiguredDnsServersDisableTheSystemResolverFallback()
     {
         _hosts["cm"] = ["10.0.0.3"];
         _servers = [_dns.EndPoint];
@@ -170,7 +173,7 @@ public sealed class DnsLookupTests : IDisposable
 
     /// <summary>With Consul, for example, the system resolver cannot resolve the SRV targets.</summary>
     [Fact]
-    public async Task TheServersThatAreNamedResolveTheTargetsOfServicesToo()
+    public async Task ConfiguredDnsServersAlsoResolveSrvTargets()
     {
         _dns.SetServices("_cm._tcp.consul.test", 5, "cm-1.node.consul.test:9998");
         _dns.SetAddresses("cm-1.node.consul.test", 5, "10.0.0.7");
@@ -183,22 +186,22 @@ public sealed class DnsLookupTests : IDisposable
     }
 
     [Fact]
-    public async Task AnAddressOfOldInNewClothesIsTheOldOne()
+    public async Task Ipv4MappedAddressIsTreatedAsTheIpv4Address()
     {
         _dns.SetAddresses("cm.test", 60, "10.0.0.1", "::ffff:10.0.0.1");
         var answer = await ResolveAsync("dns+http://cm.test:9998");
-        Assert.Equal(["10.0.0.1:9998"], answer.Members.Select(one => one.Name));
+        Assert.Equal(["10.0.0.1:9998"], answer.Members.Select(member => member.Name));
     }
 
     [Fact]
-    public async Task WhoGivesUpIsNotToldOfATimeout()
+    public async Task CancelledLookupThrowsInsteadOfReportingATimeout()
     {
         _dns.Fault = DnsFault.Silent;
         var lookup = new DnsLookup(() => new([_dns.EndPoint], []), (_, _) => Task.FromResult<IPAddress[]>([]));
         using var stop = new CancellationTokenSource();
-        var asking = lookup.ResolveAsync(MemberSource.Parse("dns+http://cm.test:1", out _)!, [], null, stop.Token);
+        var resolving = lookup.ResolveAsync(MemberSource.Parse("dns+http://cm.test:1", out _)!, [], null, stop.Token);
         await stop.CancelAsync();
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => asking);
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => resolving);
     }
 
     private async Task<string> FailureAsync(string source) => (await ResolveAsync(source)).Failure;

@@ -9,7 +9,7 @@ public sealed class ExpansionTests
     private readonly List<MemberConflict> _conflicts = [];
 
     [Fact]
-    public void MembersByUrlComeFirstAndEachIsThereOnce()
+    public void ExplicitMembersComeFirstAndDuplicatesAreRemoved()
     {
         _dns["cm"] = ["10.0.0.1", "10.0.0.2"];
         _dns["too"] = ["10.0.0.2", "10.0.0.3"];
@@ -22,7 +22,7 @@ public sealed class ExpansionTests
     }
 
     [Fact]
-    public void ANameThatNeverResolvedIsOneMemberThatCannotAnswer()
+    public void UnresolvedNameBecomesOneUnreachablePlaceholderMember()
     {
         var cluster = Expand("- name: a\n  members: [dns+http://cm.test:9998/x, dns+srv+https://_cm._tcp.test]\n")[0];
         Assert.Equal(["cm.test:9998/x", "_cm._tcp.test:9998"], Names(cluster));
@@ -33,7 +33,7 @@ public sealed class ExpansionTests
     }
 
     [Fact]
-    public void AMemberOfAnotherClusterIsNotPolledForTwo()
+    public void AddressSharedByTwoClustersIsPolledForOnlyOne()
     {
         _dns["a"] = ["10.0.0.1", "10.0.0.2"];
         _dns["b"] = ["10.0.0.2", "10.0.0.3", "10.0.0.9"];
@@ -71,7 +71,7 @@ public sealed class ExpansionTests
     [InlineData("http://no:9998, dns+http://no:9998", "no:9998 | dns+http://no:9998")]
     [InlineData("dns+http://no:9998, dns+srv+http://no", "no:9998 | dns+srv+http://no")]
     [InlineData("dns+http://no:9998, dns+https://no:9998", "no:9998 | dns+https://no:9998")]
-    public void TwoMembersNeverHaveOneName(string members, string expected)
+    public void CollidingMemberNamesAreMadeUnique(string members, string expected)
     {
         _dns["cm"] = ["10.0.0.1", "10.0.0.2"];
         Assert.Equal(expected, string.Join(" | ", Names(Expand($"- name: a\n  members: [{members}]\n")[0])));
@@ -84,7 +84,7 @@ public sealed class ExpansionTests
     [InlineData("[dns+srv+https://cm.test]", "", null)] // each SRV target has its own host name
     [InlineData("[dns+https://cm.test:9998, 'https://cm-9.test:9998']", "", null)]
     [InlineData("[dns+https://cm.test:9998]", "  proxy_url: http://proxy:3128\n", null)]
-    public void AddressesShowTheCertificateOfTheirName(string members, string more, string? expected) =>
+    public void TlsServerNameDefaultsToTheDnsNameOfResolvedAddresses(string members, string more, string? expected) =>
         Assert.Equal(expected, Expand($"- name: a\n  members: {members}\n{more}")[0].Tls?.ServerName);
 
     private ClusterConfig[] Expand(string clusters)

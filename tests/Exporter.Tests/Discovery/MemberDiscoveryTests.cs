@@ -9,7 +9,7 @@ public sealed class MemberDiscoveryTests : IAsyncDisposable
 {
     private readonly FakeTimeProvider _time = new();
     private readonly ConcurrentDictionary<string, DnsAnswer> _dns = new();
-    private readonly ConcurrentQueue<string> _asked = new();
+    private readonly ConcurrentQueue<string> _lookups = new();
     private readonly RecordedLog _log = new();
     private readonly MemberDiscovery _discovery;
     private readonly Dictionary<string, TaskCompletionSource> _hanging = [];
@@ -21,7 +21,7 @@ public sealed class MemberDiscoveryTests : IAsyncDisposable
             async (source, servers, _, ct) =>
             {
                 _servers = servers;
-                _asked.Enqueue(source.Name);
+                _lookups.Enqueue(source.Name);
                 if (!_dns.TryGetValue(source.Name, out var answer))
                 {
                     // Simulate a DNS server that is hung until the test releases it.
@@ -42,30 +42,30 @@ public sealed class MemberDiscoveryTests : IAsyncDisposable
     public ValueTask DisposeAsync() => _discovery.DisposeAsync();
 
     [Fact]
-    public async Task WhatChangesIsAppliedOnceForAllNames()
+    public async Task DnsChangesToSeveralNamesAreAppliedInOneReload()
     {
         _dns["a"] = Answer("a", 1, 2, 3);
         _dns["b"] = Answer("b", 4);
         Assert.Equal(["10.0.0.1:9998", "10.0.0.2:9998", "10.0.0.3:9998", "10.0.0.4:9998"], await ExpandAsync("a", "b"));
-        Assert.Equal(["a", "b"], _asked.Order());
+        Assert.Equal(["a", "b"], _lookups.Order());
         _dns["a"] = Answer("a", 1, 2, 7);
         _dns["b"] = Answer("b", 5);
-        Turn(30);
+        Advance(30);
         await Wait.UntilAsync(() => _applied == 1);
         Assert.Contains("Information: dns+http://b:9998 stands for 10.0.0.5:9998", _log.Lines);
         Assert.Equal(["10.0.0.1:9998", "10.0.0.2:9998", "10.0.0.7:9998", "10.0.0.5:9998"], await ExpandAsync("a", "b"));
-        Turn(30);
-        await AskedAsync("a", 3);
+        Advance(30);
+        await WaitForLookupsAsync("a", 3);
         Assert.Equal(1, _applied);
     }
 
     [Fact]
-    public async Task AResolverThatFailsKeepsTheLastAnswerAndIsToldOnce()
+    public async Task FailedLookupKeepsTheLastMembersAndIsLoggedOnce()
     {
         _dns["cm"] = Answer("cm", 1, 2);
         await ExpandAsync("cm");
         _dns["cm"] = DnsAnswer.FromFailure("no DNS server answers in time");
-        await Wait.UntilAsync(() => _asked.Count > 5, () => Turn(30));
+        await Wait.UntilAsync(() => _lookups.Count > 5, () => Advance(30));
         Assert.Equal(1, _discovery.Failing);
         Assert.Equal(["10.0.0.1:9998", "10.0.0.2:9998"], await ExpandAsync("cm"));
         Assert.Equal(
@@ -76,24 +76,24 @@ public sealed class MemberDiscoveryTests : IAsyncDisposable
             _log.Lines.Where(line => line.StartsWith("Warning", StringComparison.Ordinal))
         );
         _dns["cm"] = Answer("cm", 1, 2);
-        await Wait.UntilAsync(() => _discovery.Failing == 0, () => Turn(30));
+        await Wait.UntilAsync(() => _discovery.Failing == 0, () => Advance(30));
         Assert.Contains("Information: dns+http://cm:9998 resolves again", _log.Lines);
         Assert.Equal((0, 0), (_discovery.Failing, _applied));
     }
 
     [Fact]
-    public async Task AServerThatHangsHoldsUpTheStartForFiveSecondsAndNobodyElse()
+    public async Task HungLookupDelaysStartupByFiveSecondsAndBlocksNoOtherName()
     {
         _dns["good"] = Answer("good", 1);
         _hanging["hangs"] = new(TaskCreationOptions.RunContinuationsAsynchronously);
         var starting = ExpandAsync("good", "hangs");
         await LoggedAsync("Information: dns+http://good:9998 stands for 10.0.0.1:9998");
-        await AskedAsync("hangs", 1);
+        await WaitForLookupsAsync("hangs", 1);
         Assert.False(starting.IsCompleted);
-        Turn(5);
+        Advance(5);
         Assert.Equal(["10.0.0.1:9998", "hangs:9998"], await starting);
-        Turn(25);
-        await AskedAsync("good", 2);
+        Advance(25);
+        await WaitForLookupsAsync("good", 2);
 
         // The hung lookup finally completes, and the refresh that was waiting for it applies the result.
         _dns["hangs"] = Answer("hangs", 9);
@@ -104,7 +104,7 @@ public sealed class MemberDiscoveryTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task OtherServersAreAskedAtOnceAndWhatWasKnownStaysUntilTheyHaveSpoken()
+    public async Task NewDnsServersAreQueriedAtOnceAndOldMembersStayUntilTheyRespond()
     {
         _dns["cm"] = Answer("cm", 1);
         await ExpandAsync("cm");
@@ -117,14 +117,14 @@ public sealed class MemberDiscoveryTests : IAsyncDisposable
         // If the new configuration is rejected, the previous DNS servers are used again.
         _dns["cm"] = Answer("cm", 5);
         _discovery.RetainOnly(Config("cm"));
-        await AskedAsync("cm", 3);
+        await WaitForLookupsAsync("cm", 3);
         Assert.Empty(_servers);
-        Turn(30);
+        Advance(30);
         await Wait.UntilAsync(() => _applied == 1); // the response of the previous servers is applied
     }
 
     [Fact]
-    public async Task AnAddressThatIsKeptMakesWayForOneThatIsAnswered()
+    public async Task FreshlyResolvedAddressTakesPrecedenceOverAStaleOneOfAnotherCluster()
     {
         _dns["a"] = Answer("a", 1);
         _dns["b"] = Answer("b", 2);
@@ -132,30 +132,30 @@ public sealed class MemberDiscoveryTests : IAsyncDisposable
         // Cluster a has lost a pod, and cluster b has reused its IP address.
         _dns["a"] = DnsAnswer.FromFailure("nobody");
         _dns["b"] = Answer("b", 1, 2);
-        Turn(30);
+        Advance(30);
         await LoggedAsync("Information: dns+http://b:9998 stands for 10.0.0.1:9998, 10.0.0.2:9998");
         await Wait.UntilAsync(() => _discovery.Failing == 1);
         Assert.Equal(["a:9998", "10.0.0.1:9998", "10.0.0.2:9998"], await ExpandAsync("a", "b"));
     }
 
     [Fact]
-    public async Task NamesThatGoAreNotAskedForAndANewOneIs()
+    public async Task RemovedNamesAreNoLongerResolvedAndAddedNamesAre()
     {
         _dns["a"] = Answer("a", 1);
         _dns["b"] = Answer("b", 2);
         await ExpandAsync("a");
         await ExpandAsync("b");
         _discovery.RetainOnly(Config("b"));
-        Turn(30);
-        await AskedAsync("b", 2);
-        Assert.Equal(1, _asked.Count(name => name == "a"));
+        Advance(30);
+        await WaitForLookupsAsync("b", 2);
+        Assert.Equal(1, _lookups.Count(name => name == "a"));
         Assert.Equal(0, _discovery.Failing);
         _discovery.RetainOnly(Config());
         Assert.Null(_discovery.Failing);
     }
 
     [Fact]
-    public async Task WhatServersToldOfAHostIsForgottenWithTheName()
+    public async Task CachedHostAddressIsDroppedWhenItsDnsNameIsRemoved()
     {
         const string Host = "cm-1.service.test";
         var names = new NameResolver(_ => Task.FromResult<IPAddress[]>([IPAddress.Parse("10.0.0.2")]));
@@ -200,10 +200,10 @@ public sealed class MemberDiscoveryTests : IAsyncDisposable
     private static DnsAnswer Answer(string name, params int[] hosts) =>
         new([.. hosts.Select(host => Source(name).CreateMember($"10.0.0.{host}", 9998)!)]);
 
-    private void Turn(int seconds) => _time.Advance(TimeSpan.FromSeconds(seconds));
+    private void Advance(int seconds) => _time.Advance(TimeSpan.FromSeconds(seconds));
 
-    private Task AskedAsync(string name, int times) =>
-        Wait.UntilAsync(() => _asked.Count(asked => asked == name) == times);
+    private Task WaitForLookupsAsync(string name, int times) =>
+        Wait.UntilAsync(() => _lookups.Count(asked => asked == name) == times);
 
     private Task LoggedAsync(string line) => Wait.UntilAsync(() => _log.Lines.Contains(line));
 }

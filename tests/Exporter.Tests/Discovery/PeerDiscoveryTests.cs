@@ -14,10 +14,10 @@ public sealed class PeerDiscoveryTests : IDisposable
     private readonly ManualClock _clock = new();
     private readonly RecordedLog _log = new();
     private readonly SimulatedCluster _cluster;
-    private readonly List<Uri> _asked = [];
+    private readonly List<Uri> _requests = [];
 
     /// <summary>Intercepts requests. Returns a response to simulate, or null to pass the request through.</summary>
-    private Func<Uri, HttpResponseMessage?> _between = _ => null;
+    private Func<Uri, HttpResponseMessage?> _intercept = _ => null;
 
     public PeerDiscoveryTests()
     {
@@ -29,7 +29,7 @@ public sealed class PeerDiscoveryTests : IDisposable
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
-    public async Task OneWatchesTheWholeCluster(int beside)
+    public async Task SidecarDiscoversAndMonitorsAllMembers(int beside)
     {
         var (config, registry) = await StartAsync(beside);
         await using var _ = config;
@@ -43,12 +43,12 @@ public sealed class PeerDiscoveryTests : IDisposable
 
         _cluster.Kill(3);
         _cluster.Kill(beside == 1 ? 2ul : 1);
-        await RunUntilAsync(registry, analysis => analysis.Incidents.Any(one => one.Cause == "quorum_lost"));
+        await RunUntilAsync(registry, analysis => analysis.Incidents.Any(incident => incident.Cause == "quorum_lost"));
         await registry.StopAsync();
     }
 
     [Fact]
-    public async Task AllUseTheNamesThatTheExportersBesideTheMembersGive()
+    public async Task SidecarAdoptsMemberNamesFromOtherSidecars()
     {
         var (third, besideThird) = await StartAsync(3);
         await using var _ = third;
@@ -70,7 +70,7 @@ public sealed class PeerDiscoveryTests : IDisposable
     }
 
     [Fact]
-    public async Task ARestartWithoutALeaderForgetsNoMember()
+    public async Task DiscoveredMembersSurviveARestartWithoutALeader()
     {
         using var folder = new TempFolder();
         var (before, registry) = await StartAsync(1, storage: folder.Path);
@@ -84,13 +84,13 @@ public sealed class PeerDiscoveryTests : IDisposable
         var (after, again) = await StartAsync(1, storage: folder.Path);
         await using var _ = after;
 
-        await RunUntilAsync(again, analysis => analysis.Incidents.Any(one => one.Cause == "quorum_lost"));
+        await RunUntilAsync(again, analysis => analysis.Incidents.Any(incident => incident.Cause == "quorum_lost"));
         Assert.Equal(3, again.Clusters.Single().Publication.Snapshot.Members.Length);
         await again.StopAsync();
     }
 
     [Fact]
-    public async Task OneThatIsCutOffWithItsMemberTellsNobodyToStartTheOthers()
+    public async Task PartitionedSidecarDoesNotBlameTheOtherMembers()
     {
         var (config, registry) = await StartAsync(3);
         await using var _ = config;
@@ -108,7 +108,7 @@ public sealed class PeerDiscoveryTests : IDisposable
     [Theory]
     [InlineData(9, 1, "at 10.0.0.3:9998 node 3 answers, in term 9")]
     [InlineData(7, 2, "at 10.0.0.3:9998 a member of cluster 2 answers, and this is cluster 1")]
-    public async Task AMemberOfAnotherClusterIsNamedAndNotWatched(ulong term, uint clusterId, string why)
+    public async Task MemberOfAnotherClusterIsLoggedAndNotPolled(ulong term, uint clusterId, string why)
     {
         using var strangers = new SimulatedCluster(
             new()
@@ -136,7 +136,7 @@ public sealed class PeerDiscoveryTests : IDisposable
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task AMemberThatKeepsItsIdIsFollowedToItsNewAddress(bool whileStopped)
+    public async Task DiscoveryFollowsAMemberToItsNewAddress(bool whileStopped)
     {
         using var folder = new TempFolder();
         var (config, registry) = await StartAsync(1, storage: folder.Path);
@@ -162,11 +162,11 @@ public sealed class PeerDiscoveryTests : IDisposable
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task APodThatIsDownAtTheStartIsAMemberThatIsDown(bool hasMesh)
+    public async Task PeerThatIsDownAtStartupIsReportedAsMemberDown(bool hasMesh)
     {
         _cluster.Kill(3);
         _clock.Advance(TimeSpan.FromMinutes(1));
-        _between = url =>
+        _intercept = url =>
             url.Host != "10.0.0.3" ? null
             : hasMesh ? new(HttpStatusCode.ServiceUnavailable)
             : throw new HttpRequestException(
@@ -196,10 +196,10 @@ public sealed class PeerDiscoveryTests : IDisposable
     [InlineData(2, true)]
     [InlineData(1, false)]
     [InlineData(2, false)]
-    public async Task AFirewallBeforeThePeersImpairsOnlyTheView(int beside, bool isFromTheStart)
+    public async Task FirewalledPeersRaiseVoterMismatchButNoIncident(int beside, bool isFromTheStart)
     {
         var isClosed = isFromTheStart;
-        _between = url =>
+        _intercept = url =>
             isClosed && url.Port == 9998 && url.Host != $"10.0.0.{beside}"
                 ? throw new HttpRequestException("refused", new SocketException((int)SocketError.ConnectionRefused))
                 : null;
@@ -216,7 +216,7 @@ public sealed class PeerDiscoveryTests : IDisposable
         Assert.Empty(alone.Incidents);
         Assert.StartsWith(
             $"The sidecar of cm-{beside}:9998 cannot reach node {3 - beside} (10.0.0.{3 - beside}:",
-            alone.Conditions.Single(one => one.Kind == ConditionKind.VoterMismatch).Text,
+            alone.Conditions.Single(condition => condition.Kind == ConditionKind.VoterMismatch).Text,
             StringComparison.Ordinal
         );
         isClosed = false;
@@ -230,29 +230,29 @@ public sealed class PeerDiscoveryTests : IDisposable
     }
 
     [Fact]
-    public async Task WithoutDiscoveryNoPeerIsAsked()
+    public async Task PeersAreNotContactedWhenDiscoveryIsDisabled()
     {
         var (config, registry) = await StartAsync(1, discovers: false);
         await using var _ = config;
 
         var analysis = await RunUntilAsync(registry, _ => _cluster.Age > TimeSpan.FromSeconds(40));
 
-        Assert.DoesNotContain(_asked, url => url is { Port: 9998, Host: not "10.0.0.1" });
+        Assert.DoesNotContain(_requests, url => url is { Port: 9998, Host: not "10.0.0.1" });
         Assert.False(analysis.Holds(ConditionKind.VoterMismatch));
         await registry.StopAsync();
     }
 
     [Fact]
-    public async Task SidecarsThatNeedALoginAreAskedOnceAndTheLogSaysWhatToSet()
+    public async Task SidecarsThatRequireALoginAreQueriedOnceAndAHintIsLogged()
     {
-        _between = url => url.Port == 19998 ? new(HttpStatusCode.Unauthorized) : null;
+        _intercept = url => url.Port == 19998 ? new(HttpStatusCode.Unauthorized) : null;
         var (config, registry) = await StartAsync(1);
         await using var _ = config;
         config.Peers.OwnPages = new("http://here:19998/");
 
         await RunUntilAsync(registry, _ => _cluster.Age > TimeSpan.FromSeconds(80));
 
-        Assert.Equal(2, _asked.Count(url => url.Port == 19998));
+        Assert.Equal(2, _requests.Count(url => url.Port == 19998));
         Assert.Single(
             _log.Lines,
             line =>
@@ -265,7 +265,7 @@ public sealed class PeerDiscoveryTests : IDisposable
     }
 
     [Fact]
-    public async Task AFollowersSidecarNamesItsMemberFirstAndSaysWhetherItMayRestart()
+    public async Task SidecarListsItsOwnMemberFirstAndExportsSafeToRestart()
     {
         var (config, registry) = await StartAsync(2);
         await using var _ = config;
@@ -353,11 +353,11 @@ public sealed class PeerDiscoveryTests : IDisposable
         protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken ct)
         {
             var url = request.RequestUri!;
-            lock (test._asked)
+            lock (test._requests)
             {
-                test._asked.Add(url);
+                test._requests.Add(url);
             }
-            return test._between(url) is { } answer ? Task.FromResult(answer)
+            return test._intercept(url) is { } answer ? Task.FromResult(answer)
                 : url.Port != 19998 ? (url.Host == "10.0.0.3" ? _third : _members).SendAsync(request, ct)
                 : neighbour is null || url.Host != "10.0.0.3" ? throw new HttpRequestException("refused")
                 : Task.FromResult(Show(neighbour.Find(url.Segments[^1])!.Publication));

@@ -5,7 +5,7 @@ namespace ClustermgrExporter.Tests.Discovery;
 public sealed class ResolverSettingsTests
 {
     [Fact]
-    public void AFileOfAPodIsReadAsTheCLibraryReadsIt()
+    public void ResolvConfOfAPodIsParsedAsInLibc()
     {
         var settings = ResolverSettings.Parse(
             """
@@ -37,7 +37,7 @@ public sealed class ResolverSettingsTests
     [Theory]
     [InlineData("")]
     [InlineData("nameserver\nsearch\noptions ndots:x ndots:-1\n\0\n")]
-    public void AFileThatSaysNothingMeansThisMachine(string text)
+    public void EmptyOrInvalidResolvConfDefaultsToLocalhost(string text)
     {
         var settings = ResolverSettings.Parse(text);
         Assert.Equal(["127.0.0.1:53"], settings.Servers.Select(server => $"{server}"));
@@ -46,7 +46,7 @@ public sealed class ResolverSettingsTests
     }
 
     [Fact]
-    public void TheLastDomainsCountAndWhatIsTooMuchIsCut()
+    public void LastSearchLineWinsAndNdotsIsCappedAt15()
     {
         var settings = ResolverSettings.Parse($"domain a\nsearch b c\noptions ndots:99\n");
         Assert.Equal(["b", "c"], settings.Search);

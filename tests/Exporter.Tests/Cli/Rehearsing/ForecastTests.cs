@@ -22,16 +22,16 @@ public sealed class ForecastTests(ITestOutputHelper output)
 
     [Theory]
     [MemberData(nameof(Scenarios))]
-    public async Task TheAlertsAreThoseOfTheRulesAndComeWhenTheyDo(string name)
+    public async Task ForecastPredictsTheAlertsOfTheRulesAndTheirTiming(string name)
     {
         var scenario = Scenario.Parse(name).WithoutRecovery;
-        var incident = new AlertIncident($"unmended-{name}", Lasts, [], story => scenario.Play(story.Cluster))
+        var incident = new AlertIncident($"unmended-{name}", Lasts, [], run => scenario.Play(run.Cluster))
         {
             Shape = options => scenario.Configure(AlertIncident.Quick(options)),
         };
         var fired = IncidentRun.Play(incident).Evaluate(Matrix.Rules);
 
-        var foretold = await Forecast.PredictAsync(
+        var predicted = await Forecast.PredictAsync(
             scenario,
             incident.Shape(new SimulatorOptions { FirstLeader = 1 }),
             "prod",
@@ -39,7 +39,7 @@ public sealed class ForecastTests(ITestOutputHelper output)
             IncidentRun.Time(Lasts)
         );
 
-        var firsts = foretold
+        var firsts = predicted
             .GroupBy(alert => alert.Rule.ShortName)
             .ToDictionary(group => group.Key, group => group.Min(alert => alert.At));
         output.WriteLine($"{fired}\n{string.Join('\n', firsts.Select(alert => $"{alert.Value} {alert.Key}"))}");
@@ -49,8 +49,8 @@ public sealed class ForecastTests(ITestOutputHelper output)
                 .Firings.Select(firing => $"{firing.Alert}{{{firing.Labels}}}")
                 .Distinct()
                 .Order(StringComparer.Ordinal),
-            foretold
-                .Select(alert => $"{alert.Rule.ShortName}{{{Telling(alert.Message)}}}")
+            predicted
+                .Select(alert => $"{alert.Rule.ShortName}{{{FormatLabels(alert.Message)}}}")
                 .Distinct()
                 .Order(StringComparer.Ordinal)
         );
@@ -58,14 +58,14 @@ public sealed class ForecastTests(ITestOutputHelper output)
             fired.Firings.GroupBy(firing => firing.Alert),
             firing =>
                 Assert.InRange(
-                    firing.Min(one => one.From) + LabelOffset,
+                    firing.Min(period => period.From) + LabelOffset,
                     firsts[firing.Key] - MaxDistance,
                     firsts[firing.Key] + MaxDistance
                 )
         );
     }
 
-    private static string Telling(AlertMessage alert) =>
+    private static string FormatLabels(AlertMessage alert) =>
         string.Join(
             ',',
             alert

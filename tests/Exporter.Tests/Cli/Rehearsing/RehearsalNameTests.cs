@@ -14,7 +14,7 @@ public sealed class RehearsalNameTests
     [InlineData("rehearsals", false)]
     [InlineData("prod-Rehearsal", false)]
     [InlineData("all clusters", false)]
-    public void TheExampleOfPrometheusAndTheVerbAgreeOnWhatARehearsalIs(string cluster, bool expected)
+    public void PrometheusExampleAndRehearseCommandMatchTheSameClusterNames(string cluster, bool expected)
     {
         var relabel = Assert.Single(
             AlertFiles

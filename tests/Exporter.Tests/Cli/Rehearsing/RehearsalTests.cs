@@ -8,7 +8,7 @@ public sealed class RehearsalTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task AlertsAreDeliveredOnceTheyAreTakenAndEnded()
+    public async Task RehearsalAlertsAndResolutionsCountAsDeliveredOnceAccepted()
     {
         var status = 503;
         var bodies = new ConcurrentQueue<string>();
@@ -20,9 +20,9 @@ public sealed class RehearsalTests
                 await connection.SendAsync(RawServer.Response(status, ""));
             }
         });
-        var said = new List<string>();
+        var messages = new List<string>();
         var time = new FakeTimeProvider(DateTimeOffset.UnixEpoch.AddDays(1));
-        await using var outbox = new RehearsalOutbox(new(alertmanager.Url), said.Add, time);
+        await using var outbox = new RehearsalOutbox(new(alertmanager.Url), messages.Add, time);
         var now = time.GetUtcNow();
         var alert = new AlertMessage(
             [new("alertname", "QuorumLost")],
@@ -34,7 +34,7 @@ public sealed class RehearsalTests
 
         await outbox.SendAsync([alert], "quorum-lost", TimeSpan.Zero);
         Assert.False(outbox.HasDeliveredAll);
-        Assert.Contains("alerts do not reach", Assert.Single(said), StringComparison.Ordinal);
+        Assert.Contains("alerts do not reach", Assert.Single(messages), StringComparison.Ordinal);
 
         status = 200;
         await outbox.SendAsync([alert], "quorum-lost", TimeSpan.FromSeconds(10));
@@ -46,7 +46,7 @@ public sealed class RehearsalTests
     }
 
     [Fact]
-    public async Task AnAlertThatWasForetoldAndDoesNotFireIsTold()
+    public async Task RehearsalSummaryReportsAnExpectedAlertThatDidNotFire()
     {
         var healthy = ClusterAnalysis.FromSnapshot(Samples.Snapshot("prod"));
         var rehearsal = new Rehearsal(
@@ -56,7 +56,7 @@ public sealed class RehearsalTests
             _ => { },
             new FakeTimeProvider()
         );
-        var rule = SitesOfTests.Shipped.Rules.All.Single(one => one.ShortName == "QuorumLost");
+        var rule = SitesOfTests.Shipped.Rules.All.Single(rule => rule.ShortName == "QuorumLost");
         ImmutableArray<ExpectedAlert> expected = [new(rule, TimeSpan.Zero, TimeSpan.Zero, null)];
 
         await rehearsal.RunAsync("quorum-lost", TimeSpan.Zero, Ct);

@@ -10,7 +10,7 @@ public sealed class RehearsedRulesTests
     private ImmutableArray<(Rule Rule, AlertMessage Message)> _firing = [];
 
     [Fact]
-    public void AnAlertFiresAfterTheTimeOfItsRuleWithItsLabelsAndEndsWithItsCause()
+    public void RehearsedAlertFiresAfterItsDelayAndResolvesWithTheFault()
     {
         using var cluster = new SimulatedCluster(new SimulatorOptions { FirstLeader = 1 }, _clock);
         var registry = Started(cluster);
@@ -42,7 +42,7 @@ public sealed class RehearsedRulesTests
 
     /// <summary>This site uses severity="critical" for pages, and routes by a team label.</summary>
     [Fact]
-    public void TheAlertsAreThoseOfTheSite()
+    public void RehearsedAlertsUseTheSeveritiesLabelsAndLinksOfTheSite()
     {
         using var folder = new TempFolder();
         var (_, rules, _) = RulesAndDashboards.ShippedVerbOutput.Run("rules", "--severity=page=critical");
@@ -82,7 +82,7 @@ public sealed class RehearsedRulesTests
     }
 
     [Fact]
-    public void AlertsOfMembersSayWhichAndOneFindingOfTwoKindsIsOneAlert()
+    public void RehearsalFiresOneMemberDownAlertPerDeadMember()
     {
         using var cluster = new SimulatedCluster(new SimulatorOptions { FirstLeader = 1, Members = 5 }, _clock);
         var registry = Started(cluster);

@@ -5,23 +5,23 @@ namespace ClustermgrExporter.Tests.Cli.Rehearsing;
 public sealed class RulesReadTests
 {
     [Fact]
-    public void TheRoutesAndInhibitionsAreThoseOfTheExample()
+    public void RoutesAndInhibitionsAreLoadedFromTheAlertmanagerExample()
     {
         var routes = AlertmanagerRouting.LoadShipped();
         Assert.Equal(TimeSpan.FromSeconds(3), routes.GetRoute("ClustermgrOutage", isPage: true).Wait);
         Assert.Equal(TimeSpan.FromSeconds(10), routes.GetRoute("ClustermgrQuorumLost", isPage: true).Wait);
         Assert.Equal(TimeSpan.FromMinutes(5), routes.GetRoute("ClustermgrMemberDown", isPage: false).Wait);
-        Assert.True(HeldBack("QuorumLost", "NoLeader"));
-        Assert.False(HeldBack("NoLeader", "QuorumLost"));
-        Assert.True(HeldBack("RepairOffWithBrokenDisks", "DiskBroken"));
-        Assert.True(HeldBack("ClusterBlind", "MemberDown"));
-        Assert.False(HeldBack("ClusterBlind", "StaleData"));
-        bool HeldBack(string target, string by) =>
-            routes.Inhibitions.Any(rule => rule.Applies("Clustermgr" + target, "Clustermgr" + by));
+        Assert.True(Inhibits("QuorumLost", "NoLeader"));
+        Assert.False(Inhibits("NoLeader", "QuorumLost"));
+        Assert.True(Inhibits("RepairOffWithBrokenDisks", "DiskBroken"));
+        Assert.True(Inhibits("ClusterBlind", "MemberDown"));
+        Assert.False(Inhibits("ClusterBlind", "StaleData"));
+        bool Inhibits(string source, string inhibited) =>
+            routes.Inhibitions.Any(rule => rule.Applies("Clustermgr" + source, "Clustermgr" + inhibited));
     }
 
     [Fact]
-    public void WhatAnotherAlertSaysIsNotTold()
+    public void ExpectedAlertsHaveNotificationTimesAndAreMarkedWhenInhibited()
     {
         var rules = DirectRules.LoadShipped().All.Where(rule => rule.IsAlert).ToDictionary(rule => rule.ShortName);
         var expected = ExpectedAlert.FromFirings(

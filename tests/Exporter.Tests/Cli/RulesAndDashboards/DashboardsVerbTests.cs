@@ -13,11 +13,11 @@ public sealed partial class DashboardsVerbTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    public void WithoutFlagsItIsTheShippedFileByteForByte(string name) =>
+    public void DashboardsCommandPrintsTheShippedFileWithoutFlags(string name) =>
         Assert.Equal(Shipped(name), Print("dashboards", name));
 
     [Fact]
-    public void AllOfThemAreWrittenIntoAFolder()
+    public void OutputFlagWritesAllDashboardsToADirectory()
     {
         Assert.Equal(Dashboard.Names, DashboardsVerb.Names);
         using var folder = new TempFolder();
@@ -33,7 +33,7 @@ public sealed partial class DashboardsVerbTests
     }
 
     [Fact]
-    public void AConfigMapHoldsTheFileAndTheLabelByWhichItIsFound()
+    public void ConfigMapContainsTheDashboardAndTheGrafanaDiscoveryLabel()
     {
         var stream = new YamlStream();
         stream.Load(
@@ -56,7 +56,7 @@ public sealed partial class DashboardsVerbTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    public async Task ASelectorIsOnEverySeriesAndPromtoolTakesTheQueries(string name)
+    public async Task SelectorIsAddedToEverySeriesAndPromtoolAcceptsTheQueries(string name)
     {
         var text = Print("dashboards", name, $"--selector={Matchers}");
 
@@ -75,13 +75,13 @@ public sealed partial class DashboardsVerbTests
             rules.Append($"  - record: query{i}\n    expr: |\n      {plain}\n");
         }
         using var folder = new TempFolder();
-        var (exit, said) = await ExternalTool.RunAsync(
+        var (exit, toolOutput) = await ExternalTool.RunAsync(
             "promtool",
             ["check", "rules", folder.Write("q.yaml", rules.ToString())],
             null,
             Ct
         );
-        Assert.True(exit == 0, said);
+        Assert.True(exit == 0, toolOutput);
         // Removing the selector again must give the shipped file.
         Assert.Equal(
             Shipped(name),
@@ -95,7 +95,7 @@ public sealed partial class DashboardsVerbTests
     }
 
     [Fact]
-    public void SeveritiesAreThoseOfTheSiteInQueriesAndInTheirLook()
+    public void SeverityFlagRenamesSeveritiesInQueriesAndColourMappings()
     {
         var fleet = Print("dashboards", "fleet", "--severity=page=ticket,ticket=info");
         Assert.Contains("severity=~\\\"ticket|info\\\"", fleet, StringComparison.Ordinal);
@@ -109,7 +109,7 @@ public sealed partial class DashboardsVerbTests
     }
 
     [Fact]
-    public void WhatIsWrongIsSaid()
+    public void InvalidDashboardNameOrOutputPathIsAnError()
     {
         Assert.Equal(
             (2, "", "there is no dashboard \"flet\"; did you mean \"fleet\"?\n"),
@@ -137,19 +137,19 @@ public sealed partial class DashboardsVerbTests
     private static IEnumerable<string> Queries(string dashboard) =>
         Dashboard
             .Everything(JsonNode.Parse(dashboard))
-            .Select(one => one["expr"])
+            .Select(node => node["expr"])
             .OfType<JsonValue>()
             .Select(query => query.GetValue<string>());
 
     private static JsonObject Evaluate(string dashboard) =>
         Dashboard
             .Everything(JsonNode.Parse(dashboard))
-            .Single(one =>
-                one.Count > 1
-                && one.All(pair =>
+            .Single(node =>
+                node.Count > 1
+                && node.All(pair =>
                     pair.Value is JsonObject look && (string?)look["text"] == pair.Key && look.ContainsKey("color")
                 )
-                && one.ContainsKey("ticket")
+                && node.ContainsKey("ticket")
             );
 
     [GeneratedRegex(

@@ -8,7 +8,7 @@ public sealed class RulesVerbTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public void WithoutFlagsTheyAreTheShippedFilesByteForByte()
+    public void RulesCommandPrintsTheShippedFilesWithoutFlags()
     {
         Assert.Equal(AlertFiles.Text(AlertFiles.Rules), Print());
         GoldenFile.AssertMatches("alerts/prometheus-rule.yaml", Print("--format=operator"));
@@ -25,7 +25,7 @@ public sealed class RulesVerbTests
     )]
     [InlineData("--set=NoLeader.for=2m", "")]
     [InlineData("--drop=NoLeader", "")]
-    public void WhatWillWakeOrFailSomebodyIsAWarning(string flag, string warning)
+    public void ShorteningAPageDelayOrDroppingTheWatchdogCausesAWarning(string flag, string warning)
     {
         var (exit, _, error) = ShippedVerbOutput.Run("rules", flag);
 
@@ -35,7 +35,7 @@ public sealed class RulesVerbTests
     }
 
     [Fact]
-    public void AFlagThatIsRepeatedCountsEachTime()
+    public void RepeatedSeverityAndSelectorFlagsAreCombined()
     {
         var text = Print(
             "--severity=page=critical",
@@ -52,7 +52,7 @@ public sealed class RulesVerbTests
     [Theory]
     [InlineData("--severity=page=a", "--severity=page=b")]
     [InlineData("--selector=site=\"a\"", "--selector=site=\"b\"")]
-    public void OfTwoValuesForOneNameTheLastCounts(string first, string last) =>
+    public void LastValueWinsWhenASeverityOrSelectorNameIsRepeated(string first, string last) =>
         Assert.Equal(Print(last), Print(first, last));
 
     /// <summary>Mimir rejects a group with more rules than its configured limit.</summary>
@@ -64,7 +64,7 @@ public sealed class RulesVerbTests
         );
 
     [Fact]
-    public void AFileIsReplacedAsAWholeOrNotAtAll()
+    public void OutputFileIsReplacedOnlyOnSuccessAndKeepsItsSymlink()
     {
         using var folder = new TempFolder();
         var file = folder.Write("rules.yaml", "before");
@@ -83,7 +83,7 @@ public sealed class RulesVerbTests
     [InlineData("none/rules.yaml")]
     [InlineData("taken")]
     [InlineData("/dev/clustermgr.rules.yaml")]
-    public void AFileThatCannotBeWrittenIsToldAndLeavesNothing(string name)
+    public void UnwritableOutputPathFailsAndLeavesNoFiles(string name)
     {
         using var folder = new TempFolder();
         var taken = Directory.CreateDirectory(Path.Combine(folder.Path, "taken")).FullName;
@@ -97,7 +97,7 @@ public sealed class RulesVerbTests
     }
 
     [Fact]
-    public void TheObjectSaysWhatTheRulesSay()
+    public void PrometheusRuleObjectContainsTheShippedRules()
     {
         var made = AlertFiles.Parse(Print("--format=operator", "--namespace=monitoring", "--label=release=kps"));
 
@@ -109,7 +109,7 @@ public sealed class RulesVerbTests
     }
 
     [Fact]
-    public void AnEmptyLineGetsNoBlanksAndALastLineItsEnd() =>
+    public void PrometheusRuleOutputDoesNotIndentEmptyLinesAndEndsWithANewline() =>
         Assert.EndsWith(
             "spec:\n  groups:\n\n  - a: |\n      b\n",
             new KubernetesObjects(null, []).Rule("groups:\n\n- a: |\n    b\n"),
@@ -117,7 +117,7 @@ public sealed class RulesVerbTests
         );
 
     [Fact]
-    public void WhatIsDroppedIsGoneWithItsCommentsAndNothingElse()
+    public void DropFlagRemovesOnlyTheAlertsAndTheirComments()
     {
         var lines = AlertFiles.Text(AlertFiles.Rules).Split('\n');
         var printed = Print("--drop=DiskNotReplaced,ClustermgrWatchdog", "--drop=NoLeader").Split('\n');
@@ -148,7 +148,7 @@ public sealed class RulesVerbTests
 
     /// <summary>The first alert defines a YAML anchor that the other alerts refer to.</summary>
     [Fact]
-    public void WhatADroppedAlertSharedStays()
+    public void DroppingAnAlertKeepsTheYamlAnchorsThatOthersUse()
     {
         var before = Alert(Print(), "DiskBroken").Map("annotations").Text("dashboard_url");
 
@@ -164,7 +164,7 @@ public sealed class RulesVerbTests
     }
 
     [Fact]
-    public void TimesSeveritiesAndThresholdsAreThoseOfTheSite()
+    public void SetFlagChangesDurationsSeveritiesAndThresholds()
     {
         var rules = Print(
             "--set=DiskBroken.for=15m",
@@ -191,7 +191,7 @@ public sealed class RulesVerbTests
     }
 
     [Fact]
-    public void ThresholdsOfEarlierReleasesHaveTheirEffectOrAWarning()
+    public void LegacyThresholdNamesStillWorkOrCauseAWarning()
     {
         Assert.Equal(Print("--set=RepairStalled.seconds=28800"), Print("--set=RepairStalled.hours=8"));
         Assert.Equal(Print("--set=DropStalled.seconds=36000"), Print("--set=DropStalled.hours=10"));
@@ -207,7 +207,7 @@ public sealed class RulesVerbTests
     }
 
     [Fact]
-    public void EachThresholdIsInItsExpressionOnceAndCanBeSetToItsBounds()
+    public void EveryThresholdCanBeSetToItsMinimumAndMaximum()
     {
         var shipped = RuleFile.Parse(AlertFiles.Text(AlertFiles.Rules));
         Assert.All(
@@ -236,7 +236,7 @@ public sealed class RulesVerbTests
     }
 
     [Fact]
-    public void LinksLeadWhereTheSiteHasItsPages()
+    public void UrlFlagsSetTheRunbookAndDashboardLinks()
     {
         var rules = Print("--runbook-url=https://wiki/runbooks", "--dashboard-url=https://grafana.example.com/");
         var alert = Alert(rules, "TermChurn").Map("annotations");
@@ -259,7 +259,7 @@ public sealed class RulesVerbTests
     /// <summary>The selector applies to expressions and to queries in annotations, but not to recorded
     /// series.</summary>
     [Fact]
-    public void ASelectorIsOnEverySeriesOfTheExporter()
+    public void SelectorIsAddedToEveryExportedSeriesButNotToRecordedSeries()
     {
         const string Matchers = "job=\"cm\",dc=~\"eu|us\"";
         var rules = Print($"--selector={{{Matchers}}}");
@@ -269,16 +269,16 @@ public sealed class RulesVerbTests
         Assert.NotEmpty(series);
         Assert.All(
             series,
-            one =>
+            match =>
             {
-                var rest = rules[(one.Index + one.Length)..];
+                var rest = rules[(match.Index + match.Length)..];
                 Assert.True(
                     rest.StartsWith($"{{{Matchers}", StringComparison.Ordinal)
                         || rest.StartsWith(
                             $"{{{Matchers.Replace("\"", "\\\"", StringComparison.Ordinal)}",
                             StringComparison.Ordinal
                         ),
-                    rules[Math.Max(0, one.Index - 100)..(one.Index + one.Length + 60)]
+                    rules[Math.Max(0, match.Index - 100)..(match.Index + match.Length + 60)]
                 );
             }
         );
@@ -330,44 +330,44 @@ public sealed class RulesVerbTests
     [InlineData("--selector=job=cm", "--selector is \"job=cm\"; write matchers as in PromQL, ")]
     [InlineData("--selector=job=\"a\\\\d\"", "--selector is ")]
     [InlineData("--selector=job=\"a\" or x=\"b\"", "--selector is ")]
-    public void WhatIsWrongIsSaidAndNothingIsPrinted(string flag, string expected)
+    public void InvalidRulesFlagFailsWithAnErrorAndPrintsNoRules(string flag, string expected)
     {
         var errors = Errors(flag);
         Assert.StartsWith(expected, errors, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void ALabelThatIsThereIsNotWrittenTwice() =>
+    public void DuplicateKubernetesLabelIsAnError() =>
         Assert.Equal(
             "--label app.kubernetes.io/name is there already\n--label a is there already\n",
             Errors("--format=operator", "--label=app.kubernetes.io/name=x", "--label=a=b", "--label=a=c")
         );
 
     [Fact]
-    public void WhatIsSetToAShippedSeverityIsCalledAsTheSiteCallsIt() =>
+    public void SeverityMappingAlsoAppliesToSeveritiesGivenWithSet() =>
         Assert.Equal(
             "warning",
             Severity(Print("--severity=ticket=warning", "--set=DiskBroken.severity=ticket"), "DiskBroken")
         );
 
     [Fact]
-    public void EverythingThatIsWrongIsSaidAtOnce() =>
+    public void AllInvalidFlagsAreReportedAtOnce() =>
         Assert.Equal(3, Errors("--drop=A", "--set=B.for=1m", "--selector=x").TrimEnd().Split('\n').Length);
 
     [Theory]
     [InlineData("--selector=job=\"cm\",datacenter!~\"test.*\"")]
     [InlineData("--severity=page=critical,ticket=warning", "--drop=NoLeader,QuorumLost")]
     [InlineData("--runbook-url=https://wiki/{alert}", "--dashboard-url=https://g.example.com")]
-    public Task PromtoolTakesWhatFlagsMake(params string[] flags) => AcceptedAsync(flags);
+    public Task PromtoolAcceptsRulesCustomizedByFlags(params string[] flags) => AcceptedAsync(flags);
 
     [Fact]
-    public Task PromtoolTakesOtherTimesAndThresholdsOfEveryAlert() =>
+    public Task PromtoolAcceptsChangedDurationsAndThresholdsForEveryAlert() =>
         AcceptedAsync([
             .. AlertFiles.AlertNames.SelectMany(alert =>
                 (string[])[$"--set={alert}.for=0s", $"--set={alert}.keep_firing_for=2h30m"]
             ),
-            .. RuleThresholds.All.Select(one =>
-                string.Create(CultureInfo.InvariantCulture, $"--set={one.Alert}.{one.Name}={one.Max}")
+            .. RuleThresholds.All.Select(threshold =>
+                string.Create(CultureInfo.InvariantCulture, $"--set={threshold.Alert}.{threshold.Name}={threshold.Max}")
             ),
         ]);
 
@@ -375,13 +375,13 @@ public sealed class RulesVerbTests
     {
         using var folder = new TempFolder();
         var file = folder.Write("rules.yaml", Print(flags));
-        var (exit, said) = await ExternalTool.RunAsync(
+        var (exit, toolOutput) = await ExternalTool.RunAsync(
             "promtool",
             ["check", "rules", "--lint=all", "--lint-fatal", file],
             null,
             Ct
         );
-        Assert.True(exit == 0, said);
+        Assert.True(exit == 0, toolOutput);
     }
 
     private static string Print(params string[] flags)
@@ -432,7 +432,11 @@ public sealed class RulesVerbTests
     [InlineData("env!=\"test\"", "env!=\"dev\"", "env!=\"test\",env!=\"dev\"")]
     [InlineData("env=~\"p.*\"", "env=\"prod\"", "env=~\"p.*\",env=\"prod\"")]
     [InlineData("env=\"test\"", "env=\"prod\"", "env=\"prod\"")]
-    public void OnlyAnEqualityReplacesAnEarlierOne(string first, string second, string applied) =>
+    public void LaterSelectorReplacesAnEarlierOneOnlyWhenBothAreEqualityMatchers(
+        string first,
+        string second,
+        string applied
+    ) =>
         Assert.Contains(
             $"clustermgr_up{{{applied}}}",
             Print($"--selector={first}", $"--selector={second}"),

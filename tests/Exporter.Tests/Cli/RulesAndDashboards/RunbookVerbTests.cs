@@ -3,7 +3,7 @@ namespace ClustermgrExporter.Tests.Cli.RulesAndDashboards;
 public sealed class RunbookVerbTests
 {
     [Fact]
-    public void EachAlertHasItsEntry()
+    public void RunbookCommandListsEveryAlertWithoutArguments()
     {
         var (exit, names, _) = ShippedVerbOutput.Run("runbook");
 
@@ -17,9 +17,9 @@ public sealed class RunbookVerbTests
     [Theory]
     [InlineData("NoLeader")]
     [InlineData("clustermgrnoleader")] // the anchor of a runbook link
-    public void AnEntryIsPrintedFromItsNameToTheNext(string asked)
+    public void RunbookCommandPrintsOneEntryAsPlainText(string name)
     {
-        var (exit, entry, error) = ShippedVerbOutput.Run("runbook", asked);
+        var (exit, entry, error) = ShippedVerbOutput.Run("runbook", name);
 
         Assert.Equal((ExitCodes.Done, ""), (exit, error));
         Assert.StartsWith("ClustermgrNoLeader\n\nNo member answers as leader. ", entry, StringComparison.Ordinal);
@@ -28,7 +28,7 @@ public sealed class RunbookVerbTests
     }
 
     [Fact]
-    public void WhatAnEntryRefersToIsPrintedToo() =>
+    public void RunbookCommandAlsoPrintsReferencedProcedures() =>
         Assert.Contains(
             "\nReplacing a member\n",
             ShippedVerbOutput.Run("runbook", "NoQuorumMargin").Output,
@@ -36,7 +36,7 @@ public sealed class RunbookVerbTests
         );
 
     [Fact]
-    public void APageIsThereInChinese() =>
+    public void RunbookCommandPrintsAPagingAlertInChinese() =>
         Assert.Contains(
             "\n已恢复： clustermgr-exporter status",
             ShippedVerbOutput
@@ -46,7 +46,7 @@ public sealed class RunbookVerbTests
         );
 
     [Fact]
-    public void AnotherNameIsAnErrorWithTheNearest() =>
+    public void UnknownAlertNameFailsAndSuggestsTheClosestName() =>
         Assert.Equal(
             (ExitCodes.CannotTell, "", "there is no alert \"NoLeadr\"; did you mean \"NoLeader\"?\n"),
             ShippedVerbOutput.Run("runbook", "NoLeadr")
