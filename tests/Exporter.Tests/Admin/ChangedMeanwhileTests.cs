@@ -2,7 +2,7 @@ using ClustermgrSimulator.Faults;
 
 namespace ClustermgrExporter.Tests.Admin;
 
-/// <summary>The cluster changes between the first check and the write.</summary>
+/// <summary>Tests admin commands when the cluster changes between the first safety check and the write.</summary>
 public sealed class ChangedMeanwhileTests : IDisposable
 {
     private const string Forced =
@@ -33,7 +33,7 @@ public sealed class ChangedMeanwhileTests : IDisposable
     [Theory]
     [InlineData("n", AdminResult.Refused, 0)]
     [InlineData("y", AdminResult.Done, 1)]
-    public void ForceCoversOnlyWhatWasShown(string second, int expected, int sent)
+    public void ForcePromptsAgainWhenANewObjectionAppearsDuringConfirmation(string second, int expected, int sent)
     {
         _acted.Typed = "y";
         _acted.MeanwhileAsked = () =>
@@ -53,7 +53,7 @@ public sealed class ChangedMeanwhileTests : IDisposable
     }
 
     [Fact]
-    public void WithoutAQuestionWhatIsNewIsRefused()
+    public void WriteWithYesIsRefusedWhenANewObjectionAppearsBeforeSending()
     {
         _acted.Network = cluster => new FirstQuorumRead(cluster, LetTwoLag);
 
@@ -72,9 +72,9 @@ public sealed class ChangedMeanwhileTests : IDisposable
         Assert.Equal(0, _acted.Cluster.WritesReceived);
     }
 
-    /// <summary>Somebody else removes one too.</summary>
+    /// <summary>Another operator removes a different member while the confirmation prompt is open.</summary>
     [Fact]
-    public void AnotherNumberOfVotersIsAskedAbout()
+    public void MemberRemovePromptsAgainWhenTheVoterCountChanges()
     {
         _acted.Typed = "y";
         _acted.MeanwhileAsked = () =>
@@ -90,7 +90,7 @@ public sealed class ChangedMeanwhileTests : IDisposable
     }
 
     [Fact]
-    public void ASwitchThatSomebodyElseHasSetIsNotSetAgain()
+    public void TaskDisableSendsNothingWhenTheSwitchIsSetDuringConfirmation()
     {
         _acted.Typed = "y";
         _acted.MeanwhileAsked = () => _acted.Break("switch balance false");
@@ -103,7 +103,7 @@ public sealed class ChangedMeanwhileTests : IDisposable
     }
 
     [Fact]
-    public void ALagThatGrowsIsAskedAboutOnce()
+    public void LeaderTransferDoesNotPromptAgainWhenAKnownLagGrows()
     {
         _acted.Cluster.Lag(2, 2000);
         _acted.Typed = "y";
@@ -115,9 +115,8 @@ public sealed class ChangedMeanwhileTests : IDisposable
         Assert.Equal(1, _acted.Cluster.WritesReceived);
     }
 
-    /// <summary>Each objection to a request is shown before --force overrides it.</summary>
     [Fact]
-    public void AllThatIsForcedIsShown()
+    public void ForcePrintsEveryObjectionThatItOverrides()
     {
         _acted.Cluster.Lag(2, 2000);
         _acted.Cluster.SetFaults(2, new MemberFaults { RefuseTokens = true });
@@ -128,7 +127,7 @@ public sealed class ChangedMeanwhileTests : IDisposable
         Assert.Contains("lags 2000 entries behind", error, StringComparison.Ordinal);
     }
 
-    /// <summary>Calls an action after the first read that proves the quorum.</summary>
+    /// <summary>Runs a callback after the first /config/get request, which commands use to verify the quorum.</summary>
     private sealed class FirstQuorumRead(HttpMessageHandler cluster, Action then) : DelegatingHandler(cluster)
     {
         private bool _done;

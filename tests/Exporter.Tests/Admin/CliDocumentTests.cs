@@ -1,13 +1,12 @@
 namespace ClustermgrExporter.Tests.Admin;
 
-/// <summary>Runs every example of the verbs that act in docs/cli.md, which must show exactly what the program
-/// prints.</summary>
+/// <summary>Runs the examples of admin commands in docs/cli.md and compares their output with the document.</summary>
 public sealed partial class CliDocumentTests
 {
     private const string Document = "docs/cli.md";
 
     [Fact]
-    public void EveryExampleShowsWhatItPrints()
+    public void DocumentedExamplesMatchTheActualOutput()
     {
         var ran = 0;
         var text = File.ReadAllText(Path.Combine(GoldenFile.GetRepositoryRoot(), Document));
@@ -20,13 +19,13 @@ public sealed partial class CliDocumentTests
                         .Matches(block.Groups["body"].Value)
                         .Select(call => call.Groups[1].Value)
                         .ToList();
-                    if (!calls.Exists(call => Ours().IsMatch(call)))
+                    if (!calls.Exists(call => AdminCommand().IsMatch(call)))
                     {
                         return block.Value;
                     }
                     ran += calls.Count;
                     return $"```console{block.Groups["after"].Value}\n"
-                        + $"{Played(block.Groups["after"].Value, block.Groups["body"].Value, calls)}```";
+                        + $"{RunExample(block.Groups["after"].Value, block.Groups["body"].Value, calls)}```";
                 }
             );
 
@@ -35,7 +34,7 @@ public sealed partial class CliDocumentTests
     }
 
     [Fact]
-    public void EveryCallIsOneThatTheProgramTakes() =>
+    public void DocumentedCommandLinesParseWithoutErrors() =>
         Assert.All(
             Markdown
                 .Blocks(File.ReadAllLines(Path.Combine(GoldenFile.GetRepositoryRoot(), Document)))
@@ -43,8 +42,9 @@ public sealed partial class CliDocumentTests
             call => Assert.Equal("", CommandCalls.Complaint(call))
         );
 
-    /// <summary>The expected block: each call, followed by its output.</summary>
-    private static string Played(string after, string body, List<string> calls)
+    /// <summary>Runs the commands of one example and returns the transcript: each command, followed by its
+    /// output.</summary>
+    private static string RunExample(string after, string body, List<string> calls)
     {
         using var folder = new TempFolder();
         var file = folder.Write(
@@ -102,5 +102,5 @@ public sealed partial class CliDocumentTests
     private static partial Regex Call();
 
     [GeneratedRegex("^clustermgr-exporter (task|member|leader|disk) ")]
-    private static partial Regex Ours();
+    private static partial Regex AdminCommand();
 }

@@ -2,7 +2,7 @@ using ClustermgrSimulator.Faults;
 
 namespace ClustermgrExporter.Tests.Admin;
 
-/// <summary>What holds for every verb that writes.</summary>
+/// <summary>Tests behavior that all commands which write to the cluster have in common.</summary>
 public sealed class EveryWriteTests : IDisposable
 {
     private const string Members =
@@ -13,7 +13,8 @@ public sealed class EveryWriteTests : IDisposable
 
     public void Dispose() => _acted.Dispose();
 
-    /// <summary>Each verb, what is seen when it had no effect, and the command that shows it.</summary>
+    /// <summary>Each row has a command, the state reported if its write has no effect, and the suggested command for
+    /// checking that state.</summary>
     public static TheoryData<string, string, string> Verbs =>
         new()
         {
@@ -36,7 +37,7 @@ public sealed class EveryWriteTests : IDisposable
 
     [Theory]
     [MemberData(nameof(Verbs))]
-    public void WithoutAQuorumNothingIsSentForcedOrNot(string verb, string _, string _1)
+    public void WriteIsRefusedWithoutAQuorumEvenWithForce(string verb, string _, string _1)
     {
         foreach (var broken in (string[])["kill 2; kill 3", "start 2; start 3; hang 2; hang 3", "isolate 2; isolate 3"])
         {
@@ -50,7 +51,7 @@ public sealed class EveryWriteTests : IDisposable
 
     [Theory]
     [MemberData(nameof(Verbs))]
-    public void AnAnswerOf200ThatDidNothingIsToldFromSuccess(string verb, string seen, string look)
+    public void WriteIsReportedAsUnconfirmedWhenHttp200HasNoEffect(string verb, string seen, string look)
     {
         _acted.Cluster.SetFaults(1, new MemberFaults { Writes = WriteFault.Ignore });
         var (exit, output, error) = _acted.Run($"{verb} --yes --wait=2s {Members}");
@@ -63,10 +64,9 @@ public sealed class EveryWriteTests : IDisposable
         );
     }
 
-    /// <summary>Whether it took effect is found out, and it is never sent again.</summary>
     [Theory]
     [MemberData(nameof(Verbs))]
-    public void AConnectionThatIsCutIsFollowedByALook(string verb, string seen, string look)
+    public void WriteIsVerifiedAndNotRetriedAfterAConnectionReset(string verb, string seen, string look)
     {
         _acted.Cluster.SetFaults(1, new MemberFaults { Writes = WriteFault.CutBefore });
         var (exit, _, error) = _acted.Run($"{verb} --yes --wait=2s {Members}");

@@ -1,49 +1,54 @@
 namespace ClustermgrExporter.Tests.Admin;
 
-/// <summary>The guards alone: each case is fine, refused unless forced, or refused.</summary>
+/// <summary>Tests the safety checks of membership changes. The result is "fine", "forcible" (refused without --force)
+/// or "refused". <see cref="ClusterDiagram"/> explains the cluster notation.</summary>
 public sealed class GuardTests
 {
     [Theory]
     [InlineData("1L 2 3", 3, "fine")]
     [InlineData("1L 2 3 4 5", 3, "fine")]
-    [InlineData("1L 2 3d", 3, "fine")] // the dead member itself
-    [InlineData("1L 2 3x", 3, "forcible")] // its address may be wrong: the leader hears it
+    [InlineData("1L 2 3d", 3, "fine")] // the removed member is the dead one
+    [InlineData("1L 2 3x", 3, "forcible")] // node 3 is active in raft, so its HTTP address may be wrong
     [InlineData("1L 2 3dx", 3, "fine")]
     [InlineData("1L 2 3d", 2, "refused")]
-    [InlineData("1L 2 3x", 2, "forcible")] // the leader still considers it active
+    [InlineData("1L 2 3x", 2, "forcible")] // the leader still reports node 3 as active
     [InlineData("1L 2 3dx", 2, "refused")]
     [InlineData("1L 2 3z", 2, "forcible")]
     [InlineData("1L 2 3p", 2, "forcible")]
-    [InlineData("1L 2 3u", 2, "fine")] // not polled, but the leader hears it
+    [InlineData("1L 2 3u", 2, "fine")] // node 3 is not polled, but the leader reports it as active
     [InlineData("1L 2 3ud", 2, "refused")]
-    [InlineData("1L 2u 3x", 2, "forcible")] // the member that does not answer may be node 2 or 3
+    [InlineData("1L 2u 3x", 2, "forcible")] // the unreachable URL may belong to node 2 or 3
     [InlineData("1L 2u 3x", 3, "forcible")]
-    [InlineData("1L 2u 3u 4x", 2, "forcible")] // the member that does not answer may be node 2
+    [InlineData("1L 2u 3u 4x", 2, "forcible")] // the unreachable URL may belong to node 2
     [InlineData("1L 2 3 4d 5", 2, "fine")] // three of the remaining four are healthy: a majority
     [InlineData("1L 2 3 4d 5d", 2, "refused")]
     [InlineData("1L 2 3 4d 5d", 5, "fine")]
     [InlineData("1L 2 3l", 2, "forcible")] // one voter remains: the leader
     [InlineData("1L 2d 3l", 2, "forcible")]
-    [InlineData("1L 2d 3 4l", 4, "fine")] // learners do not count
+    [InlineData("1L 2d 3 4l", 4, "fine")] // learners do not count toward the quorum
     [InlineData("1L 2 3", 1, "refused")]
     [InlineData("1L 2 3", 9, "refused")]
-    public void Removing(string cluster, ulong peer, string expected) =>
-        Assert.Equal(expected, Word(MemberGuards.Remove(ClusterDiagram.Cluster(cluster), peer)));
+    public void MemberRemoveGuardDependsOnTheHealthOfTheRemainingVoters(string cluster, ulong peer, string expected) =>
+        Assert.Equal(expected, Classify(MemberGuards.Remove(ClusterDiagram.Cluster(cluster), peer)));
 
     [Theory]
     [InlineData("1L 2 3", false, "fine")]
     [InlineData("1L 2", false, "fine")]
-    [InlineData("1L", false, "forcible")] // needs two of two, and the new one does not run yet
+    [InlineData("1L", false, "forcible")] // the quorum would be two of two, and the new voter is not running yet
     [InlineData("1L", true, "fine")]
     [InlineData("1L 2 3d", false, "forcible")]
     [InlineData("1L 2 3x", false, "forcible")]
     [InlineData("1L 2 3z", false, "forcible")]
     [InlineData("1L 2 3d", true, "fine")]
     [InlineData("1L 2 3 4d 5", false, "fine")]
-    public void Adding(string cluster, bool learner, string expected) =>
+    public void MemberAddGuardRequiresForceWhenTheNewVoterWouldBreakTheQuorum(
+        string cluster,
+        bool learner,
+        string expected
+    ) =>
         Assert.Equal(
             expected,
-            Word(MemberGuards.Add(ClusterDiagram.Cluster(cluster), new NewMember(9, "9:10110", "9:9998", learner)))
+            Classify(MemberGuards.Add(ClusterDiagram.Cluster(cluster), new NewMember(9, "9:10110", "9:9998", learner)))
         );
 
     [Theory]
@@ -57,11 +62,11 @@ public sealed class GuardTests
     [InlineData("1L 2l 3", 2, "refused")]
     [InlineData("1L 2 3", 1, "refused")]
     [InlineData("1L 2 3", 9, "refused")]
-    public void Transferring(string cluster, ulong peer, string expected) =>
-        Assert.Equal(expected, Word(LeaderGuards.Transfer(ClusterDiagram.Cluster(cluster), peer)));
+    public void LeaderTransferGuardDependsOnTheHealthOfTheTarget(string cluster, ulong peer, string expected) =>
+        Assert.Equal(expected, Classify(LeaderGuards.Transfer(ClusterDiagram.Cluster(cluster), peer)));
 
     [Fact]
-    public void ATransferToAPeerOfUnknownLagSaysThatItIsUnknown()
+    public void LeaderTransferGuardObjectsWhenTheLagOfTheTargetIsUnknown()
     {
         var analysis = ClusterDiagram.Cluster("1L 2 3");
         analysis = new()
@@ -77,10 +82,9 @@ public sealed class GuardTests
         );
     }
 
-    /// <summary>For every cluster of up to five voters: with or without --force, the leader keeps a majority that it
-    /// hears.</summary>
+    /// <summary>Covers all clusters of two to five voters, with or without --force.</summary>
     [Fact]
-    public void NoRemovalEverLeavesTheLeaderWithoutAMajorityThatItHears()
+    public void AllowedRemovalAlwaysLeavesAMajorityOfActiveVoters()
     {
         var asked = 0;
         var allowed = 0;
@@ -90,15 +94,15 @@ public sealed class GuardTests
                 .SelectMany(count => States(count, ["", "z", "d", "x", "dx", "p", "u", "ud"]))
         )
         {
-            var heard = 1 + others.Count(state => !state.Contains('d'));
+            var active = 1 + others.Count(state => !state.Contains('d'));
             var cluster = ClusterDiagram.Cluster(
                 string.Join(' ', ["1L", .. others.Select((state, i) => $"{i + 2}{state}")])
             );
             for (var i = 0; i < others.Length; i++)
             {
                 asked++;
-                var left = heard - (others[i].Contains('d') ? 0 : 1);
-                if (Word(MemberGuards.Remove(cluster, (ulong)i + 2)) == "refused")
+                var left = active - (others[i].Contains('d') ? 0 : 1);
+                if (Classify(MemberGuards.Remove(cluster, (ulong)i + 2)) == "refused")
                 {
                     continue;
                 }
@@ -117,8 +121,8 @@ public sealed class GuardTests
             ]
             : States(count - 1, states).SelectMany(before => states.Select(state => (string[])[.. before, state]));
 
-    private static string Word(GuardResult judgement) =>
-        judgement.Objections.IsEmpty ? "fine"
-        : judgement.Objections.All(objection => objection.Forcible) ? "forcible"
+    private static string Classify(GuardResult result) =>
+        result.Objections.IsEmpty ? "fine"
+        : result.Objections.All(objection => objection.Forcible) ? "forcible"
         : "refused";
 }

@@ -14,7 +14,7 @@ public sealed class MemberVerbTests : IDisposable
     public void Dispose() => _acted.Dispose();
 
     [Fact]
-    public void TheListIsTheLeadersAndSaysHowEachIs()
+    public void MemberListShowsTheRoleAndStateOfEachPeerOfTheLeader()
     {
         _acted.Break("kill 3");
         _acted.Cluster.AddMember(5, "10.0.0.5:9998", "10.0.0.5:10110", learner: true);
@@ -38,7 +38,7 @@ public sealed class MemberVerbTests : IDisposable
     }
 
     [Fact]
-    public void TheListIsJsonForScripts()
+    public void MemberListPrintsJson()
     {
         _acted.Cluster.RemoveMember(3);
         var (exit, output, error) = _acted.Run("member list -o json");
@@ -90,7 +90,7 @@ public sealed class MemberVerbTests : IDisposable
     }
 
     [Fact]
-    public void GivenOneFollowerTheListIsThatOfTheLeaderWhomItNames()
+    public void MemberListFindsTheLeaderThroughAFollower()
     {
         var (exit, output, _) = _acted.Run("member list --clustermgr.url=http://10.0.0.2:9998");
         Assert.Equal(AdminResult.Done, exit);
@@ -99,7 +99,7 @@ public sealed class MemberVerbTests : IDisposable
     }
 
     [Fact]
-    public void WithoutTheLeadersWordNobodyCanTellWhoBelongs()
+    public void MemberListFailsWhenTheLeaderIsDown()
     {
         _acted.Break("kill 1");
         Assert.Equal(
@@ -114,7 +114,7 @@ public sealed class MemberVerbTests : IDisposable
     }
 
     [Fact]
-    public void AMemberIsAddedAndSeenInTheList()
+    public void MemberAddSendsTheRequestAndConfirmsTheNewVoter()
     {
         _acted.Typed = "y";
         Assert.Equal(AdminResult.Done, _acted.Run(New).Exit);
@@ -141,7 +141,7 @@ public sealed class MemberVerbTests : IDisposable
     }
 
     [Fact]
-    public void ALearnerIsAddedAsOneAndWarnsOfNothing()
+    public void MemberAddAddsALearnerWithoutWarnings()
     {
         var (exit, output, error) = _acted.Run($"{New} --learner --yes");
         Assert.Equal((AdminResult.Done, ""), (exit, error));
@@ -168,7 +168,7 @@ public sealed class MemberVerbTests : IDisposable
         "--peer=4 --host=10.0.0.4:9998 --node-host=10.0.0.3:10110",
         "10.0.0.3:10110 is the raft address of node 3 (10.0.0.3:9998); --node-host is the HTTP side"
     )]
-    public void ADuplicateIsRefusedForcedOrNot(string member, string why)
+    public void MemberAddRefusesADuplicateIdOrRaftAddressEvenWithForce(string member, string why)
     {
         _acted.Cluster.AddMember(5, "10.0.0.5:9998", "10.0.0.5:10110", learner: true);
         var (exit, _, error) = _acted.Run($"member add {member} --yes --force");
@@ -177,7 +177,7 @@ public sealed class MemberVerbTests : IDisposable
     }
 
     [Fact]
-    public void AnHttpAddressThatIsTakenIsRefusedUntilForced()
+    public void MemberAddRefusesADuplicateHttpAddressUnlessForced()
     {
         var call = "member add --peer=4 --host=10.0.0.4:10110 --node-host=10.0.0.3:9998 --learner --yes";
         Assert.Equal(
@@ -190,7 +190,7 @@ public sealed class MemberVerbTests : IDisposable
         Assert.Equal(AdminResult.Done, _acted.Run($"{call} --force").Exit);
     }
 
-    /// <summary>The server takes any address: the new voter would count, and no member could reach it.</summary>
+    /// <summary>clustermgr accepts any address, so an unreachable voter would count toward the quorum.</summary>
     [Theory]
     [InlineData("10.0.0.4:28114", "10.0.0.4:28110", "10.0.0.4:28114", 200, "10.0.0.4:28114 answers /stat")]
     [InlineData("10.0.0.4:28114", "10.0.0.4:28110", "10.0.0.4:28114", 403, "10.0.0.4:28114 answers /stat")]
@@ -203,7 +203,7 @@ public sealed class MemberVerbTests : IDisposable
         "the other members have the raft port 10110 and the HTTP port 9998"
     )]
     [InlineData("127.0.0.1:10110", "10.0.0.4:9998", "", 0, "127.0.0.1:10110 is a loopback address")]
-    public void AnAddressThatIsNoneOfItsKindIsRefusedUntilForced(
+    public void MemberAddRefusesSwappedOrLoopbackAddressesUnlessForced(
         string host,
         string node,
         string answers,
@@ -223,7 +223,7 @@ public sealed class MemberVerbTests : IDisposable
         Assert.Equal(AdminResult.Done, _acted.Run($"{call} --force").Exit);
     }
 
-    /// <summary>A process at one more address, which answers everything with one status.</summary>
+    /// <summary>Simulates a process at the given address that responds to every request with one status code.</summary>
     private sealed class Answering(string address, int status, HttpMessageHandler cluster) : DelegatingHandler(cluster)
     {
         protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken ct) =>
@@ -233,7 +233,7 @@ public sealed class MemberVerbTests : IDisposable
     }
 
     [Fact]
-    public void AVoterThatWouldTakeTheQuorumAwayUntilItRunsIsRefusedUntilForced()
+    public void MemberAddRefusesAVoterThatWouldBreakTheQuorumUnlessForced()
     {
         _acted.Break("kill 3");
         var (exit, _, error) = _acted.Run($"{New} --yes");
@@ -277,11 +277,11 @@ public sealed class MemberVerbTests : IDisposable
         "--peer=4 --host=a:1 --node-host=a:1",
         "--host and --node-host are one address; the first is raft's, the second HTTP's\n"
     )]
-    public void WhatIsNoMemberIsRefusedBeforeAnybodyIsAsked(string member, string why) =>
+    public void MemberAddRejectsMissingOrMalformedFlags(string member, string why) =>
         Assert.Equal((AdminResult.CannotTell, "", why), _acted.Run($"member add {member} --yes"));
 
     [Fact]
-    public void AMemberIsRemovedAndSeenToBeGone()
+    public void MemberRemoveSendsTheRequestAndConfirmsTheRemoval()
     {
         Assert.Equal(
             (
@@ -305,11 +305,11 @@ public sealed class MemberVerbTests : IDisposable
         );
     }
 
-    /// <summary>As on a host that is taken out of service.</summary>
+    /// <summary>An operator runs the command on the host that is being decommissioned.</summary>
     [Theory]
     [InlineData("--clustermgr.url=http://10.0.0.3:9998")]
     [InlineData("--clustermgr.url=http://10.0.0.3:9998 --clustermgr.url=http://10.0.0.2:9998")]
-    public void AMemberIsRemovedThroughItsOwnAddressAndThenHidesNoOther(string members)
+    public void MemberRemoveWorksThroughTheUrlOfTheRemovedMember(string members)
     {
         var (exit, output, error) = _acted.Run($"member remove --peer=3 --yes {members}");
 
@@ -322,7 +322,7 @@ public sealed class MemberVerbTests : IDisposable
     }
 
     [Fact]
-    public void AnIdWhoseOldProcessStillAnswersIsRefusedUnlessForced()
+    public void MemberAddRefusesAnIdWhoseOldProcessIsStillRunning()
     {
         const string Again = "member add --peer=3 --host=10.0.0.4:10110 --node-host=10.0.0.4:9998 --yes";
         Assert.Equal(AdminResult.Done, _acted.Run("member remove --peer=3 --yes").Exit);
@@ -335,7 +335,7 @@ public sealed class MemberVerbTests : IDisposable
     }
 
     [Fact]
-    public void TheLeaderIsNotRemovedAndTheTransferIsOffered()
+    public void MemberRemoveRefusesTheLeaderAndSuggestsATransfer()
     {
         var (exit, _, error) = _acted.Run("member remove --peer=1 --yes --force");
         Assert.Equal(
@@ -352,9 +352,10 @@ public sealed class MemberVerbTests : IDisposable
         Assert.Equal(AdminResult.Done, _acted.Run("member remove --peer=1 --yes").Exit);
     }
 
-    /// <summary>A voter that is not found may be dead.</summary>
+    /// <summary>A voter whose HTTP address cannot be found may be dead, and the leader needs time to detect
+    /// that.</summary>
     [Fact]
-    public void WhereAVoterIsNotFoundTheLeaderGetsTimeToNoticeOnce()
+    public void MemberRemoveWaitsOnceWhenARemainingVoterCannotBeFound()
     {
         _acted.Cluster.SetHost(2, "10.0.0.2:7000");
 
@@ -365,16 +366,16 @@ public sealed class MemberVerbTests : IDisposable
     }
 
     [Fact]
-    public void AnUnknownPeerIsRefused() =>
+    public void MemberRemoveRefusesAnUnknownPeer() =>
         Assert.Equal(
             (AdminResult.Refused, "refused: there is no peer 7; the leader lists 1, 2, 3\n"),
             _acted.Run("member remove --peer=7 --yes --force") is var (exit, _, error) ? (exit, error) : default
         );
 
     [Fact]
-    public void AHealthyVoterIsNotRemovedBesideADeadOneForcedOrNot()
+    public void RemovingAHealthyVoterIsRefusedEvenWithForceWhileAnotherIsDead()
     {
-        _acted.Break("kill 3"); // the leader still calls it active
+        _acted.Break("kill 3"); // the leader still reports node 3 as active
         var (exit, _, error) = _acted.Run("member remove --peer=2 --yes --force");
         Assert.Equal(AdminResult.Refused, exit);
         Assert.StartsWith(
@@ -392,14 +393,14 @@ public sealed class MemberVerbTests : IDisposable
     }
 
     [Fact]
-    public void TheDeadOneItselfIsRemoved()
+    public void MemberRemoveAcceptsADeadVoter()
     {
         _acted.Break("kill 3");
         Assert.Equal(AdminResult.Done, _acted.Run("member remove --peer=3 --yes").Exit);
     }
 
     [Fact]
-    public void TheLastButOneIsNotRemovedUnlessForced()
+    public void MemberRemoveRequiresForceWhenOnlyOneVoterWouldRemain()
     {
         Assert.Equal(AdminResult.Done, _acted.Run("member remove --peer=3 --yes").Exit);
         var (exit, _, error) = _acted.Run("member remove --peer=2 --yes");
@@ -412,14 +413,19 @@ public sealed class MemberVerbTests : IDisposable
         Assert.Equal(AdminResult.Done, _acted.Run("member remove --peer=2 --yes --force").Exit);
     }
 
-    /// <summary>Left over from a script, it would say whom a command removes.</summary>
+    /// <summary>A variable left over from a script must not decide which member a command changes.</summary>
     [Theory]
     [InlineData("member remove --yes", "PEER", "2", "--peer")]
     [InlineData("leader transfer --yes", "PEER", "2", "--peer")]
     [InlineData("member add --peer=4 --node-host=10.0.0.4:9998 --yes", "HOST", "10.0.0.4:10110", "--host")]
     [InlineData("member add --peer=4 --host=10.0.0.4:10110 --yes", "NODE_HOST", "10.0.0.4:9998", "--node-host")]
     [InlineData(New + " --yes", "LEARNER", "true", "--learner")]
-    public void WhatIsWrittenComesFromTheCommandLineAlone(string call, string variable, string value, string flag)
+    public void WriteArgumentsFromEnvironmentVariablesAreRejected(
+        string call,
+        string variable,
+        string value,
+        string flag
+    )
     {
         _acted.Set($"CLUSTERMGR_EXPORTER_{variable}", value);
         var (exit, _, error) = _acted.Run(call);
@@ -433,7 +439,7 @@ public sealed class MemberVerbTests : IDisposable
     }
 
     [Fact]
-    public void AHealthyVoterIsRemovedBesideALaggingOneWhenForced()
+    public void RemovingAHealthyVoterRequiresForceWhileAnotherLags()
     {
         _acted.Cluster.Lag(3, 5000);
         var (exit, _, error) = _acted.Run("member remove --peer=2 --yes");
@@ -447,7 +453,7 @@ public sealed class MemberVerbTests : IDisposable
     }
 
     [Fact]
-    public void ALearnerCountsForNothingAndIsRemovedBesideADeadVoter()
+    public void LearnerCanBeRemovedWhileAVoterIsDead()
     {
         _acted.Break("kill 3");
         _acted.Cluster.AddMember(5, "10.0.0.5:9998", "10.0.0.5:10110", learner: true);
@@ -458,7 +464,7 @@ public sealed class MemberVerbTests : IDisposable
     }
 
     [Fact]
-    public void ADuplicateThatCameMeanwhileIsTheServersToRefuse()
+    public void MemberAddReportsTheServerErrorWhenTheIdIsTakenConcurrently()
     {
         _acted.BeforeSending = () => _acted.Cluster.AddMember(4, "10.0.0.9:9998", "10.0.0.9:10110", learner: false);
         var (exit, _, error) = _acted.Run($"{New} --yes");
@@ -471,7 +477,7 @@ public sealed class MemberVerbTests : IDisposable
     }
 
     [Fact]
-    public void AMemberThatIsListedTwiceIsNotRemoved()
+    public void MemberRemoveRefusesAMemberThatIsConfiguredUnderTwoNames()
     {
         _acted.Network = cluster => new Alias("node2.example", "10.0.0.2", cluster);
         var (exit, _, error) = _acted.Run(
@@ -484,7 +490,7 @@ public sealed class MemberVerbTests : IDisposable
         );
     }
 
-    /// <summary>A second name of a host.</summary>
+    /// <summary>Makes a host reachable under a second name.</summary>
     private sealed class Alias(string name, string host, HttpMessageHandler cluster) : DelegatingHandler(cluster)
     {
         protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken ct)
@@ -498,7 +504,7 @@ public sealed class MemberVerbTests : IDisposable
     }
 
     [Fact]
-    public void ALearnerThatMissedAnElectionStopsNoWriteNotEvenItsOwnRemoval()
+    public void LearnerInAnOldTermDoesNotBlockWritesOrItsOwnRemoval()
     {
         _acted.Cluster.AddMember(4, "10.0.0.4:9998", "10.0.0.4:10110", learner: true);
         _acted.Cluster.Start(4);

@@ -5,7 +5,7 @@ using WireMock.Server;
 
 namespace ClustermgrExporter.Tests.Admin;
 
-/// <summary>Writes to members on real sockets, and what each of their answers means.</summary>
+/// <summary>Sends writes over real sockets, and checks the outcome that each kind of response maps to.</summary>
 public sealed class WriteTests
 {
     private const string Secret = "s3cr3t-of-the-cluster";
@@ -37,15 +37,20 @@ public sealed class WriteTests
         nameof(WriteOutcome.Refused),
         "HTTP 400: Illegal Arguments"
     )]
-    public async Task WhatTheServerSaysIsWhatIsSaid(string path, string body, string end, string sentence)
+    public async Task WriteReplyContainsTheStatusAndErrorFromTheServer(
+        string path,
+        string body,
+        string outcome,
+        string sentence
+    )
     {
         await using var cluster = new WriteServerFixture();
-        Assert.Equal(Told(end, sentence), await cluster.SendAsync(1, new WriteRequest(path, body)));
-        Assert.Equal(Told(end, sentence), await cluster.SendAsync(2, new WriteRequest(path, body))); // forwarded
+        Assert.Equal(Reply(outcome, sentence), await cluster.SendAsync(1, new WriteRequest(path, body)));
+        Assert.Equal(Reply(outcome, sentence), await cluster.SendAsync(2, new WriteRequest(path, body))); // forwarded
     }
 
     [Fact]
-    public async Task AServerThatKnowsNoSuchPathRefuses()
+    public async Task WriteIsRefusedWhenTheServerReturns404()
     {
         await using var cluster = new WriteServerFixture();
         Assert.Equal(
@@ -55,7 +60,7 @@ public sealed class WriteTests
     }
 
     [Fact]
-    public async Task WithoutALeaderTheMemberSays907AndNothingHasChanged()
+    public async Task WriteIsRefusedWith907WhenThereIsNoLeader()
     {
         await using var cluster = new WriteServerFixture(
             new Timings { GiveUp = Delay.Exactly(0), ForwardTimeout = TimeSpan.FromSeconds(0.1) }
@@ -66,12 +71,12 @@ public sealed class WriteTests
         do
         {
             answer = await cluster.SendAsync(2, SetRequest);
-        } while (answer.Outcome == WriteOutcome.Unknown); // until it gives up the dead leader
+        } while (answer.Outcome == WriteOutcome.Unknown); // until node 2 drops the dead leader
         Assert.Equal(new WriteReply(WriteOutcome.Refused, "907: the member knows no leader"), answer);
     }
 
     [Fact]
-    public async Task WithoutAMajorityItHangsThenIs906AndMayTakeEffectLater()
+    public async Task WriteOutcomeIsUnknownWith906WhenThereIsNoQuorum()
     {
         await using var cluster = new WriteServerFixture();
         cluster.Simulated.Kill(2);
@@ -87,8 +92,8 @@ public sealed class WriteTests
 
     [Theory]
     [InlineData("kill")] // 502 at once, with an empty body
-    [InlineData("isolate")] // the same after a timeout
-    public async Task AForwardToALostLeaderIsUnknown(string how)
+    [InlineData("isolate")] // 502 after a timeout
+    public async Task WriteOutcomeIsUnknownWhenForwardedToAnUnreachableLeader(string how)
     {
         await using var cluster = new WriteServerFixture();
         SimulatorCommands.Execute(cluster.Simulated, $"{how} 1");
@@ -122,7 +127,12 @@ public sealed class WriteTests
             + "member's own URL"
     )]
     [InlineData(400, "echoed s3cr3t-of-the-cluster", nameof(WriteOutcome.Refused), "HTTP 400: echoed (secret)")]
-    public async Task OtherAnswersAreReadToo(int status, string body, string end, string sentence)
+    public async Task UnusualResponsesMapToTheCorrectWriteOutcome(
+        int status,
+        string body,
+        string outcome,
+        string sentence
+    )
     {
         using var server = WireMockServer.Start();
         server
@@ -130,7 +140,7 @@ public sealed class WriteTests
                 Request.Create().UsingPost().WithPath("/config/set").WithBody("""{"key":"balance","value":"false"}""")
             )
             .RespondWith(Response.Create().WithStatusCode(status).WithBody(body));
-        Assert.Equal(Told(end, sentence), await SendAsync(new Uri(server.Url!), SetRequest, Secret));
+        Assert.Equal(Reply(outcome, sentence), await SendAsync(new Uri(server.Url!), SetRequest, Secret));
         Assert.Single(server.LogEntries);
     }
 
@@ -146,16 +156,16 @@ public sealed class WriteTests
         nameof(WriteOutcome.Refused),
         "HTTP 403: the member asks for a token; configure the secret of its auth section"
     )]
-    public async Task TheTokenIsThatOfThePath(string? secret, string end, string sentence)
+    public async Task WriteIsAcceptedOnlyWithTheCorrectSecret(string? secret, string outcome, string sentence)
     {
         await using var cluster = new WriteServerFixture(secret: Secret);
-        Assert.Equal(Told(end, sentence), await cluster.SendAsync(1, SetRequest, secret));
+        Assert.Equal(Reply(outcome, sentence), await cluster.SendAsync(1, SetRequest, secret));
     }
 
     [Theory]
     [InlineData(WriteFault.CutBefore)]
     [InlineData(WriteFault.CutAfter)]
-    public async Task AConnectionThatIsCutOnceTheRequestWasTakenInIsUnknownAndNeverTriedAgain(WriteFault fault)
+    public async Task WriteOutcomeIsUnknownAndNotRetriedAfterAConnectionReset(WriteFault fault)
     {
         await using var cluster = new WriteServerFixture();
         cluster.Simulated.SetFaults(1, new MemberFaults { Writes = fault });
@@ -163,10 +173,9 @@ public sealed class WriteTests
         Assert.Equal(1, cluster.Simulated.WritesReceived);
     }
 
-    /// <summary>The transport itself retries a request when a connection that it kept open turns out to be
-    /// closed.</summary>
+    /// <summary>The HTTP handler retries a request by itself when a pooled connection turns out to be closed.</summary>
     [Fact]
-    public async Task NotEvenTheTransportSendsItTwice()
+    public async Task TransportDoesNotResendAWriteWhenAPooledConnectionCloses()
     {
         var bodies = 0;
         await using var server = new RawServer(async connection =>
@@ -175,7 +184,7 @@ public sealed class WriteTests
             await connection.SendAsync("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n"u8.ToArray());
             if (await connection.RequestAsync() is not null)
             {
-                Interlocked.Increment(ref bodies); // then the connection ends
+                Interlocked.Increment(ref bodies); // close the connection without responding
             }
         });
         using var http = ClustermgrTransport.Create(null, new NameResolver());
@@ -186,7 +195,7 @@ public sealed class WriteTests
     }
 
     [Fact]
-    public async Task WhereNobodyListensNothingWasSent()
+    public async Task WriteIsReportedAsNotSentWhenTheConnectionIsRefused()
     {
         using var closed = new TcpListener(IPAddress.Loopback, 0);
         closed.Start();
@@ -199,10 +208,10 @@ public sealed class WriteTests
     }
 
     [Fact]
-    public async Task ATlsPortThatIsAskedPlainlyIsNotSaidToHaveTakenAnything()
+    public async Task PlainWriteToATlsPortIsUnknownAndAFailedHandshakeIsNotSent()
     {
         await using var server = RawServer.Once("\u0015\u0003\u0001\u0000\u0002\u0002\u0016");
-        // Bytes were sent, so the outcome is unknown.
+        // The request was sent before the TLS alert arrived, so the outcome is unknown.
         Assert.Equal(WriteOutcome.Unknown, (await SendAsync(server.Url, SetRequest)).Outcome);
         await using var plain = new RawServer(connection => connection.SendAsync("not TLS at all"));
         Assert.Equal(
@@ -212,7 +221,7 @@ public sealed class WriteTests
     }
 
     [Fact]
-    public async Task AMemberThatNeverAnswersIsUnknownAfterTheDeadline()
+    public async Task WriteOutcomeIsUnknownWhenTheMemberTimesOut()
     {
         await using var cluster = new WriteServerFixture();
         cluster.Simulated.Hang(1);
@@ -223,7 +232,7 @@ public sealed class WriteTests
     }
 
     [Fact]
-    public async Task WhoStopsItIsToldThatItIsUnknown()
+    public async Task WriteOutcomeIsUnknownWhenCancelledAfterSending()
     {
         await using var cluster = new WriteServerFixture();
         cluster.Simulated.Hang(1);
@@ -238,9 +247,9 @@ public sealed class WriteTests
         Assert.Equal(new WriteReply(WriteOutcome.Unknown, "stopped while it waited for the answer"), await sending);
     }
 
-    /// <summary>The transport waits for a connection that it never gets, and ignores cancellation.</summary>
+    /// <summary>The transport never gets a connection, and ignores cancellation.</summary>
     [Fact]
-    public async Task ATransportThatNeverSendsEndsAtTheDeadlineAndCanSendNothingAfterIt()
+    public async Task WriteThatTimesOutBeforeConnectingCannotBeSentLater()
     {
         var clock = new FakeTimeProvider();
         using var transport = new HangingHandler(readsContent: false);
@@ -250,12 +259,12 @@ public sealed class WriteTests
             new WriteReply(WriteOutcome.NotSent, "no answer within 60 s"),
             await sending.WaitAsync(TimeSpan.FromSeconds(30), Ct)
         );
-        // A connection becomes available later.
+        // If the transport gets a connection after the deadline, it must not be able to send the body.
         await Assert.ThrowsAnyAsync<Exception>(() => transport.Content!.CopyToAsync(Stream.Null, Ct));
     }
 
     [Fact]
-    public async Task ATransportThatSendsAndNeverReturnsIsUnknownAtTheDeadline()
+    public async Task WriteOutcomeIsUnknownWhenTheTransportStallsAfterSending()
     {
         var clock = new FakeTimeProvider();
         using var transport = new HangingHandler(readsContent: true);
@@ -269,12 +278,12 @@ public sealed class WriteTests
         );
     }
 
-    /// <summary>The status has arrived and decides the outcome, even if the rest of the answer hangs.</summary>
+    /// <summary>The status code decides the outcome, even if the response body stalls.</summary>
     [Theory]
     [InlineData(200, nameof(WriteOutcome.Accepted), "200")]
     [InlineData(400, nameof(WriteOutcome.Refused), "HTTP 400: {\"err")]
     [InlineData(500, nameof(WriteOutcome.Unknown), "HTTP 500: {\"err")]
-    public async Task AnAnswerThatStopsInTheMiddleEndsAtTheDeadline(int status, string end, string sentence)
+    public async Task StatusCodeDecidesTheOutcomeWhenTheResponseBodyStalls(int status, string outcome, string sentence)
     {
         var clock = new FakeTimeProvider();
         using var body = new StalledStream("{\"err"u8.ToArray(), observesCancellation: false);
@@ -282,14 +291,15 @@ public sealed class WriteTests
         var sending = new ClustermgrAdmin(transport, Options(new Uri("http://a:1")), clock).SendAsync(SetRequest, Ct);
         await body.Stalled.Task.WaitAsync(TimeSpan.FromSeconds(30), Ct);
         clock.Advance(TimeSpan.FromSeconds(60));
-        Assert.Equal(Told(end, sentence), await sending.WaitAsync(TimeSpan.FromSeconds(30), Ct));
+        Assert.Equal(Reply(outcome, sentence), await sending.WaitAsync(TimeSpan.FromSeconds(30), Ct));
     }
 
     [Fact]
-    public void NoWriteWaitsShorterThanAForwardToADeadLeaderTakes() =>
+    public void WriteTimeoutExceedsTheForwardingTimeoutOfClustermgr() =>
         Assert.True(ClustermgrAdmin.AnswerTimeout > TimeSpan.FromSeconds(30));
 
-    private static WriteReply Told(string end, string sentence) => new(Enum.Parse<WriteOutcome>(end), sentence);
+    private static WriteReply Reply(string outcome, string sentence) =>
+        new(Enum.Parse<WriteOutcome>(outcome), sentence);
 
     private static async Task<WriteReply> SendAsync(
         Uri url,
@@ -305,8 +315,8 @@ public sealed class WriteTests
     private static ClientOptions Options(Uri url, string? secret = null, TimeSpan? timeout = null) =>
         new(url, secret, timeout ?? TimeSpan.FromSeconds(60), 1 << 20);
 
-    /// <summary>Three members; node 1 leads. By default their timeouts for reads and forwards are 0.3 s instead of 10 s
-    /// and 30 s.</summary>
+    /// <summary>Serves three simulated members, with node 1 as leader. By default, reads and forwarded requests time
+    /// out after 0.3 s instead of 10 s and 30 s.</summary>
     private sealed class WriteServerFixture : IAsyncDisposable
     {
         private readonly SimulatorServer _server;
@@ -346,12 +356,12 @@ public sealed class WriteTests
         }
     }
 
-    /// <summary>As with Ctrl-C: what was sent stays sent.</summary>
+    /// <summary>Simulates Ctrl-C while a command waits for its write to take effect.</summary>
     [Fact]
-    public async Task WhoStopsTheWatchBetweenTwoLooksGetsTheLastOne()
+    public async Task CancelledChangeWatcherReturnsTheLastObservation()
     {
         using var stop = new CancellationTokenSource();
-        // Tokens that depend on this one hear of its end only after the watch could go on.
+        // Delay the cancellation of linked tokens until the watcher has had a chance to resume.
         using var resumed = new ManualResetEventSlim();
         var last = await Task.Run(() =>
         {
@@ -373,9 +383,10 @@ public sealed class WriteTests
         Assert.Equal("as before", last.Sentence);
     }
 
-    /// <summary>One look may ask many members that hang, one after another.</summary>
+    /// <summary>A single check may query several hung members in turn, and so take longer than the whole
+    /// wait.</summary>
     [Fact]
-    public async Task TheTimeToWaitIsThatOfAllMembersTogether()
+    public async Task ChangeWatcherTimeoutInterruptsASlowCheck()
     {
         var clock = new ManualClock();
         var watched = ChangeWatcher.WaitForChangeAsync(

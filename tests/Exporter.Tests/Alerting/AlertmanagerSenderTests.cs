@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 
 namespace ClustermgrExporter.Tests.Alerting;
 
-/// <summary>Sends to an Alertmanager that works or fails, on a clock that the test advances.</summary>
+/// <summary>Sends alerts to a fake Alertmanager that works or fails, on a clock that the test advances.</summary>
 public sealed class AlertmanagerSenderTests
 {
     private readonly FakeTimeProvider _time = new(AlertHarness.Start);
@@ -14,7 +14,7 @@ public sealed class AlertmanagerSenderTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task AlertsGoInBatchesAsPrometheusSendsThem()
+    public async Task AlertsAreSentInBatchesOf64InThePrometheusFormat()
     {
         await using var server = Server(() => RawServer.Response(200, ""));
         await using var sender = CreateSender(server.Url);
@@ -30,16 +30,16 @@ public sealed class AlertmanagerSenderTests
         Assert.Equal(0, Counts["waiting"]);
     }
 
-    /// <summary>The last one is a redirect that leads nowhere, as a proxy sent it.</summary>
+    /// <summary>The 307 case is a redirect with an invalid Location header, as seen from a real proxy.</summary>
     [Theory]
     [InlineData(500, "http_error", "")]
     [InlineData(401, "auth", "")]
     [InlineData(429, "http_error", "")]
     [InlineData(307, "http_error", "Location: //:9093/api/v2/alerts\r\n")]
-    public async Task WhatIsRefusedIsSentAgainUntilItIsTaken(int status, string outcome, string header)
+    public async Task AlertsAreResentAfterARetriableErrorUntilAccepted(int status, string outcome, string header)
     {
-        var sick = true;
-        await using var server = Server(() => RawServer.Response(sick ? status : 200, "", header));
+        var failing = true;
+        await using var server = Server(() => RawServer.Response(failing ? status : 200, "", header));
         await using var sender = CreateSender(server.Url);
         Evaluate(sender, Message("a"));
         await Wait.UntilAsync(() => !_log.Lines.IsEmpty);
@@ -51,15 +51,16 @@ public sealed class AlertmanagerSenderTests
             StringComparison.Ordinal
         );
         Assert.EndsWith("; tried again until they do", warning, StringComparison.Ordinal);
-        sick = false;
+        failing = false;
         await EvaluateUntilAsync(sender, () => Counts.GetValueOrDefault("ok") == 1, Message("a", "newer"));
         Assert.Contains("newer", _bodies.Last(), StringComparison.Ordinal);
         Assert.Equal($"Information: alerts reach {sender.Name} again", _log.Lines.Last());
     }
 
-    /// <summary>Whoever stops before the answer, and goes on with other labels, must end it.</summary>
+    /// <summary>If the exporter restarts with different labels before the response arrives, it must still resolve the
+    /// alert.</summary>
     [Fact]
-    public async Task WhatIsBeingSentCountsAsTold()
+    public async Task AlertInFlightCountsAsDelivered()
     {
         await using var server = Server(() => null);
         await using var sender = CreateSender(server.Url);
@@ -70,7 +71,7 @@ public sealed class AlertmanagerSenderTests
     }
 
     [Fact]
-    public async Task WhatCanNeverBeTakenHoldsUpNobody()
+    public async Task AlertRejectedWithHttp400IsDroppedAndDoesNotBlockOthers()
     {
         var bad = true;
         await using var server = Server(() => RawServer.Response(bad ? 400 : 200, ""));
@@ -87,7 +88,7 @@ public sealed class AlertmanagerSenderTests
     }
 
     [Fact]
-    public async Task AnAlertmanagerThatWasDownHearsOnlyOfThePresent()
+    public async Task RecoveredAlertmanagerReceivesOnlyCurrentAlerts()
     {
         var down = true;
         await using var server = Server(() => down ? null : RawServer.Response(200, ""));
@@ -103,30 +104,30 @@ public sealed class AlertmanagerSenderTests
     }
 
     [Fact]
-    public async Task OneThatHangsDelaysNoOther()
+    public async Task HungAlertmanagerDoesNotDelayAnotherAlertmanager()
     {
         await using var hung = new RawServer(async connection =>
         {
             await connection.RequestAsync();
             await connection.HangAsync();
         });
-        await using var well = Server(() => RawServer.Response(200, ""));
+        await using var healthy = Server(() => RawServer.Response(200, ""));
         await using var first = CreateSender(hung.Url);
-        await using var second = CreateSender(well.Url);
+        await using var second = CreateSender(healthy.Url);
         Evaluate(first, Message("a"));
         Evaluate(second, Message("a"));
         await Wait.UntilAsync(() => Counts.GetValueOrDefault("ok") == 1 && hung.Connections == 1);
         Evaluate(first, Message("a")); // one request at a time
         _time.Advance(TimeSpan.FromSeconds(10));
         await Wait.UntilAsync(() => Counts.GetValueOrDefault("timeout") == 1);
-        Assert.InRange(hung.Connections, 1, 2); // the next one may have begun
+        Assert.InRange(hung.Connections, 1, 2); // the retry may have connected already
         Assert.Contains(_log.Lines, line => line.Contains("no answer within 10 s", StringComparison.Ordinal));
     }
 
-    /// <summary>Such as a headless service of Kubernetes. One that receives no repetition announces the end of the
-    /// alert.</summary>
+    /// <summary>A Kubernetes headless service has one address per Alertmanager. An instance that misses the repeated
+    /// alerts would send a false "resolved" notification.</summary>
     [Fact]
-    public async Task EachAddressOfANameReceivesTheAlertsAndOneThatHangsDelaysNone()
+    public async Task AlertsGoToEveryResolvedAddressEvenWhenOneIsHung()
     {
         await using var first = Server(() => RawServer.Response(202, ""));
         var second = IPAddress.Parse("127.0.0.2");
@@ -146,9 +147,8 @@ public sealed class AlertmanagerSenderTests
         Assert.Equal(2, _bodies.Count);
     }
 
-    /// <summary>An alert that ends while an address is not in DNS has ended there too once it is back.</summary>
     [Fact]
-    public async Task AnAddressThatReturnsHearsOfTheEnd()
+    public async Task AddressThatReturnsToDnsReceivesTheResolutionItMissed()
     {
         await using var first = Server(() => RawServer.Response(200, ""));
         var second = IPAddress.Parse("127.0.0.2");
@@ -166,10 +166,10 @@ public sealed class AlertmanagerSenderTests
         Assert.Equal(_bodies.Last(), late.Last());
     }
 
-    /// <summary>The Alertmanager sends a byte now and then. The deadline applies to the request, not to the pause
-    /// between bytes.</summary>
+    /// <summary>The server sends one byte at a time. The deadline covers the whole request, not the pause between
+    /// bytes.</summary>
     [Fact]
-    public async Task OneThatAnswersInTinyBitsIsWaitedForNoLonger()
+    public async Task DeliveryTimesOutWhenTheResponseTricklesIn()
     {
         await using var slow = new RawServer(async connection =>
         {
@@ -186,9 +186,8 @@ public sealed class AlertmanagerSenderTests
         await Wait.UntilAsync(() => Counts.GetValueOrDefault("timeout") >= 1);
     }
 
-    /// <summary>If it no longer resolves, the last addresses stay in use.</summary>
     [Fact]
-    public async Task ANameIsTriedAgainUntilItIsKnownAndNotForgottenAfterwards()
+    public async Task FailedDnsLookupIsRetriedAndTheLastAddressesStayInUse()
     {
         await using var server = Server(() => RawServer.Response(200, ""));
         var known = false;
@@ -205,7 +204,7 @@ public sealed class AlertmanagerSenderTests
     }
 
     [Fact]
-    public async Task ANameWhoseLookupHangsIsATimeout()
+    public async Task HungDnsLookupCountsAsATimeout()
     {
         var names = new NameResolver(_ => new TaskCompletionSource<IPAddress[]>().Task);
         await using var sender = CreateSender(new AlertmanagerConfig(new Uri("http://am.example:9093/")), names);
@@ -218,7 +217,7 @@ public sealed class AlertmanagerSenderTests
     }
 
     [Fact]
-    public async Task ItsLoginIsSent()
+    public async Task BasicAndBearerCredentialsAreSentToAlertmanager()
     {
         var heads = new ConcurrentQueue<string>();
         await using var server = new RawServer(async connection =>
@@ -241,7 +240,7 @@ public sealed class AlertmanagerSenderTests
         Assert.Contains(heads, head => head.Contains($"Authorization: Basic {login}", StringComparison.Ordinal));
     }
 
-    /// <summary>Alerts of all addresses, by what became of them.</summary>
+    /// <summary>Alert counts by delivery outcome, summed over all addresses.</summary>
     private Dictionary<string, long> Counts =>
         _telemetry
             .Sent.Select(sent => (sent.Key.Outcome, sent.Value))
@@ -252,7 +251,7 @@ public sealed class AlertmanagerSenderTests
 
     private AlertmanagerSender CreateSender(Uri url) => CreateSender(new AlertmanagerConfig(url));
 
-    /// <param name="addresses">Returns those of its name.</param>
+    /// <param name="addresses">Returns the IP addresses that the Alertmanager's host name resolves to.</param>
     private AlertmanagerSender CreateSender(int port, Func<IPAddress[]> addresses) =>
         CreateSender(
             new AlertmanagerConfig(new Uri($"http://alertmanager.example:{port}/")),
@@ -266,7 +265,7 @@ public sealed class AlertmanagerSenderTests
     private AlertmanagerSender CreateSender(AlertmanagerConfig config, NameResolver? names = null) =>
         new(config, names ?? new NameResolver(), _telemetry, _time, _log.Logger);
 
-    /// <summary>One evaluation, in which these alerts fire.</summary>
+    /// <summary>Simulates one rule evaluation in which the given alerts fire.</summary>
     private void Evaluate(AlertmanagerSender sender, params AlertMessage[] alerts)
     {
         _now += 10;

@@ -1,13 +1,14 @@
 namespace ClustermgrExporter.Tests.Alerting;
 
-/// <summary>alert_relabel_configs, copied from the configuration of a Prometheus.</summary>
+/// <summary>Tests alert_relabel_configs, which must work as in Prometheus so that users can copy their rules.</summary>
 public sealed class RelabelingTests : IDisposable
 {
     private readonly TempFolder _folder = new();
 
     public void Dispose() => _folder.Dispose();
 
-    /// <summary>As docs/alerting.md recommends them; a rule without a match changes nothing.</summary>
+    /// <summary>Includes the examples from docs/alerting.md. A rule that does not match leaves the labels
+    /// unchanged.</summary>
     [Theory]
     [InlineData(
         "{ source_labels: [alertname, cluster], regex: 'ClustermgrDiskBroken;test-.*', target_label: severity, replacement: ticket }",
@@ -32,7 +33,7 @@ public sealed class RelabelingTests : IDisposable
     [InlineData("{ source_labels: [cluster], regex: test-.*, action: keep }", Same)]
     [InlineData("{ source_labels: [cluster], regex: test-.*, action: drop }", null)]
     [InlineData("{ source_labels: [cluster], target_label: site, action: keepequal }", null)]
-    public void AnAlertIsSentAsPrometheusWouldSendIt(string rule, string? expected)
+    public void AlertLabelsAreRelabeledAsInPrometheus(string rule, string? expected)
     {
         var config = Load(rule);
         Assert.Empty(config.Errors);
@@ -59,7 +60,7 @@ public sealed class RelabelingTests : IDisposable
         "{ regex: '\\d', action: drop }",
         "alert_relabel_configs[0].regex: the pattern \\d may mean something else"
     )]
-    public void WhatIsWrongIsSaid(string rule, string expected) =>
+    public void InvalidRelabelConfigIsRejectedWithAReason(string rule, string expected) =>
         Assert.Contains(expected, Assert.Single(Load(rule).Errors), StringComparison.Ordinal);
 
     private const string Same = "alertname=ClustermgrDiskBroken cluster=test-1 severity=page site=eu1";

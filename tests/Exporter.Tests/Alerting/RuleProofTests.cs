@@ -2,8 +2,8 @@ using ClustermgrExporter.Alerting.PromQl;
 
 namespace ClustermgrExporter.Tests.Alerting;
 
-/// <summary>Random rules over two clusters: each gives exactly what Prometheus gives, although every cluster is
-/// evaluated by itself, or the evaluator declines it.</summary>
+/// <summary>Compares the exporter's evaluator with promtool on random expressions over two clusters. The results must
+/// be equal, although the exporter evaluates each cluster separately.</summary>
 public sealed partial class RuleProofTests
 {
     private const int Steps = 13;
@@ -26,11 +26,11 @@ public sealed partial class RuleProofTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public Task ThirtyRulesGiveWhatPrometheusGives() => ProveAsync(seed: 1, rules: 30);
+    public Task ThirtyRandomExpressionsEvaluateAsInPrometheus() => ProveAsync(seed: 1, rules: 30);
 
     [Fact]
     [Trait("Run", "release")]
-    public Task FiveHundredRulesGiveWhatPrometheusGives() => ProveAsync(seed: 2, rules: 500);
+    public Task FiveHundredRandomExpressionsEvaluateAsInPrometheus() => ProveAsync(seed: 2, rules: 500);
 
     private static async Task ProveAsync(int seed, int rules)
     {
@@ -46,7 +46,7 @@ public sealed partial class RuleProofTests
             }
         }
 
-        var theirs = await AskPromtoolAsync(samples, expressions);
+        var theirs = await RunPromtoolAsync(samples, expressions);
 
         var answers = 0;
         foreach (var expression in expressions)
@@ -60,7 +60,7 @@ public sealed partial class RuleProofTests
 
     private const string Error = "error";
 
-    /// <summary>Small numbers, and gaps as of failed scrapes.</summary>
+    /// <summary>Returns random small values, with occasional nulls that simulate failed scrapes.</summary>
     private static double?[] Values(Random random) =>
         [.. Enumerable.Range(0, Steps).Select(_ => random.Next(8) == 0 ? (double?)null : random.Next(4))];
 
@@ -78,7 +78,7 @@ public sealed partial class RuleProofTests
             for (var step = 0; step < Steps; step++)
             {
                 var at = times.Add(step * Interval, 1e6);
-                foreach (var (name, values) in samples.Where(one => one.Key.Contains($"\"{cluster}\"", default)))
+                foreach (var (name, values) in samples.Where(series => series.Key.Contains($"\"{cluster}\"", default)))
                 {
                     if (values[step] is { } value)
                     {
@@ -102,7 +102,7 @@ public sealed partial class RuleProofTests
         return string.Join(' ', found.Order(StringComparer.Ordinal));
     }
 
-    private static async Task<Dictionary<string, string>> AskPromtoolAsync(
+    private static async Task<Dictionary<string, string>> RunPromtoolAsync(
         Dictionary<string, double?[]> samples,
         List<string> expressions
     )

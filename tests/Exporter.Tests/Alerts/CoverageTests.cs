@@ -1,15 +1,16 @@
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>Every alert has its incidents, and gives the information that a person who is paged needs.</summary>
+/// <summary>Checks that every alert is covered by simulated incidents, and has the annotations that on-call
+/// needs.</summary>
 public sealed partial class CoverageTests
 {
-    /// <summary>Alerts without a limit that an incident could stay just below.</summary>
+    /// <summary>Alerts that have no threshold, and so need no near-miss incident.</summary>
     private static readonly string[] WithoutLimit = [Rules.Watchdog];
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public void EveryAlertHasAnIncidentThatRaisesItAndOneThatJustDoesNot()
+    public void EveryAlertHasATriggeringIncidentAndANearMissIncident()
     {
         var alerts = Rules.Shipped.Alerts.Except(WithoutLimit).Order(StringComparer.Ordinal).ToList();
 
@@ -30,7 +31,7 @@ public sealed partial class CoverageTests
 
     [Trait("Run", "release")]
     [Fact]
-    public async Task TheWatchdogFiresAtEveryStepWhateverHappens()
+    public async Task WatchdogFiresAtEveryStepEvenWithoutExporters()
     {
         var input = IncidentRun.Play(Incidents.Named("the-exporters-are-gone"));
         var steps = Enumerable
@@ -42,10 +43,10 @@ public sealed partial class CoverageTests
         Assert.Equal(input.Scrapes, Annotated().Count(output));
     }
 
-    /// <summary>A file that is cut between two rules loads, and nothing reports that the rest is missing. But the
-    /// watchdog is missing too, and its absence is noticed.</summary>
+    /// <summary>A rules file that is truncated between two rules still loads. The watchdog is the last rule, so its
+    /// absence reveals the truncation.</summary>
     [Fact]
-    public async Task AFileThatIsCutBetweenTwoRulesLoadsAndHasLostTheWatchdog()
+    public async Task TruncatedRulesFileStillLoadsButLacksTheWatchdog()
     {
         Assert.Equal("Watchdog", Rules.Shipped.All[^1].Name);
         Assert.Equal("Watchdog", AlertFiles.AlertNames[^1][AlertTimeline.Prefix.Length..]);
@@ -63,14 +64,19 @@ public sealed partial class CoverageTests
         Assert.DoesNotContain("ClustermgrWatchdog", await File.ReadAllTextAsync(cut, Ct), StringComparison.Ordinal);
     }
 
-    /// <summary>Without external labels the links lead to an exporter, or to the repository if there is no
-    /// exporter.</summary>
+    /// <summary>Without external labels, links point to an exporter, or to the repository's docs if no exporter is
+    /// up.</summary>
     [Trait("Run", "release")]
     [Theory]
     [InlineData("both-followers-killed", "QuorumLost", "http://prod-exporter-1:19998", "/?cluster=prod")]
     [InlineData("a-configuration-is-refused", "ConfigNotLoaded", "http://prod-exporter-1:19998", "/")]
     [InlineData("the-exporters-beside-all-members-are-gone", "ExporterAbsent", "docs", null)]
-    public async Task WithoutExternalLabelsTheLinksAreAnExporters(string name, string alert, string root, string? page)
+    public async Task AlertLinksPointToAnExporterWithoutExternalLabels(
+        string name,
+        string alert,
+        string root,
+        string? page
+    )
     {
         var incident = Incidents.Named(name);
         var firing = Matrix.Timeline(incident).Firings.First(firing => firing.Alert == alert);
@@ -86,14 +92,14 @@ public sealed partial class CoverageTests
         var cluster = page?.TrimStart('/');
         var runbook = $"runbook_url=\"{root}/runbooks.md{cluster}#clustermgr{alert.ToLowerInvariant()}\"";
         Assert.Contains(runbook, output, StringComparison.Ordinal);
-        // If no exporter watches the cluster there is no page.
+        // The dashboard link is empty if no exporter monitors the cluster.
         Assert.Contains($"dashboard_url=\"{(page is null ? "" : root + page)}\"", output, StringComparison.Ordinal);
     }
 
-    /// <summary>An exporter inside another program does not tell its URL, and the instance that /sd names is a
-    /// cluster.</summary>
+    /// <summary>An embedded exporter does not export its URL, and /sd sets the instance label to a cluster name. Links
+    /// must then use the exporter_url target label.</summary>
     [Fact]
-    public async Task LinksLeadToTheExporterThatServiceDiscoveryNames()
+    public async Task AlertLinksUseTheExporterUrlFromServiceDiscovery()
     {
         var input = new InputSeries(TimeSpan.FromSeconds(15));
         input.Add(
@@ -109,7 +115,7 @@ public sealed partial class CoverageTests
     }
 
     [Fact]
-    public async Task TheLinksLeadToTheExporterThatWatchesTheCluster()
+    public async Task AlertLinksPointToTheExporterThatMonitorsTheCluster()
     {
         var input = new InputSeries(TimeSpan.FromSeconds(15));
         for (var i = 0; i <= 48; i++)
@@ -139,11 +145,11 @@ public sealed partial class CoverageTests
         Assert.Contains("runbook_url=\"http://e2/runbooks.md?cluster=b#", output, StringComparison.Ordinal);
     }
 
-    /// <summary>Whether somebody wakes for an older exporter depends on the newer one beside it.</summary>
+    /// <summary>An outdated exporter pages only if no up-to-date exporter monitors the same member.</summary>
     [Theory]
     [InlineData("a", false)]
     [InlineData("b", true)]
-    public async Task AnOlderExporterPagesForMembersThatNoNewerOneWatches(string member, bool fires)
+    public async Task OutdatedExporterPagesOnlyForMembersThatNoNewerExporterMonitors(string member, bool fires)
     {
         var input = new InputSeries(TimeSpan.FromSeconds(15));
         for (var i = 0; i <= 48; i++)
@@ -171,12 +177,12 @@ public sealed partial class CoverageTests
         Assert.Equal(fires, output.Contains("an exporter is older than the alert rules", StringComparison.Ordinal));
     }
 
-    /// <summary>The annotations as they arrive, with the values and names of an incident.</summary>
+    /// <summary>Renders each alert's annotations during an incident, and compares them with a golden file.</summary>
     [Trait("Run", "release")]
     [Fact]
-    public async Task WhatAnAlertSaysIsWhatItsReaderNeeds()
+    public async Task EveryAlertRendersItsSummaryDescriptionAndLinks()
     {
-        var said = new StringBuilder();
+        var rendered = new StringBuilder();
         foreach (var alert in Rules.Shipped.Alerts.Except(WithoutLimit))
         {
             var incident = Incidents.FindShortest(incident => incident.Raises.Contains(alert))!;
@@ -208,7 +214,8 @@ public sealed partial class CoverageTests
                 annotations["dashboard_url"],
                 StringComparison.Ordinal
             );
-            said.Append(alert)
+            rendered
+                .Append(alert)
                 .Append(" (")
                 .Append(incident.Name)
                 .Append(")\n  ")
@@ -217,12 +224,12 @@ public sealed partial class CoverageTests
                 .Append(Spaces().Replace(annotations["description"], " ").Trim())
                 .Append('\n');
         }
-        GoldenFile.AssertMatches("tests/Exporter.Tests/Golden/annotations.txt", said.ToString());
+        GoldenFile.AssertMatches("tests/Exporter.Tests/Golden/annotations.txt", rendered.ToString());
     }
 
     [Trait("Run", "release")]
     [Fact]
-    public async Task WhoCouldNotReadASwitchDoesNotSayWhatItIs()
+    public async Task AnnotationIgnoresASidecarThatCouldNotReadTheSwitch()
     {
         var input = IncidentRun.Play(
             Incidents.Named("repair-is-off-and-an-exporter-cannot-read-it"),
@@ -239,10 +246,11 @@ public sealed partial class CoverageTests
         Assert.Contains("disk_repair is disabled, so they are not repaired.", output, StringComparison.Ordinal);
     }
 
-    /// <summary>A name that must be escaped in every layer: the exporter, the rules and their templates.</summary>
+    /// <summary>The cluster name needs escaping in the exporter's output, in the rules and in their
+    /// templates.</summary>
     [Trait("Run", "release")]
     [Fact]
-    public async Task AClusterOfAnyNameIsNamedAsItIs()
+    public async Task ClusterNameWithSpecialCharactersAppearsUnchangedInAnnotations()
     {
         var input = IncidentRun.Play(Incidents.Named("both-followers-killed"), name: "a\"b\\\n{{c}}");
 

@@ -29,9 +29,8 @@ public sealed partial class ExampleConfigTests
         Assert.Contains($"{AlertFiles.InRepository(AlertFiles.Rules)}\n  SUCCESS", output, StringComparison.Ordinal);
     }
 
-    /// <summary>The README's snippet must match the full example.</summary>
     [Fact]
-    public async Task TheSnippetOfTheReadmeScrapesAsTheExampleDoes()
+    public async Task ReadmeScrapeConfigMatchesThePrometheusExample()
     {
         var snippet = Markdown
             .Blocks(AlertFiles.Text("README.md").Split('\n'))
@@ -40,7 +39,7 @@ public sealed partial class ExampleConfigTests
             )
             .Text;
         using var folder = new TempFolder();
-        folder.Write("clustermgr.rules.yaml", AlertFiles.Text(AlertFiles.Rules)); // as the command below it prints them
+        folder.Write("clustermgr.rules.yaml", AlertFiles.Text(AlertFiles.Rules)); // the file that the snippet loads
         var (exit, output) = await ExternalTool.RunAsync(
             "promtool",
             ["check", "config", folder.Write("prometheus.yaml", snippet)],
@@ -64,7 +63,7 @@ public sealed partial class ExampleConfigTests
     }
 
     [Fact]
-    public void TheLabelsThatTheTemplatesReadLeaveWithNoAlert()
+    public void PrometheusExampleDropsTheExternalLabelsThatTemplatesUse()
     {
         var config = AlertFiles.Yaml(Prometheus);
         var read = ExternalLabel()
@@ -103,7 +102,7 @@ public sealed partial class ExampleConfigTests
     [Theory]
     [InlineData("clustermgr-pages", "alertname=ClustermgrNoLeader", "severity=page", "cluster=prod-z0")]
     [InlineData("clustermgr-pages", "alertname=ClustermgrExporterAbsent", "severity=page", "cluster=prod-z0")]
-    // As `rules --severity=page=critical,ticket=warning` writes them.
+    // The severities that `rules --severity=page=critical,ticket=warning` generates.
     [InlineData("clustermgr-pages", "alertname=ClustermgrQuorumLost", "severity=critical", "cluster=prod-z0")]
     [InlineData("clustermgr-pages", "alertname=ClustermgrExporterAbsent", "severity=critical", "cluster=prod-z0")]
     [InlineData("clustermgr-tickets", "alertname=ClustermgrMemberDown", "severity=warning", "cluster=prod-z0")]
@@ -119,11 +118,11 @@ public sealed partial class ExampleConfigTests
     [InlineData("clustermgr-tickets", "alertname=ClustermgrNoLeader", "severity=misspelt", "cluster=prod-z0")]
     [InlineData("clustermgr-watchdog", "alertname=ClustermgrWatchdog", "severity=none", "cluster=all clusters")]
     [InlineData("others", "alertname=DiskFull", "severity=page")]
-    public async Task AnAlertGoesToItsReceiver(string receiver, params string[] labels) =>
+    public async Task AlertmanagerExampleRoutesAlertsToTheExpectedReceiver(string receiver, params string[] labels) =>
         Assert.Equal(receiver, await ReceiverAsync(labels));
 
     [Fact]
-    public async Task EveryAlertOfTheRulesGoesWhereItsSeveritySays()
+    public async Task EveryShippedAlertIsRoutedByItsSeverity()
     {
         foreach (var alert in AlertFiles.Alerts)
         {
@@ -145,7 +144,7 @@ public sealed partial class ExampleConfigTests
     }
 
     [Fact]
-    public void APageIsGroupedByClusterAndTheAlertForAMissingExporterIsOneForAll()
+    public void PagesAreGroupedByClusterExceptExporterAbsent()
     {
         var ours = AlertFiles.Yaml(Alertmanager).Map("route").List("routes").Cast<YamlMappingNode>().Single();
         var routes = ours.List("routes")
@@ -170,14 +169,14 @@ public sealed partial class ExampleConfigTests
     }
 
     [Fact]
-    public void InhibitionStaysInOneClusterAndApartFromRehearsals() =>
+    public void InhibitionRulesRequireEqualClusterAndRehearsalLabels() =>
         Assert.All(
             Inhibitions(),
             rule => Assert.Equal(["cluster", "exported_cluster", "rehearsal"], rule.Words("equal").Take(3))
         );
 
     [Fact]
-    public void NothingInhibitsAnAlertThatSaysThatWeCannotSee() =>
+    public void AlertsAboutLostMonitoringAreNeverInhibited() =>
         Assert.All(
             Inhibitions(),
             rule =>

@@ -3,7 +3,7 @@ using static ClustermgrExporter.Tests.Alerts.StatEdits;
 
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>All incidents that are played against the rules: those of incidents.txt, and the few that need
+/// <summary>All incidents used to test the alert rules: those in incidents.txt, and a few that are defined in
 /// code.</summary>
 internal static class Incidents
 {
@@ -12,8 +12,8 @@ internal static class Incidents
         .. IncidentTable.Sections,
         [Namesakes, QueuesGrow, OneProxyOfTwo],
         [
-            // Every scenario of the simulator: one cycle if it repeats, or else long enough for what it raises; and
-            // what repeated elections raise.
+            // Every simulator scenario: one cycle if it repeats, otherwise long enough for its alerts to fire. The two
+            // election scenarios also run for many cycles, to raise TermChurn.
             .. Scenario.All.Select(scenario =>
                 Played(scenario, "", scenario.RepeatEvery is null ? "20:00" : "3:15", RaisedBy(scenario.Name))
             ),
@@ -26,34 +26,42 @@ internal static class Incidents
 
     public static IReadOnlyList<AlertIncident> All { get; } = [.. Kinds.SelectMany(kind => kind)];
 
-    /// <summary>The one that is played fastest.</summary>
-    public static AlertIncident? FindShortest(Func<AlertIncident, bool> meant) =>
-        All.Where(meant).MinBy(incident => incident.Length / incident.StepSeconds);
+    /// <summary>Returns the matching incident with the fewest steps, or null if none matches.</summary>
+    public static AlertIncident? FindShortest(Func<AlertIncident, bool> predicate) =>
+        All.Where(predicate).MinBy(incident => incident.Length / incident.StepSeconds);
 
-    /// <summary>Names of those that tests play.</summary>
+    /// <summary>The names of the incidents to test in this run.</summary>
     public static TheoryData<string> Names => SelectNames(_ => true);
 
-    /// <summary>Those that are over in 20 minutes, and for each alert the one that is played fastest.</summary>
+    /// <summary>Selects the matching incidents of at most 20 minutes, plus the shortest incident for each
+    /// alert.</summary>
     public static TheoryData<string> SelectNames(Func<AlertIncident, bool> isMeant) =>
         Select(isMeant, incident => incident.Length <= MaxUsualLength || SelectFastest(incident, isMeant).Any());
 
-    /// <summary>For tests that play incidents once more: for each page the one that is played fastest, if it is over
-    /// in 20 minutes.</summary>
+    /// <summary>Selects a small sample for tests that simulate incidents again: the shortest incident for each paging
+    /// alert, if it lasts at most 20 minutes.</summary>
     public static TheoryData<string> SelectSample(Func<AlertIncident, bool> isMeant) =>
         Select(isMeant, incident => incident.Length <= MaxUsualLength && SelectFastest(incident, isMeant).Any(IsPage));
 
-    /// <summary>With INCIDENT=, as in tests/release.sh, all that match; otherwise the usual ones.</summary>
-    /// <exception cref="InvalidOperationException">INCIDENT= matches no incident.</exception>
+    /// <summary>Selects the incidents that match the regular expression in the INCIDENT environment variable
+    /// (tests/release.sh sets it), or the usual incidents if it is unset.</summary>
+    /// <exception cref="InvalidOperationException">INCIDENT matches no incident.</exception>
     private static TheoryData<string> Select(Func<AlertIncident, bool> isMeant, Func<AlertIncident, bool> isUsual)
     {
         var asked = Environment.GetEnvironmentVariable("INCIDENT");
         var matching = All.Where(incident => Regex.IsMatch(incident.Name, asked ?? "")).ToList();
         return matching.Count > 0
-            ? [.. matching.Where(isMeant).Where(one => asked is not null || isUsual(one)).Select(one => one.Name)]
+            ?
+            [
+                .. matching
+                    .Where(isMeant)
+                    .Where(incident => asked is not null || isUsual(incident))
+                    .Select(incident => incident.Name),
+            ]
             : throw new InvalidOperationException($"no incident matches INCIDENT={asked}");
     }
 
-    /// <summary>The alerts of an incident that no other one raises faster.</summary>
+    /// <summary>Returns the alerts for which this incident is the shortest one that raises them.</summary>
     private static IEnumerable<string> SelectFastest(AlertIncident incident, Func<AlertIncident, bool> isMeant) =>
         incident.Raises.Where(alert =>
             FindShortest(other => isMeant(other) && other.Raises.Contains(alert))!.Name == incident.Name
@@ -65,25 +73,25 @@ internal static class Incidents
             .Map("labels")
             .Text("severity") == "page";
 
-    /// <summary>Two clusters with the same names of members and peers, but different faults: a rule that omits the
-    /// cluster label confuses them.</summary>
+    /// <summary>Two clusters with the same member and peer names but different faults. A rule that omits the cluster
+    /// label would confuse them.</summary>
     private static AlertIncident Namesakes =>
         new(
             "peers-are-ill-in-every-way",
             "16:00",
             ["PeerNotReplicating", "LearnerStuck", "PeerSnapshot", "MemberDown"],
-            story =>
+            run =>
             {
-                IncidentSteps.Play(story, Added("learner", 5, 6, 8, 9) + Added("voter", 7));
-                IncidentSteps.Play(story, "2:00-16:00 fail /stat 500 of 4; 2:00-16:00 fail /stat 500 of 9");
-                Ill(story, 2, "StateReplicate", lag: 1500, active: false); // not heard, so its lag is not reported
-                Ill(story, 3, "StateProbe", lag: 1500); // probed, so its lag is not reported either
-                Ill(story, 4, "StateReplicate", lag: 1500); // down, which MemberDown reports
-                Ill(story, 5, "StateReplicate", lag: 1100); // a slow learner
-                Ill(story, 6, "StateProbe", lag: 0); // a learner that is not heard yet
-                Ill(story, 7, "StateProbe", lag: 0); // a probed voter
-                Ill(story, 8, "StateSnapshot", lag: 1500); // a learner that receives a snapshot
-                Ill(story, 9, "StateProbe", lag: 0); // a learner that is down
+                IncidentSteps.Play(run, Added("learner", 5, 6, 8, 9) + Added("voter", 7));
+                IncidentSteps.Play(run, "2:00-16:00 fail /stat 500 of 4; 2:00-16:00 fail /stat 500 of 9");
+                SetPeerState(run, 2, "StateReplicate", lag: 1500, active: false); // inactive: lag is not reported
+                SetPeerState(run, 3, "StateProbe", lag: 1500); // probed, so its lag is not reported either
+                SetPeerState(run, 4, "StateReplicate", lag: 1500); // down, which MemberDown reports
+                SetPeerState(run, 5, "StateReplicate", lag: 1100); // a slow learner
+                SetPeerState(run, 6, "StateProbe", lag: 0); // a learner that has not responded yet
+                SetPeerState(run, 7, "StateProbe", lag: 0); // a probed voter
+                SetPeerState(run, 8, "StateSnapshot", lag: 1500); // a learner that receives a snapshot
+                SetPeerState(run, 9, "StateProbe", lag: 0); // a learner that is down
             }
         )
         {
@@ -94,11 +102,11 @@ internal static class Incidents
                 "the-same-peers-are-ill-in-other-ways",
                 "16:00",
                 [],
-                story =>
+                run =>
                 {
-                    IncidentSteps.Play(story, Added("learner", 7, 8, 9));
-                    Ill(story, 6, "StateSnapshot", lag: 0);
-                    Ill(story, 7, "StateReplicate", lag: 900);
+                    IncidentSteps.Play(run, Added("learner", 7, 8, 9));
+                    SetPeerState(run, 6, "StateSnapshot", lag: 0);
+                    SetPeerState(run, 7, "StateReplicate", lag: 900);
                 }
             )
             {
@@ -107,18 +115,19 @@ internal static class Incidents
             },
         };
 
-    /// <summary>A disk of each kind every 20 minutes, each with units for hours.</summary>
+    /// <summary>Every 20 minutes one disk starts dropping and another breaks, and each takes hours to
+    /// migrate.</summary>
     private static AlertIncident QueuesGrow =>
         new(
             "the-queues-of-repairs-and-drops-grow",
             "5:00:00",
             ["RepairQueueGrows", "DiskBroken", "AnotherDiskBroken"],
-            story =>
+            run =>
             {
                 foreach (var i in Enumerable.Range(0, 9))
                 {
                     IncidentSteps.Play(
-                        story,
+                        run,
                         $"{(20 * i) + 2}:00 disk {i + 1} dropping; {(20 * i) + 2}:00 disk {i + 37} broken"
                     );
                 }
@@ -136,7 +145,7 @@ internal static class Incidents
             PollSeconds = 60,
         };
 
-    /// <summary>Clients of the IDC use the other one.</summary>
+    /// <summary>One of an IDC's two proxies is down, so clients use the other proxy.</summary>
     private static AlertIncident OneProxyOfTwo =>
         new("one-proxy-of-two-is-dead", "15:00", ["ServiceOffline"], _ => { })
         {
@@ -158,8 +167,8 @@ internal static class Incidents
     private static string Added(string kind, params int[] members) =>
         string.Concat(members.Select(id => $"0:20 {kind} {id}; 0:20 start {id}; "));
 
-    private static void Ill(IncidentRun story, ulong peer, string state, ulong lag, bool active = true) =>
-        story.Stat(
+    private static void SetPeerState(IncidentRun run, ulong peer, string state, ulong lag, bool active = true) =>
+        run.Stat(
             "2:00",
             "16:00",
             null,
@@ -177,10 +186,10 @@ internal static class Incidents
         );
 
     private static AlertIncident Played(Scenario scenario, string often, string lasts, string[] raises) =>
-        new($"scenario-{scenario.Name}{often}", lasts, raises, story => scenario.Play(story.Cluster))
+        new($"scenario-{scenario.Name}{often}", lasts, raises, run => scenario.Play(run.Cluster))
         {
             Shape = options => scenario.Configure(options with { FirstLeader = null }),
-            PollSeconds = scenario.RepeatEvery is null ? 15 : 5, // what comes once lasts for minutes
+            PollSeconds = scenario.RepeatEvery is null ? 15 : 5, // one-time faults last for minutes
             Cause = $"{scenario.Name}{often}" switch
             {
                 "leader-lost" => "election",
@@ -191,8 +200,8 @@ internal static class Incidents
             VolumeScan = scenario.Name == "volume-at-risk" ? TimeSpan.FromMinutes(1) : TimeSpan.Zero,
         };
 
-    /// <summary>The alerts that a scenario raises. A fault that is fixed before its alert's time raises
-    /// nothing.</summary>
+    /// <summary>Returns the alerts that a scenario raises. Faults that end within an alert's "for" duration raise
+    /// none.</summary>
     private static string[] RaisedBy(string scenario) =>
         scenario switch
         {

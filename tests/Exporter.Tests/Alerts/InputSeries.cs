@@ -2,8 +2,8 @@ using ClustermgrExporter.Alerting.PromQl;
 
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>What Prometheus would have stored from the exporters' pages, scrape by scrape, in promtool's format. A
-/// value is stored once for as long as it does not change, so that hundreds of incidents fit in memory.</summary>
+/// <summary>The samples that Prometheus would have scraped from the exporters. Values are run-length encoded, so that
+/// hundreds of incidents fit in memory.</summary>
 internal sealed class InputSeries(TimeSpan interval)
 {
     private readonly Dictionary<string, List<SeriesRun>> _runs = new(StringComparer.Ordinal);
@@ -12,7 +12,8 @@ internal sealed class InputSeries(TimeSpan interval)
 
     public int Scrapes { get; private set; }
 
-    /// <param name="samples">Values by series, which is name{labels} as on the page.</param>
+    /// <summary>Appends one scrape.</summary>
+    /// <param name="samples">Values keyed by series, written as name{labels}.</param>
     public void Add(IEnumerable<KeyValuePair<string, string>> samples)
     {
         var present = new HashSet<List<SeriesRun>>(_runs.Count);
@@ -38,7 +39,8 @@ internal sealed class InputSeries(TimeSpan interval)
         Scrapes++;
     }
 
-    /// <summary>The same with this scrape failed: every series is stale until the next one.</summary>
+    /// <summary>Returns a copy in which the given scrape failed, so every series is stale until the next
+    /// scrape.</summary>
     public InputSeries WithoutScrape(int failed) =>
         Changed(
             Scrapes,
@@ -49,11 +51,12 @@ internal sealed class InputSeries(TimeSpan interval)
             }
         );
 
-    /// <summary>What a Prometheus with an empty storage knows if it starts at this scrape.</summary>
+    /// <summary>Returns a copy without the earlier scrapes, as seen by a Prometheus that starts with empty
+    /// storage.</summary>
     public InputSeries From(int first) => Changed(Scrapes - first, values => values[first..]);
 
-    /// <summary>The same cluster and exporters under another name.</summary>
-    /// <param name="rename">Returns the new name of a series, name{labels}.</param>
+    /// <summary>Returns a copy with renamed series.</summary>
+    /// <param name="rename">Maps a series, written as name{labels}, to its new name.</param>
     public InputSeries Renamed(Func<string, string> rename)
     {
         var renamed = new InputSeries(interval) { Scrapes = Scrapes };
@@ -64,7 +67,7 @@ internal sealed class InputSeries(TimeSpan interval)
         return renamed;
     }
 
-    /// <summary>The series of both, for the length of this one.</summary>
+    /// <summary>Merges the series of both inputs. The result has the length of this input.</summary>
     public InputSeries Beside(InputSeries other)
     {
         var both = new InputSeries(interval) { Scrapes = Scrapes };
@@ -88,7 +91,7 @@ internal sealed class InputSeries(TimeSpan interval)
         return both;
     }
 
-    /// <summary>A test file for promtool that asks which alerts fire at each step.</summary>
+    /// <summary>Returns a promtool test file that queries the firing alerts at each step.</summary>
     /// <param name="rules">Path of the rule file.</param>
     /// <param name="metrics">Metrics that the rules read.</param>
     /// <param name="more">Additional lines in promtool's format.</param>
@@ -100,7 +103,9 @@ internal sealed class InputSeries(TimeSpan interval)
             $"rule_files: [{JsonSerializer.Serialize(rules)}]\nevaluation_interval: {Seconds(interval)}\n"
         );
         text.Append(CultureInfo.InvariantCulture, $"tests:\n- interval: {Seconds(interval)}\n  input_series:\n");
-        var series = _runs.Where(one => metrics.Contains(one.Key[..one.Key.IndexOf('{', StringComparison.Ordinal)]));
+        var series = _runs.Where(entry =>
+            metrics.Contains(entry.Key[..one.Key.IndexOf('{', StringComparison.Ordinal)])
+        );
         foreach (var (name, runs) in series)
         {
             text.Append(CultureInfo.InvariantCulture, $"  - {{series: {JsonSerializer.Serialize(name)}, values: \"");
@@ -122,12 +127,11 @@ internal sealed class InputSeries(TimeSpan interval)
         return text.ToString();
     }
 
-    /// <summary>Evaluates with the program's own evaluator: what fires at each step, with all series in one store as in
-    /// Prometheus.</summary>
+    /// <summary>Runs the exporter's own evaluator with all series in one store, as in Prometheus.</summary>
     public AlertTimeline Evaluate(AlertRules rules) =>
         Evaluate(rules, times => new() { [""] = new(rules, times, null) }, static (_, _) => "");
 
-    /// <summary>The pages that Prometheus sends, with their titles.</summary>
+    /// <summary>Returns the paging alerts that Prometheus would send, with their summaries.</summary>
     public List<SentPage> GetSentPages(AlertRules rules)
     {
         var titles = new Dictionary<(string Alert, string Labels, double At), string>();
@@ -169,10 +173,10 @@ internal sealed class InputSeries(TimeSpan interval)
         }
     }
 
-    /// <summary>Evaluates as the program does: each cluster from its own series, and the exporter from its
-    /// own.</summary>
-    /// <param name="restarts">When the program is restarted, with its alerts in a file of this folder; null for
-    /// never.</param>
+    /// <summary>Evaluates the rules as the exporter does: separately for each cluster and for the exporter's own
+    /// series.</summary>
+    /// <param name="restarts">Optional times at which the exporter restarts, and the directory for its state
+    /// file.</param>
     public AlertTimeline EvaluateApart(AlertRules rules, (IReadOnlySet<TimeSpan> At, string Folder)? restarts = null)
     {
         var clusters = _runs
@@ -185,26 +189,26 @@ internal sealed class InputSeries(TimeSpan interval)
             times =>
             {
                 var exporter = new ClusterRuleEvaluator(DirectRules.SelectExporterRules(rules), times, null, rules);
-                var judges = new Dictionary<string, ClusterRuleEvaluator> { [""] = exporter };
+                var evaluators = new Dictionary<string, ClusterRuleEvaluator> { [""] = exporter };
                 foreach (var cluster in clusters)
                 {
-                    judges.Add(cluster, new(DirectRules.SelectClusterRules(rules), times, exporter));
+                    evaluators.Add(cluster, new(DirectRules.SelectClusterRules(rules), times, exporter));
                 }
-                return judges;
+                return evaluators;
             },
             ClusterOf,
             restarts
         );
     }
 
-    /// <summary>The cluster of a series; "" for the exporter's own.</summary>
+    /// <summary>Returns the cluster of a series, or an empty string for the exporter's own series.</summary>
     private static string ClusterOf(string metric, KeyValuePair<string, string>[] labels) =>
         metric.StartsWith("clustermgr_exporter_", StringComparison.Ordinal)
             ? ""
             : labels.FirstOrDefault(label => label.Key == "cluster").Value ?? "";
 
-    /// <param name="arrange">Creates the evaluators, by cluster.</param>
-    /// <param name="clusterOf">Returns which of them a series is for.</param>
+    /// <param name="arrange">Creates the evaluators, keyed by cluster.</param>
+    /// <param name="clusterOf">Returns the key of the evaluator that a series belongs to.</param>
     private AlertTimeline Evaluate(
         AlertRules rules,
         Func<SampleTimes, Dictionary<string, ClusterRuleEvaluator>> arrange,
@@ -214,10 +218,10 @@ internal sealed class InputSeries(TimeSpan interval)
     )
     {
         var times = new SampleTimes();
-        var judges = arrange(times);
+        var evaluators = arrange(times);
         var failures = new SortedSet<string>(StringComparer.Ordinal);
         var steps = new SortedDictionary<TimeSpan, HashSet<(string, string, string)>>();
-        var feed = new Feed(this, rules, (metric, labels) => judges[clusterOf(metric, labels)].Store);
+        var feed = new Feed(this, rules, (metric, labels) => evaluators[clusterOf(metric, labels)].Store);
         var used = feed.Labels;
         for (var step = 0; step < Scrapes; step++)
         {
@@ -225,16 +229,16 @@ internal sealed class InputSeries(TimeSpan interval)
             var now = at.TotalSeconds;
             if (restarts?.At.Any(restart => restart > at - interval && restart <= at) is true)
             {
-                var saved = SaveAndLoad(judges.Values, restarts.Value.Folder, now - interval.TotalSeconds);
+                var saved = SaveAndLoad(evaluators.Values, restarts.Value.Folder, now - interval.TotalSeconds);
                 times = new SampleTimes();
-                judges = arrange(times);
-                feed = new Feed(this, rules, (metric, labels) => judges[clusterOf(metric, labels)].Store);
+                evaluators = arrange(times);
+                feed = new Feed(this, rules, (metric, labels) => evaluators[clusterOf(metric, labels)].Store);
                 used = feed.Labels;
                 now -= interval.TotalSeconds / 2;
                 saved.Restore(
                     rules,
                     times,
-                    judges.GetValueOrDefault,
+                    evaluators.GetValueOrDefault,
                     interval.TotalSeconds,
                     now,
                     DateTimeOffset.UnixEpoch.AddSeconds(now)
@@ -244,38 +248,38 @@ internal sealed class InputSeries(TimeSpan interval)
             var sample = times.Add(now, rules.MaxLookbackSeconds);
             feed.Add(step, sample);
             steps[at] = [];
-            foreach (var judge in judges.Values)
+            foreach (var evaluator in evaluators.Values)
             {
-                judge.Evaluate(new Instant(judge.Store, sample, now), isComplete: true);
-                onStep?.Invoke(judge, new Instant(judge.Store, sample, now));
+                evaluator.Evaluate(new Instant(evaluator.Store, sample, now), isComplete: true);
+                onStep?.Invoke(evaluator, new Instant(evaluator.Store, sample, now));
                 if (step % 30 == 0)
                 {
-                    judge.Store.Forget(
+                    evaluator.Store.Forget(
                         rules.GetLookbackSeconds,
-                        used[judge.Store].Concat(judge.Active.Select(alert => alert.Labels))
+                        used[evaluator.Store].Concat(evaluator.Active.Select(alert => alert.Labels))
                     );
                 }
-                failures.UnionWith(judge.Failures.Select(failure => $"{failure.Key}: {failure.Value}\n"));
-                steps[at].UnionWith(Firing(judge.Active));
+                failures.UnionWith(evaluator.Failures.Select(failure => $"{failure.Key}: {failure.Value}\n"));
+                steps[at].UnionWith(Firing(evaluator.Active));
             }
         }
         return AlertTimeline.Of(steps, interval, string.Concat(failures));
     }
 
-    private static SavedAlerts SaveAndLoad(IEnumerable<ClusterRuleEvaluator> judges, string folder, double now)
+    private static SavedAlerts SaveAndLoad(IEnumerable<ClusterRuleEvaluator> evaluators, string folder, double now)
     {
         var log = new LoggerConfiguration().CreateLogger();
         using var storage = new StorageDirectory(folder, log);
         var file = new AlertStateFile(storage);
         var wall = DateTimeOffset.UnixEpoch.AddSeconds(now);
-        var all = judges.ToList();
+        var all = evaluators.ToList();
         file.Save(all, [], true, now, wall);
         file.Written.GetAwaiter().GetResult();
         file.DisposeAsync().AsTask().GetAwaiter().GetResult();
         return file.Load(wall)!;
     }
 
-    /// <summary>A store of all samples, with what these rules record at each scrape.</summary>
+    /// <summary>Returns a store with all samples, plus the output of the recording rules at each scrape.</summary>
     public SeriesStore Recorded(AlertRules rules)
     {
         var store = new SeriesStore(new SampleTimes());
@@ -295,8 +299,8 @@ internal sealed class InputSeries(TimeSpan interval)
         return store;
     }
 
-    /// <summary>Evaluates further rules, which read what others recorded.</summary>
-    /// <param name="recorded">These series, with the recordings of the rules that these rules read.</param>
+    /// <summary>Evaluates rules on top of previously recorded series.</summary>
+    /// <param name="recorded">The result of <see cref="Recorded"/>.</param>
     public AlertTimeline Evaluate(AlertRules rules, SeriesStore recorded)
     {
         var store = new SeriesStore(recorded.Times, recorded, recorded.Labels);
@@ -317,7 +321,7 @@ internal sealed class InputSeries(TimeSpan interval)
             .Where(alert => alert.State == AlertState.Firing)
             .Select(alert => AlertTimeline.Read(alert.Labels.Pairs.ToDictionary()));
 
-    /// <summary>Adds the samples of these series to stores, scrape by scrape.</summary>
+    /// <summary>Feeds the samples into series stores, one scrape at a time.</summary>
     private sealed class Feed
     {
         private readonly List<(string Metric, SeriesStore Store, LabelSet Labels, List<SeriesRun> Runs)> _series;
@@ -332,17 +336,25 @@ internal sealed class InputSeries(TimeSpan interval)
             _series =
             [
                 .. input
-                    ._runs.Select(one => (Name: SampleLine.ParseSeries(one.Key), Runs: one.Value))
-                    .Where(one => rules.UsesMetric(one.Name.Metric))
-                    .Select(one =>
-                        (one.Name.Metric, Store: storeOf(one.Name.Metric, one.Name.Labels), one.Name.Labels, one.Runs)
+                    ._runs.Select(entry => (Name: SampleLine.ParseSeries(entry.Key), Runs: entry.Value))
+                    .Where(series => rules.UsesMetric(series.Name.Metric))
+                    .Select(series =>
+                        (
+                            series.Name.Metric,
+                            Store: storeOf(series.Name.Metric, series.Name.Labels),
+                            series.Name.Labels,
+                            series.Runs
+                        )
                     )
-                    .Select(one => (one.Metric, one.Store, one.Store.Labels.Intern(one.Labels), one.Runs)),
+                    .Select(series =>
+                        (series.Metric, series.Store, series.Store.Labels.Intern(series.Labels), series.Runs)
+                    ),
             ];
             _at = new int[_series.Count];
         }
 
-        public ILookup<SeriesStore, LabelSet> Labels => _series.ToLookup(one => one.Store, one => one.Labels);
+        public ILookup<SeriesStore, LabelSet> Labels =>
+            _series.ToLookup(series => series.Store, series => series.Labels);
 
         public void Add(int step, int sample)
         {
@@ -363,7 +375,7 @@ internal sealed class InputSeries(TimeSpan interval)
 
     private static string Seconds(TimeSpan time) => time.TotalSeconds.ToString(CultureInfo.InvariantCulture) + "s";
 
-    /// <param name="change">Changes the values of a series: one for each scrape, null if it is absent.</param>
+    /// <param name="change">Transforms a series' values: one per scrape, null where the series is absent.</param>
     private InputSeries Changed(int scrapes, Func<string?[], string?[]> change)
     {
         var changed = new InputSeries(interval) { Scrapes = scrapes };
@@ -416,6 +428,7 @@ internal sealed class InputSeries(TimeSpan interval)
         }
     }
 
+    /// <summary>Consecutive scrapes in which a series has the same value.</summary>
     /// <param name="Start">The first scrape of the run, which ends where the next run starts.</param>
     /// <param name="Value">Null if the series is absent.</param>
     private readonly record struct SeriesRun(int Start, string? Value);

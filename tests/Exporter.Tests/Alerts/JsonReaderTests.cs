@@ -8,8 +8,8 @@ using WireMock.Server;
 
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>The JSON of every incident at its worst can be read. That of a healthy cluster has empty lists, which
-/// hide what a reader cannot take.</summary>
+/// <summary>Checks that clients can parse the API's JSON at the worst moment of each incident. A healthy cluster is not
+/// enough, because its empty lists hide parsing errors.</summary>
 public sealed class JsonReaderTests(JsonReaderTests.Exporters exporters) : IClassFixture<JsonReaderTests.Exporters>
 {
     private const int MaxTries = 20;
@@ -19,12 +19,12 @@ public sealed class JsonReaderTests(JsonReaderTests.Exporters exporters) : IClas
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    /// <summary>From the end: MatrixTests plays them from the start, and neither waits for the other.</summary>
+    /// <summary>Reversed, so that these tests and MatrixTests do not wait for the same cached simulation.</summary>
     public static TheoryData<string> Names => [.. Incidents.Names.Select(row => row.Data).Reverse()];
 
     [Theory]
     [MemberData(nameof(Names))]
-    public async Task TheApiIsAsDocumentedAndStatusReadsIt(string name)
+    public async Task ApiResponsesMatchTheOpenApiDocumentAndStatusParsesThem(string name)
     {
         var answers = Matrix.Api(Incidents.Named(name));
         Assert.Empty(
@@ -33,18 +33,18 @@ public sealed class JsonReaderTests(JsonReaderTests.Exporters exporters) : IClas
             )
         );
 
-        var told = await ExporterAlerts.FetchAsync(
+        var fetched = await ExporterAlerts.FetchAsync(
             ExporterAddress.Parse(exporters.Serve(answers), out _)!,
             ["page"],
             ["prod"],
             Ct
         );
 
-        Assert.Null(told.Note);
-        Assert.Equal(answers.Page.Alerts.Length, told.List.Of("prod").Count());
+        Assert.Null(fetched.Note);
+        Assert.Equal(answers.Page.Alerts.Length, fetched.List.Of("prod").Count());
         var listed = JsonNode.Parse(answers.Bodies[ApiEndpoints.Clusters])!["clusters"]![0]!;
-        Assert.Equal((bool)listed["sidecar"]! ? 0 : 1, told.Reports.Count);
-        foreach (var report in told.Reports.Values)
+        Assert.Equal((bool)listed["sidecar"]! ? 0 : 1, fetched.Reports.Count);
+        foreach (var report in fetched.Reports.Values)
         {
             Assert.StartsWith("prod: ", StatusText.Format([report], TerminalFormat.Pipe), StringComparison.Ordinal);
             var json = JsonNode.Parse(StatusJson.Format([report], Exit, indented: false))!["clusters"]![0]!;
@@ -52,10 +52,10 @@ public sealed class JsonReaderTests(JsonReaderTests.Exporters exporters) : IClas
         }
     }
 
-    /// <summary>Whoever upgrades the exporter first goes on with the older status.</summary>
+    /// <summary>Users may upgrade the exporter first and keep using an older version of the status command.</summary>
     [Fact]
     [Trait("Run", "release")]
-    public async Task ReleasedProgramsReadItToo()
+    public async Task OlderReleasesOfStatusParseTheCurrentApi()
     {
         var programs = Environment.GetEnvironmentVariable("RELEASED")?.Split(':') ?? [];
         Assert.SkipWhen(programs.Length == 0, "RELEASED=PROGRAM:PROGRAM names none of an older version");
@@ -69,7 +69,11 @@ public sealed class JsonReaderTests(JsonReaderTests.Exporters exporters) : IClas
         {
             foreach (var program in programs)
             {
-                var output = await AskAsync(program, $"--config.file={file}", $"--exporter={exporters.Serve(answers)}");
+                var output = await RunStatusAsync(
+                    program,
+                    $"--config.file={file}",
+                    $"--exporter={exporters.Serve(answers)}"
+                );
                 Assert.True(
                     JsonNode.Parse(output)!["clusters"]![0]!["alerts"]?.AsArray().Count == answers.Page.Alerts.Length,
                     $"{program}: {output}"
@@ -78,8 +82,8 @@ public sealed class JsonReaderTests(JsonReaderTests.Exporters exporters) : IClas
         }
     }
 
-    /// <summary>Runs status, and again if the machine was too busy to answer within the time that it waits.</summary>
-    private static async Task<string> AskAsync(string program, params string[] flags)
+    /// <summary>Runs the status command, and retries if it times out because the machine is busy.</summary>
+    private static async Task<string> RunStatusAsync(string program, params string[] flags)
     {
         for (var tries = 1; ; tries++)
         {
@@ -94,12 +98,13 @@ public sealed class JsonReaderTests(JsonReaderTests.Exporters exporters) : IClas
         }
     }
 
-    /// <summary>Answers as one exporter after the other.</summary>
+    /// <summary>A mock exporter that serves one set of recorded API responses at a time.</summary>
     public sealed class Exporters : IAsyncLifetime
     {
         private readonly WireMockServer _server = WireMockServer.Start("http://127.0.0.1:0");
 
-        /// <summary>On a busy machine the first answer takes longer than status waits.</summary>
+        /// <summary>Warms up the server, because on a busy machine its first response exceeds the status command's
+        /// timeout.</summary>
         public async ValueTask InitializeAsync()
         {
             _server.Given(Request.Create().WithPath("/")).RespondWith(Response.Create().WithBody("{}"));
@@ -113,7 +118,7 @@ public sealed class JsonReaderTests(JsonReaderTests.Exporters exporters) : IClas
             return ValueTask.CompletedTask;
         }
 
-        /// <returns>Its URL.</returns>
+        /// <summary>Replaces the served responses and returns the server's URL.</summary>
         internal string Serve(ApiAnswers answers)
         {
             _server.Reset();

@@ -1,13 +1,13 @@
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>A rule with one injected fault.</summary>
-/// <param name="Rule">The faulty rule.</param>
-/// <param name="Fault">Description of the fault, for people.</param>
+/// <summary>A rule with one injected fault, for mutation testing.</summary>
+/// <param name="Rule">The mutated rule.</param>
+/// <param name="Fault">A readable description of the mutation.</param>
 internal sealed partial record Mutant(ShippedRule Original, ShippedRule Rule, string Fault)
 {
-    /// <summary>Returns a mutant for every reversed comparison, every aggregation or join without the cluster, every
-    /// halved wait, every alert without an end, every moved limit, every shortened range and every removed word of a
-    /// selector.</summary>
+    /// <summary>Returns the mutants of a rule. Each one inverts a comparison, drops the cluster label from an
+    /// aggregation or join, drops a regex alternative, halves "for", shifts a threshold, shortens a range, or keeps the
+    /// alert firing for a day.</summary>
     public static IEnumerable<Mutant> Of(ShippedRule rule)
     {
         var from = rule.Text.IndexOf("expr:", StringComparison.Ordinal);
@@ -18,26 +18,26 @@ internal sealed partial record Mutant(ShippedRule Original, ShippedRule Rule, st
         {
             if (match.Index > from)
             {
-                yield return Made(rule, match, Turned(match.Value));
+                yield return Create(rule, match, Invert(match.Value));
             }
         }
         foreach (Match match in Grouping().Matches(rule.Text[..to]))
         {
             if (match.Index > from)
             {
-                yield return Made(rule, match, match.Groups[1].Value + match.Groups[2].Value);
+                yield return Create(rule, match, match.Groups[1].Value + match.Groups[2].Value);
             }
         }
         foreach (Match match in Alternative().Matches(rule.Text[..to]))
         {
             if (match.Index > from)
             {
-                yield return Made(rule, match, "");
+                yield return Create(rule, match, "");
             }
         }
         if (Wait().Match(rule.Text) is { Success: true } wait)
         {
-            yield return Made(rule, wait, Halved(wait.Value));
+            yield return Create(rule, wait, Halved(wait.Value));
         }
         if (!rule.IsAlert || rule.Name == Rules.Watchdog)
         {
@@ -49,25 +49,25 @@ internal sealed partial record Mutant(ShippedRule Original, ShippedRule Rule, st
             {
                 continue;
             }
-            foreach (var other in match.Value.EndsWith(']') ? [Sixth(match)] : Moved(match.Value))
+            foreach (var other in match.Value.EndsWith(']') ? [ShortenToASixth(match)] : ShiftThreshold(match.Value))
             {
-                yield return Made(rule, match, other);
+                yield return Create(rule, match, other);
             }
         }
-        // An alert that never ends reports a fault forever.
+        // Mutation: the alert keeps firing for a day after the fault is fixed.
         if (Keeps().Match(rule.Text) is { Success: true } keeps)
         {
-            yield return Made(rule, keeps, "keep_firing_for: 1d");
+            yield return Create(rule, keeps, "keep_firing_for: 1d");
         }
         else if (Labels().Match(rule.Text) is { Success: true } start)
         {
-            yield return Made(rule, start, "keep_firing_for: 1d\n    labels:");
+            yield return Create(rule, start, "keep_firing_for: 1d\n    labels:");
         }
     }
 
     public override string ToString() => $"{Original.Name}: {Fault}";
 
-    private static Mutant Made(ShippedRule rule, Match match, string by)
+    private static Mutant Create(ShippedRule rule, Match match, string by)
     {
         var text = rule.Text[..match.Index] + by + rule.Text[(match.Index + match.Length)..];
         var line = rule.Text[(rule.Text.LastIndexOf('\n', match.Index) + 1)..rule.Text.IndexOf('\n', match.Index)]
@@ -75,7 +75,7 @@ internal sealed partial record Mutant(ShippedRule Original, ShippedRule Rule, st
         return new Mutant(rule, rule with { Text = text }, $"\"{match.Value}\" is \"{by}\" in: {line}");
     }
 
-    private static string Turned(string comparison) =>
+    private static string Invert(string comparison) =>
         comparison switch
         {
             "==" => "!=",
@@ -87,8 +87,9 @@ internal sealed partial record Mutant(ShippedRule Original, ShippedRule Rule, st
             _ => throw new ArgumentOutOfRangeException(nameof(comparison), comparison, "not a comparison"),
         };
 
-    /// <summary>A limit of 0 becomes 10, a small integer changes by one, and other limits by a factor of 1.4.</summary>
-    private static string[] Moved(string limit)
+    /// <summary>Returns mutated thresholds: 0 becomes 10, a small integer changes by 1, and other values by a factor of
+    /// 1.4.</summary>
+    private static string[] ShiftThreshold(string limit)
     {
         var value = double.Parse(limit, System.Globalization.CultureInfo.InvariantCulture);
         return value == 0 ? ["10"]
@@ -99,7 +100,7 @@ internal sealed partial record Mutant(ShippedRule Original, ShippedRule Rule, st
             number.ToString("0.####", System.Globalization.CultureInfo.InvariantCulture);
     }
 
-    private static string Sixth(Match range)
+    private static string ShortenToASixth(Match range)
     {
         var unit = range.Groups[2].Value switch
         {
@@ -121,24 +122,24 @@ internal sealed partial record Mutant(ShippedRule Original, ShippedRule Rule, st
         return $"for: {int.Parse(wait[5..^1], System.Globalization.CultureInfo.InvariantCulture) * unit / 2}s";
     }
 
-    // Not inside the braces of a selector, where != and =~ match labels, and not in a comment.
+    // Matches comparison operators, except label matchers inside braces and text in comments.
     [GeneratedRegex("""(?<![=!<>])(==|!=|>=|<=|>|<)(?![=~>])(?![^{}\n]*\})(?<!#[^\n]*)""")]
     private static partial Regex Comparison();
 
     [GeneratedRegex("""((?:by|on) \()cluster(?:, )?([a-z_, ]*\))""")]
     private static partial Regex Grouping();
 
-    // A limit after a comparison. == 0 and == 1 are already reversed. Not 2^53, above which floats are not exact.
+    // Matches the threshold after an inequality. Skips 2^53, which is the limit of exact floats and not a threshold.
     [GeneratedRegex(
         """(?<=(?:>=|<=|>|<) )(?!9007199254740992)[0-9]+(?:\.[0-9]+)?(?![0-9.])(?![^{}\n]*\})(?<!#[^\n]*)"""
     )]
     private static partial Regex Limit();
 
-    // Not [1m], which bridges a failed scrape, nor [5m], which bridges an election: another test checks these.
+    // Matches ranges, except [1m] and [5m]. Those bridge a failed scrape and an election, which other tests cover.
     [GeneratedRegex("""\[(?![15]m\])([0-9]+)([mhd])\](?<!#[^\n]*)""")]
     private static partial Regex Range();
 
-    // One of the alternatives in a selector.
+    // Matches one alternative in a regex label matcher, such as "a|" in =~"a|b".
     [GeneratedRegex("""(?<==~"[a-z_|]*)(?<=["|])[a-z_]+\||\|[a-z_]+(?=")""")]
     private static partial Regex Alternative();
 

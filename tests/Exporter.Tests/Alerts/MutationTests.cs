@@ -2,15 +2,17 @@ using System.Collections.Concurrent;
 
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>A fault in a rule is detected: some incident then raises something else, or at another time.</summary>
+/// <summary>Mutation tests for the alert rules: a mutant is detected if it changes which alerts an incident raises, or
+/// when.</summary>
 public sealed class MutationTests(ITestOutputHelper output)
 {
-    /// <summary>Share of the faults that some incident must show. Of the others, half only limit how long something is
-    /// remembered, or move a limit between two possible values. The other half confuse two clusters, which takes an
-    /// incident in both at once.</summary>
+    /// <summary>The minimum fraction of mutants that must be detected. Half of the survivors only change how long a
+    /// value is remembered, or move a threshold between two possible values. The other half mix up two clusters, which
+    /// shows only if both have an incident at once.</summary>
     private const double MinDetected = 0.93;
 
-    /// <summary>Incidents that raise nothing, or many alerts, and so show when an alert must not fire.</summary>
+    /// <summary>Incidents that raise no alerts or many. They run against every mutant, to detect false
+    /// positives.</summary>
     private static readonly string[] OtherIncidents =
     [
         "a-cluster-that-is-new-and-empty",
@@ -29,19 +31,18 @@ public sealed class MutationTests(ITestOutputHelper output)
         "no-repair-here-and-disks-broken-elsewhere",
     ];
 
-    /// <summary>The program's own evaluator evaluates the faulty rules, on what the correct rules recorded once for
-    /// each incident. PromtoolTests checks that it evaluates the correct rules as Prometheus does, to the
-    /// step.</summary>
+    /// <summary>For speed, the mutants run in the exporter's own evaluator, on series that the original rules recorded
+    /// once per incident. PromtoolTests checks that this evaluator matches Prometheus.</summary>
     [Fact, Trait("Run", "release")]
-    public async Task AFaultInARuleIsSeen()
+    public async Task IncidentsDetectNearlyAllMutationsOfTheAlertRules()
     {
-        // In local runs MUTATE=NoLeader,QuorumLost selects some rules.
+        // Set MUTATE=NoLeader,QuorumLost to mutate only those rules in a local run.
         var only = Environment.GetEnvironmentVariable("MUTATE")?.Split(',');
-        bool IsAsked(string rule) => only is null || only.Contains(rule);
-        // Recordings that no alert reads are there for the rules of users.
-        // Many pages share the line by which they go on while nobody answers: it is broken in one of them.
+        bool IsSelected(string rule) => only is null || only.Contains(rule);
+        // Skip recording rules that no alert reads; they exist for users' own rules. Many alerts share the
+        // clustermgr_unanswered clause, which keeps them firing while no member responds, so mutate it only once.
         var mutants = Rules
-            .Shipped.All.Where(rule => IsAsked(rule.Name) && (rule.IsAlert || Rules.Shipped.Dependants(rule).Any()))
+            .Shipped.All.Where(rule => IsSelected(rule.Name) && (rule.IsAlert || Rules.Shipped.Dependants(rule).Any()))
             .SelectMany(Mutant.Of)
             .DistinctBy(mutant =>
                 mutant.Original.IsAlert && mutant.Fault.Contains("clustermgr_unanswered:", StringComparison.Ordinal)
@@ -49,7 +50,7 @@ public sealed class MutationTests(ITestOutputHelper output)
                     : $"{mutant}"
             )
             .ToList();
-        var unseen = new ConcurrentDictionary<Faulty, bool>(
+        var undetected = new ConcurrentDictionary<Faulty, bool>(
             mutants.Select(mutant => KeyValuePair.Create(new Faulty(mutant), true))
         );
         await Parallel.ForEachAsync(
@@ -63,13 +64,19 @@ public sealed class MutationTests(ITestOutputHelper output)
             },
             async (incident, ct) =>
             {
-                foreach (var seen in await SeenAsync(incident, unseen.Keys.Where(fault => fault.Asks(incident)), ct))
+                foreach (
+                    var detected in await FindDetectedAsync(
+                        incident,
+                        undetected.Keys.Where(fault => fault.IsTestedBy(incident)),
+                        ct
+                    )
+                )
                 {
-                    unseen.TryRemove(seen, out _);
+                    undetected.TryRemove(detected, out _);
                 }
             }
         );
-        var left = unseen.Keys.Select(fault => $"{fault.Mutant}").Order(StringComparer.Ordinal).ToList();
+        var left = undetected.Keys.Select(fault => $"{fault.Mutant}").Order(StringComparer.Ordinal).ToList();
         output.WriteLine($"{mutants.Count} faults, {mutants.Count - left.Count} detected; not detected:");
         left.ForEach(output.WriteLine);
 
@@ -77,24 +84,23 @@ public sealed class MutationTests(ITestOutputHelper output)
         Assert.True(only is not null || mutants.Count - left.Count >= MinDetected * mutants.Count, "see the output");
     }
 
-    /// <summary>Returns the faults with which an incident raises something else than with the correct rules in
-    /// Prometheus.</summary>
-    private static async Task<IReadOnlyList<Faulty>> SeenAsync(
+    /// <summary>Returns the mutants that change the incident's alert timeline.</summary>
+    private static async Task<IReadOnlyList<Faulty>> FindDetectedAsync(
         AlertIncident incident,
         IEnumerable<Faulty> faults,
         CancellationToken ct
     )
     {
-        var asked = faults.ToList();
-        if (asked.Count == 0)
+        var candidates = faults.ToList();
+        if (candidates.Count == 0)
         {
             return [];
         }
         var input = Matrix.Input(incident);
         var timeline = Matrix.Timeline(incident);
         var recorded = input.Recorded(Matrix.Rules);
-        var seen = new List<Faulty>();
-        foreach (var fault in asked)
+        var detected = new List<Faulty>();
+        foreach (var fault in candidates)
         {
             ct.ThrowIfCancellationRequested();
             if (
@@ -102,13 +108,13 @@ public sealed class MutationTests(ITestOutputHelper output)
                 != timeline.Only(fault.Alerts).ToString()
             )
             {
-                seen.Add(fault);
+                detected.Add(fault);
             }
         }
-        return seen;
+        return detected;
     }
 
-    /// <summary>A fault, with the rules that it affects: those that read the faulty one.</summary>
+    /// <summary>A mutant, together with the rules that depend on the mutated rule.</summary>
     private sealed class Faulty
     {
         public Faulty(Mutant mutant)
@@ -121,14 +127,14 @@ public sealed class MutationTests(ITestOutputHelper output)
 
         public Mutant Mutant { get; }
 
-        /// <summary>Names of the alerts that the fault may change.</summary>
+        /// <summary>The names of the alerts that the mutation can affect.</summary>
         public HashSet<string> Alerts { get; }
 
         public AlertRules Readers { get; }
 
-        /// <summary>True for an incident about one of its alerts, and for those that show when an alert must not
-        /// fire.</summary>
-        public bool Asks(AlertIncident incident) =>
+        /// <summary>True if the incident involves an affected alert, or is one of those that run against every
+        /// mutant.</summary>
+        public bool IsTestedBy(AlertIncident incident) =>
             OtherIncidents.Contains(incident.Name)
             || incident.Raises.Any(Alerts.Contains)
             || (incident.JustBelow is { } alert && Alerts.Contains(alert));

@@ -1,16 +1,16 @@
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>Prometheus itself evaluates the rules as the program does: the same alerts with the same labels, from and
-/// to the same steps.</summary>
+/// <summary>Checks that promtool and the exporter's own evaluator raise the same alerts, with the same labels and
+/// times.</summary>
 public sealed class PromtoolTests
 {
     private const int BatchSize = 12;
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    /// <summary>A short incident of each kind, in one run of promtool.</summary>
+    /// <summary>Runs the shortest incident of each kind, all in one promtool run.</summary>
     [Fact]
-    public async Task AnIncidentOfEachKindRaisesTheSame()
+    public async Task EvaluatorMatchesPromtoolForOneIncidentOfEachKind()
     {
         var sample = Incidents
             .Kinds.Select(kind => kind.Where(IsSample).MinBy(incident => incident.Length))
@@ -20,9 +20,10 @@ public sealed class PromtoolTests
         await AssertSameAsync(sample);
     }
 
-    /// <summary>Two incidents for each alert: one that raises it, and one that stays just below its limit.</summary>
+    /// <summary>Runs two incidents per alert: one that raises it, and one that stays just below its
+    /// threshold.</summary>
     [Fact, Trait("Run", "release")]
-    public async Task EveryAlertIsRaisedTheSame() =>
+    public async Task EvaluatorMatchesPromtoolForEveryAlert() =>
         await Parallel.ForEachAsync(
             IncidentBatch.Split(
                 [
@@ -44,7 +45,7 @@ public sealed class PromtoolTests
         );
 
     [Fact, Trait("Run", "release")]
-    public async Task EveryRecordedIncidentRaisesTheSame()
+    public async Task EvaluatorMatchesPromtoolForEveryRecordedIncident()
     {
         foreach (var name in RecordedIncidents.Names)
         {

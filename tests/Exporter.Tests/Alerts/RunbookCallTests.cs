@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>The calls to clustermgr that the runbooks tell a person to make.</summary>
+/// <summary>Checks the curl commands that the runbooks give for calling clustermgr directly.</summary>
 public sealed partial class RunbookCallTests
 {
     /// <summary>The names of the fields in the body of each write.</summary>
@@ -38,7 +38,7 @@ public sealed partial class RunbookCallTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public void EveryWriteHasThePathAndTheFieldsThatTheServerReads()
+    public void RunbookWritesUseThePathsAndFieldsThatClustermgrExpects()
     {
         var writes = Write().Matches(Runbooks).ToList();
 
@@ -50,10 +50,10 @@ public sealed partial class RunbookCallTests
         );
     }
 
-    /// <summary>In every document. With an audit log, clustermgr reads the body as a form unless it is called
-    /// JSON.</summary>
+    /// <summary>Covers all documents. With its audit log enabled, clustermgr parses the body as a form unless the
+    /// Content-Type is JSON.</summary>
     [Fact]
-    public void EveryWriteIsBoundedShowsItsStatusAndNamesItsFormat()
+    public void DocumentedCurlWritesSetATimeoutPrintTheStatusAndDeclareJson()
     {
         var lines = Directory
             .EnumerateFiles(AlertFiles.InRepository("docs"), "*.md", SearchOption.AllDirectories)
@@ -75,9 +75,10 @@ public sealed partial class RunbookCallTests
         );
     }
 
-    /// <summary>Both kinds of nodes number their disks from 1, and a disk that was set broken stays broken.</summary>
+    /// <summary>Blobnodes and shardnodes both number their disks from 1, and marking the wrong disk broken cannot be
+    /// undone.</summary>
     [Fact]
-    public void EveryCallThatBreaksADiskIsNamedByTheKindOfItsNode()
+    public void RunbookStatesTheNodeTypeBeforeEachCallThatMarksADiskBroken()
     {
         var lines = Runbooks.Split('\n');
         var calls = lines.Index().Where(line => line.Item.Contains("disk/set -H", StringComparison.Ordinal)).ToList();
@@ -97,7 +98,7 @@ public sealed partial class RunbookCallTests
     }
 
     [Fact]
-    public void ASwitchIsOnlyEverSetToTheValuesThatWork() =>
+    public void RunbooksSetSwitchesOnlyToTrueOrFalse() =>
         Assert.All(
             Write().Matches(Runbooks).Where(write => write.Groups["path"].Value == "/config/set"),
             write =>
@@ -108,13 +109,13 @@ public sealed partial class RunbookCallTests
         );
 
     [Fact]
-    public void EveryReadIsOneThatTheServerHas() =>
+    public void RunbookReadsUseOnlyPathsThatClustermgrServes() =>
         Assert.All(Read().Matches(Runbooks), read => Assert.Contains(read.Groups[1].Value, ReadPaths));
 
     [Theory]
     [InlineData("/stat", "APFTZQAAAACHT8VHY5ieS7Py-0BWC1tt")]
     [InlineData("/config/get?key=disk_repair", "APFTZQAAAACoFdo1E5ShRhgX5qGiUd1q")]
-    public async Task TheTokenThatAPersonMakesIsTheOneThatTheServerMakes(string path, string token)
+    public async Task RunbookTokenFunctionComputesTheSameTokenAsClustermgr(string path, string token)
     {
         var (exit, output) = await BashAsync($"TS=1700000000; token '{path}'");
 
@@ -127,7 +128,7 @@ public sealed partial class RunbookCallTests
         "-sS -m 15 -w ' %{http_code}\n' 'http://10.0.0.1:9998/config/get?key=disk_repair'",
         "APFTZQAAAACoFdo1E5ShRhgX5qGiUd1q"
     )]
-    public async Task ACallThatIsPastedCarriesTheTokenOfItsPath(string arguments, string token)
+    public async Task RunbookCurlWrapperSendsTheTokenForTheRequestPath(string arguments, string token)
     {
         var (exit, output) = await BashAsync($"command() {{ printf '%s|' \"$@\"; }}; TS=1700000000; curl {arguments}");
 
@@ -139,7 +140,7 @@ public sealed partial class RunbookCallTests
 
     private static string Runbooks => AlertFiles.Text("docs/runbooks.md") + AlertFiles.Text("docs/operations.md");
 
-    /// <summary>Runs a line in a shell that has the functions of the introduction.</summary>
+    /// <summary>Runs a command in bash, after defining the shell functions from the runbooks.</summary>
     private static async Task<(int Exit, string Output)> BashAsync(string line)
     {
         using var folder = new TempFolder();
@@ -167,7 +168,7 @@ public sealed partial class RunbookCallTests
     [GeneratedRegex("curl (?:(?!-X POST)[^\n])*?http://(?:MEMBER|LEADER)(/[a-z0-9/]+)")]
     private static partial Regex Read();
 
-    // PEER and DISK stand for numbers.
+    // Matches placeholders for numbers in a JSON body, such as PEER and DISK.
     [GeneratedRegex(":[A-Z]+([,}])")]
     private static partial Regex Placeholder();
 }

@@ -11,14 +11,15 @@ public sealed partial class RunbookTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public void EveryAlertHasOneEntryAndEveryEntryAnAlertInTheSameOrder() =>
+    public void RunbookEntriesMatchTheAlertsInNameAndOrder() =>
         Assert.Equal(AlertFiles.AlertNames, Entries().Select(entry => entry.Title));
 
-    /// <summary>Who was woken reads what it costs in a breath, and then what to do.</summary>
+    /// <summary>An operator who was paged needs the impact in at most 50 words, followed directly by the
+    /// steps.</summary>
     [Theory]
     [InlineData(Runbooks, "**Fixed when** ")]
     [InlineData(Chinese, "**已恢复：** ")]
-    public void WhatToDoComesAtOnceAndThenHowToSeeThatItWorked(string document, string end) =>
+    public void RunbookEntryHasAShortIntroThenStepsThenAFixedWhenCheck(string document, string end) =>
         Assert.All(
             Markdown.Sections(AlertFiles.Text(document)),
             entry =>
@@ -35,11 +36,11 @@ public sealed partial class RunbookTests
         );
 
     [Fact]
-    public void TheyAreShort() => Assert.InRange(AlertFiles.Text(Runbooks).Length, 20_000, 58_000);
+    public void RunbooksStayWithinTheirSizeLimit() => Assert.InRange(AlertFiles.Text(Runbooks).Length, 20_000, 58_000);
 
-    /// <summary>The condition stands before the first call that changes a cluster, and no paste makes two.</summary>
+    /// <summary>A code block has at most one write, so that pasting it cannot make two changes.</summary>
     [Fact]
-    public void ACallThatChangesAClusterStandsAloneAndAfterItsCondition()
+    public void RunbookWritesFollowAPreconditionAndHaveSeparateCodeBlocks()
     {
         foreach (var entry in Documents[..2].SelectMany(document => Markdown.Sections(AlertFiles.Text(document))))
         {
@@ -56,9 +57,8 @@ public sealed partial class RunbookTests
         }
     }
 
-    /// <summary>The alerts that wake somebody, with the same commands: they cannot differ.</summary>
     [Fact]
-    public void EveryPageIsThereInChineseWithTheSameCommands()
+    public void EveryPagingAlertHasAChineseRunbookWithTheSameCommands()
     {
         var english = Entries().ToDictionary(entry => entry.Title);
         var chinese = Markdown.Sections(AlertFiles.Text(Chinese));
@@ -86,10 +86,10 @@ public sealed partial class RunbookTests
     [GeneratedRegex("`(clustermgr-exporter [^`]+)`")]
     private static partial Regex InlineCommand();
 
-    /// <summary>Without a quorum of clustermgr none of them starts: who restarts one then takes reads away
-    /// too.</summary>
+    /// <summary>Services cannot start without a clustermgr quorum, so restarting one during a quorum loss also breaks
+    /// reads.</summary>
     [Fact]
-    public void BeforeAServiceIsRestartedTheQuorumIsAsked()
+    public void RunbooksCheckTheQuorumBeforeRestartingAService()
     {
         var advising = Entries()
             .Select(entry => (entry.Title, Text: string.Join(' ', entry.Lines)))
@@ -102,8 +102,8 @@ public sealed partial class RunbookTests
             advising,
             entry =>
                 Assert.True(
-                    Quorum().Match(entry.Text) is { Success: true, Index: var asked }
-                        && asked < entry.Remediation.Index,
+                    Quorum().Match(entry.Text) is { Success: true, Index: var checkedAt }
+                        && checkedAt < entry.Remediation.Index,
                     $"{entry.Title}: {entry.Remediation.Value}"
                 )
         );
@@ -117,9 +117,9 @@ public sealed partial class RunbookTests
     [GeneratedRegex("`quorum ok`|`quorum` is not `ok`")]
     private static partial Regex Quorum();
 
-    /// <summary>Those that run go on without it, and none starts.</summary>
+    /// <summary>Proxies and schedulers keep running without Kafka, but cannot start without it.</summary>
     [Fact]
-    public void BeforeAProxyOrSchedulerIsRestartedKafkaIsAsked()
+    public void RunbooksCheckKafkaBeforeRestartingAProxyOrScheduler()
     {
         var advising = Documents[..2]
             .SelectMany(document => Markdown.Sections(AlertFiles.Text(document)))
@@ -133,8 +133,8 @@ public sealed partial class RunbookTests
             advising,
             entry =>
                 Assert.True(
-                    entry.Text.IndexOf("Kafka", StringComparison.Ordinal) is >= 0 and var asked
-                        && asked < entry.Remediation.Index,
+                    entry.Text.IndexOf("Kafka", StringComparison.Ordinal) is >= 0 and var checkedAt
+                        && checkedAt < entry.Remediation.Index,
                     $"{entry.Title}: {entry.Remediation.Value}"
                 )
         );
@@ -143,9 +143,9 @@ public sealed partial class RunbookTests
     [GeneratedRegex(@"\b([Rr]estart|[Ss]tart) (it|them|the|that|a|one|half)[^.:;,]*(prox|scheduler)")]
     private static partial Regex StartsWithKafka();
 
-    /// <summary>Checks verbs, flags and keys with the program's own parser.</summary>
+    /// <summary>Checks commands, flags and switch names with the program's own parser.</summary>
     [Fact]
-    public void EveryCallOfTheProgramIsOneThatItTakes()
+    public void RunbookCommandLinesParseWithoutErrors()
     {
         var calls = Documents
             .Select(document => AlertFiles.Text(document).Split('\n'))
@@ -182,7 +182,7 @@ public sealed partial class RunbookTests
     }
 
     [Fact]
-    public void EveryAlertLinksToItsEntry() =>
+    public void EveryAlertLinksToItsRunbookEntry() =>
         Assert.All(
             AlertFiles.Alerts,
             alert =>
@@ -220,9 +220,10 @@ public sealed partial class RunbookTests
         );
     }
 
-    /// <summary>Metadata is in several folders: a member that starts with one of them empty lacks most of it.</summary>
+    /// <summary>A member keeps its metadata in several directories and loses most of it if one is empty at startup, so
+    /// runbooks must use the one procedure in operations.md.</summary>
     [Fact]
-    public void NoEntryReplacesAMemberInAWayOfItsOwn()
+    public void RunbooksLeaveMemberReplacementToTheOperationsGuide()
     {
         Assert.Contains("## Replacing a member", AlertFiles.Text(Operations), StringComparison.Ordinal);
         Assert.DoesNotContain("member add -", AlertFiles.Text(Runbooks), StringComparison.Ordinal);
@@ -247,7 +248,7 @@ public sealed partial class RunbookTests
     [InlineData("docs/alerting.md")]
     [InlineData("alerts/prometheus.example.yaml")]
     [InlineData("alerts/alertmanager.example.yaml")]
-    public void EverySeriesAndEveryAlertThatIsNamedExists(string document)
+    public void SeriesAndAlertsMentionedInDocumentsExist(string document)
     {
         var text = AlertFiles.Text(document);
 
@@ -256,7 +257,7 @@ public sealed partial class RunbookTests
     }
 
     [Fact]
-    public void TheQueryForOlderExportersHasTheVersionOfItsRule() =>
+    public void RunbookQueryForOutdatedExportersUsesTheSameVersionAsTheRule() =>
         Assert.Contains(
             Regex
                 .Match(

@@ -1,10 +1,10 @@
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>The same incidents, watched by other exporters, raise the same alerts.</summary>
+/// <summary>Checks that incidents raise the same alerts however the exporters are deployed.</summary>
 public sealed class VariantTests
 {
-    /// <summary>Incidents that raise something or must raise nothing at all, in steps of 15 s. Incidents just below a
-    /// limit are played with one arrangement of exporters only.</summary>
+    /// <summary>A sample of incidents with 15 s steps. Excludes near misses, which are tested with only one
+    /// deployment.</summary>
     public static TheoryData<string> Fine =>
         Incidents.SelectSample(incident =>
             incident is { StepSeconds: 15, JustBelow: null, Watching: ExporterPlacement.Central, Also: null }
@@ -12,7 +12,7 @@ public sealed class VariantTests
 
     [Theory]
     [MemberData(nameof(Fine))]
-    public void TwoExportersOnOneClusterRaiseTheSame(string name)
+    public void TwoExportersRaiseTheSameAlertsAsOne(string name)
     {
         var incident = Incidents.Named(name);
 
@@ -20,12 +20,12 @@ public sealed class VariantTests
 
         Assert.Equal("", timeline.Errors);
         Assert.Equal([.. incident.Raises.Order(StringComparer.Ordinal)], timeline.Alerts);
-        AssertNothingGoesOn(incident, timeline);
+        AssertAlertsResolve(incident, timeline);
     }
 
     [Theory]
     [MemberData(nameof(Fine))]
-    public void AnExporterBesideEachMemberRaisesTheSame(string name)
+    public void SidecarsRaiseTheSameAlertsAsACentralExporter(string name)
     {
         var incident = Incidents.Named(name);
 
@@ -36,11 +36,11 @@ public sealed class VariantTests
             [.. (incident.RaisesBesideMembers ?? incident.Raises).Order(StringComparer.Ordinal)],
             timeline.Alerts
         );
-        AssertNothingGoesOn(incident, timeline);
+        AssertAlertsResolve(incident, timeline);
     }
 
     [Fact]
-    public void WithNoExporterLeftOneAlertSpeaksForAllClusters()
+    public void SingleExporterAbsentAlertFiresWhenAllExportersAreDown()
     {
         var timeline = IncidentRun.Play(Incidents.Named("the-exporters-are-gone")).Evaluate(Matrix.Rules);
 
@@ -49,7 +49,7 @@ public sealed class VariantTests
     }
 
     [Fact]
-    public void ADemoThatEndedPagesNobodyAndHidesNoRealCluster()
+    public void StoppedDemoRaisesNoAlertAndDoesNotMaskARealCluster()
     {
         var demo = IncidentRun.Play(Incidents.Named("a-demo-ends"), name: "demo");
 
@@ -59,7 +59,7 @@ public sealed class VariantTests
     }
 
     [Fact]
-    public void TwoClustersInTroubleRaiseWhatEachOfThemRaisesAlone()
+    public void SimultaneousIncidentsInTwoClustersRaiseIndependentAlerts()
     {
         var one = Incidents.Named("both-followers-killed");
         var two = Incidents.Named("every-member-cut-off-from-every-other");
@@ -73,10 +73,10 @@ public sealed class VariantTests
         );
     }
 
-    /// <summary>For every random choice: who leads, how long a dead leader is kept, how long the new one is
-    /// silent.</summary>
+    /// <summary>The seeds vary the initial leader, the election timeout, and how long the new leader takes to
+    /// respond.</summary>
     [Fact]
-    public void NoNormalFailoverPagesAnybody()
+    public void NormalFailoverDoesNotPage()
     {
         Parallel.ForEach(
             Enumerable.Range(1, 24),
@@ -88,37 +88,37 @@ public sealed class VariantTests
                     $"failover-{seed}",
                     "8:00",
                     [],
-                    story =>
+                    run =>
                     {
-                        story.At(
+                        run.At(
                             $"2:{seed:00}",
                             () =>
                             {
-                                if (story.Cluster.Leader is not { } leader)
+                                if (run.Cluster.Leader is not { } leader)
                                 {
                                     return;
                                 }
                                 if (seed % 3 == 0)
                                 {
-                                    story.Cluster.Hang(leader);
+                                    run.Cluster.Hang(leader);
                                 }
                                 else
                                 {
-                                    story.Cluster.Kill(leader);
+                                    run.Cluster.Kill(leader);
                                 }
                             }
                         );
-                        story.At(
+                        run.At(
                             "5:00",
                             () =>
                                 Array.ForEach(
-                                    story.Cluster.Members.ToArray(),
+                                    run.Cluster.Members.ToArray(),
                                     member =>
                                     {
-                                        story.Cluster.Resume(member.Id);
+                                        run.Cluster.Resume(member.Id);
                                         if (!member.Listening)
                                         {
-                                            story.Cluster.Start(member.Id);
+                                            run.Cluster.Start(member.Id);
                                         }
                                     }
                                 )
@@ -139,15 +139,16 @@ public sealed class VariantTests
 
                 var timeline = IncidentRun.Play(failover).Evaluate(Matrix.Rules);
 
-                // The old leader goes on hanging.
+                // A hung former leader stays hung after the failover, which does justify a page.
                 string[] expected = seed % 3 == 0 ? ["ClientsCannotWrite", "MemberHangs"] : [];
                 Assert.True(timeline.Alerts.All(expected.Contains), $"seed {seed}: {timeline}");
             }
         );
     }
 
-    /// <summary>What ended for one exporter has ended for several, a minute later at most.</summary>
-    private static void AssertNothingGoesOn(AlertIncident incident, AlertTimeline timeline)
+    /// <summary>Asserts that alerts which resolve with one exporter also resolve with several before the incident
+    /// ends.</summary>
+    private static void AssertAlertsResolve(AlertIncident incident, AlertTimeline timeline)
     {
         var last = Matrix.Timeline(incident).Firings.GroupBy(firing => firing.Alert);
         var ended = last.Where(alert => alert.Max(firing => firing.To) < incident.Length - TimeSpan.FromMinutes(1));
@@ -160,7 +161,7 @@ public sealed class VariantTests
         );
     }
 
-    /// <summary>By the program's own evaluator, which judges as Prometheus does (PromtoolTests).</summary>
+    /// <summary>Uses the exporter's own evaluator; PromtoolTests checks that it matches Prometheus.</summary>
     private static AlertTimeline Evaluate(AlertIncident incident, ExporterPlacement watching) =>
         IncidentRun.Play(incident, watching).Evaluate(Matrix.Rules);
 

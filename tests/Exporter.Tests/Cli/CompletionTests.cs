@@ -3,7 +3,7 @@ using ClustermgrExporter.Tests.Admin;
 
 namespace ClustermgrExporter.Tests.Cli;
 
-/// <summary>What a TAB offers.</summary>
+/// <summary>Tests shell tab completion.</summary>
 public sealed class CompletionTests : IDisposable
 {
     private readonly TempFolder _folder = new();
@@ -27,7 +27,7 @@ public sealed class CompletionTests : IDisposable
     [InlineData("task list -o ", "json table")]
     [InlineData("status --frobnicate=", "")]
     [InlineData("completion ", "bash fish powershell zsh")]
-    public void TheProgramKnowsWhatMayStandThere(string typed, string offered)
+    public void CompletionOffersMatchingCommandsFlagsAndValues(string typed, string offered)
     {
         var (exit, output) = Run(["completion", "line", "--", .. typed.Split(' ')]);
 
@@ -35,9 +35,9 @@ public sealed class CompletionTests : IDisposable
         Assert.Equal(offered, string.Join(' ', Sorted(output)));
     }
 
-    /// <summary>The clusters of the file that the line names, without names that a shell would interpret.</summary>
+    /// <summary>Names that a shell would interpret, or that look like flags, are not offered.</summary>
     [Fact]
-    public void ClustersAreThoseOfTheFileInTheLine()
+    public void CompletionOffersClustersFromTheConfigFileOnTheCommandLine()
     {
         using var folder = new TempFolder();
         var file = folder.Write(
@@ -54,7 +54,7 @@ public sealed class CompletionTests : IDisposable
 
         Assert.Equal((0, "prod-z0\nprod-z1\n"), Values("--cluster", "status", $"--config.file={file}"));
         Assert.Equal((0, "prod-z0\nprod-z1\n"), Values("--cluster", "status", "--config.file", file, "--cluster=pr"));
-        // As in an alias with a flag of its own: the last value counts.
+        // If a flag is repeated, for example because a shell alias sets it, the last value wins.
         Assert.Equal(
             (0, "prod-z0\nprod-z1\n"),
             Values("--cluster", "status", "--config.file=/nowhere", $"--config.file={file}")
@@ -63,11 +63,11 @@ public sealed class CompletionTests : IDisposable
         Assert.Equal((0, ""), Values("--cluster", "status"));
         Assert.Equal((0, ""), Values("--frobnicate", "status"));
         Assert.Equal((0, ""), Values());
-        Assert.Equal((0, ""), Values("--peer", "member", "remove", $"--config.file={file}")); // cluster unknown
+        Assert.Equal((0, ""), Values("--peer", "member", "remove", $"--config.file={file}")); // no cluster is selected
     }
 
     [Fact]
-    public void PeersAreThoseOfTheCluster()
+    public void CompletionOffersThePeerIdsOfTheCluster()
     {
         using var acted = new AdminCliFixture();
         var (exit, output, error) = acted.Run(
@@ -92,7 +92,8 @@ public sealed class CompletionTests : IDisposable
     private static (int Exit, string Output) Values(params string[] words) =>
         Run(["completion", "values", "--", .. words]);
 
-    /// <summary>As its COMP_WORDBREAKS have it, bash inserts a completion behind the last = or colon.</summary>
+    /// <summary>Bash inserts a completion after the last = or colon if COMP_WORDBREAKS contains those
+    /// characters.</summary>
     [Theory]
     [Trait("Run", "release")]
     [InlineData(" =:", "task ", "disable enable list")]
@@ -101,7 +102,7 @@ public sealed class CompletionTests : IDisposable
     [InlineData(" =:", "status --config.file=FILE --cluster=prod:", "a:1 z0")]
     [InlineData(" =:", "status --config.file=FOLDER/exp", "FILE")]
     [InlineData(" ", "status --config.file=FOLDER/exp", "--config.file=FILE")]
-    public async Task BashOffersIt(string breaks, string typed, string offered)
+    public async Task BashScriptCompletesCommandsValuesAndFiles(string breaks, string typed, string offered)
     {
         var file = _folder.Write(
             "exporter.yaml",
@@ -130,7 +131,7 @@ public sealed class CompletionTests : IDisposable
 
     [Fact]
     [Trait("Run", "release")]
-    public async Task FishOffersIt()
+    public async Task FishScriptCompletesCommandsAndValues()
     {
         var program = CreateProgram();
         var (exit, output) = await ExternalTool.RunAsync(
@@ -155,7 +156,7 @@ public sealed class CompletionTests : IDisposable
     /// needed.</summary>
     [Fact]
     [Trait("Run", "release")]
-    public async Task ZshOffersIt()
+    public async Task ZshScriptCompletesCommandsFlagsAndFiles()
     {
         const string Stubs = """
             compdef() { : }; compset() { : }; _files() { print files }
@@ -179,7 +180,7 @@ public sealed class CompletionTests : IDisposable
 
     [Fact]
     [Trait("Run", "release")]
-    public async Task PowerShellOffersIt()
+    public async Task PowerShellScriptCompletesCommandsAndValues()
     {
         var program = CreateProgram();
         var script = CompletionScripts.PowerShell.Replace(
@@ -198,7 +199,8 @@ public sealed class CompletionTests : IDisposable
         Assert.Equal(["--scenario=leader-lost", "disable", "enable", "list"], Sorted(output));
     }
 
-    /// <summary>This program under the name that the shells complete.</summary>
+    /// <summary>Creates a wrapper script named clustermgr-exporter, the name that completion is registered
+    /// for.</summary>
     private string CreateProgram()
     {
         var built = Path.Combine(AppContext.BaseDirectory, "clustermgr-exporter.dll");

@@ -4,9 +4,9 @@ namespace ClustermgrExporter.Tests.Cli;
 
 public sealed class SimulationFlagsTests
 {
-    /// <summary>The variables of demo may be set for the whole machine.</summary>
+    /// <summary>The variable may be set machine-wide for the demo command.</summary>
     [Fact]
-    public void SimulateRunsOneClusterWhateverDemoIsToRun()
+    public void SimulateRunsOneClusterAndIgnoresTheClustersVariable()
     {
         var flags = new SimulationFlags(severalClusters: false);
         var command = new RootCommand();

@@ -2,7 +2,7 @@ using System.CommandLine;
 
 namespace ClustermgrExporter.Tests.Cli;
 
-/// <summary>Which exporter `status` asks for pending and firing alerts.</summary>
+/// <summary>Tests which exporter the status command queries for pending and firing alerts.</summary>
 public sealed class StatusFlagsTests
 {
     private const string Configured = "https://exporter.example.com/clustermgr";
@@ -11,7 +11,11 @@ public sealed class StatusFlagsTests
     [InlineData(null, null)]
     [InlineData(Configured, "https://exporter.example.com/clustermgr/")]
     [InlineData(Configured, "http://127.0.0.1:19998/", "--exporter=http://127.0.0.1:19998")]
-    public void TheFlagTakesPrecedenceOverTheConfiguration(string? configured, string? expected, params string[] line)
+    public void ExporterFlagTakesPrecedenceOverTheConfiguredUrl(
+        string? configured,
+        string? expected,
+        params string[] line
+    )
     {
         var flags = new StatusFlags();
         var command = new RootCommand();

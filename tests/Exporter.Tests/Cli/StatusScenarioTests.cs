@@ -8,26 +8,26 @@ using SimulatedDiskStatus = ClustermgrSimulator.Storage.SimulatedDiskStatus;
 
 namespace ClustermgrExporter.Tests.Cli;
 
-/// <summary>status asks once, and says what a running exporter says: the alerts that fire, and those that will.
-/// </summary>
+/// <summary>The status command polls once, and must report the same firing and pending alerts as a running
+/// exporter.</summary>
 public sealed class StatusScenarioTests
 {
     public static TheoryData<string> Scenarios => [.. Scenario.All.Select(scenario => scenario.Name), "isolate 2"];
 
     [Theory]
     [MemberData(nameof(Scenarios))]
-    public void TheListAndTheExitCodeAreThoseOfARunningExporter(string name)
+    public void StatusReportsTheSameAlertsAndExitCodeAsARunningExporter(string name)
     {
-        var asked = new StatusCliFixture();
-        var scenario = Scenario.All.FirstOrDefault(one => one.Name == name)?.WithoutRecovery;
+        var fixture = new StatusCliFixture();
+        var scenario = Scenario.All.FirstOrDefault(scenario => scenario.Name == name)?.WithoutRecovery;
         var options = AlertIncident.Quick(new SimulatorOptions { FirstLeader = 1 });
-        using var cluster = new SimulatedCluster(scenario?.Configure(options) ?? options, asked.Clock);
+        using var cluster = new SimulatedCluster(scenario?.Configure(options) ?? options, fixture.Clock);
         var config = StatusCliFixture.Config(cluster);
         var running = new SimulatedExporter(
             "exporter:19998",
             new ExporterConfig { Clusters = [config], PollInterval = TimeSpan.FromSeconds(1) },
-            () => new SimulatorHandler([cluster], asked.Clock),
-            asked.Clock
+            () => new SimulatorHandler([cluster], fixture.Clock),
+            fixture.Clock
         );
         var rules = DirectRules.SelectClusterRules(DirectRules.LoadShipped());
         var times = new SampleTimes();
@@ -42,25 +42,25 @@ public sealed class StatusScenarioTests
             }
             var sample = times.Add(second, rules.MaxLookbackSeconds);
             evaluator.AddSamples(running.Analysis!, sample);
-            evaluator.Evaluate(evaluator.CreateInstant(sample, asked.Clock.GetUtcNow()), isComplete: true);
-            asked.Clock.Advance(TimeSpan.FromSeconds(second < 300 ? 10 : 0));
+            evaluator.Evaluate(evaluator.CreateInstant(sample, fixture.Clock.GetUtcNow()), isComplete: true);
+            fixture.Clock.Advance(TimeSpan.FromSeconds(second < 300 ? 10 : 0));
         }
         var due = evaluator.Active.ToList();
-        var report = Assert.Single(asked.Judge(_ => new SimulatorHandler([cluster], asked.Clock), config));
+        var report = Assert.Single(fixture.Judge(_ => new SimulatorHandler([cluster], fixture.Clock), config));
         running.Stop();
 
-        // One poll need not show an alert that looks at earlier ones, and without a leader it does not know who votes.
-        var told = report.Page.Evaluated!.Alerts.Select(finding => finding.Name).ToList();
+        // Ignore missing alerts that need history, which a single poll lacks (such as the voters before a leader loss).
+        var reported = report.Page.Evaluated!.Alerts.Select(finding => finding.Name).ToList();
         due.RemoveAll(alert =>
-            !told.Contains(alert.Rule.ShortName)
+            !reported.Contains(alert.Rule.ShortName)
             && !rules.GetChain(alert.Rule).All(rule => rule.Reads.All(read => !read.NeedsPast))
         );
-        // Nor does one poll know which alerts fire, and a rule may give way to one.
-        told.RemoveAll(name =>
+        // Ignore extra alerts whose rules read ALERTS: a single poll has no firing alerts that would suppress them.
+        reported.RemoveAll(name =>
             !due.Exists(alert => alert.Rule.ShortName == name)
             && rules.All.First(rule => rule.ShortName == name).Metrics.Contains("ALERTS")
         );
-        Assert.Equal(Names(due.Select(alert => alert.Rule.ShortName)), Names(told));
+        Assert.Equal(Names(due.Select(alert => alert.Rule.ShortName)), Names(reported));
         foreach (var severity in (Severity[])[Severity.Page, Severity.Ticket])
         {
             Assert.Equal(
@@ -72,38 +72,39 @@ public sealed class StatusScenarioTests
         }
     }
 
-    /// <summary>Its rule asks for half a minute.</summary>
+    /// <summary>A single poll must report the alert, although its rule requires the condition to last for half a
+    /// minute.</summary>
     [Fact]
-    public void OneLookListsThatClientsCannotWrite()
+    public void StatusReportsClientsCannotWriteFromASinglePoll()
     {
-        var asked = new StatusCliFixture();
+        var fixture = new StatusCliFixture();
         using var cluster = new SimulatedCluster(
             AlertIncident.Quick(new SimulatorOptions { FirstLeader = 1 }),
-            asked.Clock
+            fixture.Clock
         );
         cluster.Isolate(2);
-        asked.Clock.Advance(TimeSpan.FromMinutes(2));
+        fixture.Clock.Advance(TimeSpan.FromMinutes(2));
 
         var report = Assert.Single(
-            asked.Judge(_ => new SimulatorHandler([cluster], asked.Clock), StatusCliFixture.Config(cluster))
+            fixture.Judge(_ => new SimulatorHandler([cluster], fixture.Clock), StatusCliFixture.Config(cluster))
         );
 
         Assert.Contains("ClientsCannotWrite", report.Page.Evaluated!.Alerts.Select(finding => finding.Name));
     }
 
-    /// <summary>It says so now and then, for about a second.</summary>
+    /// <summary>A leader occasionally reports healthy peers as inactive for about a second.</summary>
     [Theory]
     [InlineData(1, "TaskSwitchIneffective")]
     [InlineData(int.MaxValue, "TaskSwitchIneffective PeerNotReplicating PeerNotReplicating")]
-    public void ALeaderThatDoesNotHearAPeerHidesNothing(int answers, string expected)
+    public void StatusReportsInactivePeersOnlyIfTheyStayInactive(int answers, string expected)
     {
-        var asked = new StatusCliFixture();
-        using var cluster = asked.Simulated();
+        var fixture = new StatusCliFixture();
+        using var cluster = fixture.Simulated();
         cluster.SetSwitch("balance", "Enable");
 
         var report = Assert.Single(
-            asked.Judge(
-                _ => new DeafLeader(new SimulatorHandler([cluster], asked.Clock), answers),
+            fixture.Judge(
+                _ => new InactivePeersHandler(new SimulatorHandler([cluster], fixture.Clock), answers),
                 StatusCliFixture.Config(cluster)
             )
         );
@@ -111,13 +112,13 @@ public sealed class StatusScenarioTests
         Assert.Equal(expected, string.Join(' ', report.Page.Evaluated!.Alerts.Select(finding => finding.Name)));
     }
 
-    /// <summary>What the exporter lists counts too, however late it fires.</summary>
+    /// <summary>The exporter's pending alerts affect the exit code too, however late they will fire.</summary>
     [Theory]
     [InlineData("critical", null, ExitCodes.Findings)]
     [InlineData("critical", "2026-01-01T01:00:00Z", ExitCodes.Findings)]
     [InlineData("critical", "2026-01-04T00:00:00Z", ExitCodes.Findings)]
     [InlineData("warning", null, ExitCodes.Done)]
-    public void AnAlertOfTheExporterCounts(string severity, string? firesAt, int code) =>
+    public void PendingOrFiringPageFromTheExporterFailsStatus(string severity, string? firesAt, int code) =>
         Assert.Equal(
             code,
             new ExitRule(Severity.Page).GetCode(
@@ -128,13 +129,14 @@ public sealed class StatusScenarioTests
             )
         );
 
-    /// <summary>Without an exporter nobody knows what fires.</summary>
+    /// <summary>Tests --fail-on=firing. An empty severity means that there is no exporter, so the result is
+    /// unknown.</summary>
     [Theory]
     [InlineData("critical", null, 1, 2)]
     [InlineData("critical", "2026-01-01T00:10:00Z", 0, 0)]
     [InlineData("warning", null, 0, 0)]
     [InlineData("", null, 2, 3)]
-    public void OnlyAPageThatFiresNowMayCount(string severity, string? firesAt, int code, int forNagios)
+    public void FailOnFiringCountsOnlyPagesThatAreFiring(string severity, string? firesAt, int code, int forNagios)
     {
         var report = Healthy() with
         {
@@ -145,11 +147,12 @@ public sealed class StatusScenarioTests
         Assert.Equal((code, forNagios), (firing.GetCode(report), (firing with { ForNagios = true }).GetCode(report)));
     }
 
-    /// <summary>Its configuration may limit how often it is asked. What was read counts.</summary>
+    /// <summary>The exporter may be rate limited. If the second request is rejected, the alerts from the first are
+    /// still used.</summary>
     [Theory]
     [InlineData(2, 121)]
     [InlineData(1, 0)]
-    public async Task TheAlertsAndAllClustersAreReadInTwoRequests(int requests, int reports)
+    public async Task StatusFetchesAlertsAndAllClustersInTwoRequests(int requests, int reports)
     {
         var names = Enumerable.Range(0, 121).Select(number => $"c{number}").ToArray();
         await using var site = await Web.StatusSite.StartAsync(
@@ -182,37 +185,37 @@ public sealed class StatusScenarioTests
             )
         );
 
-        var told = await ExporterAlerts.FetchAsync(
+        var reported = await ExporterAlerts.FetchAsync(
             ExporterAddress.Parse($"{site.Http.BaseAddress}", out _)!,
             ["critical"],
             names,
             TestContext.Current.CancellationToken
         );
 
-        Assert.Equal(reports, told.Reports.Count);
-        Assert.True(told.ForCluster("c7").IsPageFiring("c7"));
+        Assert.Equal(reports, reported.Reports.Count);
+        Assert.True(reported.ForCluster("c7").IsPageFiring("c7"));
         if (reports == 0)
         {
-            // One look would call it healthy.
+            // The one-off check alone would report the cluster as healthy.
             var report = Healthy() with
             {
-                Alerts = told.ForCluster("prod-z0"),
+                Alerts = reported.ForCluster("prod-z0"),
             };
             Assert.Equal("cannot tell, the exporter refuses more requests for now", report.Verdict.Text);
             Assert.Equal(ExitCodes.CannotTell, new ExitRule(Severity.Ticket).GetCode(report));
         }
     }
 
-    /// <summary>As in: status --without-host=X --fail-on=firing &amp;&amp; reboot X.</summary>
+    /// <summary>Protects scripts such as: status --without-host=X --fail-on=firing &amp;&amp; reboot X.</summary>
     [Fact]
-    public void ARemovalFromAClusterThatCannotBeJudgedIsNotAllowedBecauseNothingFires()
+    public void FailOnFiringDoesNotApproveARemovalWhenAllMembersAreDown()
     {
-        var asked = new StatusCliFixture();
-        using var cluster = asked.Simulated();
+        var fixture = new StatusCliFixture();
+        using var cluster = fixture.Simulated();
         cluster.Kill(1);
         cluster.Kill(2);
         cluster.Kill(3);
-        var report = Judge(asked, cluster) with
+        var report = Judge(fixture, cluster) with
         {
             Impact = new(ClusterDiagram.Cluster("1L"), [], []),
             Alerts = Alert("DiskBroken", "prod-z0", "warning"),
@@ -226,21 +229,22 @@ public sealed class StatusScenarioTests
     [InlineData("switch balance Enable", 1)]
     [InlineData("kill 2; kill 3", 2)]
     [InlineData("kill 1; kill 2; kill 3", 3)]
-    public void NagiosHasCodesOfItsOwn(string broken, int code)
+    public void NagiosModeUsesNagiosExitCodes(string broken, int code)
     {
-        var asked = new StatusCliFixture();
-        using var cluster = asked.Simulated();
+        var fixture = new StatusCliFixture();
+        using var cluster = fixture.Simulated();
         foreach (var command in broken.Split("; ", StringSplitOptions.RemoveEmptyEntries))
         {
             SimulatorCommands.Execute(cluster, command);
         }
 
-        Assert.Equal(code, new ExitRule(Severity.Ticket, ForNagios: true).GetCode(Judge(asked, cluster)));
+        Assert.Equal(code, new ExitRule(Severity.Ticket, ForNagios: true).GetCode(Judge(fixture, cluster)));
     }
 
-    /// <summary>A site may have two rules of one name, a ticket before the page.</summary>
+    /// <summary>A site may define one alert name twice, with a lower threshold for a ticket and a higher one for a
+    /// page.</summary>
     [Fact]
-    public void AWatchGoesOnWithATicketAndAPageOfOneName()
+    public void StatusWatchShowsATicketAndAPageWithTheSameName()
     {
         var alerts = Alert("RepairStalled", "prod-z0", "critical");
         var report = Healthy() with
@@ -264,7 +268,7 @@ public sealed class StatusScenarioTests
     }
 
     [Fact]
-    public void ATicketAboutTheExporterItselfSaysNothingAboutTheCluster()
+    public void TicketAboutTheExporterDoesNotMakeTheClusterUnhealthy()
     {
         var report = Healthy() with { Alerts = Alert("RulesOutdated", DirectRules.AllClusters, "warning") };
         Assert.Equal(ExitCodes.Done, new ExitRule(Severity.Ticket).GetCode(report));
@@ -274,7 +278,7 @@ public sealed class StatusScenarioTests
     [Theory]
     [InlineData(null)]
     [InlineData("2026-01-01T00:05:00Z")]
-    public void AnAlertThatTheExporterReportsTooIsListedOnce(string? firesAt)
+    public void AlertFoundByBothStatusAndTheExporterIsListedOnce(string? firesAt)
     {
         var polled = Healthy();
         var alerts = Alert("DiskBroken", "prod-z0", "page", firesAt);
@@ -295,7 +299,7 @@ public sealed class StatusScenarioTests
     }
 
     [Fact]
-    public async Task WithoutAnAnswerOfTheExporterTheClusterIsNotCalledHealthy()
+    public async Task StatusDoesNotReportHealthyWhenTheExporterIsUnreachable()
     {
         using var closed = new TcpListener(IPAddress.Loopback, 0);
         closed.Start();
@@ -310,9 +314,10 @@ public sealed class StatusScenarioTests
         Assert.Equal(ExitCodes.Done, new ExitRule(Severity.Ticket).GetCode(report));
     }
 
-    /// <summary>Not one look beside the alerts of who looks all the time.</summary>
+    /// <summary>When an exporter responds, status shows the exporter's data instead of mixing its alerts with a
+    /// separate poll.</summary>
     [Fact]
-    public async Task AnExporterThatAnswersShowsItsFactsAsAWhole()
+    public async Task StatusShowsTheFullReportOfARespondingExporter()
     {
         var clock = new ManualClock();
         using var cluster = new SimulatedCluster(new SimulatorOptions { FirstLeader = 1 }, clock);
@@ -337,14 +342,14 @@ public sealed class StatusScenarioTests
         );
         var exporter = ExporterAddress.Parse($"{site.Http.BaseAddress}", out _)!;
 
-        var told = await ExporterAlerts.FetchAsync(
+        var reported = await ExporterAlerts.FetchAsync(
             exporter,
             ["critical"],
             ["prod-z0", "unknown"],
             TestContext.Current.CancellationToken
         );
 
-        var report = Assert.Single(told.Reports).Value;
+        var report = Assert.Single(reported.Reports).Value;
         var exit = new ExitRule(Severity.Ticket);
         Assert.Equal(ExitCodes.Findings, exit.GetCode(report));
         var text = StatusText.Format([report], TerminalFormat.Pipe);
@@ -365,12 +370,12 @@ public sealed class StatusScenarioTests
         Assert.Equal("DiskNotReplaced", (string?)Assert.Single(json["alerts"]!.AsArray())!["name"]);
     }
 
-    /// <summary>As in: status --without-host=X &amp;&amp; reboot X.</summary>
+    /// <summary>Protects scripts such as: status --without-host=X &amp;&amp; reboot X.</summary>
     [Fact]
-    public void AHarmlessRemovalHasToWaitWhileAPageFires()
+    public void SafeRemovalStillFailsStatusWhileAPageIsFiring()
     {
-        var asked = new StatusCliFixture();
-        using var cluster = asked.Simulated();
+        var fixture = new StatusCliFixture();
+        using var cluster = fixture.Simulated();
         cluster.SetSwitch("balance", "Enable");
         Assert.Equal(ExitCodes.Done, Code());
         cluster.Kill(1);
@@ -378,7 +383,7 @@ public sealed class StatusScenarioTests
 
         int Code() =>
             new ExitRule(Severity.Ticket).GetCode(
-                Judge(asked, cluster) with
+                Judge(fixture, cluster) with
                 {
                     Impact = new(ClusterDiagram.Cluster("1L"), [], []),
                 }
@@ -386,12 +391,12 @@ public sealed class StatusScenarioTests
     }
 
     [Fact]
-    public void ATicketThatIsDueInDaysIsListedAsLater()
+    public void TicketThatFiresInDaysIsListedAsPending()
     {
-        var asked = new StatusCliFixture();
-        using var cluster = asked.Simulated();
+        var fixture = new StatusCliFixture();
+        using var cluster = fixture.Simulated();
         cluster.SetDisk(6, SimulatedDiskStatus.Repaired);
-        var report = Judge(asked, cluster);
+        var report = Judge(fixture, cluster);
 
         Assert.Equal(ExitCodes.Findings, new ExitRule(Severity.Ticket).GetCode(report));
         Assert.StartsWith(
@@ -410,10 +415,10 @@ public sealed class StatusScenarioTests
     [InlineData(7UL)]
     [InlineData(5UL)]
     [InlineData(9UL)]
-    public void FollowersOfOneClusterAndTheLeaderOfAnotherAreNotHealthy(ulong term)
+    public void StatusIsNotHealthyWhenTheLeaderBelongsToAnotherCluster(ulong term)
     {
-        var asked = new StatusCliFixture();
-        using var cluster = asked.Simulated();
+        var fixture = new StatusCliFixture();
+        using var cluster = fixture.Simulated();
         using var other = new SimulatedCluster(
             new SimulatorOptions
             {
@@ -423,11 +428,11 @@ public sealed class StatusScenarioTests
                 WritesPerSecond = 0,
                 MemberHosts = ["10.9.0.1:9998", "10.9.0.2:9998", "10.9.0.3:9998"],
             },
-            asked.Clock
+            fixture.Clock
         );
         var config = StatusCliFixture.Config(cluster);
         config = config with { Members = [StatusCliFixture.Config(other).Members[0], .. config.Members[1..]] };
-        var report = Assert.Single(asked.Judge(_ => new SimulatorHandler([cluster, other], asked.Clock), config));
+        var report = Assert.Single(fixture.Judge(_ => new SimulatorHandler([cluster, other], fixture.Clock), config));
 
         Assert.Contains(
             "10.0.0.2:9998 names another leader than 10.9.0.1:9998: 10.0.0.1:9998 in term 7",
@@ -437,12 +442,12 @@ public sealed class StatusScenarioTests
         Assert.NotEqual(ExitCodes.Done, new ExitRule(Severity.Ticket).GetCode(report));
     }
 
-    /// <summary>Each member takes the leader's address from its own file.</summary>
+    /// <summary>Each member reads the leader's address from its own configuration file.</summary>
     [Fact]
-    public void MembersThatSpellTheLeaderDifferentlyAreOneCluster()
+    public void StatusIsHealthyWhenMembersSpellTheLeaderAddressDifferently()
     {
-        var asked = new StatusCliFixture();
-        using var cluster = asked.Simulated();
+        var fixture = new StatusCliFixture();
+        using var cluster = fixture.Simulated();
         var edit = new Alerts.AnswerEdit(
             "10.0.0.2:9998",
             "/stat",
@@ -450,8 +455,8 @@ public sealed class StatusScenarioTests
         );
 
         var report = Assert.Single(
-            asked.Judge(
-                _ => new Alerts.EditedMembers(new SimulatorHandler([cluster], asked.Clock), [edit]),
+            fixture.Judge(
+                _ => new Alerts.EditedMembers(new SimulatorHandler([cluster], fixture.Clock), [edit]),
                 StatusCliFixture.Config(cluster)
             )
         );
@@ -459,9 +464,9 @@ public sealed class StatusScenarioTests
         Assert.Equal(ExitCodes.Done, new ExitRule(Severity.Ticket).GetCode(report));
     }
 
-    /// <summary>Its canary sees more than a look does.</summary>
+    /// <summary>The exporter's canary can detect failures that a one-off check cannot.</summary>
     [Fact]
-    public void AClusterForWhichTheExporterPagesIsNotHealthy()
+    public void ClusterIsNotHealthyWhileTheExporterHasAPageForIt()
     {
         var report = Healthy() with { Alerts = Alert("ClientsCannotWrite", "prod-z0", "critical") };
 
@@ -475,13 +480,15 @@ public sealed class StatusScenarioTests
 
     private static StatusReport Healthy()
     {
-        var asked = new StatusCliFixture();
-        using var cluster = asked.Simulated();
-        return Judge(asked, cluster);
+        var fixture = new StatusCliFixture();
+        using var cluster = fixture.Simulated();
+        return Judge(fixture, cluster);
     }
 
-    private static StatusReport Judge(StatusCliFixture asked, SimulatedCluster cluster) =>
-        Assert.Single(asked.Judge(_ => new SimulatorHandler([cluster], asked.Clock), StatusCliFixture.Config(cluster)));
+    private static StatusReport Judge(StatusCliFixture fixture, SimulatedCluster cluster) =>
+        Assert.Single(
+            fixture.Judge(_ => new SimulatorHandler([cluster], fixture.Clock), StatusCliFixture.Config(cluster))
+        );
 
     private static ExporterAlerts Alert(string name, string cluster, string severity, string? firesAt = null) =>
         new(
@@ -507,8 +514,8 @@ public sealed class StatusScenarioTests
     private static IEnumerable<string> Names(IEnumerable<string> alerts) =>
         alerts.Select(name => name == "QuorumLost" ? "NoLeader" : name).Distinct().Order(StringComparer.Ordinal);
 
-    /// <summary>In its first answers the leader calls its peers inactive.</summary>
-    private sealed class DeafLeader(HttpMessageHandler inner, int answers) : DelegatingHandler(inner)
+    /// <summary>Makes the leader report its peers as inactive in its first /stat responses.</summary>
+    private sealed class InactivePeersHandler(HttpMessageHandler inner, int answers) : DelegatingHandler(inner)
     {
         private int _left = answers;
 

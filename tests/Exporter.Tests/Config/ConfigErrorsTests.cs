@@ -3,13 +3,14 @@ namespace ClustermgrExporter.Tests.Config;
 public sealed class ConfigErrorsTests(ConfigFolder folder) : IClassFixture<ConfigFolder>
 {
     [Fact]
-    public void EveryMistakeIsNamedWithItsLineAndWithoutTheSecret() =>
+    public void ConfigErrorsIncludeTheLineNumberAndNeverTheSecret() =>
         MistakeTable.AssertMatches(
             "tests/Exporter.Tests/Golden/config-errors.txt",
             yaml => [.. folder.ErrorsOf(yaml), .. folder.WarningsOf(yaml).Select(warning => $"warning: {warning}")]
         );
 
-    /// <summary>What a table of text cannot hold, or an editor would change.</summary>
+    /// <summary>These inputs cannot go into the golden file, because they are invisible or an editor would alter
+    /// them.</summary>
     [Theory]
     [InlineData("", "1: the file is empty; start from exporter.example.yaml")]
     [InlineData("clusters: []\0\nname: a\n", "1: holds a control character; the file must be plain text")]
@@ -20,7 +21,8 @@ public sealed class ConfigErrorsTests(ConfigFolder folder) : IClassFixture<Confi
         "1: clusters[0].members[0] \"http://a\\ufffd:9998\" holds a blank or a character that does not print; write "
             + "http://host:9998"
     )]
-    public void WhatDoesNotPrintIsNamedToo(string file, string error) => Assert.Equal([error], folder.ErrorsOf(file));
+    public void EmptyFileTabsAndControlCharactersAreReported(string file, string error) =>
+        Assert.Equal([error], folder.ErrorsOf(file));
 
     [Fact]
     public void NestingThatWouldOverflowTheStackIsRefused() =>
@@ -30,7 +32,7 @@ public sealed class ConfigErrorsTests(ConfigFolder folder) : IClassFixture<Confi
         );
 
     [Fact]
-    public void MoreClustersThanOneExporterPollsAreRefused()
+    public void MoreThan10000ClustersAreRejected()
     {
         string List(int count) =>
             string.Concat(Enumerable.Range(0, count).Select(i => $"- {{ name: c{i}, members: [http://h{i}:9998] }}\n"));
@@ -42,7 +44,7 @@ public sealed class ConfigErrorsTests(ConfigFolder folder) : IClassFixture<Confi
     }
 
     [Fact]
-    public void ATextMayBeLongButNotEndless()
+    public void OverlongClusterNameOrMemberUrlIsRejected()
     {
         string File(int name, string url) => $"clusters: [{{ name: {new string('n', name)}, members: ['{url}'] }}]";
         Assert.Empty(folder.ErrorsOf(File(200, "http://h:9998")));
@@ -57,9 +59,9 @@ public sealed class ConfigErrorsTests(ConfigFolder folder) : IClassFixture<Confi
     }
 
     [Fact]
-    public void AFileThatMayNotBeReadSaysSo()
+    public void UnreadableSecretFileReportsPermissionDenied()
     {
-        // Root can read every file.
+        // Root can read any file, so the permission error would not occur.
         Assert.SkipWhen(OperatingSystem.IsWindows() || Environment.IsPrivilegedProcess, "runs as root");
         folder.Write("locked", ConfigFolder.SecretText, 0);
         Assert.Equal(

@@ -3,7 +3,7 @@ using Clustermgr.Formatting;
 
 namespace ClustermgrExporter.Tests.Config;
 
-/// <summary>docs/configuration.md lists every flag and every key, with the defaults of the program.</summary>
+/// <summary>Checks that docs/configuration.md lists every flag and key, with the correct defaults.</summary>
 public sealed class ConfigurationDocumentTests
 {
     private const string Path = "docs/configuration.md";
@@ -13,7 +13,7 @@ public sealed class ConfigurationDocumentTests
     );
 
     [Fact]
-    public void TheFlagsAreThoseThatAreParsed()
+    public void DocumentedFlagTableMatchesTheServeFlags()
     {
         var table = new StringBuilder("| flag | variable | description |\n|---|---|---|\n");
         foreach (var option in new ServeFlags().All.Where(option => !option.Hidden))
@@ -33,7 +33,7 @@ public sealed class ConfigurationDocumentTests
     }
 
     [Fact]
-    public void EveryKeyOfBothFilesIsThereAndNoOther()
+    public void DocumentListsExactlyTheKeysOfTheExporterAndWebConfigs()
     {
         string[] keys =
         [
@@ -57,7 +57,7 @@ public sealed class ConfigurationDocumentTests
     }
 
     [Fact]
-    public void TheDefaultsAreThoseInForce()
+    public void DocumentedDefaultsMatchTheCode()
     {
         var config = new ExporterConfig { Clusters = [] };
         (string Key, string Default)[] defaults =
@@ -73,9 +73,9 @@ public sealed class ConfigurationDocumentTests
         Assert.All(defaults, entry => Assert.Contains($"| `{entry.Key}` | {entry.Default} |", DocumentText));
     }
 
-    /// <summary>Its certificates do not exist here, and are replaced by those of the test.</summary>
+    /// <summary>The test generates the certificate files that the example refers to.</summary>
     [Fact]
-    public void TheHardenedSetIsTaken()
+    public void DocumentedHardenedWebConfigLoadsWithoutErrors()
     {
         using var folder = new TempFolder();
         using var authority = new Certificates();

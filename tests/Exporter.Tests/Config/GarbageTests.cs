@@ -23,14 +23,14 @@ public sealed class GarbageTests(ConfigFolder folder) : IClassFixture<ConfigFold
     }
 
     [Fact]
-    public void ADamagedFileIsReadOrRefusedButNeverThrows() =>
+    public void ConfigLoaderNeverThrowsOnARandomlyEditedExample() =>
         Check.One(
             FsCheck.Config.QuickThrowOnFailure.WithReplay(1, 1).WithMaxTest(1500),
             Prop.ForAll(Arb.From(Mutants), text => IsSound(text, folder.Parse(text)))
         );
 
     [Fact]
-    public void TextFromYamlsOwnAlphabetIsReadOrRefusedButNeverThrows() =>
+    public void ConfigLoaderNeverThrowsOnRandomYamlPunctuation() =>
         Check.One(
             FsCheck.Config.QuickThrowOnFailure.WithReplay(1, 1).WithMaxTest(3000),
             Prop.ForAll(
@@ -42,7 +42,7 @@ public sealed class GarbageTests(ConfigFolder folder) : IClassFixture<ConfigFold
         );
 
     [Fact]
-    public void RandomBytesAreRefusedInOneLine() =>
+    public void RandomBytesAreRejectedWithSingleLineErrors() =>
         Check.One(
             FsCheck.Config.QuickThrowOnFailure.WithReplay(1, 1).WithMaxTest(200),
             Prop.ForAll<byte[]>(bytes =>
@@ -53,7 +53,8 @@ public sealed class GarbageTests(ConfigFolder folder) : IClassFixture<ConfigFold
             })
         );
 
-    // True for errors or a configuration, but not both; each error is one line, points into the file, and is in order.
+    // True if the result has either errors or a configuration, and the errors are single lines with valid, ascending
+    // line numbers.
     private static bool IsSound(string text, ConfigResult result)
     {
         var lines = text.Count(character => character is '\n' or '\r' or '\u0085' or '\u2028') + 1;

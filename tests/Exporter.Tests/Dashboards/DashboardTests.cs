@@ -4,22 +4,23 @@ namespace ClustermgrExporter.Tests.Dashboards;
 
 public sealed class DashboardTests
 {
-    /// <summary>A ConfigMap with the escaped file must stay below the limit of kubectl apply.</summary>
-    private const int MostBytes = 192 * 1024;
+    /// <summary>Keeps a ConfigMap with the escaped dashboard below the 256 KiB annotation limit of kubectl
+    /// apply.</summary>
+    private const int MaxBytes = 192 * 1024;
 
-    /// <summary>Rows of the grid that fit on a laptop's screen without scrolling.</summary>
+    /// <summary>The number of Grafana grid rows that fit on a laptop screen without scrolling.</summary>
     private const int FirstScreen = 20;
 
     public static TheoryData<string> Shipped => [.. Names];
 
     [Theory]
     [MemberData(nameof(Shipped))]
-    public void AShippedDashboardHasNoProblem(string name) =>
+    public void ShippedDashboardPassesTheQueryAndNameChecks(string name) =>
         Assert.Empty(Problems(Load(GoldenFile.GetRepositoryRoot(), name)));
 
     [Theory]
     [MemberData(nameof(Shipped))]
-    public void AShippedDashboardIsClassicJsonUnderTheNameThatTheRulesLinkTo(string name)
+    public void ShippedDashboardUsesClassicJsonAndTheUidThatAlertsLinkTo(string name)
     {
         var dashboard = Load(GoldenFile.GetRepositoryRoot(), name);
 
@@ -28,30 +29,30 @@ public sealed class DashboardTests
         Assert.False(dashboard.Json.ContainsKey("id"), "an id is valid in one Grafana only");
         Assert.Distinct(dashboard.Panels.Select(panel => panel["id"]!.GetValue<int>()));
         Assert.False(dashboard.Json["editable"]!.GetValue<bool>());
-        Assert.InRange(new FileInfo(PathOf(GoldenFile.GetRepositoryRoot(), name)).Length, 1, MostBytes);
+        Assert.InRange(new FileInfo(PathOf(GoldenFile.GetRepositoryRoot(), name)).Length, 1, MaxBytes);
         Assert.Equal(
             ["Leader changes", "Exporter restarts"],
             dashboard.Annotations.Select(annotation => Text(annotation, "name")).Except(["Alerts", "Pages"])
         );
     }
 
-    /// <summary>Free space also shrinks when disks break, and nobody writes.</summary>
+    /// <summary>Free space is no measure of the write rate, because it also shrinks when disks break.</summary>
     [Theory]
     [InlineData("fleet")]
     [InlineData("cluster")]
-    public void HowLongSpaceLastsGoesByTheUsedSpace(string name)
+    public void TimeUntilFullIsComputedFromUsedSpace(string name)
     {
         var text = File.ReadAllText(PathOf(GoldenFile.GetRepositoryRoot(), name));
 
         var compared = Regex
             .Matches(text, @"(clustermgr_space_\w+)\{[^}]*\} offset")
-            .Select(one => one.Groups[1].Value);
+            .Select(match => match.Groups[1].Value);
 
         Assert.Equal(["clustermgr_space_used_bytes"], compared);
     }
 
     [Fact]
-    public void TheFirstScreenOfAClusterAnswersTheFiveQuestions()
+    public void ClusterDashboardShowsTheKeyPanelsWithoutScrolling()
     {
         var seen = Objects(Load(GoldenFile.GetRepositoryRoot(), "cluster").Json, "panels")
             .Where(panel =>

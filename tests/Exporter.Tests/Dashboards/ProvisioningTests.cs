@@ -6,7 +6,7 @@ public sealed class ProvisioningTests
     private const string Source = "dashboards/provisioning/datasources/clustermgr.yaml";
 
     [Fact]
-    public void TheProviderReadsTheFolderOfDashboardsAndNothingElse()
+    public void DashboardProviderLoadsFilesFromTheConfiguredDirectory()
     {
         var provider = Assert.IsType<YamlMappingNode>(Assert.Single(File(Provider).List("providers")));
 
@@ -19,14 +19,14 @@ public sealed class ProvisioningTests
     }
 
     [Fact]
-    public void TheDataSourceIsAPrometheusWhoseScrapeIntervalIsThatOfTheExample()
+    public void DataSourceUsesTheScrapeIntervalOfThePrometheusExample()
     {
         var source = Assert.IsType<YamlMappingNode>(Assert.Single(File(Source).List("datasources")));
 
         Assert.Equal(["name", "type", "access", "url", "jsonData"], Keys(source));
         Assert.Equal("prometheus", source.Text("type"));
         Assert.Equal("$PROMETHEUS_URL", source.Text("url"));
-        // Grafana derives $__rate_interval from it.
+        // Grafana derives $__rate_interval from timeInterval, so that must equal the scrape interval.
         Assert.Equal(
             AlertFiles.Yaml("alerts/prometheus.example.yaml").Map("global").Text("scrape_interval"),
             source.Map("jsonData").Text("timeInterval")
@@ -34,7 +34,7 @@ public sealed class ProvisioningTests
     }
 
     [Fact]
-    public void WhatTheLinterIsToLeaveAloneHasAReason()
+    public void EveryDashboardLintExclusionHasAReason()
     {
         var rules = AlertFiles.Yaml("dashboards/.lint").Map("exclusions");
 
@@ -44,7 +44,7 @@ public sealed class ProvisioningTests
     }
 
     [Fact]
-    public void TheReadmeNamesEveryFileAndVariable()
+    public void DashboardsReadmeMentionsEveryFileAndVariable()
     {
         var readme = AlertFiles.Text("dashboards/README.md");
 

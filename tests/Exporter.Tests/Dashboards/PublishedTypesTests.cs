@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Tests.Dashboards;
 
-/// <summary>Checks the dashboards with the types that Grafana publishes; tests/web/dashboards/typed.ts describes what
-/// those cannot check.</summary>
+/// <summary>Type-checks the dashboards against Grafana's published TypeScript schema. tests/web/dashboards/typed.ts
+/// describes what the schema does not cover.</summary>
 [Trait("Run", "release")]
 public sealed class PublishedTypesTests
 {
@@ -9,8 +9,8 @@ public sealed class PublishedTypesTests
 
     private static readonly string WebFolder = Path.Combine(GoldenFile.GetRepositoryRoot(), "tests", "web");
 
-    /// <summary>Texts that are in cluster.json, each with a typical mistake.</summary>
-    private static readonly ImmutableArray<(string Right, string Wrong)> Slips =
+    /// <summary>Fragments of cluster.json, each paired with a typical typo that the type check must catch.</summary>
+    private static readonly ImmutableArray<(string Right, string Wrong)> Typos =
     [
         ("\"type\": \"stat\"", "\"type\": \"stats\""),
         ("\"graphMode\": \"none\"", "\"graphMode\": \"nothing\""),
@@ -29,16 +29,16 @@ public sealed class PublishedTypesTests
         ("\"iconColor\"", "\"iconColour\""),
     ];
 
-    /// <summary>The newest minor version of each major version that the dashboards support. The dashboards use no
-    /// property that one of these does not know.</summary>
+    /// <summary>Uses the latest minor release of each supported major version of Grafana. Each must know every property
+    /// that the dashboards use.</summary>
     [Theory]
     [InlineData("grafana-schema-10", "node10")]
     [InlineData("grafana-schema-11", "node10")]
     [InlineData("grafana-schema-12", "bundler")]
     [InlineData(Newest, "bundler")]
-    public async Task EveryDashboardIsOfThePublishedType(string package, string resolution)
+    public async Task DashboardsTypeCheckAgainstEachSupportedGrafanaSchema(string package, string resolution)
     {
-        var (exit, said) = await CheckAsync(
+        var (exit, output) = await CheckAsync(
             Dashboard.Names.Select(name =>
                 (name, File.ReadAllText(Dashboard.PathOf(GoldenFile.GetRepositoryRoot(), name)))
             ),
@@ -46,31 +46,31 @@ public sealed class PublishedTypesTests
             resolution
         );
 
-        Assert.Equal((0, ""), (exit, said));
+        Assert.Equal((0, ""), (exit, output));
     }
 
     [Fact]
-    public async Task ADashboardWithASlipIsNot()
+    public async Task DashboardWithATypoFailsTheTypeCheck()
     {
         var cluster = await File.ReadAllTextAsync(
             Dashboard.PathOf(GoldenFile.GetRepositoryRoot(), "cluster"),
             TestContext.Current.CancellationToken
         );
-        Assert.All(Slips, slip => Assert.Contains(slip.Right, cluster, StringComparison.Ordinal));
+        Assert.All(Typos, slip => Assert.Contains(slip.Right, cluster, StringComparison.Ordinal));
 
-        var (_, said) = await CheckAsync(
-            Slips.Select((slip, i) => ($"slip{i}", Once(cluster, slip.Right, slip.Wrong)))
+        var (_, output) = await CheckAsync(
+            Typos.Select((slip, i) => ($"slip{i}", Once(cluster, slip.Right, slip.Wrong)))
         );
 
         Assert.All(
-            Enumerable.Range(0, Slips.Length),
-            i => Assert.Contains($"slip{i}.ts(", said, StringComparison.Ordinal)
+            Enumerable.Range(0, Typos.Length),
+            i => Assert.Contains($"slip{i}.ts(", output, StringComparison.Ordinal)
         );
     }
 
-    /// <summary>Runs tsc on the dashboards as values of the published type.</summary>
+    /// <summary>Runs tsc with each dashboard declared as a value of Grafana's dashboard type.</summary>
     /// <param name="package">The package to use as @grafana/schema.</param>
-    private static async Task<(int Exit, string Said)> CheckAsync(
+    private static async Task<(int Exit, string Output)> CheckAsync(
         IEnumerable<(string Name, string Json)> dashboards,
         string package = Newest,
         string resolution = "bundler"

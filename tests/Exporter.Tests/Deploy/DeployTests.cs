@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Tests.Deploy;
 
-/// <summary>The program must accept every configuration and every command line in the files for deployment.</summary>
+/// <summary>Checks that the program accepts every configuration and command line in deploy/.</summary>
 public sealed partial class DeployTests
 {
     private static readonly string RepositoryRoot = AlertFiles.InRepository("deploy");
@@ -12,7 +12,7 @@ public sealed partial class DeployTests
     [InlineData("kubernetes/central/exporter.yaml")]
     [InlineData("kubernetes/central-alerting/exporter.yaml")]
     [InlineData("kubernetes/sharded/exporter.yaml")]
-    public void ItsConfigurationsAreValid(string file)
+    public void DeploymentConfigsLoadWithoutErrorsOrWarnings(string file)
     {
         var loaded = ConfigLoader.Load(Path.Combine(RepositoryRoot, file), new Dictionary<string, string>());
         Assert.Empty(loaded.Errors);
@@ -25,7 +25,7 @@ public sealed partial class DeployTests
     [InlineData("kubernetes/central-alerting/statefulset.yaml")]
     [InlineData("kubernetes/sharded/statefulset.yaml")]
     [InlineData("kubernetes/sidecar/statefulset-patch.yaml")]
-    public void TheProgramTakesTheArgumentsOfAPod(string file)
+    public void KubernetesContainerArgumentsParseWithoutErrors(string file)
     {
         var container = (YamlMappingNode)Yaml(file).Map("spec").Map("template").Map("spec").List("containers").Single();
         var arguments = container.Words("args").ToList();
@@ -37,7 +37,7 @@ public sealed partial class DeployTests
     }
 
     [Fact]
-    public async Task TheServicesOfComposeStartWithWhatIsThere()
+    public async Task ComposeServicesHaveValidCommandsMountsAndConfigs()
     {
         var services = Yaml("compose/compose.yaml").Map("services");
         var exporter = services.Map("exporter");
@@ -51,20 +51,19 @@ public sealed partial class DeployTests
                 Assert.EndsWith(":ro", volume, StringComparison.Ordinal);
             }
         }
-        // In one folder, as they are mounted.
+        // Put the rules and the configuration into one directory, as Compose mounts them.
         using var folder = new TempFolder();
         File.Copy(AlertFiles.InRepository(AlertFiles.Rules), Path.Combine(folder.Path, "clustermgr.rules.yaml"));
         var prometheus = folder.Write("prometheus.yaml", Text("compose/prometheus.yaml"));
-        var (exit, said) = await ExternalTool.RunAsync("promtool", ["check", "config", prometheus], null, Ct);
-        Assert.True(exit == 0, said);
+        var (exit, output) = await ExternalTool.RunAsync("promtool", ["check", "config", prometheus], null, Ct);
+        Assert.True(exit == 0, output);
         var alertmanager = Path.Combine(RepositoryRoot, "compose/alertmanager.yaml");
-        (exit, said) = await ExternalTool.RunAsync("amtool", ["check-config", alertmanager], null, Ct);
-        Assert.True(exit == 0, said);
+        (exit, output) = await ExternalTool.RunAsync("amtool", ["check-config", alertmanager], null, Ct);
+        Assert.True(exit == 0, output);
     }
 
-    /// <summary>It must scrape like the example that explains the settings.</summary>
     [Fact]
-    public void ThePrometheusOfComposeIsTheExamples()
+    public void ComposePrometheusUsesTheScrapeSettingsOfTheExample()
     {
         var made = Yaml("compose/prometheus.yaml");
         var example = AlertFiles.Yaml("alerts/prometheus.example.yaml");
@@ -76,26 +75,26 @@ public sealed partial class DeployTests
     }
 
     [Fact]
-    public void TheProgramTakesWhatTheUnitGivesIt()
+    public void SystemdUnitArgumentsParseWithoutErrors()
     {
         var unit = Text("systemd/clustermgr-exporter.service");
         var start = ExecStart().Match(unit).Groups[1].Value;
         Assert.Equal("", CommandCalls.Complaint(start.Replace(" $ARGS", "", StringComparison.Ordinal)));
         var examples = Arguments()
             .Matches(Text("systemd/clustermgr-exporter.default"))
-            .Select(one => one.Groups[1].Value);
+            .Select(match => match.Groups[1].Value);
         Assert.Equal(2, examples.Count());
         Assert.All(examples, example => Assert.Equal("", CommandCalls.Complaint(example)));
     }
 
-    /// <summary>A unit that is installed and not configured must not fail at each boot.</summary>
+    /// <summary>An installed but unconfigured unit must not fail at every boot.</summary>
     [Theory]
     [InlineData("ARGS=", false)]
     [InlineData("ARGS=--web.config.file=/etc/clustermgr-exporter/web.yaml", false)]
     [InlineData("ARGS=--log.level=debug --clustermgr.url=http://a:9998", true)]
     [InlineData("ARGS=--config.file=/srv/exporter.yaml", true)]
     [InlineData("CLUSTERMGR_EXPORTER_CLUSTERMGR_URL=http://a:9998", true)]
-    public async Task TheUnitIsSkippedWithoutAConfiguration(string set, bool starts)
+    public async Task SystemdUnitIsSkippedWithoutAConfiguration(string set, bool starts)
     {
         var condition = ExecCondition().Match(Text("systemd/clustermgr-exporter.service")).Groups[1].Value;
         var (exit, _) = await ExternalTool.RunAsync("env", ["-i", set, "sh", "-c", condition], null, Ct);
@@ -103,7 +102,7 @@ public sealed partial class DeployTests
     }
 
     [Fact]
-    public void TheImageRunsAsNobodyOfNoteAndChecksItself()
+    public void DockerImageRunsAsNonRootAndHasAHealthCheck()
     {
         var image = AlertFiles.Text("Dockerfile");
         Assert.Contains("\nUSER 1654:1654\n", image, StringComparison.Ordinal);
@@ -113,9 +112,8 @@ public sealed partial class DeployTests
         Assert.DoesNotMatch("(?m)^FROM [^ ]+(:latest)?( AS .*)?$(?<!:[0-9].*)", image);
     }
 
-    /// <summary>All files that people copy from use the same version.</summary>
     [Fact]
-    public void EveryImageHasOneVersion() =>
+    public void AllManifestsUseTheSameImageVersion() =>
         Assert.Single(
             Directory
                 .EnumerateFiles(RepositoryRoot, "*.yaml", SearchOption.AllDirectories)
@@ -125,7 +123,7 @@ public sealed partial class DeployTests
         );
 
     [Fact]
-    public void TheProgramTakesEveryCallOfTheDocument()
+    public void DeployGuideCommandLinesParseWithoutErrors()
     {
         var calls = Markdown
             .Blocks(AlertFiles.Text("docs/deploy.md").Split('\n'))
@@ -137,11 +135,10 @@ public sealed partial class DeployTests
         Assert.All(calls, call => Assert.Equal("", CommandCalls.Complaint(call)));
     }
 
-    /// <summary>Every file of this repository that the document names exists.</summary>
     [Fact]
-    public void WhatTheDocumentNamesIsThere()
+    public void FilesMentionedInTheDeployGuideExist()
     {
-        var named = Named().Matches(AlertFiles.Text("docs/deploy.md")).Select(one => one.Groups[1].Value).ToList();
+        var named = Named().Matches(AlertFiles.Text("docs/deploy.md")).Select(match => match.Groups[1].Value).ToList();
         Assert.NotEmpty(named);
         Assert.All(named, path => Assert.True(Path.Exists(AlertFiles.InRepository(path)), path));
     }

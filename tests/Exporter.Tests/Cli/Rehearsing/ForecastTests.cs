@@ -1,19 +1,20 @@
 namespace ClustermgrExporter.Tests.Cli.Rehearsing;
 
-/// <summary>Compares the forecast of a rehearsal with what the shipped rules raise from scrapes of the exporter's
-/// pages. Both evaluate the rules as Prometheus does (PromtoolTests).</summary>
+/// <summary>Compares the alerts that a rehearsal predicts with those that the shipped rules raise from scraped
+/// series.</summary>
 public sealed class ForecastTests(ITestOutputHelper output)
 {
-    /// <summary>No rule waits exactly so long: only one of the two would see an alert of the last moment.</summary>
+    /// <summary>A duration that equals no rule's "for", so that no alert fires at the very end, where only one side
+    /// would see it.</summary>
     private const string Lasts = "31:00";
 
-    /// <summary>Between two evaluations of the other: every 15 s and every 10 s.</summary>
+    /// <summary>The allowed timing difference: one side evaluates the rules every 15 s, the other every 10 s.</summary>
     private static readonly TimeSpan MaxDistance = TimeSpan.FromSeconds(15);
 
-    /// <summary>An incident is scraped 2.5 s after the time of each step.</summary>
+    /// <summary>IncidentRun scrapes 2.5 s after the nominal time of each step.</summary>
     private static readonly TimeSpan LabelOffset = TimeSpan.FromSeconds(2.5);
 
-    /// <summary>One of each kind; with INCIDENT=, as in tests/release.sh, all.</summary>
+    /// <summary>Four representative scenarios, or all of them if INCIDENT is set, as tests/release.sh does.</summary>
     public static TheoryData<string> Scenarios =>
         Environment.GetEnvironmentVariable("INCIDENT") is null
             ? ["quorum-lost", "idc-lost", "repair-off", "proxies-lost"]
@@ -21,16 +22,16 @@ public sealed class ForecastTests(ITestOutputHelper output)
 
     [Theory]
     [MemberData(nameof(Scenarios))]
-    public async Task TheAlertsAreThoseOfTheRulesAndComeWhenTheyDo(string name)
+    public async Task ForecastPredictsTheAlertsOfTheRulesAndTheirTiming(string name)
     {
         var scenario = Scenario.Parse(name).WithoutRecovery;
-        var incident = new AlertIncident($"unmended-{name}", Lasts, [], story => scenario.Play(story.Cluster))
+        var incident = new AlertIncident($"unmended-{name}", Lasts, [], run => scenario.Play(run.Cluster))
         {
             Shape = options => scenario.Configure(AlertIncident.Quick(options)),
         };
         var fired = IncidentRun.Play(incident).Evaluate(Matrix.Rules);
 
-        var foretold = await Forecast.PredictAsync(
+        var predicted = await Forecast.PredictAsync(
             scenario,
             incident.Shape(new SimulatorOptions { FirstLeader = 1 }),
             "prod",
@@ -38,7 +39,7 @@ public sealed class ForecastTests(ITestOutputHelper output)
             IncidentRun.Time(Lasts)
         );
 
-        var firsts = foretold
+        var firsts = predicted
             .GroupBy(alert => alert.Rule.ShortName)
             .ToDictionary(group => group.Key, group => group.Min(alert => alert.At));
         output.WriteLine($"{fired}\n{string.Join('\n', firsts.Select(alert => $"{alert.Value} {alert.Key}"))}");
@@ -48,8 +49,8 @@ public sealed class ForecastTests(ITestOutputHelper output)
                 .Firings.Select(firing => $"{firing.Alert}{{{firing.Labels}}}")
                 .Distinct()
                 .Order(StringComparer.Ordinal),
-            foretold
-                .Select(alert => $"{alert.Rule.ShortName}{{{Telling(alert.Message)}}}")
+            predicted
+                .Select(alert => $"{alert.Rule.ShortName}{{{FormatLabels(alert.Message)}}}")
                 .Distinct()
                 .Order(StringComparer.Ordinal)
         );
@@ -57,14 +58,14 @@ public sealed class ForecastTests(ITestOutputHelper output)
             fired.Firings.GroupBy(firing => firing.Alert),
             firing =>
                 Assert.InRange(
-                    firing.Min(one => one.From) + LabelOffset,
+                    firing.Min(period => period.From) + LabelOffset,
                     firsts[firing.Key] - MaxDistance,
                     firsts[firing.Key] + MaxDistance
                 )
         );
     }
 
-    private static string Telling(AlertMessage alert) =>
+    private static string FormatLabels(AlertMessage alert) =>
         string.Join(
             ',',
             alert

@@ -2,7 +2,7 @@ using ClustermgrExporter.Tests.Dashboards;
 
 namespace ClustermgrExporter.Tests.Cli.RulesAndDashboards;
 
-/// <summary>The dashboards, adapted to a site.</summary>
+/// <summary>Tests the dashboards command, which prints the Grafana dashboards with a site's customizations.</summary>
 public sealed partial class DashboardsVerbTests
 {
     private const string Matchers = "job=\"cm\",dc=~\"eu|us\"";
@@ -13,11 +13,11 @@ public sealed partial class DashboardsVerbTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    public void WithoutFlagsItIsTheShippedFileByteForByte(string name) =>
+    public void DashboardsCommandPrintsTheShippedFileWithoutFlags(string name) =>
         Assert.Equal(Shipped(name), Print("dashboards", name));
 
     [Fact]
-    public void AllOfThemAreWrittenIntoAFolder()
+    public void OutputFlagWritesAllDashboardsToADirectory()
     {
         Assert.Equal(Dashboard.Names, DashboardsVerb.Names);
         using var folder = new TempFolder();
@@ -33,7 +33,7 @@ public sealed partial class DashboardsVerbTests
     }
 
     [Fact]
-    public void AConfigMapHoldsTheFileAndTheLabelByWhichItIsFound()
+    public void ConfigMapContainsTheDashboardAndTheGrafanaDiscoveryLabel()
     {
         var stream = new YamlStream();
         stream.Load(
@@ -49,14 +49,14 @@ public sealed partial class DashboardsVerbTests
             Assert.Equal("1", map.Map("metadata").Map("labels").Text("grafana_dashboard"));
             Assert.Equal("b", map.Map("metadata").Map("labels").Text("a"));
             Assert.Equal(Shipped(name), map.Map("data").Text($"clustermgr-{name}.json"));
-            // kubectl apply must be able to keep it in an annotation.
+            // kubectl apply stores the whole object in an annotation, which is limited to 256 KiB.
             Assert.True(map.Map("data").Text($"clustermgr-{name}.json").Length < 256 << 10);
         }
     }
 
     [Theory]
     [MemberData(nameof(Names))]
-    public async Task ASelectorIsOnEverySeriesAndPromtoolTakesTheQueries(string name)
+    public async Task SelectorIsAddedToEverySeriesAndPromtoolAcceptsTheQueries(string name)
     {
         var text = Print("dashboards", name, $"--selector={Matchers}");
 
@@ -75,14 +75,14 @@ public sealed partial class DashboardsVerbTests
             rules.Append($"  - record: query{i}\n    expr: |\n      {plain}\n");
         }
         using var folder = new TempFolder();
-        var (exit, said) = await ExternalTool.RunAsync(
+        var (exit, toolOutput) = await ExternalTool.RunAsync(
             "promtool",
             ["check", "rules", folder.Write("q.yaml", rules.ToString())],
             null,
             Ct
         );
-        Assert.True(exit == 0, said);
-        // Nothing else may change.
+        Assert.True(exit == 0, toolOutput);
+        // Removing the selector again must give the shipped file.
         Assert.Equal(
             Shipped(name),
             text.Replace(Matchers.Replace("\"", "\\\"", StringComparison.Ordinal) + ",", "", StringComparison.Ordinal)
@@ -95,7 +95,7 @@ public sealed partial class DashboardsVerbTests
     }
 
     [Fact]
-    public void SeveritiesAreThoseOfTheSiteInQueriesAndInTheirLook()
+    public void SeverityFlagRenamesSeveritiesInQueriesAndColourMappings()
     {
         var fleet = Print("dashboards", "fleet", "--severity=page=ticket,ticket=info");
         Assert.Contains("severity=~\\\"ticket|info\\\"", fleet, StringComparison.Ordinal);
@@ -109,7 +109,7 @@ public sealed partial class DashboardsVerbTests
     }
 
     [Fact]
-    public void WhatIsWrongIsSaid()
+    public void InvalidDashboardNameOrOutputPathIsAnError()
     {
         Assert.Equal(
             (2, "", "there is no dashboard \"flet\"; did you mean \"fleet\"?\n"),
@@ -137,19 +137,19 @@ public sealed partial class DashboardsVerbTests
     private static IEnumerable<string> Queries(string dashboard) =>
         Dashboard
             .Everything(JsonNode.Parse(dashboard))
-            .Select(one => one["expr"])
+            .Select(node => node["expr"])
             .OfType<JsonValue>()
             .Select(query => query.GetValue<string>());
 
     private static JsonObject Evaluate(string dashboard) =>
         Dashboard
             .Everything(JsonNode.Parse(dashboard))
-            .Single(one =>
-                one.Count > 1
-                && one.All(pair =>
+            .Single(node =>
+                node.Count > 1
+                && node.All(pair =>
                     pair.Value is JsonObject look && (string?)look["text"] == pair.Key && look.ContainsKey("color")
                 )
-                && one.ContainsKey("ticket")
+                && node.ContainsKey("ticket")
             );
 
     [GeneratedRegex(
