@@ -2,8 +2,8 @@ using ClustermgrExporter.Hosting;
 
 namespace ClustermgrExporter.Tests;
 
-/// <summary>Secrets that are changed in place, like a mounted Kubernetes secret: by replacing the link
-/// ..data.</summary>
+/// <summary>Reloading files that change on disk. Secrets are updated as Kubernetes does it, by replacing the ..data
+/// symlink.</summary>
 public sealed class FileWatcherTests : IDisposable
 {
     private readonly TempFolder _folder = new();
@@ -34,7 +34,7 @@ public sealed class FileWatcherTests : IDisposable
         Assert.DoesNotContain(_log.Lines, line => line.Contains("read again: ", StringComparison.Ordinal));
 
         Mount("second");
-        await PollAsync(() => Renewals() == 1); // logged last
+        await PollAsync(() => Renewals() == 1); // the log line is the last step of a reload
         Assert.Equal("second", Secret(running));
         Assert.Contains(
             "Information: files that the configuration names read again: 0 added, 0 removed, 1 changed (prod), 0 unchanged",
@@ -73,7 +73,6 @@ public sealed class FileWatcherTests : IDisposable
         );
     }
 
-    /// <summary>Only the secret is applied.</summary>
     [Fact]
     public async Task TheSettingsBesideANewSecretAreThoseInForce()
     {
@@ -114,8 +113,7 @@ public sealed class FileWatcherTests : IDisposable
         await PollAsync(() => _log.Lines.Any(line => line.EndsWith("; other rules apply", StringComparison.Ordinal)));
     }
 
-    /// <summary>A file that changes while it is read is read again, such as a key that is written after its
-    /// certificate.</summary>
+    /// <summary>For example, a private key may be written just after its certificate.</summary>
     [Fact]
     public async Task WhatChangesWhileItIsReadIsReadAgain()
     {
@@ -155,7 +153,7 @@ public sealed class FileWatcherTests : IDisposable
         await PollAgainAsync();
         Assert.Equal(1, reads);
         File.CreateSymbolicLink(path, path);
-        await PollAgainAsync(); // the same as a missing file
+        await PollAgainAsync(); // a symlink loop counts as a missing file, so nothing changes
         File.Delete(path);
         File.WriteAllText(path, "back");
         await PollAgainAsync();
@@ -167,14 +165,15 @@ public sealed class FileWatcherTests : IDisposable
 
     private async Task<string> PageAsync(RunningExporter running)
     {
-        _time.Advance(TimeSpan.FromSeconds(1)); // its own series are collected once a second
+        _time.Advance(TimeSpan.FromSeconds(1)); // the exporter caches its own metrics for one second
         using var http = new HttpClient { Timeout = TimeSpan.FromSeconds(30) };
         return await http.GetStringAsync(new Uri(running.Url, "metrics"), Ct);
     }
 
     private int Renewals() => _log.Lines.Count(line => line.Contains("read again: ", StringComparison.Ordinal));
 
-    /// <summary>Like the kubelet: creates a folder for the new version, and then the link to it.</summary>
+    /// <summary>Updates the secret as the kubelet does: writes a new directory, and then points the ..data symlink to
+    /// it.</summary>
     private void Mount(string secret)
     {
         var version = Directory.CreateDirectory(Path.Combine(_folder.Path, $"..version-{++_version}"));
@@ -187,14 +186,14 @@ public sealed class FileWatcherTests : IDisposable
         File.CreateSymbolicLink(link, version.Name);
     }
 
-    /// <summary>Three checks, which are 30 s, must be enough; how long a check really takes depends on the
-    /// machine.</summary>
+    /// <summary>Triggers up to three file checks (30 s on the test clock), and asserts that the condition becomes
+    /// true.</summary>
     private async Task PollAsync(Func<bool> until)
     {
         for (var look = 0; look < 3 && !until(); look++)
         {
             _time.Advance(FileWatcher.Interval);
-            // The last one may take longer.
+            // Wait longer after the last check, because its real duration depends on the machine.
             for (var wait = 0; wait < (look < 2 ? 20 : 3000) && !until(); wait++)
             {
                 await Task.Delay(10, Ct);
@@ -203,7 +202,7 @@ public sealed class FileWatcherTests : IDisposable
         Assert.True(until(), string.Join('\n', _log.Lines));
     }
 
-    /// <summary>Checks three times; nothing must happen.</summary>
+    /// <summary>Triggers three file checks, without waiting for a condition.</summary>
     private async Task PollAgainAsync()
     {
         for (var look = 0; look < 3; look++)

@@ -9,7 +9,7 @@ using Microsoft.Extensions.Logging;
 
 namespace ClustermgrExporter.Tests;
 
-/// <summary>The exporter inside another program.</summary>
+/// <summary>The exporter embedded in another program through AddClustermgrExporter.</summary>
 public sealed class HostedExporterTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
@@ -120,7 +120,8 @@ public sealed class HostedExporterTests
         );
     }
 
-    /// <summary>If one of three members is configured, the cluster must not be taken for a cluster of one.</summary>
+    /// <summary>If only one of three members is configured, it must not be mistaken for a single-member
+    /// cluster.</summary>
     [Theory]
     [InlineData(1, true)]
     [InlineData(3, false)]

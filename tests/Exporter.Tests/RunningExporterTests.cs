@@ -3,7 +3,8 @@ using ClustermgrExporter.Web;
 
 namespace ClustermgrExporter.Tests;
 
-/// <summary>Reloads of the whole program. A signal starts them, and nothing waits for their end.</summary>
+/// <summary>Reloads of a running exporter. In production a signal starts a reload, and no caller awaits its
+/// result.</summary>
 public sealed class RunningExporterTests
 {
     private const long Limit = 150;
@@ -59,7 +60,8 @@ public sealed class RunningExporterTests
         );
     }
 
-    /// <summary>A certificate may vanish after the file was checked, while a name is resolved.</summary>
+    /// <summary>A certificate file may disappear after the configuration was validated, for example during a DNS
+    /// lookup.</summary>
     [Fact]
     public async Task AReloadThatFailsHalfwaySendsAlertsToNobodyElse()
     {
@@ -91,7 +93,8 @@ public sealed class RunningExporterTests
         await registry.StopAsync();
     }
 
-    /// <summary>Names that resolve slowly keep the first of the two busy.</summary>
+    /// <summary>A reload can take long, for example with slow DNS, so the file watcher may trigger in the
+    /// meantime.</summary>
     [Fact]
     public async Task AFileThatChangesDuringAReloadBringsNoOldSettingsBack()
     {
@@ -121,7 +124,7 @@ public sealed class RunningExporterTests
         time.Advance(FileWatcher.Interval);
         mayGoOn.Release();
         Assert.True(await reload);
-        // One more, which waits for its turn.
+        // Reloads are serialized, so this extra reload waits for the one that the file watcher triggered.
         Assert.True(await config.ReloadAsync(() => Read(registry.Clusters.Single().Cluster.Name)));
 
         Assert.Equal("new", registry.Clusters.Single().Cluster.Name);
@@ -173,7 +176,7 @@ public sealed class RunningExporterTests
         return await http.GetStringAsync(new Uri(running.Url, path), Ct);
     }
 
-    // No member is asked, because the clock stands still.
+    // No member is polled, because the test clock never advances.
     private static ExporterConfig Config(params string[] clusters) =>
         new() { Clusters = [.. clusters.Select(cluster => Polling.PollingFixture.Cluster(cluster, "abc"))] };
 

@@ -106,7 +106,7 @@ public sealed class WebConfigWatchTests : IDisposable
 
     private async Task<string> PageAsync(RunningExporter running, string password)
     {
-        _time.Advance(TimeSpan.FromSeconds(1)); // its own series are collected once a second
+        _time.Advance(TimeSpan.FromSeconds(1)); // the exporter caches its own metrics for one second
         return await (await GetAsync(running, password)).Content.ReadAsStringAsync(Ct);
     }
 

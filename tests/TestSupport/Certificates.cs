@@ -3,7 +3,7 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace ClustermgrExporter.Tests.Support;
 
-/// <summary>An authority of our own, and certificates that it signs. Each has a key of its own.</summary>
+/// <summary>A test certificate authority (CA). Each certificate that it signs has its own key.</summary>
 public sealed class Certificates : IDisposable
 {
     private readonly X509Certificate2 _authority;
@@ -14,7 +14,7 @@ public sealed class Certificates : IDisposable
         var request = new CertificateRequest(name, key, HashAlgorithmName.SHA256);
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(true, false, 0, true));
         request.CertificateExtensions.Add(new X509SubjectKeyIdentifierExtension(request.PublicKey, false));
-        var now = TimeProvider.System.GetUtcNow(); // the verifier uses the machine's clock
+        var now = TimeProvider.System.GetUtcNow(); // certificate validation uses the system clock
         _authority = request.CreateSelfSigned(now.AddDays(-3), now.AddDays(3));
     }
 
@@ -22,7 +22,7 @@ public sealed class Certificates : IDisposable
 
     public X509Certificate2 Authority => _authority;
 
-    /// <summary>An intermediate authority that this one has signed.</summary>
+    /// <summary>Creates an intermediate CA that is signed by this CA.</summary>
     public Certificates Issue(string name)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
@@ -41,11 +41,12 @@ public sealed class Certificates : IDisposable
 
     public string AuthorityPem => _authority.ExportCertificatePem();
 
-    /// <summary>For a server and for a client.</summary>
-    /// <param name="names">DNS names, addresses, mail addresses and URIs.</param>
+    /// <summary>Creates a certificate that is valid for both servers and clients.</summary>
+    /// <param name="names">Subject alternative names: DNS names, IP addresses, email addresses or URIs.</param>
     public X509Certificate2 Sign(string subject, params string[] names) => Sign(subject, names, null);
 
-    /// <summary>One that says where its authority can be fetched.</summary>
+    /// <summary>Creates a certificate that contains a URL from which its issuer's certificate can be
+    /// downloaded.</summary>
     public X509Certificate2 SignNaming(string subject, Uri authority) =>
         Sign(subject, [], new X509AuthorityInformationAccessExtension(null, [authority.AbsoluteUri]));
 
@@ -91,7 +92,7 @@ public sealed class Certificates : IDisposable
         return signed.CopyWithPrivateKey(key);
     }
 
-    /// <summary>Writes NAME.crt and NAME.key.</summary>
+    /// <summary>Writes the certificate to {name}.crt and its private key to {name}.key.</summary>
     public static void Write(string folder, string name, X509Certificate2 certificate)
     {
         File.WriteAllText(Path.Combine(folder, $"{name}.crt"), certificate.ExportCertificatePem());

@@ -3,8 +3,7 @@ using System.Collections.Concurrent;
 
 namespace ClustermgrExporter.Tests.Support;
 
-/// <summary>A name server with a zone of its own on a free port of loopback, by UDP and TCP, that can be broken at
-/// will.</summary>
+/// <summary>A DNS server for tests, with fault injection. It listens on a free loopback port, on UDP and TCP.</summary>
 public sealed class DnsServer : IDisposable
 {
     private const int Cname = 5;
@@ -26,13 +25,12 @@ public sealed class DnsServer : IDisposable
 
     public IPEndPoint EndPoint { get; }
 
-    /// <summary>What it does instead of answering from its zone.</summary>
     public DnsFault Fault { get; set; }
 
-    /// <summary>Each question, as "A name.", in the order in which they came.</summary>
+    /// <summary>The received queries in order of arrival, each as type and name, such as "A example.com.".</summary>
     public IReadOnlyList<string> Asked => [.. _asked];
 
-    /// <summary>Addresses of a name, of both families.</summary>
+    /// <summary>Sets the A and AAAA records of a name.</summary>
     public void SetAddresses(string name, int ttl, params string[] addresses)
     {
         var parsed = addresses.Select(IPAddress.Parse).ToLookup(address => address.AddressFamily);
@@ -40,7 +38,7 @@ public sealed class DnsServer : IDisposable
         Set(name, 28, ttl, parsed[AddressFamily.InterNetworkV6].Select(address => address.GetAddressBytes()));
     }
 
-    /// <summary>Services of a name, each as host:port.</summary>
+    /// <summary>Sets the SRV records of a name. Each service is given as host:port.</summary>
     public void SetServices(string name, int ttl, params string[] services) =>
         Set(
             name,
@@ -65,7 +63,8 @@ public sealed class DnsServer : IDisposable
         _stop.Dispose();
     }
 
-    /// <summary>Binds one port for both: a port that is free for UDP may be in use for TCP.</summary>
+    /// <summary>Binds UDP and TCP to the same port. Retries, because a port that is free for UDP may be in use for
+    /// TCP.</summary>
     private static (UdpClient, TcpListener) Bind()
     {
         for (var left = 50; ; left--)
@@ -170,7 +169,7 @@ public sealed class DnsServer : IDisposable
         );
     }
 
-    /// <summary>The records of a name, with the aliases that lead to them.</summary>
+    /// <summary>Returns the records of a name, preceded by its CNAME record if the name is an alias.</summary>
     private IEnumerable<byte[]> Records(string name, int type)
     {
         if (_zone.TryGetValue((name, Cname), out var alias))
@@ -218,23 +217,22 @@ public sealed class DnsServer : IDisposable
     private sealed record DnsRecords(int Ttl, byte[][] Data);
 }
 
-/// <summary>A fault of a name server.</summary>
 public enum DnsFault
 {
     None,
 
-    /// <summary>It receives questions and does not answer.</summary>
+    /// <summary>The server receives queries but does not respond.</summary>
     Silent,
 
-    /// <summary>SERVFAIL.</summary>
+    /// <summary>The server responds with SERVFAIL.</summary>
     ServerFailure,
 
-    /// <summary>A message whose names point at themselves.</summary>
+    /// <summary>The server sends a malformed message that consists of name compression pointers.</summary>
     Garbage,
 
-    /// <summary>Half of a header.</summary>
+    /// <summary>The server sends an incomplete header.</summary>
     HalfMessage,
 
-    /// <summary>Truncated answers by UDP, so that the client must use TCP.</summary>
+    /// <summary>The server truncates UDP responses, so that the client must use TCP.</summary>
     Truncation,
 }

@@ -3,19 +3,17 @@ using Xunit;
 
 namespace ClustermgrExporter.Tests.Support;
 
-/// <summary>Runs external programs (promtool, amtool) to their end; tests/release.sh installs them.</summary>
+/// <summary>Runs external programs such as promtool and amtool, which tests/release.sh installs.</summary>
 public static class ExternalTool
 {
-    /// <summary>Far more than any of them needs, on a busy machine and at low priority too.</summary>
+    /// <summary>Far longer than any tool needs, even at low priority on a busy machine.</summary>
     private static readonly TimeSpan MaxDuration = TimeSpan.FromMinutes(10);
 
-    /// <summary>Skips the test where the program is missing.</summary>
-    /// <param name="program">A name on the PATH.</param>
-    /// <param name="args">Arguments, which are not interpreted by a shell.</param>
-    /// <param name="input">All of its standard input; null for none.</param>
-    /// <param name="ct">Kills it.</param>
-    /// <returns>Its exit code, and stdout and stderr as they came, line by line.</returns>
-    /// <exception cref="TimeoutException">It did not end in time, and was killed.</exception>
+    /// <summary>Runs a program until it exits. Skips the test if the program is not installed.</summary>
+    /// <param name="program">The name of an executable on the PATH.</param>
+    /// <param name="input">The program's standard input; null for no input.</param>
+    /// <returns>The exit code, and the lines of stdout and stderr in order of arrival.</returns>
+    /// <exception cref="TimeoutException">The program did not exit in time, and was killed.</exception>
     public static async Task<(int Exit, string Output)> RunAsync(
         string program,
         IEnumerable<string> args,
@@ -33,7 +31,7 @@ public static class ExternalTool
                 RedirectStandardError = true,
             },
         };
-        // they are Go programs that run for a second: collecting costs more than the memory
+        // The tools are short-lived Go programs, so trade memory for less garbage collection.
         process.StartInfo.Environment["GOGC"] = "800";
         var output = new StringBuilder();
         process.OutputDataReceived += (_, line) => Add(output, line.Data);
@@ -66,7 +64,7 @@ public static class ExternalTool
         }
         catch (IOException)
         {
-            // It ended without reading all input: its exit code and its output say more.
+            // The program exited without reading all input. Its exit code and output explain why.
         }
     }
 

@@ -1,12 +1,11 @@
 namespace ClustermgrExporter.Tests.Support;
 
-/// <summary>Takes each request and never returns, whatever is cancelled.</summary>
-/// <param name="readsContent">Whether the content of a request is read, as when it is sent.</param>
+/// <summary>A transport that ignores cancellation and hangs until the test completes <see cref="Answer"/>.</summary>
+/// <param name="readsContent">Whether to read the request body first, as a real transport does.</param>
 public sealed class HangingHandler(bool readsContent = false) : HttpMessageHandler
 {
     public HttpContent? Content { get; private set; }
 
-    /// <summary>What every request waits for.</summary>
     public TaskCompletionSource<HttpResponseMessage> Answer { get; } = new();
 
     protected override async Task<HttpResponseMessage> SendAsync(
@@ -23,7 +22,7 @@ public sealed class HangingHandler(bool readsContent = false) : HttpMessageHandl
     }
 }
 
-/// <summary>Answers each request with one body.</summary>
+/// <summary>Responds to every request with the given status and body stream.</summary>
 public sealed class StreamHandler(int status, Stream body) : HttpMessageHandler
 {
     protected override Task<HttpResponseMessage> SendAsync(
@@ -39,13 +38,13 @@ public sealed class StreamHandler(int status, Stream body) : HttpMessageHandler
         );
 }
 
-/// <summary>Returns its bytes, then waits: until it is cancelled if it <paramref name="observesCancellation"/> that, or
-/// else forever.</summary>
+/// <summary>Returns the bytes of <paramref name="head"/> and then blocks: until cancellation if
+/// <paramref name="observesCancellation"/> is set, otherwise forever.</summary>
 public sealed class StalledStream(byte[] head, bool observesCancellation) : MemoryStream(head)
 {
     public TaskCompletionSource Stalled { get; } = new();
 
-    /// <summary>Buffer of the waiting read.</summary>
+    /// <summary>The buffer that was passed to the blocked read.</summary>
     public Memory<byte> Buffer { get; private set; }
 
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)

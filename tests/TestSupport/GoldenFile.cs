@@ -2,16 +2,13 @@ using Xunit;
 
 namespace ClustermgrExporter.Tests.Support;
 
-/// <summary>
-/// A file in the source tree that holds the whole expected text. With UPDATE_GOLDEN=1 a test writes it instead; the
-/// difference is then read in review.
-/// </summary>
+/// <summary>Compares output with a file in the repository. With UPDATE_GOLDEN=1, tests rewrite the file instead, so
+/// that the diff can be reviewed.</summary>
 public static class GoldenFile
 {
     public static bool IsUpdated => Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1";
 
-    /// <param name="path">From the root of the repository.</param>
-    /// <param name="actual">The text that the program made.</param>
+    /// <param name="path">The golden file, relative to the repository root.</param>
     public static void AssertMatches(string path, string actual)
     {
         var file = Path.Combine(GetRepositoryRoot(), path);
@@ -23,7 +20,6 @@ public static class GoldenFile
         Assert.Equal(File.ReadAllText(file), actual);
     }
 
-    /// <summary>The repository's folder.</summary>
     public static string GetRepositoryRoot()
     {
         var folder = new DirectoryInfo(AppContext.BaseDirectory);

@@ -1,9 +1,7 @@
 namespace ClustermgrExporter.Tests.Support;
 
-/// <summary>
-/// A server that sends exactly the bytes that a test specifies, on a real socket. An exception of the script ends its
-/// connection only: clients that hang up are part of the tests.
-/// </summary>
+/// <summary>A TCP server that sends exactly the bytes that a test specifies. An I/O error in the script closes only
+/// that connection, because tests include clients that disconnect.</summary>
 public sealed class RawServer : IAsyncDisposable
 {
     private readonly TcpListener _listener;
@@ -13,7 +11,7 @@ public sealed class RawServer : IAsyncDisposable
     private readonly List<Task> _connections = [];
     private readonly Task _accepting;
 
-    /// <param name="at">Another address than a free port of 127.0.0.1.</param>
+    /// <param name="at">The address to listen on; default: a free port of 127.0.0.1.</param>
     public RawServer(Func<RawConnection, Task> script, Func<Stream, Task<Stream>>? secure = null, IPEndPoint? at = null)
     {
         _listener = new(at ?? new IPEndPoint(IPAddress.Loopback, 0));
@@ -30,7 +28,7 @@ public sealed class RawServer : IAsyncDisposable
 
     public int Connections { get; private set; }
 
-    /// <summary>Answers each request on a connection with the same bytes.</summary>
+    /// <summary>Creates a server that sends the same response to every request.</summary>
     public static RawServer Always(string response) => Always(Encoding.Latin1.GetBytes(response));
 
     public static RawServer Always(byte[] response) =>
@@ -42,7 +40,7 @@ public sealed class RawServer : IAsyncDisposable
             }
         });
 
-    /// <summary>Answers once and closes.</summary>
+    /// <summary>Creates a server that responds to one request per connection, and then closes the connection.</summary>
     public static RawServer Once(string response) => Once(Encoding.Latin1.GetBytes(response));
 
     public static RawServer Once(byte[] response) =>
@@ -52,8 +50,8 @@ public sealed class RawServer : IAsyncDisposable
             await connection.SendAsync(response);
         });
 
-    /// <summary>A whole response with a body of UTF-8.</summary>
-    /// <param name="headers">Each with its line end.</param>
+    /// <summary>Builds an HTTP response with a UTF-8 body.</summary>
+    /// <param name="headers">Additional header lines, each ending in CRLF.</param>
     public static string Response(int status, string body, string headers = "") =>
         $"HTTP/1.1 {status} Whatever\r\n{headers}Content-Length: {Encoding.UTF8.GetByteCount(body)}\r\n\r\n"
         + Encoding.Latin1.GetString(Encoding.UTF8.GetBytes(body));
@@ -80,7 +78,7 @@ public sealed class RawServer : IAsyncDisposable
         }
         catch (OperationCanceledException)
         {
-            // the end of the test
+            // The test is over.
         }
     }
 
@@ -101,12 +99,12 @@ public sealed class RawServer : IAsyncDisposable
                         or System.Security.Authentication.AuthenticationException
             )
         {
-            // the client is gone, or the test is over
+            // The client has disconnected, or the test is over.
         }
     }
 }
 
-/// <summary>One accepted connection.</summary>
+/// <summary>A connection that <see cref="RawServer"/> has accepted.</summary>
 public sealed class RawConnection(Socket socket, Stream stream, CancellationToken stop)
 {
     /// <summary>Cancelled when the test is over.</summary>
@@ -120,7 +118,8 @@ public sealed class RawConnection(Socket socket, Stream stream, CancellationToke
         await stream.FlushAsync(stop);
     }
 
-    /// <summary>The head of the next request; null when the client has closed.</summary>
+    /// <summary>Reads the request line and headers of the next request. Returns null if the client has
+    /// disconnected.</summary>
     public async Task<string?> RequestAsync()
     {
         var head = new StringBuilder();
@@ -136,7 +135,7 @@ public sealed class RawConnection(Socket socket, Stream stream, CancellationToke
         return head.ToString();
     }
 
-    /// <summary>The body that follows a head, by its Content-Length.</summary>
+    /// <summary>Reads the request body, whose size is the Content-Length in <paramref name="head"/>.</summary>
     public async Task<string> BodyAsync(string head)
     {
         var length = head.Split("\r\n")
@@ -150,7 +149,7 @@ public sealed class RawConnection(Socket socket, Stream stream, CancellationToke
     /// <summary>Sends nothing more until the test is over.</summary>
     public Task HangAsync() => Task.Delay(Timeout.InfiniteTimeSpan, stop);
 
-    /// <summary>Closes with a reset instead of an end.</summary>
+    /// <summary>Closes the connection with a TCP reset instead of a FIN.</summary>
     public void Reset()
     {
         socket.LingerState = new LingerOption(true, 0);

@@ -2,7 +2,8 @@ using System.Text.Json.Nodes;
 
 namespace ClustermgrExporter.Tests.Support;
 
-/// <summary>An answer of a real cluster: one line of a recording, or the documented sample.</summary>
+/// <summary>A response of a real cluster: one line of a recording, or the sample from the CubeFS
+/// documentation.</summary>
 public sealed record Recorded(string File, string Path, int? Status, string Body)
 {
     private static readonly string Folder = System.IO.Path.Combine(AppContext.BaseDirectory, "Recordings");
@@ -12,7 +13,7 @@ public sealed record Recorded(string File, string Path, int? Status, string Body
     public static string Documented =>
         System.IO.File.ReadAllText(System.IO.Path.Combine(Folder, "documented-stat.json"));
 
-    /// <summary>Every distinct answer, to paths that start with <paramref name="path"/>.</summary>
+    /// <summary>Returns the distinct recorded responses for paths that start with <paramref name="path"/>.</summary>
     public static IReadOnlyList<Recorded> Answers(string path, string files = "*.jsonl") =>
         [
             .. Directory
@@ -25,11 +26,12 @@ public sealed record Recorded(string File, string Path, int? Status, string Body
 
     public static IReadOnlyList<Recorded> Stats() => [.. Answers("/stat").Where(a => a.Status == 200)];
 
-    /// <summary>A leader's /stat, with its peers, of the version that a file is from.</summary>
+    /// <summary>Returns the first /stat body of a leader in a recording. Only a leader lists peers.</summary>
     public static string LeaderStat(string file) =>
         Answers("/stat", file).First(a => a.Body.Contains("\"peers\":[", StringComparison.Ordinal)).Body;
 
-    /// <summary>master, every field of it in the answer but those that are left out when 0.</summary>
+    /// <summary>A leader's /stat body from CubeFS master. It has every field except those that are omitted when
+    /// 0.</summary>
     public static string MasterStat => LeaderStat("healthy.jsonl");
 
     public static string ReleasedStat => LeaderStat("v3.5-healthy.jsonl");

@@ -1,9 +1,9 @@
 namespace ClustermgrExporter.Tests.Support;
 
-/// <summary>One line of a recording: an answer, or an event that was done to the cluster.</summary>
-/// <param name="T">Seconds since the start, when the request was sent.</param>
-/// <param name="Status">Null where no answer came.</param>
-/// <param name="Seconds">How long it took.</param>
+/// <summary>One recorded request to a member, with its response or error.</summary>
+/// <param name="T">When the request was sent, in seconds since the start of the recording.</param>
+/// <param name="Status">The HTTP status; null if no response arrived.</param>
+/// <param name="Seconds">The duration of the request.</param>
 public sealed record RecordedAnswer(
     double T,
     string Member,
@@ -14,7 +14,7 @@ public sealed record RecordedAnswer(
     string? Error
 )
 {
-    /// <summary>When the answer was complete, or given up.</summary>
+    /// <summary>When the request completed or failed, in seconds since the start of the recording.</summary>
     public double Done => T + Seconds;
 
     public bool TimedOut => Status is null && Error!.Contains("timed out", StringComparison.Ordinal);
@@ -24,7 +24,7 @@ public sealed record RecordedAnswer(
 
 public sealed record RecordedEvent(double T, string What);
 
-/// <summary>The recorded answers of a running cluster; see tests/TestSupport/Recordings/README.md.</summary>
+/// <summary>The recorded responses of a real cluster; see tests/TestSupport/Recordings/README.md.</summary>
 public sealed class Recording
 {
     private readonly Dictionary<(string Member, string Path), List<RecordedAnswer>> _byRequest = [];
@@ -44,12 +44,12 @@ public sealed class Recording
         }
     }
 
-    /// <summary>In the order of the answers.</summary>
+    /// <summary>All responses, in the order in which they were recorded.</summary>
     public IReadOnlyList<RecordedAnswer> Answers { get; }
 
     public IReadOnlyList<RecordedEvent> Events { get; }
 
-    /// <summary>host:port, in the order of node ids.</summary>
+    /// <summary>The members as host:port, ordered by node ID.</summary>
     public IReadOnlyList<string> Members =>
         [
             .. Answers
@@ -60,7 +60,7 @@ public sealed class Recording
                 ),
         ];
 
-    /// <summary>Every recording there is, without its ending.</summary>
+    /// <summary>The file names of all recordings, without extension.</summary>
     public static IEnumerable<string> Names =>
         Directory
             .GetFiles(Path.Combine(AppContext.BaseDirectory, "Recordings"), "*.jsonl")
@@ -97,14 +97,15 @@ public sealed class Recording
         return new Recording(answers, events);
     }
 
-    /// <summary>The time of the event whose description contains a text.</summary>
+    /// <summary>Returns the time of the only event whose description contains the given text.</summary>
     public double At(string whatContains) =>
         Events.Single(e => e.What.Contains(whatContains, StringComparison.Ordinal)).T;
 
     public IReadOnlyList<RecordedAnswer> Of(string member, string path) =>
         _byRequest.TryGetValue((member, path), out var list) ? list : [];
 
-    /// <summary>The newest answer whose request was sent at or before t; null when there was none yet.</summary>
+    /// <summary>Returns the response to the last request sent at or before <paramref name="t"/>, or null if there is
+    /// none.</summary>
     public RecordedAnswer? At(double t, string member, string path)
     {
         var list = Of(member, path);

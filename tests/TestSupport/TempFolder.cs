@@ -1,11 +1,11 @@
 namespace ClustermgrExporter.Tests.Support;
 
-/// <summary>A temporary folder that is deleted after the test.</summary>
+/// <summary>A temporary directory that is deleted on disposal.</summary>
 public sealed class TempFolder : IDisposable
 {
     public string Path { get; } = Directory.CreateTempSubdirectory("clustermgr-exporter-").FullName;
 
-    /// <summary>The path of a new file with that text.</summary>
+    /// <summary>Writes a file in the directory and returns its path.</summary>
     public string Write(string name, string text)
     {
         var file = System.IO.Path.Combine(Path, name);

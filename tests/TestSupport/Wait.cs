@@ -4,10 +4,10 @@ using Xunit;
 
 namespace ClustermgrExporter.Tests.Support;
 
-/// <summary>Waits for what other threads do.</summary>
+/// <summary>Polls until a condition that depends on other threads becomes true.</summary>
 public static class Wait
 {
-    /// <summary>Only a test that fails waits this long.</summary>
+    /// <summary>The timeout is generous, because only a failing test waits this long.</summary>
     private static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(2);
 
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(10);

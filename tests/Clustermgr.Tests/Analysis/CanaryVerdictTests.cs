@@ -2,7 +2,7 @@ using static Clustermgr.Tests.Analysis.Cluster;
 
 namespace Clustermgr.Tests.Analysis;
 
-/// <summary>What a canary shows, beside what members say.</summary>
+/// <summary>How canary results combine with member statistics to decide whether clients can write.</summary>
 public sealed class CanaryVerdictTests
 {
     private static readonly IdcReading Live = new()
@@ -12,7 +12,7 @@ public sealed class CanaryVerdictTests
         Expired = 0,
     };
 
-    /// <summary>+ is a write that worked, - one that failed.</summary>
+    /// <summary>In <paramref name="writes"/>, "+" is a successful write and "-" a failed write.</summary>
     [Theory]
     [InlineData("+", null)]
     [InlineData("-", null)]
@@ -31,7 +31,7 @@ public sealed class CanaryVerdictTests
     [InlineData("++++--", 400, "no: z0 answers: broken")]
     [InlineData("++++--+", 400, "intermittently: z0 answers: broken")]
     [InlineData("", 0, "no: too few hosts have free chunks")]
-    [InlineData("+", 0, "yes")] // who writes knows better
+    [InlineData("+", 0, "yes")] // a successful write overrides the statistics
     [InlineData("--", 0, "no: too few hosts have free chunks; z0 answers: broken")]
     public void WritesAreBetterEvidenceThanFigures(string writes, long writable, string text)
     {
@@ -41,7 +41,7 @@ public sealed class CanaryVerdictTests
         Assert.Equal(text, Describe(Try(snapshot, "z0", writes)));
     }
 
-    /// <summary>Only some writes meet a member that turns clients away.</summary>
+    /// <summary>A read-only member rejects only some writes, so a few successful writes prove little.</summary>
     [Theory]
     [InlineData("++++", "intermittently: b is read-only")]
     [InlineData("++++++++++++", "yes")]
@@ -54,7 +54,7 @@ public sealed class CanaryVerdictTests
         Assert.Equal(text, Describe(Try(snapshot, "z0", writes)));
     }
 
-    /// <summary>It writes in its own IDC.</summary>
+    /// <summary>The canary writes only in its own IDC.</summary>
     [Fact]
     public void ItNeverDisprovesThatAnotherIdcLacksProxies()
     {

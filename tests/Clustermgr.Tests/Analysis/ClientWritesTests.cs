@@ -2,7 +2,7 @@ using static Clustermgr.Tests.Analysis.Cluster;
 
 namespace Clustermgr.Tests.Analysis;
 
-/// <summary>Whether a client that asks a member for /stat goes on to write.</summary>
+/// <summary>Whether clients can write. A client decides this from the /stat response of a member.</summary>
 public sealed class ClientWritesTests
 {
     private static readonly IdcReading Live = new()
@@ -32,7 +32,8 @@ public sealed class ClientWritesTests
         );
     }
 
-    /// <summary>Blobnodes send it heartbeats that are lost.</summary>
+    /// <summary>Hosts expire on all members, because heartbeats that are sent to the partitioned member are
+    /// lost.</summary>
     [Fact]
     public void ItIsToBlameForTheHostsThatExpireOnTheOthers() =>
         Assert.Equal(
@@ -55,7 +56,7 @@ public sealed class ClientWritesTests
             )
         );
 
-    /// <summary>One disk of a full IDC was replaced: all hosts are live, and a stripe needs more of them with free
+    /// <summary>One disk of a full IDC was replaced: all hosts are live, but a stripe needs more hosts with free
     /// chunks.</summary>
     [Fact]
     public void WhereNothingIsSilentHostsLackFreeChunks() =>
@@ -83,7 +84,7 @@ public sealed class ClientWritesTests
         );
     }
 
-    /// <summary>Master subtracts a reserve from writable_space.</summary>
+    /// <summary>CubeFS master subtracts reserved space from writable_space.</summary>
     [Fact]
     public void AReserveThatIsReachedIsNoLackOfHosts()
     {
@@ -95,7 +96,7 @@ public sealed class ClientWritesTests
         );
     }
 
-    /// <summary>Such disks are not available.</summary>
+    /// <summary>clustermgr does not count read-only disks as available.</summary>
     [Fact]
     public void NobodyWritesWhenEveryDiskIsReadOnly() =>
         Assert.Equal(
@@ -103,7 +104,7 @@ public sealed class ClientWritesTests
             Judge(Full(Leading().WithSpace(Live with { Available = 0, Readonly = 8 })))
         );
 
-    /// <summary>A member may leave out writable_space.</summary>
+    /// <summary>A member may omit writable_space from /stat.</summary>
     [Fact]
     public void OneReadOnlyDiskSaysNothingOfTheOthers()
     {
@@ -114,8 +115,8 @@ public sealed class ClientWritesTests
 
     [Theory]
     [InlineData(0, 0, "no: there is no volume that can be written")] // a new cluster
-    [InlineData(6, 0, "no: there is no volume that can be written")] // all are locked
-    [InlineData(6, 2, "yes")] // the proxies hold two
+    [InlineData(6, 0, "no: there is no volume that can be written")] // all volumes are locked
+    [InlineData(6, 2, "yes")] // the proxies hold two volumes
     public void NobodyWritesWithoutAVolume(long total, long active, string text) =>
         Assert.Equal(
             text,
@@ -132,10 +133,10 @@ public sealed class ClientWritesTests
             ).Text
         );
 
-    /// <summary>writable_space even rises when a whole IDC dies.</summary>
+    /// <summary>writable_space does not reveal a dead IDC: it even rises when a whole IDC fails.</summary>
     [Theory]
     [InlineData(0, 8, "no: no volume can be allocated without the expired disks in z1")]
-    [InlineData(0, 0, "yes")] // the proxies go on with the volumes that they hold
+    [InlineData(0, 0, "yes")] // the proxies keep using the volumes that they hold
     [InlineData(5, 8, "yes")]
     public void ADeadIdcShowsInTheVolumesOfTheLeader(long allocatable, long expired, string text)
     {
@@ -176,8 +177,8 @@ public sealed class ClientWritesTests
         Assert.Equal(text, ClusterAnalysis.FromSnapshot(snapshot).Writes!.Describe());
     }
 
-    /// <summary>It may be a firewall that refuses. clustermgr calls a dead proxy live for up to three
-    /// minutes.</summary>
+    /// <summary>clustermgr lists a dead proxy as live for up to three minutes. If the proxy is still listed after that,
+    /// a firewall is probably refusing the probes.</summary>
     [Theory]
     [InlineData(3, "not in z0: an IDC has no working proxy")]
     [InlineData(4, "yes")]
@@ -198,11 +199,12 @@ public sealed class ClientWritesTests
         Assert.Equal(text, analysis.Writes!.Describe());
     }
 
-    /// <summary>clustermgr calls a dead proxy live for up to three minutes.</summary>
+    /// <summary>Proxies are probed directly, because clustermgr lists a dead proxy as live for up to three
+    /// minutes.</summary>
     [Theory]
     [InlineData("Refused", "Answers", "not in z0: an IDC has no working proxy")]
-    [InlineData("Refused", "Refused", "yes")] // by a firewall
-    [InlineData("Unreachable", "Answers", "yes")] // the same
+    [InlineData("Refused", "Refused", "yes")] // probably a firewall
+    [InlineData("Unreachable", "Answers", "yes")] // probably a firewall
     [InlineData("Answers Unreachable", "Unreachable", "not in z0: an IDC has no working proxy")]
     [InlineData("Refused Answers", "Answers", "yes")]
     public void AProxyIsAskedItself(string outcomes, string other, string text)
@@ -221,7 +223,7 @@ public sealed class ClientWritesTests
         Assert.Equal(text, ClusterAnalysis.FromSnapshot(snapshot).Writes!.Describe());
     }
 
-    /// <summary>Such an IDC has no live blobnode either.</summary>
+    /// <summary>A decommissioned IDC is recognized by having no live blobnode either.</summary>
     [Fact]
     public void ProxiesThatWereRetiredLongAgoAreNotMissed()
     {
@@ -231,7 +233,7 @@ public sealed class ClientWritesTests
         Assert.Equal("yes", ClusterAnalysis.FromSnapshot(snapshot).Writes!.Describe());
     }
 
-    /// <summary>Clients go on asking it, since their list of members is static.</summary>
+    /// <summary>Clients keep querying a removed member, because their member list is static.</summary>
     [Fact]
     public void AMemberThatWasRemovedAndStillRunsTurnsClientsAway()
     {
@@ -244,7 +246,8 @@ public sealed class ClientWritesTests
         );
     }
 
-    /// <summary>The proxies keep their volumes. Heartbeats of disks are lost, until no member reports space.</summary>
+    /// <summary>Without a leader, proxies keep the volumes that they hold. Disk heartbeats are lost, so eventually no
+    /// member reports writable space.</summary>
     [Theory]
     [InlineData(0, "at risk: no leader reaches a quorum")]
     [InlineData(1, "intermittently: no leader reaches a quorum")]
@@ -263,7 +266,8 @@ public sealed class ClientWritesTests
                 .Writes!.Describe()
         );
 
-    /// <summary>A new cluster; and a member that was just fed by a snapshot.</summary>
+    /// <summary>Members report no disks in a new cluster, and right after they have installed a raft
+    /// snapshot.</summary>
     [Fact]
     public void AMemberThatReportsNoDiskSaysNothing()
     {
@@ -271,7 +275,7 @@ public sealed class ClientWritesTests
         Assert.Equal((ClientCan.Yes, "yes"), Judge(Leading(), Following(2), Full(Follower(3, 5, 1).WithSpace())));
     }
 
-    /// <summary>Without silent disks, those that are out of use are missing.</summary>
+    /// <summary>If no disk has expired, the shortage is attributed to read-only, broken and repairing disks.</summary>
     [Theory]
     [InlineData(1, 0, 0)]
     [InlineData(0, 1, 0)]
@@ -284,7 +288,8 @@ public sealed class ClientWritesTests
         Assert.Equal((ClientCan.No, "no: too few live hosts in z1"), Judge(Full(Leading().WithSpace(used, unused))));
     }
 
-    /// <summary>A member that was hung reports no space until it has read the disks again.</summary>
+    /// <summary>A member that was hung reports no writable space until its next refresh of the disk
+    /// statistics.</summary>
     [Fact]
     public void WhetherAMemberTurnsClientsAwayForLongIsKnownInTime()
     {
@@ -299,7 +304,7 @@ public sealed class ClientWritesTests
         Assert.True(Lasts(hung.Says(1, away, at: 5 + within)));
         Assert.True(Lasts(fresh.Says(1, Full(Leader(2, 5, [1, 2, 3]).WithSpace(Live)))));
         Assert.False(Lasts(hung.Says(1, Following(2) with { ReadOnly = true }, at: 5 + within)));
-        // The leader no longer lists it.
+        // The leader no longer lists member b.
         Assert.True(Lasts(hung.Says(0, Leader(1, 5, [1, 3]).WithSpace(Live), at: 6)));
 
         static bool? Lasts(ClusterSnapshot snapshot) =>
@@ -310,7 +315,7 @@ public sealed class ClientWritesTests
 
     private static StatReading Following(ulong node) => Follower(node, 5, 1).WithSpace(Live);
 
-    /// <param name="count">How many of three members report no space.</param>
+    /// <param name="count">How many of the three members report no writable space.</param>
     private static StatReading[] WithoutSpace(int count, ulong leader) =>
         [
             .. new[] { leader == 1 ? Leading() : Follower(1, 5, 0), Follower(2, 5, leader), Follower(3, 5, leader) }

@@ -101,14 +101,15 @@ internal static class Cluster
             },
         };
 
-    /// <summary>The analysis of the last snapshot, with the memory of those before it.</summary>
+    /// <summary>Returns the analysis of the last snapshot, including the state remembered from the earlier
+    /// snapshots.</summary>
     public static ClusterAnalysis Track(params IEnumerable<ClusterSnapshot> snapshots) =>
         snapshots
             .Skip(1)
             .Aggregate(ClusterAnalysis.FromSnapshot(snapshots.First()), new ClusterTracker(ClusterMemory.None).Advance);
 
-    /// <summary>Folds in the registered proxies.</summary>
-    /// <param name="isLive">Whether clustermgr calls one live.</param>
+    /// <summary>Applies a list of registered proxies.</summary>
+    /// <param name="isLive">Whether clustermgr reports the proxy as live.</param>
     public static ClusterSnapshot WithProxies(
         this ClusterSnapshot snapshot,
         ServiceInstance[] proxies,
@@ -131,7 +132,8 @@ internal static class Cluster
             )
         );
 
-    /// <summary>Folds in two equal probes of each host, which decide.</summary>
+    /// <summary>Applies each probe result twice, because two equal results are needed to decide the state of a
+    /// host.</summary>
     public static ClusterSnapshot Probed(
         this ClusterSnapshot snapshot,
         DateTimeOffset at,
@@ -147,7 +149,7 @@ internal static class Cluster
         return snapshot;
     }
 
-    /// <summary>Folds in a blobnode that answers, which shows that its IDC is reached.</summary>
+    /// <summary>Adds a blobnode that responds to probes, which proves that the exporter can reach the IDC.</summary>
     public static ClusterSnapshot Reaching(this ClusterSnapshot snapshot, string idc)
     {
         ServiceInstance[] hosts = [new("BLOBNODE", "http://10.1.0.1", idc)];
@@ -156,8 +158,8 @@ internal static class Cluster
             .Probed(Start, (hosts[0].Host, ProbeOutcome.Answers));
     }
 
-    /// <summary>Folds in one round of lists, at the time of the first list; broken and repairing are always included,
-    /// empty unless given.</summary>
+    /// <summary>Applies one round of disk lists, at the time of the first list. The lists of broken and repairing disks
+    /// default to empty.</summary>
     public static ClusterSnapshot Fold(this ClusterSnapshot snapshot, params (DiskState Kind, DiskList List)[] round)
     {
         var at = round[0].List.ReadAt;

@@ -108,7 +108,7 @@ public sealed class ClusterChangesTests
             Told(before, before.Fold(DiskState.Repairing, new DiskList(Start, [], false)))
         );
         Assert.Equal([], Told(before, before.Fold(DiskState.Repairing, new DiskList(Start, [], true))));
-        Assert.DoesNotContain( // stale does not mean removed
+        Assert.DoesNotContain( // a stale list does not mean that the disk was removed
             Told(before, before.Says(0, Leader(1, 5, [1, 2, 3]), at: 300)),
             line => line.StartsWith("disk", StringComparison.Ordinal)
         );

@@ -2,7 +2,7 @@ using static Clustermgr.Tests.Analysis.Cluster;
 
 namespace Clustermgr.Tests.Analysis;
 
-/// <summary>What pages, API and command line say of a cluster.</summary>
+/// <summary>The cluster facts that the status page, the API and the command line share.</summary>
 public sealed class ClusterFactsTests
 {
     [Fact]
@@ -13,7 +13,7 @@ public sealed class ClusterFactsTests
         Assert.Equal((2, 2), analysis.CountMembers());
         Assert.Equal([false, false, true], analysis.Members.Select(member => member.Raft == RaftStanding.Removed));
         Assert.Equal((2, 3), Count(snapshot.Fails(2, Outcome.Refused)));
-        // It may have been added since the leader last answered.
+        // The leader's member list is stale, so member c may have been added in the meantime.
         Assert.Equal((2, 3), Count(analysis.Snapshot.Fails(0, Outcome.Refused, at: 60, times: 3)));
 
         static (int, int) Count(ClusterSnapshot snapshot) => ClusterAnalysis.FromSnapshot(snapshot).CountMembers();

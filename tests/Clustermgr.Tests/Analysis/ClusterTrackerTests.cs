@@ -1,6 +1,7 @@
 namespace Clustermgr.Tests.Analysis;
 
-/// <summary>Since when a condition holds, although it is not decided with every answer.</summary>
+/// <summary>The start time of a condition is tracked even though conditions are not evaluated after every
+/// response.</summary>
 public sealed class ClusterTrackerTests
 {
     private static readonly Condition Down = new(ConditionKind.MemberDown, new(Member: "c"), ConditionState.Yes);

@@ -2,7 +2,7 @@ using static Clustermgr.Tests.Analysis.Cluster;
 
 namespace Clustermgr.Tests.Analysis;
 
-/// <summary>What is wrong, in the sentences that people read.</summary>
+/// <summary>The conditions about members and the quorum, and the texts that operators read for them.</summary>
 public sealed class ConditionsTests
 {
     private const string Lost =
@@ -19,7 +19,7 @@ public sealed class ConditionsTests
             "member_down: c does not answer: as seen."
         );
 
-    /// <summary>Starting it again would make clients' writes fail.</summary>
+    /// <summary>The text must not name the removed member c: starting it again would make client writes fail.</summary>
     [Fact]
     public void AMemberThatWasRemovedIsNotMissed()
     {
@@ -87,7 +87,7 @@ public sealed class ConditionsTests
     }
 
     [Theory]
-    [InlineData("cut short after 512 bytes", "invalid")] // another number at each try
+    [InlineData("cut short after 512 bytes", "invalid")] // the byte count differs on each attempt
     [InlineData(null, null)]
     public void AWebPageInPlaceOfAMemberIsToldAsThat(string? detail, string? told)
     {
@@ -102,7 +102,7 @@ public sealed class ConditionsTests
         );
     }
 
-    /// <summary>Only the single voter is the whole cluster.</summary>
+    /// <summary>A sidecar polls one member, which stands for the whole cluster only if it is the only voter.</summary>
     [Fact]
     public void BesideASilentMemberTheClusterIsUnknown()
     {
@@ -134,7 +134,7 @@ public sealed class ConditionsTests
         Assert.Equal(ConditionState.Yes, GetState(watched, "no_leader"));
         Assert.Equal(ConditionState.No, GetState(watched.ApplyQuorum(true), "no_leader"));
 
-        // Node 3 leads since the last one that is watched did.
+        // Leadership has moved from node 1 to node 3, which is not polled.
         static ClusterSnapshot After(params ulong[] voters) =>
             Of("a", "b")
                 .Says(0, Leader(1, 4, voters))
@@ -183,7 +183,7 @@ public sealed class ConditionsTests
             "member_down: a does not answer: as seen."
         );
 
-    /// <summary>It may only be cut off from the exporter.</summary>
+    /// <summary>The leader may be unreachable only from the exporter.</summary>
     [Fact]
     public void WhileReadsReachAQuorumASilentLeaderWorks() =>
         AssertHolds(
@@ -201,7 +201,8 @@ public sealed class ConditionsTests
             $"no_leader: a knows no leader. b knows no leader. c knows no leader. {Lost}"
         );
 
-    /// <summary>In a normal failover.</summary>
+    /// <summary>The leader is down and an election is due. Member b still votes, although it rejects the exporter's
+    /// secret.</summary>
     [Fact]
     public void AMemberThatRefusesTheSecretIsNotMissingForAQuorum() =>
         Assert.Equal(
@@ -224,7 +225,8 @@ public sealed class ConditionsTests
             $"quorum_lost: a leads, and reads that need a quorum fail. {Lost}"
         );
 
-    /// <summary>It leads for some seconds more: the words of the page do not depend on them.</summary>
+    /// <summary>A leader without followers keeps leading for some seconds. The alert text must not depend on that
+    /// timing.</summary>
     [Fact]
     public void ALeaderWhoseFollowersAreDeadNamesThem() =>
         Assert.Equal(
@@ -261,7 +263,8 @@ public sealed class ConditionsTests
         );
     }
 
-    /// <summary>One that answers nonsense takes heartbeats all the same; one that has ended takes none.</summary>
+    /// <summary>A member that returns errors still receives heartbeats, so they block once its host is unreachable. A
+    /// member that has exited receives none.</summary>
     [Theory]
     [InlineData(Outcome.Invalid, true)]
     [InlineData(Outcome.Auth, true)]
@@ -284,7 +287,7 @@ public sealed class ConditionsTests
         );
     }
 
-    /// <summary>The third voter is none of the configured members.</summary>
+    /// <summary>The third voter is not among the configured members.</summary>
     [Fact]
     public void WhereNotEveryVoterIsWatchedTheLeaderKnowsTheMargin()
     {
@@ -304,7 +307,7 @@ public sealed class ConditionsTests
         );
     }
 
-    /// <summary>Rules add up what such exporters say.</summary>
+    /// <summary>The alert rules combine the views of all sidecars.</summary>
     [Theory]
     [InlineData(0, $"no_leader: b knows no leader. {Lost}", "member_isolated: b answers but knows no leader.")]
     [InlineData(1)]
@@ -365,7 +368,8 @@ public sealed class ConditionsTests
             "disks_silent: 1 blobnode disk in z0 sends no heartbeat."
         );
 
-    /// <summary>A page would be false where a disk does not tell its free chunks.</summary>
+    /// <summary>If a disk does not report its free chunks, the condition must not hold: it could page
+    /// falsely.</summary>
     [Theory]
     [InlineData(2L, true)]
     [InlineData(5L, false)]
@@ -394,7 +398,8 @@ public sealed class ConditionsTests
         );
     }
 
-    /// <summary>Each text is a series, and a member may name the request in its answer.</summary>
+    /// <summary>Each distinct text creates a series, and a member's error message may differ for every
+    /// request.</summary>
     [Theory]
     [InlineData("HTTP 500: request 17 failed", "HTTP 500", "HTTP 500")]
     [InlineData("HTTP 502, an HTML page: a proxy answers", "", "HTTP 502, an HTML page: a proxy answers")]
@@ -408,7 +413,8 @@ public sealed class ConditionsTests
         );
     }
 
-    /// <summary>For long enough that the leader, if it answers, no longer hears them.</summary>
+    /// <summary>Fails the given members for long enough that the leader, if it is up, reports them as
+    /// inactive.</summary>
     private static ClusterSnapshot Down(params int[] members) => Without(members, Healthy());
 
     private static ClusterSnapshot Without(int[] members, ClusterSnapshot before)

@@ -148,7 +148,7 @@ public sealed class DiskHealthTests
         }
     }
 
-    /// <summary>What a disk did since the previous sample.</summary>
+    /// <summary>The I/O of a disk since the previous sample.</summary>
     private sealed record Work(
         int Operations,
         double Milliseconds,
@@ -158,7 +158,7 @@ public sealed class DiskHealthTests
         bool Restarts = false
     );
 
-    /// <param name="GetWork">By disk id and sample.</param>
+    /// <param name="GetWork">Returns the I/O for a disk ID and a sample number.</param>
     private sealed record Row(
         Func<int, int, Work> GetWork,
         string Unhealthy,

@@ -1,6 +1,6 @@
 namespace Clustermgr.Tests.Analysis;
 
-/// <summary>Progress, rate and time left; no time left is shown without enough data.</summary>
+/// <summary>Progress, rate and remaining time of a disk repair or drop.</summary>
 public sealed class DiskProgressTests
 {
     private static readonly DateTimeOffset StartTime = new(2026, 11, 30, 0, 0, 0, TimeSpan.Zero);
@@ -55,7 +55,6 @@ public sealed class DiskProgressTests
         Assert.Equal(At(60), DiskProgress.Update(disk, 5, "disk_drop", 60, At(60)).AdvancedAt);
     }
 
-    /// <summary>The marks of the last hour are kept, and there are never many.</summary>
     [Fact]
     public void TheRateIsThatOfTheLastHour()
     {
@@ -68,7 +67,8 @@ public sealed class DiskProgressTests
         Assert.Equal(10 / 60.0, disk.Rate(At(200 * 60))!.Value, 3);
     }
 
-    /// <summary>Two disks that a real cluster dropped: the second one waits, and its scheduler calls it done.</summary>
+    /// <summary>Recordings of a real cluster that dropped two disks. While the second disk waits, the scheduler reports
+    /// it as done.</summary>
     [Theory]
     [InlineData("drop-two-disks", "0/2 1/2 2/2", "0/3 1/3 2/3 3/3")]
     [InlineData("v3.5-drop-two-disks", "0/2 1/2 2/2", "0/2 1/2 2/2")]
@@ -78,7 +78,7 @@ public sealed class DiskProgressTests
         Assert.Equal(second, Follow(recording, 7));
     }
 
-    /// <returns>Each "moved/total" once.</returns>
+    /// <returns>The distinct "moved/total" values, separated by spaces.</returns>
     private static string Follow(string recording, ulong disk)
     {
         var seen = new List<string>();

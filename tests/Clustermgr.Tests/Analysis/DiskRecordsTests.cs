@@ -47,7 +47,7 @@ public sealed class DiskRecordsTests
     public void ADiskWhoseNewListCouldNotBeReadKeepsItsLastState()
     {
         var broken = Healthy().Fold(DiskState.Broken, At(10, 5));
-        // it has moved to a list that could not be read
+        // The disk has left the broken list, and the other lists could not be read.
         var half = broken.Apply(new Dictionary<DiskState, DiskList> { [DiskState.Broken] = At(70) });
         Assert.Equal(DiskState.Broken, half.Disks.Disks.Single().State);
     }

@@ -2,7 +2,8 @@ using static Clustermgr.Tests.Analysis.Cluster;
 
 namespace Clustermgr.Tests.Analysis;
 
-/// <summary>One of the configured URLs belongs to another cluster, whose nodes have the same ids.</summary>
+/// <summary>One configured URL belongs to another cluster, whose nodes have the same IDs. Such a member is called
+/// foreign.</summary>
 public sealed class ForeignMemberTests
 {
     [Theory]
@@ -26,11 +27,11 @@ public sealed class ForeignMemberTests
             snapshot.Members[2].Detail
         );
         Assert.Equal(("a", 1, 1UL), (analysis.Leader?.Name, analysis.Leaders, analysis.NamedLeader));
-        Assert.Null(analysis.QuorumMargin); // node 3 is not watched
+        Assert.Null(analysis.QuorumMargin); // node 3 is not polled
     }
 
     [Theory]
-    [InlineData(0UL)] // its cluster has no quorum
+    [InlineData(0UL)] // the other cluster has no quorum
     [InlineData(2UL)]
     public void ItStaysForeignWithEveryAnswer(ulong leader)
     {
@@ -41,12 +42,12 @@ public sealed class ForeignMemberTests
                 .Says(2, Follower(3, 900, leader), at)
                 .Says(0, Leader(1, 5, [1, 2, 3]), at)
                 .Says(1, Follower(2, 5, 1), at);
-            // At first it may be that an election has just ended.
+            // In the first poll, the higher term could still be the result of an election that has just ended.
             Assert.Equal(at == 5 ? null : "a", ClusterAnalysis.FromSnapshot(snapshot).Leader?.Name);
             Assert.Equal(at == 5 ? Outcome.Ok : Outcome.OtherCluster, snapshot.Members[2].Outcome);
         }
         Assert.Equal(Start.AddSeconds(10), snapshot.Members[2].Since);
-        Assert.Equal(Outcome.Ok, snapshot.Says(2, Follower(3, 5, 1), 65).Members[2].Outcome); // the line was corrected
+        Assert.Equal(Outcome.Ok, snapshot.Says(2, Follower(3, 5, 1), 65).Members[2].Outcome); // the URL was corrected
     }
 
     [Fact]
@@ -62,7 +63,7 @@ public sealed class ForeignMemberTests
         Assert.Equal("a", ClusterAnalysis.FromSnapshot(snapshot).Leader?.Name);
     }
 
-    /// <summary>Its machine stood still: it finds out as late as one that was cut off.</summary>
+    /// <summary>A leader whose host was frozen learns of the new term as late as a partitioned leader does.</summary>
     [Fact]
     public void ALeaderThatWakesUpClaimsToLeadForAWhile()
     {
@@ -106,7 +107,8 @@ public sealed class ForeignMemberTests
         Assert.Equal(Outcome.Ok, snapshot.Members[2].Outcome);
     }
 
-    /// <summary>Two followers of one cluster and the leader of another: one line is wrong, not two.</summary>
+    /// <summary>The URLs are two followers of one cluster and the leader of another. The majority decides which URL is
+    /// wrong.</summary>
     [Theory]
     [InlineData(3UL, 5000UL, 5000UL)]
     [InlineData(900UL, 5000UL, 5000UL)]
@@ -136,7 +138,7 @@ public sealed class ForeignMemberTests
         Assert.Equal("y:9998", ClusterAnalysis.FromSnapshot(snapshot).FindUnlistedLeader());
     }
 
-    /// <summary>Otherwise its leader would be proposed as the missing one.</summary>
+    /// <summary>Otherwise the exporter would suggest adding the foreign member's leader to the configuration.</summary>
     [Fact]
     public void AFollowerOfAHigherTermIsForeignWhenMoreMembersFollowAnotherLeader()
     {
@@ -175,13 +177,14 @@ public sealed class ForeignMemberTests
             var commit = 1000 + (ulong)at;
             snapshot = snapshot
                 .Says(0, Leader(1, 5, [Peer(1), Peer(2, match: commit), Peer(3, match: 100)], commit), at)
-                .Says(1, Elsewhere(Follower(2, 5, 1, commit + 3)), at, took: 0.5) // a moment later
+                .Says(1, Elsewhere(Follower(2, 5, 1, commit + 3)), at, took: 0.5) // responds a moment after the leader
                 .Says(2, Elsewhere(Follower(3, 5, 1, 100)), at);
             Assert.All(snapshot.Members, member => Assert.Equal(Outcome.Ok, member.Outcome));
         }
     }
 
-    /// <summary>Each member takes the address of its leader from its own file, and may spell it differently.</summary>
+    /// <summary>Each member takes the leader's address from its own configuration file, so the spellings may
+    /// differ.</summary>
     [Fact]
     public void AtFirstSightAnotherAddressOfTheLeaderIsADoubt()
     {
@@ -201,7 +204,8 @@ public sealed class ForeignMemberTests
 
     private static StatReading Elsewhere(StatReading reading) => reading with { LeaderHost = "y:9998" };
 
-    /// <summary>The others answered before the election; the new leader says so three seconds later.</summary>
+    /// <summary>The other members last responded before the election; the new leader responds three seconds
+    /// later.</summary>
     [Fact]
     public void ANewLeaderIsNotForeignWhileTheLastAnswersOfTheOthersAreOlder()
     {

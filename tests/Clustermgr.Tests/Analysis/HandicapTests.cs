@@ -2,7 +2,7 @@ using static Clustermgr.Tests.Analysis.Cluster;
 
 namespace Clustermgr.Tests.Analysis;
 
-/// <summary>Why a voter that replicates must not lead.</summary>
+/// <summary>Reasons why a voter must not become the leader even though it replicates the log.</summary>
 public sealed class HandicapTests
 {
     [Fact]
@@ -53,7 +53,7 @@ public sealed class HandicapTests
         Assert.Equal(expected, Handicaps.IsAnyInTransition(ClusterAnalysis.FromSnapshot(snapshot)));
     }
 
-    /// <summary>The election may choose it.</summary>
+    /// <summary>Restarting the leader causes an election, which the stalled follower could win.</summary>
     [Fact]
     public void BesideSuchAFollowerTheLeaderIsNotSafeToRestart()
     {
@@ -92,7 +92,7 @@ public sealed class HandicapTests
     [Theory]
     [InlineData(9, 0, "has other metadata than the leader")]
     [InlineData(10, 0, null)]
-    [InlineData(9, 1_000_000, null)] // it has not seen the last volumes yet
+    [InlineData(9, 1_000_000, null)] // the follower lags, and has not applied the newest volumes yet
     public void AMemberThatCountsOtherVolumesMustNotLead(long volumes, int behind, string? expected)
     {
         const ulong Commit = 2_000_000;

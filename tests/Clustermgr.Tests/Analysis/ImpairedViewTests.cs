@@ -2,15 +2,15 @@ using static Clustermgr.Tests.Analysis.Cluster;
 
 namespace Clustermgr.Tests.Analysis;
 
-/// <summary>A sidecar whose peers stop answering it: a firewall, or a lost quorum?</summary>
+/// <summary>A sidecar that cannot reach the other members must distinguish a firewall from a lost quorum.</summary>
 public sealed class ImpairedViewTests
 {
     [Theory]
     [InlineData("b", 12, Outcome.Timeout, true)]
-    [InlineData("b", 11, Outcome.Timeout, false)] // the read may have begun before
+    [InlineData("b", 11, Outcome.Timeout, false)] // the read may predate the failures
     [InlineData("b", 12, Outcome.Auth, false)]
     [InlineData("b", 12, Outcome.Ok, false)]
-    [InlineData("a", 40, Outcome.Timeout, false)] // a leader answers reads for a while without a majority
+    [InlineData("a", 40, Outcome.Timeout, false)] // a leader briefly serves reads without a majority
     [InlineData("a", 41, Outcome.Timeout, true)]
     public void OnlyALaterQuorumReadProvesThatTheClusterWorks(string own, double readAt, Outcome third, bool expected)
     {

@@ -40,8 +40,8 @@ public sealed class LayeringTests
         );
     }
 
-    /// <summary>The finished analysis counts as the last stage, and the memory of earlier polls as an input of the
-    /// first stage after the sources.</summary>
+    /// <summary><see cref="ClusterAnalysis"/> counts as the last stage, and <see cref="ClusterMemory"/> as the first
+    /// stage after the sources.</summary>
     private static int? GetStage(TypeReference type) =>
         type switch
         {

@@ -80,7 +80,7 @@ public sealed class LeadershipTests
         var died = Healthy().Says(1, Leader(2, 6, [1, 2, 3])).Fails(1, Outcome.Refused);
         Assert.Null(ClusterAnalysis.FromSnapshot(died).NamedLeader); // the others are still in the previous term
         Assert.Equal(2UL, died.LastNamedLeader);
-        // until its answer is stale, the higher term counts
+        // The higher term counts until the dead member's last response is stale.
         Assert.Equal("b", ClusterAnalysis.FromSnapshot(died).Leader?.Name);
     }
 }

@@ -2,8 +2,8 @@ using static Clustermgr.Tests.Analysis.Cluster;
 
 namespace Clustermgr.Tests.Analysis;
 
-/// <summary>Only one member is known, and it has no leader: nobody can tell whether the others are down or cut
-/// off.</summary>
+/// <summary>Only one member is known, and it has no leader. The other members could be either down or
+/// partitioned.</summary>
 public sealed class LoneMemberTests
 {
     private const string Rejoin =

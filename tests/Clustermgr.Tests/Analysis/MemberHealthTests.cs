@@ -2,7 +2,7 @@ using static Clustermgr.Tests.Analysis.Cluster;
 
 namespace Clustermgr.Tests.Analysis;
 
-/// <summary>Each row describes member c of three; a is the leader.</summary>
+/// <summary>Each test case describes member c in a cluster of three whose leader is a.</summary>
 public sealed class MemberHealthTests
 {
     private static readonly Dictionary<string, Row> Rows = new()

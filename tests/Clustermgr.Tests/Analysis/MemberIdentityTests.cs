@@ -6,7 +6,8 @@ public sealed class MemberIdentityTests
 {
     private static readonly StatReading LeaderBody = Leader(1, 5, [1, 2, 3]);
 
-    /// <summary>No configured member has the address in leader_host, as with DNS names or NAT.</summary>
+    /// <summary>A leader's response whose leader_host matches no configured address, as happens with DNS names or
+    /// NAT.</summary>
     private static readonly StatReading Elsewhere = LeaderBody with { LeaderHost = "10.0.0.1:9998" };
 
     [Fact]
@@ -15,7 +16,7 @@ public sealed class MemberIdentityTests
         var sick = Healthy().Says(2, LeaderBody);
         Assert.Equal(Outcome.Forwarded, sick.Members[2].Outcome);
         Assert.Equal("answered with the body of a (node_id 1)", sick.Members[2].Detail);
-        Assert.Equal(3UL, sick.Members[2].Reading!.Raft.NodeId); // its last own answer is kept until it is stale
+        Assert.Equal(3UL, sick.Members[2].Reading!.Raft.NodeId); // kept until it is stale
         Assert.Equal(1, sick.Members[2].Tallies[(int)Endpoint.Stat].Polls[(int)Outcome.Forwarded]);
     }
 
@@ -68,7 +69,7 @@ public sealed class MemberIdentityTests
         Assert.Equal([Outcome.Ok, Outcome.Ok, Outcome.Ok], mistaken.Members.Select(member => member.Outcome!.Value));
         var analysis = ClusterAnalysis.FromSnapshot(mistaken);
         Assert.Equal(1UL, analysis.Leader?.NodeId);
-        // one voter cannot be identified
+        // One voter cannot be identified, so the quorum margin is unknown.
         Assert.Equal((1, 3, null), (analysis.Leaders, analysis.Voters, analysis.QuorumMargin));
         Assert.Equal([null, null, false], analysis.SafeToRestart);
 
@@ -77,7 +78,7 @@ public sealed class MemberIdentityTests
         Assert.Equal([1UL, 2UL, 3UL], healed.Members.Select(member => member.NodeId!.Value));
         Assert.Equal(1, ClusterAnalysis.FromSnapshot(healed).QuorumMargin);
         Assert.Equal([0, 0, 0], healed.Members.Select(member => member.LeaderChanges));
-        Assert.Equal(Outcome.Forwarded, healed.Says(1, Elsewhere).Members[1].Outcome); // now it is known by its id
+        Assert.Equal(Outcome.Forwarded, healed.Says(1, Elsewhere).Members[1].Outcome); // b's ID is known now
     }
 
     [Fact]
@@ -123,7 +124,8 @@ public sealed class MemberIdentityTests
         );
     }
 
-    /// <summary>The third member is not configured, and could be the one that forwards.</summary>
+    /// <summary>Node 3 is not configured. If it is installing a snapshot, "alias" could be node 3 forwarding /stat to
+    /// the leader.</summary>
     [Theory]
     [InlineData(PeerState.Replicate, true)]
     [InlineData(PeerState.Snapshot, false)]
@@ -143,7 +145,7 @@ public sealed class MemberIdentityTests
     {
         var body = Follower(2, 5, 1);
         var cluster = Of("a", "b", "alias").Says(0, LeaderBody).Says(1, body).Says(2, body);
-        Assert.Null(ClusterAnalysis.FromSnapshot(cluster).QuorumMargin); // node 3 is not watched
+        Assert.Null(ClusterAnalysis.FromSnapshot(cluster).QuorumMargin); // node 3 is not polled
     }
 
     [Fact]

@@ -20,10 +20,11 @@ public sealed class QuorumTests
         Assert.Equal([false, false, true], analysis.SafeToRestart);
     }
 
-    /// <summary>The leader calls a dead member active for up to 20 s, and nobody said yet which node it is.</summary>
+    /// <summary>The leader reports a dead member as active for up to 20 s, and the node ID of member c is still
+    /// unknown.</summary>
     [Theory]
     [InlineData(Outcome.Refused, null)]
-    [InlineData(Outcome.Auth, true)] // it answers, and votes
+    [InlineData(Outcome.Auth, true)] // the member runs, so it votes
     public void BesideAMemberThatNeverAnsweredNoneIsSafeToRestart(Outcome outcome, bool? isSafe)
     {
         var snapshot = Of("a", "b", "c").Says(0, Leader(1, 5, [1, 2, 3])).Says(1, Follower(2, 5, 1)).Fails(2, outcome);
@@ -31,7 +32,7 @@ public sealed class QuorumTests
         Assert.Equal([isSafe, isSafe], ClusterAnalysis.FromSnapshot(snapshot).SafeToRestart[..2]);
     }
 
-    /// <summary>The first address of node 3 is dead, the second one answers.</summary>
+    /// <summary>Node 3 is configured twice: its first address is down, and its second address responds.</summary>
     [Fact]
     public void AMemberThatIsListedTwiceIsHealthyWhenOneOfItsAddressesAnswers()
     {
@@ -57,7 +58,7 @@ public sealed class QuorumTests
         Assert.Equal([false, false, false], analysis.SafeToRestart);
     }
 
-    /// <summary>It may refuse our secret, or be behind a firewall.</summary>
+    /// <summary>A working voter may reject the exporter's secret, or be behind a firewall.</summary>
     [Fact]
     public void AVoterThatOnlyTheLeaderHearsCountsWhereReadsReachAQuorum()
     {
@@ -117,7 +118,7 @@ public sealed class QuorumTests
         Assert.Equal(4900UL, analysis.Peers[2].LagEntries);
     }
 
-    /// <summary>Where the old leader has died, the new one begins with a match of 0 for it.</summary>
+    /// <summary>A new leader starts with match index 0 for each peer, and it stays 0 for a dead peer.</summary>
     [Fact]
     public void HowFarAPeerIsThatTheNewLeaderNeverHeardIsNotKnown()
     {
@@ -167,7 +168,7 @@ public sealed class QuorumTests
     [Fact]
     public void WhoWaitsForAnElectionIsNotCutOff()
     {
-        var leaderGone = Healthy().Fails(0, Outcome.Refused).Says(2, Follower(3, 5, 0)); // the other still names it
+        var leaderGone = Healthy().Fails(0, Outcome.Refused).Says(2, Follower(3, 5, 0)); // b still reports a as leader
         Assert.Equal(0, ClusterAnalysis.FromSnapshot(leaderGone).QuorumMargin);
     }
 
@@ -177,7 +178,7 @@ public sealed class QuorumTests
         var elected = Healthy().Says(2, Leader(3, 6, [1, 2, 3]), at: 5);
         Assert.Equal(1, ClusterAnalysis.FromSnapshot(elected).QuorumMargin);
         Assert.Equal([true, true, true], ClusterAnalysis.FromSnapshot(elected).SafeToRestart);
-        // Asked in the same tick or an earlier one: it may not know of the election yet.
+        // A member that was polled in the same tick or earlier may not know of the election yet.
         Assert.Equal(1, ClusterAnalysis.FromSnapshot(elected.Says(0, Leader(1, 5, [1, 2, 3]), at: 5.004)).QuorumMargin);
         Assert.Equal(1, ClusterAnalysis.FromSnapshot(elected.Says(1, Follower(2, 5, 0), at: 7, took: 3)).QuorumMargin);
     }
@@ -270,7 +271,8 @@ public sealed class QuorumTests
         Assert.Equal((2, 2, 0), (analysis.Voters, analysis.Quorum, analysis.QuorumMargin));
     }
 
-    /// <summary>A leader calls a new voter active at first, and keeps the row of one that has crashed.</summary>
+    /// <summary>A leader initially reports a new voter as active, and keeps the peer entry of a crashed
+    /// voter.</summary>
     [Theory]
     [InlineData(0, false)]
     [InlineData(90, null)]

@@ -2,11 +2,12 @@ using static Clustermgr.Tests.Analysis.Cluster;
 
 namespace Clustermgr.Tests.Analysis;
 
-/// <summary>Whether the verdict agrees with what a client of z0 got that wrote and read every half second, while a real
-/// cluster was broken.</summary>
+/// <summary>Compares the computed client status with recordings of faults in a real cluster, during which a client in
+/// IDC z0 wrote and read every half second.</summary>
 public sealed class RecordedClientsTests
 {
-    /// <summary>Within this time after a change, the verdict may be behind the client, or ahead.</summary>
+    /// <summary>Seconds after an injected fault in which the computed status may differ from the client's
+    /// results.</summary>
     private const double Change = 60;
 
     private const string Proxy = "http://127.0.0.1:33401",
@@ -32,7 +33,8 @@ public sealed class RecordedClientsTests
             {
                 continue;
             }
-            // The access service asks every 3 s, and a client learns of it later than we do.
+            // Skip times when the status has just changed: the access service polls every 3 s, so clients see a change
+            // later than the exporter.
             if (
                 verdicts.Where(one => one.At > at - 4 && one.At <= at).Select(one => one.Verdict).Distinct().ToList()
                 is not [var (writes, reads)]
@@ -49,7 +51,7 @@ public sealed class RecordedClientsTests
         void Compare(string request, ClientCan verdict, double at)
         {
             var changes = rows.Where(row => row.Request == request && row.At <= at).ToList();
-            // Since when it has got the same, or both on and off.
+            // Find where the current series of alternating successes and failures began.
             var first = changes.Count - 1;
             while (first > 1 && changes[first].At - changes[first - 1].At < Change)
             {
@@ -68,7 +70,7 @@ public sealed class RecordedClientsTests
         }
     }
 
-    /// <summary>For a client in z0.</summary>
+    /// <summary>Computes, for each second, whether a client in z0 can write and read.</summary>
     private static List<(double At, (ClientCan Writes, ClientCan Reads) Verdict)> Judge(List<Row> rows)
     {
         var snapshot = Of("33001", "33002", "33003");
@@ -84,7 +86,7 @@ public sealed class RecordedClientsTests
                     last[row.Member] = row;
                 }
             }
-            // Answers that did not change were not recorded.
+            // The recording omits unchanged responses, so repeat the last response of each member.
             snapshot = last.Values.Aggregate(snapshot, (before, row) => Fold(before, row with { At = at + 1 }));
             var writes = ClusterAnalysis.FromSnapshot(snapshot).Writes!;
             var isDeaf = writes.Obstacle == WriteObstacle.Proxies && writes.Where.Contains("z0");
@@ -98,7 +100,7 @@ public sealed class RecordedClientsTests
         var at = Start.AddSeconds(row.At);
         if (row.Event is not null)
         {
-            // The recording has no answers of the proxies, which would refuse and answer from here on.
+            // The recording contains no probes of the proxies, so derive their results from the kill and start events.
             return row.Event is "kill p1" or "start p1"
                 ? snapshot
                     .Reaching("z0")
@@ -151,7 +153,7 @@ public sealed class RecordedClientsTests
     {
         public string? Event { get; private init; }
 
-        /// <summary>PUT or GET of the client.</summary>
+        /// <summary>The client's request, "PUT" or "GET"; null in rows that are not client results.</summary>
         public string? Request { get; private init; }
 
         public bool Ok { get; private init; }

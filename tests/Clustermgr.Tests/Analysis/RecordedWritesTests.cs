@@ -2,7 +2,8 @@ using static Clustermgr.Tests.Analysis.Cluster;
 
 namespace Clustermgr.Tests.Analysis;
 
-/// <summary>Whether clients could write to real clusters that were broken in different ways.</summary>
+/// <summary>Replays recorded faults of real clusters. Each expected value is a time in seconds and the write status
+/// from then on.</summary>
 public sealed class RecordedWritesTests
 {
     [Theory]

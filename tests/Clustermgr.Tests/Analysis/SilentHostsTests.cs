@@ -2,8 +2,8 @@ using static Clustermgr.Tests.Analysis.Cluster;
 
 namespace Clustermgr.Tests.Analysis;
 
-/// <summary>A member that just started takes every disk for live; the list of live blobnodes is right at
-/// once.</summary>
+/// <summary>A member that has just started counts every disk as live, but its list of live blobnodes is correct
+/// immediately.</summary>
 public sealed class SilentHostsTests
 {
     private const string Silent = "http://10.1.0.1:8889";

@@ -84,7 +84,7 @@ public sealed class StalenessTests
         {
             snapshot = snapshot.Says(0, silent, at);
         }
-        Assert.True(ClusterAnalysis.FromSnapshot(snapshot).Peers[1].Active); // 10 s so far
+        Assert.True(ClusterAnalysis.FromSnapshot(snapshot).Peers[1].Active); // inactive for only 10 s
         snapshot = snapshot.Says(0, silent, 20);
         Assert.False(ClusterAnalysis.FromSnapshot(snapshot).Peers[1].Active);
         snapshot = snapshot.Says(0, Leader(1, 5, [1, 2, 3]), 25).Says(0, silent, 30);
@@ -122,14 +122,15 @@ public sealed class StalenessTests
         Assert.False(ClusterAnalysis.FromSnapshot(snapshot).Peers[2].Active);
     }
 
-    /// <summary>After a restart of this program it may be a flicker, or the silence of a week.</summary>
+    /// <summary>Right after the exporter starts, active=false could be a momentary flicker or a week-long
+    /// outage.</summary>
     [Fact]
     public void WhetherAPeerIsSilentIsUnknownAtFirst()
     {
         var silent = Leader(1, 5, [Peer(1), Peer(2), Peer(3, active: false)]);
         var snapshot = Of("a", "b", "c").Says(0, silent).Says(1, Follower(2, 5, 1)).Says(2, Follower(3, 5, 1));
         Assert.Null(ClusterAnalysis.FromSnapshot(snapshot).Peers[2].Active);
-        Assert.Equal([true, true, true], ClusterAnalysis.FromSnapshot(snapshot).SafeToRestart); // it follows
+        Assert.Equal([true, true, true], ClusterAnalysis.FromSnapshot(snapshot).SafeToRestart); // c reports the leader
 
         var dead = Of("a", "b", "c").Says(0, silent).Says(1, Follower(2, 5, 1)).Fails(2, Outcome.Refused);
         Assert.False(ClusterAnalysis.FromSnapshot(dead).Peers[2].Active);

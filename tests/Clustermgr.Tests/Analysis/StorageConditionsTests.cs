@@ -3,7 +3,8 @@ using static Clustermgr.Tests.Analysis.ConditionsTests;
 
 namespace Clustermgr.Tests.Analysis;
 
-/// <summary>What is wrong with services, switches, disks and volumes, in the sentences that people read.</summary>
+/// <summary>The conditions about services, task switches, disks and volumes, and the texts that operators read for
+/// them.</summary>
 public sealed class StorageConditionsTests
 {
     [Fact]
@@ -56,8 +57,8 @@ public sealed class StorageConditionsTests
         );
     }
 
-    /// <summary>A follower that was fed by a snapshot reports no space at first: it may also have had none for
-    /// hours.</summary>
+    /// <summary>A follower reports no space right after installing a snapshot. A freshly started exporter cannot
+    /// distinguish that from a fault that has lasted for hours.</summary>
     [Fact]
     public void AfterARestartItIsUnknownWhetherAFollowerTurnsClientsAway()
     {
@@ -75,7 +76,7 @@ public sealed class StorageConditionsTests
         Assert.Equal(ConditionState.No, GetState(snapshot.Says(1, full, at: 5), "clients_cannot_write"));
     }
 
-    /// <summary>The leader may compute its figures five minutes later.</summary>
+    /// <summary>The leader may refresh its statistics up to five minutes after the follower does.</summary>
     [Fact]
     public void AFollowerThatLacksAHostWhichIsDownTurnsClientsAwayForLong()
     {
@@ -103,7 +104,7 @@ public sealed class StorageConditionsTests
 
     [Theory]
     [InlineData("balance", "true", null)]
-    [InlineData("balance", "false", null)] // somebody's choice
+    [InlineData("balance", "false", null)] // disabled on purpose
     [InlineData(
         "balance",
         "Enable",

@@ -3,7 +3,8 @@ using static Clustermgr.Tests.Analysis.ConditionsTests;
 
 namespace Clustermgr.Tests.Analysis;
 
-/// <summary>Whether volumes are left for clients, where /stat counts those of a disabled code mode too.</summary>
+/// <summary>Whether clients have volumes to write to. /stat is not enough, because it also counts volumes of disabled
+/// code modes.</summary>
 public sealed class VolumeStockTests
 {
     private const int Old = 2, // EC6P6
@@ -15,8 +16,8 @@ public sealed class VolumeStockTests
     };
 
     [Theory]
-    [InlineData(1, 0, 10, true)] // idle, as those of the disabled code mode
-    [InlineData(2, 0, 10, false)] // a proxy has it, and it can be written
+    [InlineData(1, 0, 10, true)] // idle
+    [InlineData(2, 0, 10, false)] // active: allocated to a proxy, and writable
     [InlineData(1, -5, 10, false)] // 13 of 18 units, and a write needs 14
     [InlineData(3, 0, 10, false)] // locked
     [InlineData(1, 0, 0, false)] // full
@@ -67,9 +68,9 @@ public sealed class VolumeStockTests
         );
     }
 
-    /// <summary>A proxy asks for volumes when a client wants to write: those of a code mode that nobody uses may all be
-    /// gone.</summary>
-    /// <param name="used">Bytes in the volumes of EC12P4, which are locked.</param>
+    /// <summary>A proxy allocates volumes only when a client writes, so an unused code mode may have no writable
+    /// volume.</summary>
+    /// <param name="used">Bytes used in the locked EC12P4 volume.</param>
     [Theory]
     [InlineData(6, 2, "not with EC12P4: the proxies have no volume to write to")]
     [InlineData(0, 2, "yes")]

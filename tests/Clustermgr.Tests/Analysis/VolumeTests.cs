@@ -1,10 +1,10 @@
 namespace Clustermgr.Tests.Analysis;
 
-/// <summary>How many units volumes may still lose, and what they would lose with a host.</summary>
+/// <summary>How many more units a volume can lose, and how the removal of a host would affect it.</summary>
 public sealed class VolumeTests
 {
-    /// <summary>For all code modes of CubeFS: data survives the loss of M units, writes that of
-    /// N+M−PutQuorum.</summary>
+    /// <summary>In every CubeFS code mode, data survives the loss of M units, and writes survive the loss of
+    /// N+M−PutQuorum units.</summary>
     [Theory]
     [InlineData(1, "EC15P12", 12, 3)]
     [InlineData(2, "EC6P6", 6, 1)]
@@ -52,7 +52,7 @@ public sealed class VolumeTests
         var what = new RemovalImpact(ClusterAnalysis.FromSnapshot(snapshot), ["10.1.0.1:8889"], []);
         what.Add(
             Page(
-                // Two units on the host, one of them on a broken disk: that one is already missing.
+                // Volume 1 has two units on the host. The unit on the broken disk is already missing.
                 Row(1, 11, 1, (1, "http://10.1.0.1:8889"), (2, "http://10.1.0.1:8889/"), (9, "http://10.1.0.2:8889")),
                 Row(2, 11, 0, (9, "http://10.1.0.2:8889")),
                 Row(4, 11, 2, (2, "http://10.1.0.1:8889")),
@@ -86,7 +86,8 @@ public sealed class VolumeTests
         Assert.False(what.IsHarmful);
     }
 
-    /// <summary>A tenth of the median of 100 is 10: nine are too few. Disks that take no writes do not count.</summary>
+    /// <summary>The median is 100 free chunks, so 10 are enough and 9 are too few. Read-only disks do not
+    /// count.</summary>
     [Fact]
     public void AHostIsShortBelowATenthOfTheMedian()
     {
@@ -110,7 +111,7 @@ public sealed class VolumeTests
         );
     }
 
-    /// <summary>clustermgr places units by whichever count is larger.</summary>
+    /// <summary>clustermgr places units by the larger of the free and the oversold free chunk counts.</summary>
     [Fact]
     public void OversoldChunksCanBeUsed() =>
         Assert.Equal(
@@ -121,7 +122,7 @@ public sealed class VolumeTests
         );
 
     [Theory]
-    [InlineData(9, 0)] // a tenth of it is less than one chunk
+    [InlineData(9, 0)] // a tenth of the median is less than one chunk
     [InlineData(10, 1)]
     public void AFullClusterHasNoHostThatIsShort(long others, int expected) =>
         Assert.Equal(expected, Hosts(Disk(1, "a", 0), Disk(2, "b", others), Disk(3, "c", others)).Sparse.Length);
@@ -142,7 +143,7 @@ public sealed class VolumeTests
 
         Assert.Equal((3L, 70L), (chunks.Disks, chunks.Median));
         Assert.Equal(["http://b:8889"], chunks.Hosts.Keys);
-        // Where it stands, nobody knows how much there is in all.
+        // The total for the IDC is unknown, because one of its hosts has no chunk count.
         Assert.Empty(chunks.GetReserves([]));
     }
 

@@ -5,7 +5,7 @@ using WireMock.Server;
 
 namespace Clustermgr.Tests.Client;
 
-/// <summary>Base of tests with a client on a real transport and a clock that does not advance by itself.</summary>
+/// <summary>Base class for tests that use a client with a real transport and a fake clock.</summary>
 public abstract class AskingTests : IDisposable
 {
     internal const string SmallStat =
@@ -22,14 +22,15 @@ public abstract class AskingTests : IDisposable
         HttpMessageHandler? http = null
     ) => new(http ?? Http, new ClientOptions(url, secret, TimeSpan.FromSeconds(3), maxBodyBytes), Clock);
 
-    /// <summary>The answer to /stat from a server that sends <paramref name="response"/> and closes.</summary>
+    /// <summary>Requests /stat from a server that sends <paramref name="response"/> and closes the
+    /// connection.</summary>
     internal async Task<Answer<StatReading>> StatOfAsync(string response, int maxBodyBytes = 1 << 20)
     {
         await using var server = RawServer.Once(response);
         return await Bounded(Client(server.Url, maxBodyBytes: maxBodyBytes).GetStatAsync(Ct));
     }
 
-    /// <summary>The answer from a server that sends the same response to every request.</summary>
+    /// <summary>Runs a client call against a server that returns the given status and body for every request.</summary>
     internal async Task<Answer<T>> AnswerOfAsync<T>(
         int status,
         string body,
@@ -50,7 +51,8 @@ public abstract class AskingTests : IDisposable
 
     internal static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    /// <summary>Bounds a wait: the clock does not advance, so a client waiting for its deadline would hang.</summary>
+    /// <summary>Adds a real-time timeout. The fake clock stands still, so the client's own deadline would never
+    /// expire.</summary>
     internal static Task<T> Bounded<T>(Task<T> task) => task.WaitAsync(TimeSpan.FromSeconds(30));
 
     internal static Task Bounded(Task task) => task.WaitAsync(TimeSpan.FromSeconds(30));

@@ -1,6 +1,6 @@
 namespace Clustermgr.Tests.Client;
 
-/// <summary>One deadline for connect, headers and body; the caller may cancel earlier.</summary>
+/// <summary>A single deadline covers connecting, the headers and the body. The caller may cancel earlier.</summary>
 public sealed class DeadlineTests : AskingTests
 {
     [Fact]
@@ -104,7 +104,7 @@ public sealed class DeadlineTests : AskingTests
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Bounded(asking));
     }
 
-    /// <summary>For example because it never gets a lock.</summary>
+    /// <summary>A transport may ignore cancellation, for example while it waits for a lock.</summary>
     [Fact]
     public async Task ATransportThatNeverReturnsCostsItsDeadlineAndWhatComesTooLateIsClosed()
     {
@@ -117,7 +117,7 @@ public sealed class DeadlineTests : AskingTests
         Assert.False(late.CanRead); // disposed
     }
 
-    /// <summary>The server sends headers and half a body; then the read ignores its cancellation.</summary>
+    /// <summary>The server sends the headers and half of the body; then the read ignores cancellation.</summary>
     [Theory]
     [InlineData(200)]
     [InlineData(500)]
@@ -131,7 +131,7 @@ public sealed class DeadlineTests : AskingTests
         Is(Outcome.Timeout, "only 14 bytes of the body came within 3 s", await Bounded(asking));
     }
 
-    /// <summary>An abandoned read may still write to its buffer, which must not be in use elsewhere by then.</summary>
+    /// <summary>An abandoned read may still write to its buffer, so the buffer must not be reused.</summary>
     [Fact]
     public async Task ABufferThatAnAbandonedReadMayStillWriteToIsNeverUsedAgain()
     {

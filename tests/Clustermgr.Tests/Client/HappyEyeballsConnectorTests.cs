@@ -28,7 +28,7 @@ public sealed class HappyEyeballsConnectorTests
         Assert.Equal("10.0.0.2", ((Made)await Bounded(connecting)).Address);
         _tried.Clear();
         Assert.Equal("10.0.0.2", ((Made)await Bounded(ConnectAsync("10.0.0.1", "10.0.0.2"))).Address);
-        Assert.Equal(["10.0.0.2"], _tried); // the working address, at once
+        Assert.Equal(["10.0.0.2"], _tried); // the address that worked is tried first
     }
 
     [Fact]
@@ -90,7 +90,8 @@ public sealed class HappyEyeballsConnectorTests
         Assert.Equal(["10.0.0.3"], _tried);
     }
 
-    /// <summary>With real sockets: the first of two addresses refuses, and the member answers on the second.</summary>
+    /// <summary>Uses real sockets: the first of two addresses refuses the connection, and the member listens on the
+    /// second.</summary>
     [Fact]
     public async Task AMemberOfTwoAddressesAnswersByTheSecond()
     {

@@ -9,7 +9,8 @@ public sealed class LoginHandlerTests
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    /// <summary>A redirect that would turn a POST into a GET is an answer, and a login stays with its host.</summary>
+    /// <summary>A redirect that would turn a POST into a GET is not followed. Credentials are sent only to the original
+    /// host.</summary>
     [Theory]
     [InlineData("POST", 307, "/prefix/api", "http://am:9093/prefix/api", true)]
     [InlineData("POST", 308, "http://other:9093/api", "http://other:9093/api", false)]
@@ -54,7 +55,8 @@ public sealed class LoginHandlerTests
         Assert.Equal(6, server.Received.Count);
     }
 
-    /// <summary>Redirects the first request, or all, and accepts the others.</summary>
+    /// <summary>Redirects the first request, or all requests if <paramref name="always"/> is set. Returns 200
+    /// otherwise.</summary>
     private sealed class RedirectingHandler(int status, string location, bool always = false) : HttpMessageHandler
     {
         public List<(string Url, AuthenticationHeaderValue? Login, string Body)> Received { get; } = [];

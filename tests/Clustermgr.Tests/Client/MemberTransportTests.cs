@@ -1,6 +1,6 @@
 namespace Clustermgr.Tests.Client;
 
-/// <summary>Only reads leave for a member, and none delays another.</summary>
+/// <summary>The transport sends only GET requests to members, and a hung request delays no other.</summary>
 public sealed class MemberTransportTests : AskingTests
 {
     private static readonly string Stat = RawServer.Response(200, SmallStat);

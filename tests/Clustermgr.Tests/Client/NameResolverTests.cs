@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 
 namespace Clustermgr.Tests.Client;
 
-/// <summary>A DNS server that is dead, slow or wrong.</summary>
+/// <summary>Name resolution when the DNS server is down, slow or returns errors.</summary>
 public sealed class NameResolverTests : AskingTests
 {
     private static readonly IPAddress[] Loopback = [IPAddress.Loopback];
@@ -23,7 +23,7 @@ public sealed class NameResolverTests : AskingTests
             .ToList();
 
         Assert.Equal(Outcome.Ok, (await Bounded(Client(server.Url, http: http).GetStatAsync(Ct))).Outcome);
-        await Wait.UntilAsync(() => _lookups.Count >= NameResolver.MaxLookups); // they begin on other threads
+        await Wait.UntilAsync(() => _lookups.Count >= NameResolver.MaxLookups); // lookups start on other threads
         Assert.DoesNotContain(named, asking => asking.IsCompleted);
         Clock.Advance(TimeSpan.FromSeconds(3));
 
@@ -103,7 +103,7 @@ public sealed class NameResolverTests : AskingTests
         _lookups["ninth"].SetResult(Loopback);
         Assert.Equal(Loopback, await Bounded(ninth));
 
-        // All slots are back: eight more run at once.
+        // All lookup slots are free again, so the maximum number of lookups can run at once.
         foreach (var (_, lookup) in _lookups)
         {
             lookup.TrySetResult(Loopback);

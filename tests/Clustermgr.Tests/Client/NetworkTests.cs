@@ -22,7 +22,7 @@ public sealed class NetworkTests : AskingTests
         {
             await connection.RequestAsync();
             asked.SetResult();
-            await connection.RequestAsync(); // until the client has left
+            await connection.RequestAsync(); // waits until the client disconnects
         });
         var asking = Client(server.Url).GetStatAsync(Ct);
         await Bounded(asked.Task);
@@ -30,7 +30,8 @@ public sealed class NetworkTests : AskingTests
         Assert.Equal((Outcome.Timeout, Unresponsiveness.Hangs), ToSilence(await Bounded(asking)));
     }
 
-    /// <summary>The kernel drops what comes to a port whose queue is full.</summary>
+    /// <summary>Simulates an unreachable host: the kernel drops SYN packets for a port whose accept queue is
+    /// full.</summary>
     [Fact]
     public async Task WhereNoPacketComesBackTheMachineHasVanished()
     {
@@ -79,7 +80,8 @@ public sealed class NetworkTests : AskingTests
         Is(Outcome.Refused, "connection reset before an answer", await Bounded(Client(server.Url).GetStatAsync(Ct)));
     }
 
-    /// <summary>This happens after a restart of the member, or when a firewall has dropped the connection.</summary>
+    /// <summary>A reused connection fails after the member has restarted, or after a firewall has dropped the
+    /// connection.</summary>
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
@@ -276,7 +278,7 @@ public sealed class NetworkTests : AskingTests
     [Fact]
     public async Task ANameThatDoesNotResolveIsDns()
     {
-        // First as the transport reports it, then with the real resolver: .invalid never resolves.
+        // First with a simulated error, then with the real resolver: .invalid never resolves.
         using var http = new ThrowingHandler(
             new HttpRequestException(HttpRequestError.NameResolutionError, "Name or service not known")
         );
@@ -308,7 +310,7 @@ public sealed class NetworkTests : AskingTests
         Assert.StartsWith("no connection: ", answer.Detail, StringComparison.Ordinal);
     }
 
-    /// <summary>Signals when the headers have arrived.</summary>
+    /// <summary>Signals when the response headers have arrived.</summary>
     private sealed class SeenHandler(TaskCompletionSource seen)
         : DelegatingHandler(
             global::Clustermgr.Client.ClustermgrTransport.Create(null, new global::Clustermgr.Client.NameResolver())

@@ -3,7 +3,7 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Clustermgr.Tests.Client;
 
-/// <summary>PEM files as people have them.</summary>
+/// <summary>Reading PEM files with the quirks that occur in practice.</summary>
 public sealed class PemFileTests : IDisposable
 {
     private const string Ed25519Key = """
@@ -59,7 +59,7 @@ public sealed class PemFileTests : IDisposable
                 + "again, with -----BEGIN and -----END on lines of their own",
             Refusal($"{good}\n{bad}\n{good}\n")
         );
-        // As cat writes files without a final line feed.
+        // Concatenating files that lack a final line feed puts END and BEGIN on the same line.
         Assert.Contains("begins on line 1 is damaged", Refusal(good + good), StringComparison.Ordinal);
     }
 

@@ -6,7 +6,7 @@ public sealed class ProbeClientTests
 {
     [Theory]
     [InlineData(200, ProbeOutcome.Answers)]
-    [InlineData(403, ProbeOutcome.Foreign)] // CubeFS sends no body with it
+    [InlineData(403, ProbeOutcome.Foreign)] // a 403 from CubeFS has no body
     [InlineData(407, ProbeOutcome.LocalFailure)]
     [InlineData(500, ProbeOutcome.Answers)]
     [InlineData(502, ProbeOutcome.Unreachable)]

@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace Clustermgr.Tests.Client;
 
-/// <summary>Only the client and the member see the secret and the token made from it.</summary>
+/// <summary>The secret, and the token derived from it, must not leak into messages or exceptions.</summary>
 public sealed class SecretTests : AskingTests
 {
     private const string Secret = "hunter2-очень-тайно";

@@ -3,7 +3,7 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Clustermgr.Tests.Client;
 
-/// <summary>Creates certificates, and a folder for their files.</summary>
+/// <summary>Helpers that create certificates and a directory for their files.</summary>
 public sealed partial class TlsTests
 {
     private static X509Certificate2 MakeAuthority(string name)
@@ -12,11 +12,11 @@ public sealed partial class TlsTests
         var request = new CertificateRequest(name, key, HashAlgorithmName.SHA256);
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(true, false, 0, true));
         request.CertificateExtensions.Add(new X509SubjectKeyIdentifierExtension(request.PublicKey, false));
-        var now = TimeProvider.System.GetUtcNow(); // the verifier uses the machine's clock
+        var now = TimeProvider.System.GetUtcNow(); // certificate validation uses the system clock
         return request.CreateSelfSigned(now.AddDays(-3), now.AddDays(2));
     }
 
-    /// <summary>An authority that another one has signed.</summary>
+    /// <summary>Creates an intermediate CA that is signed by the test root CA.</summary>
     private static X509Certificate2 MakeIntermediate(double days = 1)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
@@ -52,7 +52,7 @@ public sealed partial class TlsTests
         issuer ??= Authority;
         using var signed = request.Create(
             issuer.SubjectName,
-            X509SignatureGenerator.CreateForECDsa(issuer.GetECDsaPrivateKey()!), // also where the issuer has expired
+            X509SignatureGenerator.CreateForECDsa(issuer.GetECDsaPrivateKey()!), // works with an expired issuer too
             now.AddDays(Math.Min(days, 0)).AddHours(-1),
             now.AddDays(days),
             serial

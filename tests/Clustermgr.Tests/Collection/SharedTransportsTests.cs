@@ -8,13 +8,13 @@ public sealed class SharedTransportsTests : AskingTests
 {
     private static readonly TlsConfig Unverified = new(null, null, null, null, InsecureSkipVerify: true);
 
-    /// <summary>The shortest for which the runtime looks: it does so every second.</summary>
+    /// <summary>The shortest useful idle timeout: the runtime checks for idle connections once a second.</summary>
     private static readonly TimeSpan ShortIdle = TimeSpan.FromSeconds(1);
 
     private readonly SharedTransports _all = new(new NameResolver(), ShortIdle);
 
-    /// <summary>The number of this test's requests on each connection. Requests of other tests may arrive too, if the
-    /// port of their closed server was reused here.</summary>
+    /// <summary>The number of this test's requests on each connection. Requests from other tests are not counted; they
+    /// can arrive if this server reuses the port of a closed server.</summary>
     private readonly List<int> _served = [];
 
     [Fact]

@@ -5,7 +5,7 @@ using WireMock.Server;
 
 namespace Clustermgr.Tests.Parsing;
 
-/// <summary>Recorded responses of real blobnodes decide the health of their disks.</summary>
+/// <summary>Disk health, derived from the recorded /metrics responses of real blobnodes.</summary>
 public sealed class DiskMetricsTests
 {
     private static readonly DateTimeOffset Start = DateTimeOffset.UnixEpoch;

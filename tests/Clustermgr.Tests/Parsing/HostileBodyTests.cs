@@ -1,6 +1,6 @@
 namespace Clustermgr.Tests.Parsing;
 
-/// <summary>Bodies that no clustermgr should send.</summary>
+/// <summary>Malformed and malicious response bodies, which a healthy clustermgr never sends.</summary>
 public sealed class HostileBodyTests : AskingTests
 {
     private const string Raft = "\"raft_status\":{\"node_id\":1,\"term\":2,\"raft_state\":\"StateLeader\",\"leader\":1";

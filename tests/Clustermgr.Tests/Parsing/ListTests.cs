@@ -24,12 +24,12 @@ public sealed class ListTests : AskingTests
         Assert.Equal((Outcome.Ok, new SwitchReading((string?)null)), (answer.Outcome, answer.Value));
     }
 
-    /// <summary>A site has several policies, with sizes, and keeps the old ones: that is longer than any
-    /// switch.</summary>
+    /// <summary>A site may have several code mode policies, including old disabled ones, so this value is much longer
+    /// than a task switch value.</summary>
     [Theory]
     [InlineData("EC12P4", 12.0 / 16)]
     [InlineData("EC6P10L2", 6.0 / 18)]
-    [InlineData("EC7P7", null)] // unknown
+    [InlineData("EC7P7", null)] // an unknown code mode
     public async Task TheWidestCodeModeThatIsEnabledGivesTheShareOfData(string widest, double? share)
     {
         var policies = string.Join(',', Policy("EC3P3", true), Policy("EC15P12", false), Policy(widest, true));

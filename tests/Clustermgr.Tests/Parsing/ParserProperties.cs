@@ -7,18 +7,19 @@ using Outcome = Clustermgr.Client.Outcome;
 
 namespace Clustermgr.Tests.Parsing;
 
-/// <summary>Properties that hold for every body, especially for damaged valid ones.</summary>
+/// <summary>Property-based tests of the parsers, with random bodies and with mutations of valid bodies.</summary>
 public sealed partial class ParserProperties : AskingTests
 {
     private static readonly Gen<byte> AnyByte = Gen.Choose(0, 255).Select(i => (byte)i);
 
-    /// <summary>JSON's own characters cause deeper damage than random bytes.</summary>
+    /// <summary>Prefers JSON syntax characters, which get further into the parser than uniformly random
+    /// bytes.</summary>
     private static readonly Gen<byte> JsonByte = Gen.Frequency(
         (3, Gen.Elements("{}[]\",:-0123456789.eEtfnul\\ \n"u8.ToArray())),
         (1, AnyByte)
     );
 
-    /// <summary>A state is a word, not a number.</summary>
+    /// <summary>Serializes enums as names, so that they are not mistaken for numbers from the body.</summary>
     private static readonly JsonSerializerOptions Words = new() { Converters = { new JsonStringEnumConverter() } };
 
     [Fact]
@@ -55,7 +56,7 @@ public sealed partial class ParserProperties : AskingTests
                         .Matches(Encoding.UTF8.GetString(bytes))
                         .Select(match => match.Value)
                         .ToHashSet();
-                    // Master omits some counts when they are 0; -0 counts as 0 too.
+                    // CubeFS master omits some counts when they are 0, and -0 is parsed as 0.
                     inBody.Add("0");
                     Assert.All(Numbers(reading), number => Assert.Contains(number, inBody));
                 }
@@ -173,7 +174,7 @@ public sealed partial class ParserProperties : AskingTests
             1 or 2 => [.. bytes[..at], .. bytes[(at + 1)..]],
             3 or 4 => [.. bytes[..at], value, .. bytes[at..]],
             5 => [.. bytes[..at], (byte)(bytes[at] ^ 1), .. bytes[(at + 1)..]],
-            // Replacing digits by digits keeps it valid JSON, so the number itself is tested.
+            // Replacing a digit with a digit keeps the JSON valid, which exercises number parsing.
             _ when char.IsAsciiDigit((char)bytes[at]) =>
             [
                 .. bytes[..at],

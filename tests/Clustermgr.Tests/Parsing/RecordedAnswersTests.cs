@@ -1,6 +1,6 @@
 namespace Clustermgr.Tests.Parsing;
 
-/// <summary>Every recorded answer is understood.</summary>
+/// <summary>The parsers handle every response that was recorded from real clusters.</summary>
 public sealed class RecordedAnswersTests : AskingTests
 {
     [Fact]
@@ -105,7 +105,7 @@ public sealed class RecordedAnswersTests : AskingTests
         }
     }
 
-    /// <summary>Counting only some of a host's disks would be wrong. Lists that do not need the chunks are not
+    /// <summary>A partial count of a host's chunks would be wrong. Lists that do not need chunk counts are not
     /// affected.</summary>
     [Fact]
     public void ADiskWithoutItsChunksSpoilsTheListThatCountsThemAlone()

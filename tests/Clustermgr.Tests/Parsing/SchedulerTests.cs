@@ -4,8 +4,7 @@ using WireMock.Server;
 
 namespace Clustermgr.Tests.Parsing;
 
-/// <summary>Reading a scheduler's answers with the client: recorded ones, those of older releases, and wrong
-/// ones.</summary>
+/// <summary>The scheduler client with recorded responses, responses of older releases, and invalid responses.</summary>
 public sealed class SchedulerTests : AskingTests
 {
     private static JsonArray Recorded =>
@@ -13,7 +12,7 @@ public sealed class SchedulerTests : AskingTests
             .Parse(File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Recordings/scheduler/scheduler.json")))!
             .AsArray();
 
-    /// <summary>v3.2 answers by another path.</summary>
+    /// <summary>CubeFS v3.2 serves the leader's statistics at /leader/stats.</summary>
     [Fact]
     public async Task TheLeaderOfAnOldReleaseIsFound()
     {
@@ -47,11 +46,11 @@ public sealed class SchedulerTests : AskingTests
         Assert.Equal(answer.Value.Tasks, forwarded.Value!.Tasks);
     }
 
-    /// <summary>502 comes from one that forwards to a dead leader.</summary>
+    /// <summary>A scheduler returns 502 when it forwards the request to a dead leader.</summary>
     [Fact]
     public async Task ARefusalIsAFailure() => Is(Outcome.HttpError, await StatsOfAsync("", 502));
 
-    /// <summary>Older releases have the tasks at the top level, and a follower has only few of them.</summary>
+    /// <summary>Older releases list the tasks at the top level, and a follower lists only some of the tasks.</summary>
     [Fact]
     public async Task BothShapesAreRead()
     {
@@ -59,7 +58,7 @@ public sealed class SchedulerTests : AskingTests
             """{"disk_repair":{"enable":true,"repairing_disks":[7,3],"total_tasks_cnt":9,"repaired_tasks_cnt":-1}}"""
         );
         var repair = Assert.Single(old.Value!.Tasks);
-        Assert.Equal((9, 0), (repair.Total, repair.Done)); // a moment after its start
+        Assert.Equal((9, 0), (repair.Total, repair.Done)); // the scheduler reports -1 just after a repair starts
         var follower = await StatsOfAsync(BodyOf("a follower's own"));
         Assert.Equal(["shard_repair", "blob_delete"], follower.Value!.Tasks.Select(task => task.Task));
         Assert.False(follower.Value.IsLeaders);
@@ -77,7 +76,7 @@ public sealed class SchedulerTests : AskingTests
         Assert.StartsWith(reason, answer.Detail, StringComparison.Ordinal);
     }
 
-    /// <summary>A scheduler needs no token, and might belong to someone else.</summary>
+    /// <summary>A scheduler needs no token, and its address might belong to a third party.</summary>
     [Fact]
     public async Task NoTokenIsEverSent()
     {

@@ -1,11 +1,12 @@
 namespace Clustermgr.Tests.Parsing;
 
-/// <summary>Changes one value of a /stat, by dotted path; peers[].match is that of the first row.</summary>
+/// <summary>Edits a /stat body by dotted path. A path such as peers[].match refers to the first array
+/// element.</summary>
 internal static class StatEdits
 {
     public static string Name(string path) => path[(path.LastIndexOf('.') + 1)..];
 
-    /// <summary>Converts names to the spelling of the releases.</summary>
+    /// <summary>Converts field names to camelCase, as the CubeFS releases spell them.</summary>
     public static string Camel(string text)
     {
         foreach (
@@ -50,7 +51,7 @@ internal static class StatEdits
                 (node, part) => part.EndsWith("[]", StringComparison.Ordinal) ? node![part[..^2]]![0] : node![part]
             );
 
-    /// <summary>The same body with the fields of every object in reverse order.</summary>
+    /// <summary>Returns the body with the fields of every object in reverse order.</summary>
     public static string Backwards(string body)
     {
         var root = JsonNode.Parse(body)!;

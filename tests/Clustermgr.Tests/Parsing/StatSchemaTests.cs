@@ -3,10 +3,10 @@ using static Clustermgr.Tests.Parsing.StatEdits;
 
 namespace Clustermgr.Tests.Parsing;
 
-/// <summary>Which fields of a /stat are optional or required, and that unknown fields are allowed.</summary>
+/// <summary>Which fields of /stat are optional or required, and how unexpected values are handled.</summary>
 public sealed class StatSchemaTests
 {
-    /// <summary>An answer of a leader of master, in which no value is omitted for being 0.</summary>
+    /// <summary>A /stat response of a leader on CubeFS master. No value is 0, so no field is omitted.</summary>
     private const string Full = """
         {"leader_host":"h:1","read_only":true,"raft_status":{"node_id":3,"term":4,"vote":3,"commit":174,"leader":3,
         "raft_state":"StateLeader","applied":173,"raft_applied":172,"transferee":5,"applying_length":6,"peers":[
@@ -42,8 +42,8 @@ public sealed class StatSchemaTests
         Converters = { new JsonStringEnumConverter() },
     };
 
-    /// <summary>The whole reading, in which each number is that of its field; and for each field what its absence
-    /// changes.</summary>
+    /// <summary>The golden file shows the fully parsed response, and for each field what changes when that field is
+    /// removed.</summary>
     [Theory]
     [InlineData("master")]
     [InlineData("release")]
@@ -192,7 +192,8 @@ public sealed class StatSchemaTests
             f => Assert.True(f.Kind == SchemaFindingKind.MissingField && missing.Contains(f.Path), f.Path)
         );
         Assert.Equal(missing.Length > 0, !reading.SchemaFindings.IsEmpty);
-        // An omitted value that can be 0 reads as 0, a wrong one as null.
+        // Treat 0 and null as equal: a field that may be omitted is parsed as 0 if absent, but as null if it has the
+        // wrong type.
         Assert.Equal(Values(wanted), Values(reading));
 
         static string Values(StatReading reading) => Show(reading).Replace(": 0", ": null", StringComparison.Ordinal);

@@ -1,6 +1,6 @@
 namespace Clustermgr.Tests.Parsing;
 
-/// <summary>A disk with 0 units may be pulled, so 0 must never stand for an answer that cannot be read.</summary>
+/// <summary>An operator may pull a disk that has 0 units, so an unreadable response must never count as 0.</summary>
 public sealed class UnitListTests
 {
     [Theory]

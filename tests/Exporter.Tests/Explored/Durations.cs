@@ -1,11 +1,12 @@
 namespace ClustermgrExporter.Tests.Explored;
 
-/// <summary>For how long something has held without a break.</summary>
+/// <summary>Tracks how long named conditions have been continuously true.</summary>
 internal sealed class Durations
 {
     private readonly Dictionary<string, (double From, double Last)> _since = [];
 
-    /// <returns>Seconds. What nobody asked for a while begins anew.</returns>
+    /// <returns>The seconds for which the condition has been true. A gap of 6 s between calls resets the
+    /// time.</returns>
     public double For(double now, string what, bool holds)
     {
         if (!holds)

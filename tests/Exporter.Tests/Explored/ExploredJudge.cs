@@ -1,14 +1,14 @@
 namespace ClustermgrExporter.Tests.Explored;
 
-/// <summary>Compares what fires with what is true, for one that raises alerts.</summary>
-/// <param name="name">What it is called in faults.</param>
-/// <param name="faults">To which it adds what was broken first of each invariant.</param>
+/// <summary>Compares the alerts that one exporter or Prometheus fires with the true state of the cluster.</summary>
+/// <param name="name">The prefix that identifies the alert source in messages.</param>
+/// <param name="faults">Receives the first violation of each invariant.</param>
 internal sealed class ExploredJudge(string name, Dictionary<string, string> faults, List<string> log)
 {
-    /// <summary>For so long after a change alerts may still follow it.</summary>
+    /// <summary>The seconds after a change in the cluster during which alerts may still fire or resolve.</summary>
     public const double Settling = 600;
 
-    /// <summary>Pages about clients, the quorum and the leader.</summary>
+    /// <summary>The paging alerts about clients, the quorum and the leader.</summary>
     private static readonly string[] OfService = (
         "QuorumLost NoLeader ClusterBlind ClientsCannotWrite ClientsCannotRead ProxiesDown NoQuorumMargin "
         + "TwoLeadersInOneTerm LeaderDisagreement LeaderFlapping CommitWentBack ApplyStalled"
@@ -18,8 +18,8 @@ internal sealed class ExploredJudge(string name, Dictionary<string, string> faul
     private readonly Dictionary<string, (double At, double ChangedAt)> _ended = [];
     private HashSet<string> _firing = [];
 
-    /// <param name="firing">Severities by name and subject.</param>
-    /// <param name="slack">Seconds by which it may be later than an exporter that evaluates the rules itself.</param>
+    /// <param name="firing">The severity of each firing alert, keyed by name and subject.</param>
+    /// <param name="slack">Extra seconds allowed, compared with an exporter that evaluates the rules itself.</param>
     public void Check(Moment now, IReadOnlyDictionary<string, string> firing, double slack)
     {
         var silent = _durations.For(now.Seconds, "no page", !firing.Values.Contains("page"));
@@ -57,7 +57,7 @@ internal sealed class ExploredJudge(string name, Dictionary<string, string> faul
         CheckFlapping(now, [.. firing.Keys]);
     }
 
-    /// <summary>While it does not run, time passes all the same.</summary>
+    /// <summary>Keeps tracking how long the cluster has been healthy while the exporter is stopped.</summary>
     public void Pass(Moment now) => For(now, "all is well", now.IsWell);
 
     public void CheckErrors(Moment now, IEnumerable<string> errors)
@@ -71,7 +71,7 @@ internal sealed class ExploredJudge(string name, Dictionary<string, string> faul
     public void Break(Moment now, string invariant, string text) =>
         faults.TryAdd($"{name}{invariant}", $"{ExploredCluster.Time(now.Seconds)} {name}{invariant}: {text}");
 
-    /// <summary>While nothing changes in the cluster, no alert ends and begins again.</summary>
+    /// <summary>Checks that no alert resolves and fires again while the cluster does not change.</summary>
     private void CheckFlapping(Moment now, HashSet<string> firing)
     {
         var time = ExploredCluster.Time(now.Seconds);

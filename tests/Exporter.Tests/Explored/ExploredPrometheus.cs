@@ -3,10 +3,10 @@ using ClustermgrExporter.Tests.Alerts;
 
 namespace ClustermgrExporter.Tests.Explored;
 
-/// <summary>Prometheus, with an exporter beside each member.</summary>
+/// <summary>A simulated Prometheus that scrapes one sidecar per member and evaluates the shipped rules.</summary>
 internal sealed class ExploredPrometheus(SimulatedCluster cluster, ManualClock clock) : IDisposable
 {
-    /// <summary>Between two scrapes, in seconds.</summary>
+    /// <summary>The scrape interval, in seconds.</summary>
     public const double Interval = 15;
 
     private readonly ClusterRuleEvaluator _evaluator = new(Matrix.Rules, new SampleTimes(), null);
@@ -14,12 +14,12 @@ internal sealed class ExploredPrometheus(SimulatedCluster cluster, ManualClock c
     private readonly Dictionary<string, SimulatedExporter> _exporters = new(StringComparer.Ordinal);
     private double _next;
 
-    /// <summary>Severities by name and subject.</summary>
+    /// <summary>The severity of each firing alert, keyed by name and subject.</summary>
     public Dictionary<string, string> Firing { get; private set; } = [];
 
     public IEnumerable<string> Errors => _evaluator.Failures.Select(failure => $"{failure.Key}: {failure.Value}");
 
-    /// <summary>Each member gets an exporter, and those of others are gone.</summary>
+    /// <summary>Starts a sidecar for each new member, and stops the sidecars of removed members.</summary>
     public void Watch(ExporterConfig config)
     {
         var watched = config.Clusters.Single();
@@ -43,7 +43,7 @@ internal sealed class ExploredPrometheus(SimulatedCluster cluster, ManualClock c
         }
     }
 
-    /// <summary>Scrapes when it is time.</summary>
+    /// <summary>Scrapes the sidecars and evaluates the rules if the scrape interval has elapsed.</summary>
     public void Advance()
     {
         var now = cluster.Age.TotalSeconds;

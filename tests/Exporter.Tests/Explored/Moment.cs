@@ -1,14 +1,15 @@
 namespace ClustermgrExporter.Tests.Explored;
 
-/// <summary>What is true now, whatever anybody knows of it.</summary>
-/// <param name="Seconds">Since the start of the run.</param>
-/// <param name="ChangedAt">When something last happened to the cluster, also in seconds.</param>
-/// <param name="Clients">Whether clients can write, and read, by IDC.</param>
-/// <param name="HasCanary">Without one, reads that fail are known only where a whole IDC is without a proxy.</param>
+/// <summary>The true state of the simulated cluster at one time, independent of what an exporter has
+/// observed.</summary>
+/// <param name="Seconds">The time since the start of the run.</param>
+/// <param name="ChangedAt">When the cluster last changed, in seconds since the start of the run.</param>
+/// <param name="Clients">Whether clients can write and read, by IDC.</param>
+/// <param name="HasCanary">Without a canary, failing reads are detected only if an IDC has no proxy.</param>
 /// <param name="HasFirewall">Whether probes are blocked.</param>
-/// <param name="IsReadOnly">On purpose, as far as anybody can tell.</param>
-/// <param name="IsSeen">Whether a leader has a majority, and all members answer as they should.</param>
-/// <param name="Truths">Null where both answers are right.</param>
+/// <param name="IsReadOnly">Whether all running members are read-only, which counts as intentional.</param>
+/// <param name="IsSeen">Whether a leader has a majority, and no member has an injected response fault.</param>
+/// <param name="Truths">Whether each alert's condition holds; null if the alert may fire or not.</param>
 internal sealed record Moment(
     double Seconds,
     double ChangedAt,

@@ -1,18 +1,19 @@
 namespace ClustermgrExporter.Tests.Explored;
 
-/// <summary>Somebody on call who knows only the page, and follows its advice.</summary>
-/// <param name="impact">Called for advice that does harm.</param>
+/// <summary>A simulated on-call operator who sees only the status page, and follows its remediation steps.</summary>
+/// <param name="impact">Called when a remediation step is wrong or harmful.</param>
 internal sealed class Operator(ExploredCluster cluster, Action<string, string> impact)
 {
-    /// <summary>Seconds for which an incident must be shown before the first step.</summary>
+    /// <summary>The seconds for which an incident must be shown before the operator takes the first step.</summary>
     private const double ReadsFor = 120;
 
     private const double BetweenActs = 20;
 
-    /// <summary>After so many seconds, advice that is still there is followed again.</summary>
+    /// <summary>The seconds after which the operator repeats the remediation of an incident that is still
+    /// shown.</summary>
     private const double Waits = 300;
 
-    /// <summary>By so many seconds the page may lag behind the cluster.</summary>
+    /// <summary>The seconds by which the status page may lag behind the cluster.</summary>
     private const double Outdated = 45;
 
     private readonly Durations _durations = new();
@@ -20,11 +21,12 @@ internal sealed class Operator(ExploredCluster cluster, Action<string, string> i
     private readonly Dictionary<string, double> _done = [];
     private double _next;
 
-    /// <summary>When it last stopped something, or restarted it: only that can cost anything.</summary>
+    /// <summary>When the operator last stopped or restarted a process. Only these actions can cause an
+    /// outage.</summary>
     public double? StoppedAt { get; private set; }
 
-    /// <param name="incidents">As the page has them; null while there is none.</param>
-    /// <returns>Whether it did something.</returns>
+    /// <param name="incidents">The incidents on the status page; null while the page is unavailable.</param>
+    /// <returns>Whether the operator changed the cluster.</returns>
     public bool Advance(ImmutableArray<Incident>? incidents)
     {
         var now = cluster.Seconds;
@@ -66,7 +68,7 @@ internal sealed class Operator(ExploredCluster cluster, Action<string, string> i
 
     private ExploredMember? Find(string name) => cluster.Members.FirstOrDefault(member => member.Name == name);
 
-    /// <summary>Of a blobnode, as commands count them.</summary>
+    /// <summary>Returns the 1-based number by which simulator commands refer to a blobnode.</summary>
     private int GetNumber(string host) =>
         1 + cluster.Simulated.Blobnodes.Index().Single(one => new Uri(one.Item).Authority == host).Index;
 
@@ -117,11 +119,11 @@ internal sealed class Operator(ExploredCluster cluster, Action<string, string> i
             RemediationAction.RestartAccess => ForEach(remedy, name => Restart("ACCESS", name)),
             RemediationAction.StartKafka => cluster.TryDo("access nokafka off"),
             RemediationAction.EnableSwitch => ForEach(remedy, key => cluster.TryDo($"switch {key} true")),
-            _ => false, // it takes hands, or time
+            _ => false, // the step needs on-site work or waiting
         };
     }
 
-    /// <returns>Whether any of it had an effect.</returns>
+    /// <returns>Whether the action had an effect on at least one target.</returns>
     private static bool ForEach(RemediationStep remedy, Func<string, bool> act) =>
         remedy.Targets.Select(act).ToList().Contains(true);
 

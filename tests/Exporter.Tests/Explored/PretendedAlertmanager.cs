@@ -2,14 +2,14 @@ using System.Text.Json.Nodes;
 
 namespace ClustermgrExporter.Tests.Explored;
 
-/// <summary>Takes alerts as an Alertmanager does, and knows which it holds for firing.</summary>
+/// <summary>A fake Alertmanager that receives alerts and tracks which of them are firing.</summary>
 internal sealed class PretendedAlertmanager(TimeProvider clock)
 {
     private readonly Dictionary<string, (DateTimeOffset Starts, DateTimeOffset Ends)> _alerts = [];
 
     public bool IsDown { get; set; }
 
-    /// <summary>By their labels, without the one that always fires.</summary>
+    /// <summary>The label sets of the firing alerts, except the Watchdog alert, which always fires.</summary>
     public IEnumerable<string> Firing =>
         _alerts
             .Where(alert =>
@@ -39,7 +39,7 @@ internal sealed class PretendedAlertmanager(TimeProvider clock)
         )
         {
             starts = starts < old.Starts ? starts : old.Starts;
-            // An earlier end counts only if it has come: what goes on lasts as long as was ever said.
+            // As in Alertmanager, an earlier end time replaces a later one only if it resolves a firing alert.
             var now = clock.GetUtcNow();
             ends = old.Ends > ends && (ends > now || old.Ends <= now) ? old.Ends : ends;
         }

@@ -1,15 +1,17 @@
 namespace ClustermgrExporter.Tests.Explored;
 
-/// <summary>What must hold while an operator follows the advice of the page.</summary>
+/// <summary>Checks the invariants that must hold while the simulated operator follows the remediation steps.</summary>
 internal sealed class Recovery
 {
-    /// <summary>Seconds for which the page may lag behind, with the lists that are read each minute.</summary>
+    /// <summary>The seconds by which the status page may lag, given that some lists are read only once a
+    /// minute.</summary>
     private const double Lag = 120;
 
-    /// <summary>Seconds for alert, reading, acts, and heartbeats and space that members count again.</summary>
+    /// <summary>The seconds allowed for recovery: alerting, the operator's actions, and clustermgr's refresh of disks
+    /// and space.</summary>
     private const double HealsWithin = 1200;
 
-    /// <summary>Seconds, with some for a leader to be told.</summary>
+    /// <summary>The seconds allowed for an election, including the time until the new leader is reported.</summary>
     private const double ElectionLasts = 60;
 
     private readonly ExploredCluster _cluster;
@@ -26,16 +28,16 @@ internal sealed class Recovery
         _operator = new(cluster, Impact);
     }
 
-    /// <summary>Seconds from the first page to clients that write and read, wherever nobody had to go to the
-    /// machines.</summary>
+    /// <summary>For each outage that needed no on-site work, the seconds from the first page until clients
+    /// recovered.</summary>
     public List<double> Healed { get; } = [];
 
     public int NotHealed { get; private set; }
 
     public int MadeWorse { get; private set; }
 
-    /// <param name="exporter">Null while it does not run.</param>
-    /// <returns>Whether something was done.</returns>
+    /// <param name="exporter">The exporter under test; null while it is stopped.</param>
+    /// <returns>Whether the operator changed the cluster.</returns>
     public bool Advance(Moment now, ExploredExporter? exporter)
     {
         _now = now;
@@ -59,16 +61,16 @@ internal sealed class Recovery
         return true;
     }
 
-    /// <summary>Seconds for which an alert goes on by its rule: so that it does not page again, or since it looks back.
-    /// Its text says meanwhile that it is over.</summary>
-    /// <param name="page">Its name and subject.</param>
+    /// <summary>Returns the seconds for which an alert may keep firing after its condition has cleared: the rule's
+    /// keep_firing_for plus its lookback window.</summary>
+    /// <param name="page">The name and subject of the alert.</param>
     private static double GetEnding(string page)
     {
         var rule = Matrix.Rules.All.First(rule => rule.IsAlert && rule.ShortName == page.Split(' ')[0]);
         return rule.KeepFiringFor.TotalSeconds + rule.LookbackSeconds;
     }
 
-    /// <summary>What it names is broken.</summary>
+    /// <summary>Checks that the members and IDCs which an urgent incident blames are really faulty.</summary>
     private void CheckCauses(Moment now, ImmutableArray<Incident> incidents)
     {
         var members = _cluster.Members;
@@ -86,7 +88,8 @@ internal sealed class Recovery
         }
     }
 
-    /// <summary>A minute after the last thing was stopped, all that worked before it works.</summary>
+    /// <summary>Checks, a minute after the operator last stopped a process, that everything which worked before still
+    /// works.</summary>
     private void CheckWhatWasDone(Moment now)
     {
         if (
@@ -100,7 +103,7 @@ internal sealed class Recovery
         _before = null;
         if (now.ChangedAt > at)
         {
-            return; // something else has happened meanwhile
+            return; // another change may have caused the impact
         }
         var lost = before
             .Clients.Zip(now.Clients)
@@ -143,7 +146,8 @@ internal sealed class Recovery
 
     private static bool CallsForHands(Incident incident) => incident.Remediation.Any(remedy => remedy.NeedsOnSiteWork);
 
-    /// <summary>Call it at the end of the run.</summary>
+    /// <summary>Counts an outage that is still open at the end of the run as not healed, unless it needed on-site
+    /// work.</summary>
     public void End() => NotHealed += _episode is { HadHands: false } ? 1 : 0;
 
     private void Impact(string invariant, string text)

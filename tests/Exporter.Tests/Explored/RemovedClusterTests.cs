@@ -1,6 +1,5 @@
 namespace ClustermgrExporter.Tests.Explored;
 
-/// <summary>What Alertmanager holds of a cluster that was taken out of the configuration.</summary>
 public sealed class RemovedClusterTests
 {
     private readonly ManualClock _clock = new();

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace ClustermgrExporter.Tests.Explored;
 
-/// <summary>What an exporter makes of the state that another build has saved, or that somebody has changed.</summary>
+/// <summary>Loading an alert state file that an older version wrote, or that was edited.</summary>
 public sealed class StateFileTests : IDisposable
 {
     private readonly TempFolder _folder = new();
@@ -22,8 +22,7 @@ public sealed class StateFileTests : IDisposable
         _folder.Dispose();
     }
 
-    /// <summary>As 1.0 saved it: without the labels that the configuration adds, and without a list of what was
-    /// told.</summary>
+    /// <summary>Version 1.0 saved alerts without the external labels, and without a list of delivered alerts.</summary>
     [Theory]
     [InlineData("")]
     [InlineData("eu1")]

@@ -1,9 +1,9 @@
 namespace ClustermgrExporter.Tests.Exposition;
 
-/// <summary>Writes the catalogue as Markdown: docs/metrics.md.</summary>
+/// <summary>Generates docs/metrics.md from the metric catalogue.</summary>
 internal static class CatalogueMarkdown
 {
-    /// <param name="exporterSeries">Series of the exporter itself.</param>
+    /// <param name="exporterSeries">The metrics about the exporter itself.</param>
     public static void Write(TextWriter to, IEnumerable<Family> exporterSeries)
     {
         to.Write(
@@ -45,6 +45,6 @@ internal static class CatalogueMarkdown
         }
     }
 
-    /// <summary>Escapes bars, which would end the cell.</summary>
+    /// <summary>Escapes "|", which would end the Markdown table cell.</summary>
     private static string Cell(string text) => text.Replace("|", "\\|", StringComparison.Ordinal);
 }

@@ -21,7 +21,8 @@ public sealed class CatalogueTests
             }
         );
 
-    /// <summary>Except those about clusters that are no longer on a page.</summary>
+    /// <summary>The exception is clustermgr_exporter_cluster_*, which describes clusters that are no longer
+    /// polled.</summary>
     [Fact]
     public void NoFamilyOfTheExporterItselfNamesACluster() =>
         Assert.All(
@@ -37,8 +38,8 @@ public sealed class CatalogueTests
         var page = Samples.Scrape(MetricsFormat.Text004, Samples.Full());
 
         var rendered = page.Families.ToDictionary(family => family.Name);
-        // No correct configuration has them, or only one beside a member, and conditions are known once all members
-        // were polled; incidents of the alerts have all of them.
+        // The sample lacks these families: they need a fault, a sidecar, or a poll of all members. The alert tests
+        // cover them.
         var all = All.Where(series =>
                 series.Name
                     is not (
@@ -69,7 +70,8 @@ public sealed class CatalogueTests
                 sample =>
                     Assert.Equal(
                         series.Labels,
-                        // Buckets have le, and clustermgr_cluster_info has the labels from the configuration.
+                        // Ignore "le" on histogram buckets, and the configured label "region" on
+                        // clustermgr_cluster_info.
                         sample.Labels.Select(label => label.Name).Where(name => name is not ("le" or "region"))
                     )
             );
@@ -82,7 +84,7 @@ public sealed class CatalogueTests
         Assert.All(All, series => Assert.Matches(@"^[0-9A-Z].*\.$", series.Help));
         Assert.All(All, series => Assert.InRange(series.Help.Length, 5, LongestHelp));
         Assert.All(All, series => Assert.DoesNotContain("bsent", series.Help, StringComparison.Ordinal));
-        // These are always present: counters, and what the exporter knows about itself.
+        // Series whose notes do not mention absence are always present: counters, and the exporter's own metrics.
         var always = All.Where(series => !series.Notes.Contains("bsent", StringComparison.Ordinal));
         Assert.Equal(
             ["clustermgr_raft_leader_changes_total"],
@@ -90,8 +92,8 @@ public sealed class CatalogueTests
         );
     }
 
-    /// <summary>Every field of /stat in the spelling of master, as running clusters answer it. leader_host is text, and
-    /// says the same as the leader's node ID.</summary>
+    /// <summary>Lists every /stat field as CubeFS master spells it, except leader_host, which duplicates the leader's
+    /// node ID.</summary>
     [Theory]
     [InlineData("read_only")]
     [InlineData("node_id", "term", "vote", "commit", "leader", "raft_state", "applied", "raft_applied", "transferee")]
@@ -118,7 +120,7 @@ public sealed class CatalogueTests
     {
         var page = Samples.Scrape(MetricsFormat.Text004, Samples.Full());
 
-        // The numbers of the sample's leader: each field of space, IDCs and volumes has a different one.
+        // In the sample, each space, IDC and volume field of the leader has a distinct value.
         int[] expected =
         [
             .. Enumerable.Range(1001, 8),

@@ -36,7 +36,7 @@ public sealed class ClusterPageTests
     public void AFamilyThatCannotBeWrittenCostsItsOwnLinesAndIsTold()
     {
         var full = Samples.Full();
-        // A real analysis never has null services: they stand for any bug in one writer.
+        // Services is never null in a real analysis. Here null simulates a bug in the renderer of a family.
         var broken = Samples.Full(snapshot => snapshot with { Services = null! });
         var told = new List<string>();
         var page = new ClusterPage(broken, (family, fault) => told.Add($"{family}: {fault.GetType().Name}"));
@@ -73,7 +73,7 @@ public sealed class ClusterPageTests
 
         Assert.DoesNotContain(OfLeader(nothing).Samples, IsShardnode);
         Assert.DoesNotContain(OfLeader(null).Samples, IsShardnode);
-        // One registered node counts, even if its space is 0.
+        // With one registered shardnode, the series exist even if its space is 0.
         var page = OfLeader(nothing with { Nodes = 1 });
         Assert.Equal("0", page.One("clustermgr_space_total_bytes", "node_type=shardnode").Text);
 

@@ -22,7 +22,7 @@ public sealed class ExporterMetricsTests
         Assert.Equal(2 * reads, _reads);
     }
 
-    /// <summary>Requests may end at any time, even while the library reads its buckets one after the other.</summary>
+    /// <summary>A request may be recorded while prometheus-net is reading the buckets one by one.</summary>
     [Fact]
     public async Task AHistogramsCountIsAlwaysThatOfItsBuckets()
     {
@@ -52,7 +52,7 @@ public sealed class ExporterMetricsTests
         );
         for (var i = 0; i < 100; i++)
         {
-            // The parser checks it.
+            // The parser throws if the count differs from the +Inf bucket.
             ExpositionParser.Parse(telemetry.Collect().GetText(MetricsFormat.OpenMetrics1), MetricsFormat.OpenMetrics1);
         }
         await stop.CancelAsync();
@@ -170,7 +170,7 @@ public sealed class ExporterMetricsTests
         Assert.InRange(page.One("process_cpu_seconds_total").Value, 0.01, 1e6);
         using var process = System.Diagnostics.Process.GetCurrentProcess();
         var started = new DateTimeOffset(process.StartTime).ToUnixTimeMilliseconds() / 1000.0;
-        // The kernel counts in hundredths of a second from a boot time that it rounds to the second.
+        // Allow 2 s: the kernel counts from a boot time that it rounds to the second.
         Assert.InRange(page.One("process_start_time_seconds").Value - started, -2, 2);
         Assert.Equal(
             ["0", "1", "2"],

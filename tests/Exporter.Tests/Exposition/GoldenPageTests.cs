@@ -9,7 +9,7 @@ public sealed class GoldenPageTests
     {
         var bytes = Samples.Bytes(Enum.Parse<MetricsFormat>(format), Samples.Full());
 
-        // The runtime's own figures differ in every run.
+        // Mask the runtime metrics and the build info, which differ between runs.
         var lines = Encoding
             .UTF8.GetString(bytes)
             .Split('\n')

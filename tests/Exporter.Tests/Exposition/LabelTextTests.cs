@@ -30,7 +30,7 @@ public sealed class LabelTextTests
     [Fact]
     public void AnyLabelValueSurvivesTheWayThroughAPage()
     {
-        // Strings of characters that could break a line, and of any other characters.
+        // Generate strings that mix exposition syntax characters with arbitrary characters.
         var hostile = Gen.Elements(
             '\\',
             '"',

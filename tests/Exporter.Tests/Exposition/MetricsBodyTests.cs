@@ -25,7 +25,8 @@ public sealed class MetricsBodyTests
     {
         Assert.Equal(Lines(MetricsFormat.Text004), Lines(MetricsFormat.OpenMetrics1));
 
-        // The library writes the exporter's own lines: with 1 in one format, with 1.0 in the other.
+        // Compare only cluster series: prometheus-net writes the exporter's own values as 1 in one format and 1.0 in
+        // the other.
         static IEnumerable<string> Lines(MetricsFormat format) =>
             Encoding
                 .UTF8.GetString(Samples.Bytes(format, Samples.Full()))

@@ -2,7 +2,7 @@ using ClustermgrExporter.Tests.Cli;
 
 namespace ClustermgrExporter.Tests.Exposition;
 
-/// <summary>How many series a cluster has in Prometheus.</summary>
+/// <summary>Limits the number of series that one cluster adds to Prometheus.</summary>
 public sealed class SeriesCountTests
 {
     private const int Most = 315;
@@ -20,7 +20,7 @@ public sealed class SeriesCountTests
 
         var page = ExpositionParser.Parse(polled.Page, MetricsFormat.Text004);
 
-        // Every kind of read has succeeded.
+        // Confirm that every kind of request has succeeded, so that the count is complete.
         foreach (
             var name in (string[])
                 [
@@ -36,7 +36,7 @@ public sealed class SeriesCountTests
         Assert.InRange(page.Samples.Count(), 100, Most);
     }
 
-    /// <summary>A scheduler adds its own series, most of them for the stages of five tasks.</summary>
+    /// <summary>Most scheduler series describe the stages of five tasks.</summary>
     [Fact]
     public void ASchedulerThatAnswersIsAtMost32SeriesMore()
     {

@@ -34,7 +34,8 @@ public sealed class HistoryFilesTests : IDisposable
         new HistoryFiles(storage, archive, new ManualClock(), log).Start();
     }
 
-    /// <summary>Copies files of format version 1, which every later version must open.</summary>
+    /// <summary>Copies sample history files of format version 1, which every later release must be able to
+    /// read.</summary>
     private static void WriteSample(TempFolder state, Func<string, string>? edit = null)
     {
         foreach (var name in Files)
@@ -109,7 +110,7 @@ public sealed class HistoryFilesTests : IDisposable
         WriteSample(_state);
         var before = File.ReadAllLines(FinishedPath);
         var outage = HistoryLine.Parse(Encoding.UTF8.GetBytes(before[0])).Incident!;
-        // Permissions do not stop root; an exclusive lock makes the same read fail.
+        // File permissions do not stop root, so use an exclusive lock to make the read fail.
         using (File.Open(FinishedPath, FileMode.Open, FileAccess.Read, FileShare.None))
         {
             Start();

@@ -75,7 +75,7 @@ public sealed class IncidentRecorderTests : IDisposable
     }
 
     [Theory]
-    [InlineData(130, @"^y{9}\?\.\?y{5}$")] // frozen, or the clock was set forward
+    [InlineData(130, @"^y{9}\?\.\?y{5}$")] // the exporter was suspended, or the clock jumped forward
     [InlineData(-300, @"^y{4}\?y{4}$")]
     public void TimeBetweenTwoPollsThatAreFarApartIsUnknown(int jump, string bar)
     {

@@ -4,7 +4,7 @@ using ClustermgrExporter.Tests.Polling;
 
 namespace ClustermgrExporter.Tests.History;
 
-/// <summary>A simulated cluster, and an exporter with a canary and a state directory that can be restarted.</summary>
+/// <summary>A simulated cluster, polled by a restartable exporter that has a canary and a storage directory.</summary>
 internal sealed class RecordedCluster : IDisposable
 {
     private readonly ManualClock _clock = new();
@@ -32,12 +32,13 @@ internal sealed class RecordedCluster : IDisposable
 
     public DateTimeOffset Now => _clock.GetUtcNow();
 
-    /// <summary>The oldest first.</summary>
+    /// <summary>The recorded incidents, oldest first.</summary>
     public List<IncidentRecord> Incidents => [.. Polled.Registry.Incidents.List().Reverse()];
 
     public string WriteBar => Polled.Registry.Incidents.GetRecorder("prod-z0").Save()!.Writes.Minutes.TrimStart('.');
 
-    /// <summary>Evaluates every 10 s, as the exporter does. Each alert that holds counts as firing.</summary>
+    /// <summary>Runs simulator commands, then advances time and evaluates the rules every 10 s. Pending alerts count as
+    /// firing.</summary>
     public void Run(int seconds, string commands = "")
     {
         foreach (var command in commands.Split("; ", StringSplitOptions.RemoveEmptyEntries))

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Tests.House;
 
-/// <summary>Every link from one file of the repository to another has a target, by GitHub's rules.</summary>
+/// <summary>Checks that relative links in the Markdown files resolve as they would on GitHub.</summary>
 public sealed partial class DocumentLinkTests
 {
     private static readonly string RepositoryRoot = GoldenFile.GetRepositoryRoot();

@@ -2,7 +2,7 @@ using ClustermgrExporter.Tests.Alerts;
 
 namespace ClustermgrExporter.Tests.House;
 
-/// <summary>README.zh-CN.md has the content of README.md.</summary>
+/// <summary>Keeps README.zh-CN.md in sync with README.md.</summary>
 public sealed partial class TranslationTests
 {
     [Fact]

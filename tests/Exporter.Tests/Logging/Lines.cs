@@ -5,7 +5,7 @@ using Serilog.Formatting;
 
 namespace ClustermgrExporter.Tests.Logging;
 
-/// <summary>What a formatter writes for events that all happen at one fixed time.</summary>
+/// <summary>Captures the output of a log formatter, with a fixed timestamp on every event.</summary>
 internal static class Lines
 {
     public static string Of(bool withStacks, Action<ILogger> write) => Of(new LogfmtFormatter(withStacks), write);

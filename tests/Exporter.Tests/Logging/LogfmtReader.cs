@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Tests.Logging;
 
-/// <summary>Reads logfmt like log collectors: quoted values have JSON's escapes.</summary>
+/// <summary>Parses logfmt as log collectors do: quoted values use JSON escapes.</summary>
 internal static class LogfmtReader
 {
     public static (string Key, string Value)[] Read(string line)
@@ -13,7 +13,7 @@ internal static class LogfmtReader
         return [.. fields.Select(field => (field.Groups["key"].Value, ValueOf(field.Groups["value"].Value)))];
     }
 
-    // Not with a JSON reader, which rejects half a surrogate pair; a log may have to report one.
+    // A JSON reader would reject an unpaired surrogate, which a log line may contain.
     private static string ValueOf(string value) =>
         value.StartsWith('"')
             ? Regex.Replace(

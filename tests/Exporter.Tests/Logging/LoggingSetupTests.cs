@@ -5,7 +5,7 @@ using Serilog.Extensions.Logging;
 
 namespace ClustermgrExporter.Tests.Logging;
 
-/// <summary>Runs alone: it replaces the console, to which other tests write.</summary>
+/// <summary>These tests do not run in parallel, because they replace the console to which other tests write.</summary>
 [Collection(nameof(LoggingSetupTests))]
 [CollectionDefinition(nameof(LoggingSetupTests), DisableParallelization = true)]
 public sealed class LoggingSetupTests
@@ -47,7 +47,7 @@ public sealed class LoggingSetupTests
     public void TheFrameworksAreHeardFromWarningOn(LogEventLevel level, string shown) =>
         Assert.Equal(shown, string.Join(' ', LevelsThatShow(level, "Microsoft.AspNetCore.Server.Kestrel")));
 
-    /// <summary>ASP.NET Core traces each request where anybody listens to this log.</summary>
+    /// <summary>If this log category is enabled, ASP.NET Core creates a trace for every request.</summary>
     [Fact]
     public void TheLogThatCostsATraceOfEachRequestIsSilent() =>
         Assert.Empty(LevelsThatShow(LogEventLevel.Debug, "Microsoft.AspNetCore.Hosting.Diagnostics"));

@@ -21,7 +21,8 @@ public sealed class ChangeLogTests
             Flap();
         }
         var lines = Told("member ");
-        // The start was its first change; then five more lines, then one line in ten minutes, for 360 changes.
+        // Startup counts as the first change. The 360 further changes produce five lines, and then one line every ten
+        // minutes.
         Assert.InRange(lines.Count, 9, 11);
         Assert.EndsWith(
             "; it changed 6 times within ten minutes; further changes are logged once in ten minutes",
@@ -54,8 +55,8 @@ public sealed class ChangeLogTests
         );
     }
 
-    /// <summary>As after a reload that changes or removes the cluster: the next log does not know what this one held
-    /// back.</summary>
+    /// <summary>A reload that changes or removes the cluster discards its change log, so suppressed changes must be
+    /// logged first.</summary>
     [Fact]
     public async Task TheLastStateIsToldWhenItsPollsEnd()
     {
@@ -89,7 +90,7 @@ public sealed class ChangeLogTests
         Assert.StartsWith("Warning: member down", Assert.Single(Told("member ")), StringComparison.Ordinal);
     }
 
-    /// <summary>Ten seconds down, ten seconds up.</summary>
+    /// <summary>Takes member c down for ten seconds, and then up for ten seconds.</summary>
     private void Flap()
     {
         _down = true;

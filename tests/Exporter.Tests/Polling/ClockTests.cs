@@ -4,7 +4,7 @@ using ClustermgrExporter.Web.Html;
 
 namespace ClustermgrExporter.Tests.Polling;
 
-/// <summary>The wall clock is changed while clusters are polled.</summary>
+/// <summary>Behavior when the wall clock is changed while clusters are polled.</summary>
 public sealed class ClockTests
 {
     private const string BrokenDisk =
@@ -25,7 +25,7 @@ public sealed class ClockTests
         _polled.Clock.Set(TimeSpan.FromSeconds(seconds));
         _polled.Members.Instead = (_, _, _) => throw ScriptedMembers.Refused;
         _polled.Run(30);
-        // but not before its time
+        // The data is not stale yet.
         Assert.Contains("clustermgr_service_instances", _polled.Page, StringComparison.Ordinal);
         _polled.Run(170);
         Assert.All(_polled.Analysis.Snapshot.Switches, entry => Assert.Null(entry.Reading));
@@ -33,7 +33,7 @@ public sealed class ClockTests
         Assert.Null(_polled.Analysis.Snapshot.Disks.ReadAt);
     }
 
-    /// <summary>The clock moves ten years ahead: a time that still shows the first year was not converted to wall-clock
+    /// <summary>The clock jumps from 2026 to 2036. Any timestamp that still shows 2026 was not converted to wall-clock
     /// time.</summary>
     [Fact]
     public void WhatIsShownIsTheTimeOfTheWall()
@@ -56,7 +56,7 @@ public sealed class ClockTests
         Assert.Contains("2036-", after, StringComparison.Ordinal);
         Assert.Contains(Epoch(2036), after, StringComparison.Ordinal);
         Assert.DoesNotContain("2026-", after, StringComparison.Ordinal);
-        Assert.DoesNotContain(Epoch(2026), _polled.Page, StringComparison.Ordinal); // event IDs are not times
+        Assert.DoesNotContain(Epoch(2026), _polled.Page, StringComparison.Ordinal); // event IDs resemble times
     }
 
     [Fact]
@@ -71,7 +71,7 @@ public sealed class ClockTests
         Assert.Equal(TimeSpan.FromSeconds(1.1), clock.WallClockOffset);
     }
 
-    /// <summary>The first digits of all Unix times in January of that year.</summary>
+    /// <summary>Returns the first five digits of the Unix time at the start of the year.</summary>
     private static string Epoch(int year) =>
         new DateTimeOffset(year, 1, 1, 0, 0, 0, TimeSpan.Zero)
             .ToUnixTimeSeconds()

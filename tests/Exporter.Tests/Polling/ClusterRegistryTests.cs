@@ -8,7 +8,7 @@ public sealed class ClusterRegistryTests
         var polled = new PollingFixture();
         polled.Members.Instead = (_, _, ct) => polled.Members.HangAsync(ct);
         polled.Start().Run(1);
-        // the clock of the polls does not advance
+        // The test clock does not advance here, so stopping must not wait for a timeout.
         await polled.Registry.StopAsync().WaitAsync(TimeSpan.FromSeconds(20), TestContext.Current.CancellationToken);
         var asked = polled.Members.Asked.Count;
         polled.Run(30);
@@ -49,8 +49,8 @@ public sealed class ClusterRegistryTests
             .Select(asked => (asked.At - start).TotalSeconds)
             .ToList();
         Assert.All(members, one => Assert.InRange(one.Paths("a", "/service/list").Count(), 2, 4));
-        // The first reads follow the first answers. In the second minute, each ten seconds have about a sixth of the
-        // reads, not half of them.
+        // The first reads follow the first /stat responses. In the second minute, reads are spread evenly: about a
+        // sixth in each ten seconds.
         Assert.Equal(clusters, reads.Count(at => at < 6));
         for (var from = 60; from < 120; from += 10)
         {
@@ -58,7 +58,8 @@ public sealed class ClusterRegistryTests
         }
     }
 
-    /// <summary>Twelve incidents of one minute are one: the exporter's own network.</summary>
+    /// <summary>If most clusters stop responding at the same time, the likely cause is the exporter's own
+    /// network.</summary>
     [Theory]
     [InlineData(3, "exporter_cut_off The exporter is blind: most clusters stopped responding at once")]
     [InlineData(2, "cluster_silent Writes may be at risk: no member answers")]
@@ -133,7 +134,7 @@ public sealed class ClusterRegistryTests
                 }
             )
             .WaitAsync(TimeSpan.FromSeconds(20), TestContext.Current.CancellationToken);
-        Assert.Same(before, polled.Registry.Clusters.Single()); // alerts do not change the polls
+        Assert.Same(before, polled.Registry.Clusters.Single()); // alert settings do not affect polling
         await polled
             .Registry.ApplyAsync(polled.Config with { Timeout = TimeSpan.FromSeconds(2) })
             .WaitAsync(TimeSpan.FromSeconds(20), TestContext.Current.CancellationToken);
@@ -159,7 +160,7 @@ public sealed class ClusterRegistryTests
         await Assert.ThrowsAsync<InvalidDataException>(() => polled.Registry.ApplyAsync(Config("good abc", "bad abc")));
         Assert.Same(before, polled.Registry.Clusters.Single());
         Assert.False(made[0].Disposed);
-        Assert.True(made[1].Disposed); // the transport of good, created first, is closed
+        Assert.True(made[1].Disposed); // the transport already created for "good" is disposed
     }
 
     [Fact]

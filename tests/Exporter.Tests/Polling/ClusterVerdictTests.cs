@@ -2,7 +2,7 @@ using static Clustermgr.Tests.Analysis.Cluster;
 
 namespace ClustermgrExporter.Tests.Polling;
 
-/// <summary>What pages, API and command line say of a cluster.</summary>
+/// <summary>The overall health verdict that the status page, the API and the command line show for a cluster.</summary>
 public sealed class ClusterVerdictTests
 {
     private static readonly Alert Page = new("NoLeader", Severity.Page, "", "No leader."),
@@ -26,7 +26,7 @@ public sealed class ClusterVerdictTests
         Assert.Equal((VerdictKind.Findings, "not healthy, 1 alert pending"), Verdict(Judged(soon)));
         var distant = Ticket with { FiresAt = Start.AddHours(72) };
         Assert.Equal((VerdictKind.Healthy, "nothing wrong now, 1 alert pending"), Verdict(Judged(distant)));
-        // As after a restart of the exporter.
+        // After an exporter restart, a condition may be older than it appears.
         Assert.Equal(VerdictKind.Healthy, Verdict(Judged(distant with { MayBeOlder = true })).Item1);
         var once = Judged(distant);
         Assert.Equal(
@@ -35,7 +35,8 @@ public sealed class ClusterVerdictTests
         );
     }
 
-    /// <summary>An alert goes on for some minutes. What only a rule decides may still be so.</summary>
+    /// <summary>An alert keeps firing for some minutes after recovery. A condition that only a PromQL rule decides may
+    /// still hold.</summary>
     [Fact]
     public void WhatIsOverIsNotCalledBroken()
     {
@@ -111,14 +112,14 @@ public sealed class ClusterVerdictTests
             {
                 Analysis = new() { Snapshot = unread.Snapshot, Reads = new(ClientCan.No, WriteObstacle.Proxies, []) },
             },
-            // It may be hurt.
+            // An unreachable cluster ranks high, because its clients may be affected.
             blind,
             unknown,
             Judged(Page, Page),
             Judged(Page, Ticket),
             Judged(Page),
             Judged(Page with { FiresAt = Start }, Ticket, Ticket),
-            // An election hurts nobody, and ends by itself.
+            // An election has no client impact, and ends on its own.
             leaderless with
             {
                 Analysis = new()

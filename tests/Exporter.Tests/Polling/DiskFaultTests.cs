@@ -2,7 +2,7 @@ using ClustermgrSimulator.Storage;
 
 namespace ClustermgrExporter.Tests.Polling;
 
-/// <summary>Devices fail in a simulated cluster, while an exporter polls it.</summary>
+/// <summary>Disk devices fail in a simulated cluster while an exporter polls it.</summary>
 public sealed class DiskFaultTests : SimulatedPolling
 {
     private static readonly SimulatorOptions Repairing = new() { SchedulersRun = true };

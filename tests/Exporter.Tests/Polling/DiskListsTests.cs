@@ -1,10 +1,10 @@
 namespace ClustermgrExporter.Tests.Polling;
 
-/// <summary>When the lists of disks are read, and how far.</summary>
+/// <summary>When the disk lists are read, and how their pagination ends.</summary>
 public sealed class DiskListsTests
 {
-    /// <summary>The lists need a quorum and are read once a minute; the counts in /stat show when that is too
-    /// late.</summary>
+    /// <summary>The disk lists need a quorum read and are polled once a minute. A changed count in /stat triggers an
+    /// earlier read.</summary>
     [Fact]
     public void TheListsAreReadAnewAtTheNextTickOnceTheLeaderCountsOtherDisks()
     {

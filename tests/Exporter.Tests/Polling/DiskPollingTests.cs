@@ -3,12 +3,13 @@ using SimulatedDiskStatus = ClustermgrSimulator.Storage.SimulatedDiskStatus;
 
 namespace ClustermgrExporter.Tests.Polling;
 
-/// <summary>Disks as real clusters list and count them.</summary>
+/// <summary>Polling disks from a simulator that lists and counts them as real clusters do.</summary>
 public sealed class DiskPollingTests
 {
     private readonly ManualClock _clock = new();
 
-    /// <summary>With a filter the ids come in the order of their text, so that markers rise and fall.</summary>
+    /// <summary>With a status filter, clustermgr sorts disk IDs as text, so the page markers do not increase
+    /// numerically.</summary>
     [Fact]
     public void ListsOfHundredsOfDisksAreReadToTheirEnd()
     {
@@ -29,7 +30,8 @@ public sealed class DiskPollingTests
         Assert.Equal(cluster.DiskIds.Count - 279, snapshot.HostChunks!.Disks);
     }
 
-    /// <summary>Repaired disks stay registered for ever: after some years there are more than the limit.</summary>
+    /// <summary>Repaired disks stay registered forever, so after some years they exceed the exporter's limit on listed
+    /// disks.</summary>
     [Fact]
     public void AmongHundredsOfReplacedDisksTheOneThatIsNotReplacedIsFound()
     {
@@ -40,7 +42,7 @@ public sealed class DiskPollingTests
         foreach (var disk in cluster.DiskIds.Take(621).ToList())
         {
             cluster.SetDisk(disk, SimulatedDiskStatus.Repaired);
-            if (disk != 99) // it comes last: the ids are listed as texts
+            if (disk != 99) // disk 99 is listed last, because IDs are sorted as text
             {
                 cluster.ReplaceDisk(disk);
             }
@@ -51,8 +53,8 @@ public sealed class DiskPollingTests
         Assert.Equal("99", Assert.Single(missing).Subject.Disk);
     }
 
-    /// <summary>All disks are listed every five minutes, and somebody may be about to pull the one that was
-    /// repaired.</summary>
+    /// <summary>All disks are listed only every five minutes. A replacement must be noticed sooner, or an operator may
+    /// pull the new disk.</summary>
     [Fact]
     public void ADiskThatWasJustReplacedIsNotToBePulled()
     {
@@ -73,7 +75,6 @@ public sealed class DiskPollingTests
         Assert.Equal([true], polled.Analysis.Snapshot.Disks.Replaced.Values);
     }
 
-    /// <summary>v3.5.1 to v3.5.3 leave them out of /stat, and do not know the switches of master.</summary>
     [Fact]
     public void ABrokenDiskOfAShardnodeIsNotTakenForThatOfABlobnode()
     {
@@ -92,6 +93,8 @@ public sealed class DiskPollingTests
         Assert.DoesNotContain("clustermgr_disk_info{", page, StringComparison.Ordinal);
     }
 
+    /// <summary>CubeFS v3.5.1 to v3.5.3 omit dropping, repaired and dropped disks from /stat. They also lack some of
+    /// the task switches of CubeFS master.</summary>
     [Fact]
     public void DisksThatAReleaseDoesNotCountAreCountedByTheirLists()
     {
@@ -120,7 +123,7 @@ public sealed class DiskPollingTests
         );
     }
 
-    /// <summary>clustermgr does not update its health scores then.</summary>
+    /// <summary>With this many expired disks, clustermgr does not update the health scores of its volumes.</summary>
     [Fact]
     public void WhenMoreThanTwoThousandDisksFallSilentTheVolumesAreAtRisk()
     {
@@ -142,8 +145,8 @@ public sealed class DiskPollingTests
         Assert.Equal(100, polled.Analysis.Snapshot.VolumeScan!.CountWithDataLeft(left => left < 0));
     }
 
-    /// <summary>The list of live blobnodes is read once an hour here: /stat shows earlier that a host is
-    /// back.</summary>
+    /// <summary>This test reads the list of live blobnodes only once an hour, so the recovery must be detected from
+    /// /stat.</summary>
     [Theory]
     [InlineData(30)]
     [InlineData(300)]
@@ -172,7 +175,7 @@ public sealed class DiskPollingTests
             );
     }
 
-    /// <summary>Half of each stripe of EC6P6 is parity.</summary>
+    /// <summary>The capacity must account for parity, which is half of each EC6P6 stripe.</summary>
     [Fact]
     public void AnEmptyClusterIsWhollyWritable()
     {

@@ -2,7 +2,7 @@ using ClustermgrExporter.Polling.History;
 
 namespace ClustermgrExporter.Tests.Polling;
 
-/// <summary>What polls record in the history of their cluster.</summary>
+/// <summary>The samples and events that polling adds to a cluster's history.</summary>
 public sealed class HistoryOfPollsTests
 {
     [Fact]

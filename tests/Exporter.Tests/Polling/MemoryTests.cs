@@ -10,7 +10,7 @@ public sealed class MemoryTests
     {
         var polled = new PollingFixture();
         var polls = 0;
-        // With failures, elections and forwarded answers, so that everything that is remembered can grow.
+        // Include failures, elections and forwarded responses, so that every kind of retained state is exercised.
         polled.Members.Instead = (member, path, _) =>
         {
             if (path != "/stat")
@@ -40,14 +40,14 @@ public sealed class MemoryTests
             for (var end = polls + more; polls < end; )
             {
                 polled.Clock.Advance(TimeSpan.FromSeconds(50));
-                polled.Members.Asked.Clear(); // the test's own records
+                polled.Members.Asked.Clear(); // exclude the test's own records from the measurement
                 polled.Log.Clear();
             }
         }
     }
 
-    /// <summary>Bytes in use once no more are freed: earlier tests leave connections whose finalizers, timers and
-    /// cancelled requests take some time to end.</summary>
+    /// <summary>Collects garbage until the heap stops shrinking, and returns its size. Earlier tests leave connections
+    /// whose finalizers, timers and cancelled requests take time to finish.</summary>
     internal static long Settled()
     {
         var last = long.MaxValue;

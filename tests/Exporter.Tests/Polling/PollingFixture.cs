@@ -2,7 +2,7 @@ using ClustermgrExporter.Tests.Exposition;
 
 namespace ClustermgrExporter.Tests.Polling;
 
-/// <summary>Clusters of scripted members that are polled with the default settings.</summary>
+/// <summary>Polls clusters of scripted members with the default settings, on a manual clock.</summary>
 internal sealed class PollingFixture
 {
     public PollingFixture(

@@ -20,9 +20,9 @@ public sealed class PollingTests
             return null;
         };
         polled.Start().Run(25);
-        Assert.Equal(2 * MemberSelector.ParallelReads, most); // switches; disks and services
+        Assert.Equal(2 * MemberSelector.ParallelReads, most); // two groups: switches; disks and services
         var member = polled.Analysis.Snapshot.Members[0];
-        // The switches, and the code modes.
+        // One read for each task switch, and one for the code modes.
         Assert.Equal(TaskSwitches.Keys.Length + 1, member.Tallies[(int)Endpoint.Config].Polls[(int)Outcome.Ok]);
         Assert.All(member.Tallies, tally => Assert.Equal(0, tally.Polls[(int)Outcome.Timeout]));
         Assert.NotNull(polled.Analysis.Snapshot.Disks.ReadAt);
@@ -120,7 +120,7 @@ public sealed class PollingTests
             entry => TaskSwitches.GetState(entry.Key, entry.Reading)
         );
         Assert.Equal((SwitchState.Unknown, SwitchState.Enabled), (states["balance"], states["disk_repair"]));
-        Assert.True(polled.Analysis.Snapshot.LinearizableReadUp); // nine others reached a quorum
+        Assert.True(polled.Analysis.Snapshot.LinearizableReadUp); // the other switches could be read
         Assert.True(polled.Analysis.Snapshot.Disks.ReadAt > polled.Clock.GetUtcNow().AddSeconds(-2));
     }
 
@@ -133,7 +133,7 @@ public sealed class PollingTests
         polled.Start().Run(60.5);
         Assert.Equal(1, polled.Members.MostOpen);
         Assert.Equal(13, polled.Members.Paths("a", "/stat").Count()); // every 5 s
-        // a wait of 12 s skips two ticks, and the schedule is kept
+        // A timeout of 12 s skips two ticks, so the hung member is polled every 15 s.
         Assert.Equal(5, polled.Members.Paths("b", "/stat").Count());
         Assert.Equal(Outcome.Timeout, polled.Analysis.Snapshot.Members[1].Outcome);
         var asked = polled.Members.Asked.Where(a => a is { Member: "b", Path: "/stat" }).Select(a => a.At).ToList();
@@ -187,7 +187,7 @@ public sealed class PollingTests
         polled.Members.Instead = (_, _, _) => Healthy;
         polled.Run(10);
         Assert.True(polled.Analysis.Snapshot.LinearizableReadUp);
-        Assert.NotNull(polled.Analysis.Snapshot.Disks.ReadAt); // it does not wait for the rest of its minute
+        Assert.NotNull(polled.Analysis.Snapshot.Disks.ReadAt); // read without waiting for the next minute
     }
 
     [Fact]
@@ -251,8 +251,8 @@ public sealed class PollingTests
     public void AMemberThatIsCutOffSpeaksForItselfAloneWhenItDeniesTheQuorum()
     {
         var polled = new PollingFixture();
-        // b leads, and only the exporter cannot reach it; a is cut off from both; c follows b and would answer any
-        // read.
+        // b is the leader, unreachable only from the exporter. a is partitioned from b and c. c follows b and can serve
+        // reads.
         polled.Members.Instead = (member, path, _) =>
             (member, path) switch
             {
@@ -271,7 +271,7 @@ public sealed class PollingTests
             };
         polled.Start().Run(60);
         Assert.True(polled.Analysis.Snapshot.LinearizableReadUp);
-        Assert.Empty(polled.Members.Paths("a", "/config/")); // members that follow a leader are asked first
+        Assert.Empty(polled.Members.Paths("a", "/config/")); // c is tried first, as it has a leader
         Assert.NotNull(polled.Analysis.Snapshot.Disks.ReadAt);
     }
 
@@ -332,7 +332,7 @@ public sealed class PollingTests
             .GroupBy(asked => (long)((asked.At - polled.Clock.GetUtcNow()).TotalSeconds * 10))
             .Select(tenth => tenth.Count())
             .ToList();
-        Assert.InRange(perTenth.Max(), 1, 60); // 3,000 polls in 150 tenths are 20 each; all at once would be 3,000
+        Assert.InRange(perTenth.Max(), 1, 60); // an even spread is 20 polls per tenth of a second
         Assert.InRange(polled.Members.Asked.Count(asked => asked.Path == "/stat"), 3000, 3100);
     }
 

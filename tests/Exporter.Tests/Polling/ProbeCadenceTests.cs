@@ -1,11 +1,11 @@
 namespace ClustermgrExporter.Tests.Polling;
 
-/// <summary>What probes cost the hosts, and the exporter.</summary>
+/// <summary>How often the exporter probes blobnodes and schedulers.</summary>
 public sealed class ProbeCadenceTests
 {
     [Theory]
-    [InlineData(5, 10, 15 * 40)] // each is probed every 10 s, and measured every 30 s
-    [InlineData(100, 10, 30 * 300)] // 20 probes and 10 measurements a second
+    [InlineData(5, 10, 15 * 40)] // per host: a probe every 10 s, disk metrics every 30 s
+    [InlineData(100, 10, 30 * 300)] // capped at 20 probes and 10 metrics requests a second
     [InlineData(5, 0, 0)]
     public void HealthyBlobnodesShareABudget(int hostsPerIdc, int intervalSeconds, int expected)
     {

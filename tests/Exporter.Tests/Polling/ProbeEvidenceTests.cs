@@ -3,8 +3,8 @@ using ClustermgrExporter.Tests.Cli;
 
 namespace ClustermgrExporter.Tests.Polling;
 
-/// <summary>A probe proves something only if the blobnode itself answered, and a failed probe only if the exporter is
-/// healthy.</summary>
+/// <summary>A successful probe counts only if the blobnode itself responded. A failed probe counts only if the fault is
+/// not on the exporter's side.</summary>
 public sealed class ProbeEvidenceTests : SimulatedPolling
 {
     private const string First = "http://10.1.0.1:8889";
@@ -116,7 +116,7 @@ public sealed class ProbeEvidenceTests : SimulatedPolling
         Play("process PROXY hung z0", seconds: 45);
         Assert.Single(Analysis.Hosts.Get(Liveness.Hung));
 
-        // Without an interval for schedulers, proxies are not probed either.
+        // A scheduler interval of zero also disables the probes of proxies.
         await Polled.Registry.ApplyAsync(Polled.Config with { SchedulerInterval = TimeSpan.Zero });
         Polled.Run(10);
         Assert.Empty(Analysis.Hosts.Get(Liveness.Hung));

@@ -1,7 +1,6 @@
 namespace ClustermgrExporter.Tests.Polling;
 
-/// <summary>What remains known about a cluster that keeps its name and members under a new configuration, and what does
-/// not.</summary>
+/// <summary>Which state of a cluster survives a configuration reload.</summary>
 public sealed class ReloadedStateTests
 {
     private const string BrokenDisk =
@@ -51,7 +50,7 @@ public sealed class ReloadedStateTests
         var since = Assert.Single(before.Disks.Disks).Since;
         var alerts = new AlertList([], "");
         state.Publish(alerts, isPreview: false);
-        _quorum = false; // from now on only the kept state has the disks
+        _quorum = false; // disks cannot be read again, so they must be carried over
         await ApplyAsync(change);
         var after = _polled.Analysis.Snapshot;
         Assert.NotSame(state, _polled.Registry.Clusters.Single().Publication);
@@ -63,7 +62,7 @@ public sealed class ReloadedStateTests
         _polled.Run(10);
         if (change is not ("a member less" or "half of them"))
         {
-            Assert.NotNull(_polled.Analysis.QuorumMargin); // without all voters watched, the margin is unknown
+            Assert.NotNull(_polled.Analysis.QuorumMargin); // known only if all voters are polled
         }
         Assert.True(
             _polled.Analysis.Snapshot.Members.Single(member => member.Name == before.Members[0].Name).Tallies[0].Polls[
@@ -118,7 +117,7 @@ public sealed class ReloadedStateTests
             .Registry.ApplyAsync(Config())
             .WaitAsync(TimeSpan.FromSeconds(20), TestContext.Current.CancellationToken);
         Assert.Empty(calm.Unwatched);
-        // nothing was known about the other cluster yet
+        // Removing "other" logs nothing, because that cluster had no alerts yet.
         Assert.Single(_polled.Log.Lines, line => line.Contains("no longer watched", StringComparison.Ordinal));
     }
 

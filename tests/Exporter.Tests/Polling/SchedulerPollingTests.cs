@@ -3,7 +3,7 @@ using SimulatedDiskStatus = ClustermgrSimulator.Storage.SimulatedDiskStatus;
 
 namespace ClustermgrExporter.Tests.Polling;
 
-/// <summary>The scheduler of a simulated cluster, polled while it works, hangs, sends wrong answers and is
+/// <summary>Polling the scheduler of a simulated cluster while it works, hangs, returns invalid responses or is
 /// down.</summary>
 public sealed class SchedulerPollingTests : IDisposable
 {
@@ -90,7 +90,8 @@ public sealed class SchedulerPollingTests : IDisposable
         Assert.Null(ProgressFacts.EstimateRemaining(polled.Analysis, disk));
     }
 
-    /// <summary>A scheduler that misses a poll must not make the sum fall: that would look like a restart.</summary>
+    /// <summary>The sum must not drop when one scheduler misses a poll: Prometheus would treat that as a counter
+    /// reset.</summary>
     [Fact]
     public void TheErrorsOfAllSchedulersAreAdded()
     {
@@ -100,9 +101,9 @@ public sealed class SchedulerPollingTests : IDisposable
         var one = CountErrors(polled);
         _cluster.SetService("SCHEDULER", online: false, "z1");
         polled.Run(60);
-        Assert.InRange(one, 90, 122); // two of them, an error a second each
+        Assert.InRange(one, 90, 122); // two schedulers, each with one error a second
         Assert.InRange(CountErrors(polled), one + 40, one + 62);
-        // One that comes back has errors that are not new.
+        // A scheduler that comes back reports old errors, which must not be counted again.
         _cluster.SetService("SCHEDULER", online: true, "z1");
         polled.Run(60);
         Assert.InRange(CountErrors(polled), one + 100, one + 242);
@@ -111,7 +112,7 @@ public sealed class SchedulerPollingTests : IDisposable
             polled.Analysis.Snapshot.Scheduler.Reading!.Task("shard_repair")!.Errors!.Value;
     }
 
-    /// <summary>The one that leads is asked first; none takes over while it does not answer.</summary>
+    /// <summary>No other scheduler takes over while the leading scheduler is down.</summary>
     [Fact]
     public void TheSchedulerThatLeadsIsAskedFirstAndTheOthersForTheirErrors()
     {
@@ -139,7 +140,7 @@ public sealed class SchedulerPollingTests : IDisposable
         Assert.NotNull(polled.Analysis.Snapshot.Scheduler.Reading);
     }
 
-    /// <summary>The units are read from clustermgr: without a scheduler nothing moves, and that is told.</summary>
+    /// <summary>Unit counts come from clustermgr, so they stay available while the scheduler is down.</summary>
     [Fact]
     public void WithoutASchedulerTheUnitsOfADiskAreKnownAndStandStill()
     {
@@ -157,8 +158,8 @@ public sealed class SchedulerPollingTests : IDisposable
         );
     }
 
-    /// <summary>Registered schedulers are read with a quorum; without one, the known schedulers are still
-    /// asked.</summary>
+    /// <summary>Listing the registered schedulers needs a quorum. Without a quorum, the last known schedulers are
+    /// polled.</summary>
     [Fact]
     public void ALostQuorumHidesNoSchedulerThatWasKnown()
     {
@@ -237,7 +238,8 @@ public sealed class SchedulerPollingTests : IDisposable
         Assert.Equal(50, ProgressFacts.GetDisksInProgress(polled.Analysis).Count());
     }
 
-    /// <summary>A disk that waits for its turn has all its units, whatever the scheduler says of it.</summary>
+    /// <summary>A disk that waits for its turn still has all its units, even if the scheduler reports it as
+    /// done.</summary>
     [Fact]
     public void OfTwoDisksThatAreDroppedTheSecondWaits()
     {
@@ -274,7 +276,7 @@ public sealed class SchedulerPollingTests : IDisposable
         }.Start();
     }
 
-    /// <summary>Records which schedulers are asked for their stats.</summary>
+    /// <summary>Records the hosts from which /stats is requested.</summary>
     private sealed class SchedulerRecordingHandler(HttpMessageHandler next, List<string> asked)
         : DelegatingHandler(next)
     {

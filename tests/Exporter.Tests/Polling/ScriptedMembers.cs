@@ -1,21 +1,20 @@
 namespace ClustermgrExporter.Tests.Polling;
 
-/// <summary>
-/// Members a, b, c … (nodes 1, 2, 3 …; a leads in term 5) behind an HttpClient, on the test's clock. They answer like a
-/// healthy cluster, unless a test sets other answers for some requests.
-/// </summary>
+/// <summary>Fake members a, b, c … (nodes 1, 2, 3 …), of which a leads in term 5. They respond like a healthy cluster,
+/// unless a test overrides responses with <see cref="Instead"/>.</summary>
 internal sealed class ScriptedMembers(ManualClock clock) : HttpMessageHandler
 {
     private readonly Dictionary<string, int> _open = [];
 
-    /// <summary>All requests that were sent, with member and path.</summary>
+    /// <summary>The requests received so far, except those for the code modes.</summary>
     public List<(DateTimeOffset At, string Member, string Path)> Asked { get; } = [];
 
-    /// <summary>Replaces a member's answer; null for the healthy answer. May hang, refuse or throw.</summary>
+    /// <summary>Overrides the response for a member and path, and may hang or throw. A null result selects the healthy
+    /// response.</summary>
     public Func<string, string, CancellationToken, Task<(int Status, string Body)?>> Instead { get; set; } =
         (_, _, _) => Task.FromResult<(int, string)?>(null);
 
-    /// <summary>The maximum of requests that were open at the same time for one member and path.</summary>
+    /// <summary>The highest number of concurrent requests for the same member and path.</summary>
     public int MostOpen { get; private set; }
 
     public bool Disposed { get; private set; }
@@ -34,7 +33,7 @@ internal sealed class ScriptedMembers(ManualClock clock) : HttpMessageHandler
         return null;
     }
 
-    /// <summary>/stat in the format of master; the leader lists three peers.</summary>
+    /// <summary>Builds a /stat body in the format of CubeFS master. The leader lists three peers.</summary>
     public static string Stat(int node, int leader = 1, int term = 5, int commit = 100)
     {
         var leads = node == leader;
@@ -64,7 +63,7 @@ internal sealed class ScriptedMembers(ManualClock clock) : HttpMessageHandler
     {
         var member = request.RequestUri!.Host;
         var path = request.RequestUri.PathAndQuery;
-        // The code modes are read with the services.
+        // Do not record reads of the code modes: they are polled with the services, not with the task switches.
         if (path != "/config/get?key=code_mode")
         {
             Asked.Add((clock.GetUtcNow(), member, path));

@@ -2,7 +2,7 @@ using ClustermgrExporter.Tests.Cli;
 
 namespace ClustermgrExporter.Tests.Polling;
 
-/// <summary>Base of tests in which one exporter polls one simulated cluster with the default settings.</summary>
+/// <summary>Base class for tests in which one exporter polls one simulated cluster with the default settings.</summary>
 public abstract class SimulatedPolling : IDisposable
 {
     private protected ManualClock Clock { get; } = new();
@@ -56,7 +56,8 @@ public abstract class SimulatedPolling : IDisposable
         return Task.FromResult(new HttpResponseMessage(status) { Content = content });
     }
 
-    /// <summary>A reload disposes the transport of the old poller.</summary>
+    /// <summary>Protects the shared transport from disposal: a reload disposes the transport of the old
+    /// poller.</summary>
     private sealed class Borrowed(HttpMessageHandler network) : HttpMessageHandler
     {
         protected override async Task<HttpResponseMessage> SendAsync(

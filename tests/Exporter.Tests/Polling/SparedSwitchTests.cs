@@ -2,8 +2,8 @@ using ClustermgrExporter.Tests.Cli;
 
 namespace ClustermgrExporter.Tests.Polling;
 
-/// <summary>Each read of a switch costs the cluster a quorum read, which is not needed if the scheduler reports the
-/// switch.</summary>
+/// <summary>Reading a task switch costs the cluster a quorum read, so switches that the scheduler reports as enabled
+/// are read less often.</summary>
 public sealed class SparedSwitchTests : IDisposable
 {
     /// <summary>The switches that the scheduler reports.</summary>
@@ -72,12 +72,13 @@ public sealed class SparedSwitchTests : IDisposable
         var polled = Polled();
         polled.Run(123);
         Assert.True(_cluster.SetSwitch("balance", value));
-        // The scheduler sees the change within 15 s, is asked every 30 s, and the key is read at the next tick of 5 s.
+        // The scheduler sees the change within 15 s and is polled every 30 s. The switch is then read at the next 5 s
+        // tick.
         polled.Run(52);
         Assert.Equal(state, State(polled, "balance"));
         _read.Clear();
         polled.Run(600);
-        // A switch that is off is read every round, one that is not set once an hour.
+        // A disabled switch is read every round; an unset switch is read once an hour.
         var reads = _read.Count(read => read == "balance");
         Assert.True(value is null ? reads == 0 : reads is >= 19 and <= 22, $"{reads}");
         Assert.Equal(state, State(polled, "balance"));
@@ -132,7 +133,7 @@ public sealed class SparedSwitchTests : IDisposable
         Assert.Equal(SwitchState.Disabled, State(polled, "balance"));
     }
 
-    /// <summary>The other keys show that there is a quorum, so the scheduler is believed for a while.</summary>
+    /// <summary>Reads of the other switches prove a quorum, so the scheduler's value is trusted for a while.</summary>
     [Fact]
     public void ASwitchThatCanNoLongerBeReadBecomesUnknownWhateverTheSchedulerSays()
     {
@@ -170,7 +171,7 @@ public sealed class SparedSwitchTests : IDisposable
         Assert.All(TaskSwitches.Keys, key => Assert.Contains(key, _read));
     }
 
-    /// <summary>A scheduler that is asked less often than switches are read cannot replace their reads.</summary>
+    /// <summary>A scheduler that is polled less often than the switches cannot replace their reads.</summary>
     [Fact]
     public void ASchedulerThatIsSeldomAskedSparesNothing()
     {
@@ -209,7 +210,7 @@ public sealed class SparedSwitchTests : IDisposable
         }.Start();
     }
 
-    /// <summary>Records which keys are read; answers in place of the scheduler.</summary>
+    /// <summary>Records which switches are read, and can fake a failed read or the scheduler's response.</summary>
     private sealed class KeyRecordingHandler(HttpMessageHandler next, SparedSwitchTests test) : DelegatingHandler(next)
     {
         protected override Task<HttpResponseMessage> SendAsync(

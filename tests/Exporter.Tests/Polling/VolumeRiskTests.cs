@@ -2,7 +2,7 @@ using ClustermgrExporter.Tests.Cli;
 
 namespace ClustermgrExporter.Tests.Polling;
 
-/// <summary>The risk to data, counted from the unit lists of the unavailable disks.</summary>
+/// <summary>The risk of data loss, computed from the unit lists of the unavailable disks.</summary>
 public sealed class VolumeRiskTests : SimulatedPolling
 {
     private const string UnitLists = "/volume/unit/list";

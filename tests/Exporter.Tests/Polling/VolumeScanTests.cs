@@ -3,10 +3,10 @@ using SimulatedDiskStatus = ClustermgrSimulator.Storage.SimulatedDiskStatus;
 
 namespace ClustermgrExporter.Tests.Polling;
 
-/// <summary>Scans all volumes of a simulated cluster, page by page, and interrupts the scan at each page.</summary>
+/// <summary>The paginated scan of all volumes and disks of a simulated cluster, and the checks that use it.</summary>
 public sealed class VolumeScanTests : IDisposable
 {
-    /// <summary>Where the last page begins, if it is read first.</summary>
+    /// <summary>The marker of the request for the 200 newest volumes, which is separate from the full scan.</summary>
     private const ulong Newest = 810;
 
     private readonly ManualClock _clock = new();
@@ -44,7 +44,7 @@ public sealed class VolumeScanTests : IDisposable
         Assert.DoesNotContain("10.0.0.1:9998", _asked.Select(page => page.Member)); // the leader
         var scan = polled.Analysis.Snapshot.VolumeScan!;
         Assert.Equal((1010, 0, 6), (scan.Volumes, scan.Degraded, scan.Batches));
-        // Six pauses of 49 times the duration of a page: a load of 2 %.
+        // Each of the six pauses lasts 49 times as long as a page request, which limits the load to 2%.
         Assert.Equal(2.94, (scan.At - scan.BeganAt).TotalSeconds, 0.5);
         Assert.Contains(
             "clustermgr_volumes_tolerance{cluster=\"prod-z0\",code_mode=\"EC6P6\",of=\"data\",left=\"6\"} 1010\n",
@@ -55,7 +55,7 @@ public sealed class VolumeScanTests : IDisposable
         Assert.Equal(7, _asked.Count); // an hour has not passed
     }
 
-    /// <summary>The simulated clusters have a disabled code mode.</summary>
+    /// <summary>The simulated cluster has a disabled code mode.</summary>
     [Fact]
     public void WhereACodeModeIsDisabledTheNewestVolumesTellWhetherSomeAreLeft()
     {
@@ -122,11 +122,11 @@ public sealed class VolumeScanTests : IDisposable
         (output, exit) = Status(new(["10.1.0.99:1"], [], ["nowhere"]));
         Assert.Contains("no unit of any volume is on 10.1.0.99:1, and it is not registered", output, default);
         Assert.Contains("no blobnode is registered in nowhere, or none can be listed", output, default);
-        Assert.Equal(2, exit); // the operation must not continue
+        Assert.Equal(2, exit); // an unknown host or IDC must not pass the check
     }
 
-    /// <summary>EC6P6 needs four hosts in each of three IDCs. One that is silent already makes the fifth one count.
-    /// </summary>
+    /// <summary>EC6P6 needs four hosts in each of three IDCs. A fifth host is no spare if another host is already
+    /// down.</summary>
     [Theory]
     [InlineData(4, 0)]
     [InlineData(5, 1)]
@@ -147,7 +147,8 @@ public sealed class VolumeScanTests : IDisposable
         Assert.Equal(1, exit);
     }
 
-    /// <summary>As a host is before maintenance: what is already not writable must not be counted twice.</summary>
+    /// <summary>Hosts are set read-only before maintenance. Their units are already unwritable, and must not be counted
+    /// twice.</summary>
     [Fact]
     public void AReadOnlyHostCostsNoWritesThatItDoesNotCostAlready()
     {
@@ -160,7 +161,7 @@ public sealed class VolumeScanTests : IDisposable
         Assert.Equal(0, exit);
     }
 
-    /// <summary>A proxy that answers with an empty body, like the page after the last one.</summary>
+    /// <summary>An HTTP proxy may return an empty body, which looks like the end of the volume list.</summary>
     [Fact]
     public void AnEndBeforeAllVolumesIsNone()
     {
@@ -173,7 +174,6 @@ public sealed class VolumeScanTests : IDisposable
         Assert.Equal(1010, polled.Analysis.Snapshot.VolumeScan!.Volumes);
     }
 
-    /// <summary>The member that answers is asked for further pages; the one that fails is not.</summary>
     [Fact]
     public void WhoFailsIsNotAskedAgainForEachPage()
     {
@@ -184,14 +184,13 @@ public sealed class VolumeScanTests : IDisposable
         Assert.Equal(1010, polled.Analysis.Snapshot.VolumeScan!.Volumes);
     }
 
-    /// <summary>From the members that answer: a page of 200, and the end.</summary>
     [Fact]
     public void AHostThatIsShortOfChunksIsNamedOnceTheDisksAreListed()
     {
         var polled = Polled();
         Fill(1);
         polled.Run(30);
-        Assert.Equal([0UL, 9], _listed.Select(page => page.Marker)); // in the order of text, 9 is the last of 36
+        Assert.Equal([0UL, 9], _listed.Select(page => page.Marker)); // IDs are sorted as text, so 9 is last
         Assert.DoesNotContain("10.0.0.1:9998", _listed.Select(page => page.Member));
         Assert.Contains(
             "\nclustermgr_host_chunks_free{cluster=\"prod-z0\",idc=\"z0\",host=\"http://10.1.0.1:8889\"} 0\n",
@@ -211,7 +210,7 @@ public sealed class VolumeScanTests : IDisposable
         );
     }
 
-    /// <summary>A disk that is being dropped takes no writes, regardless of its readonly flag.</summary>
+    /// <summary>A disk that is being dropped accepts no writes, regardless of its readonly flag.</summary>
     [Fact]
     public void AHostWhoseDisksAreDroppedIsNotShort()
     {
@@ -227,7 +226,7 @@ public sealed class VolumeScanTests : IDisposable
         Assert.DoesNotContain(polled.Analysis.FindAlerts(), finding => finding.Name == "HostShortOfChunks");
     }
 
-    /// <summary>As disk list --host takes it.</summary>
+    /// <summary>A host is accepted in the same forms as in "disk list --host".</summary>
     [Theory]
     [InlineData("10.1.0.2")]
     [InlineData("10.1.0.2:8889")]

@@ -3,7 +3,8 @@ using ClustermgrExporter.Tests.Config;
 
 namespace ClustermgrExporter.Tests.Released;
 
-/// <summary>What users wrote against released versions still works: their flags, files, queries and rules.</summary>
+/// <summary>Backward compatibility: the flags, configuration files, queries and rules of released versions must keep
+/// working.</summary>
 public sealed class ReleasedTests(ConfigFolder folder) : IClassFixture<ConfigFolder>
 {
     private static string Text(string file) =>
@@ -59,8 +60,8 @@ public sealed class ReleasedTests(ConfigFolder folder) : IClassFixture<ConfigFol
         Assert.Contains(Incidents.Named(incident).Raises[0], timeline.Alerts);
     }
 
-    /// <summary>rules-inputs.txt has the rules version of the last release, and the series and conditions that its
-    /// rules read.</summary>
+    /// <summary>rules-inputs.txt holds the rules version of the last release, followed by the series and conditions
+    /// that its rules read.</summary>
     [Fact]
     public void RulesThatReadSomethingNewPageForAnExporterThatLacksIt()
     {

@@ -1,10 +1,8 @@
 namespace ClustermgrExporter.Tests.Replay;
 
-/// <summary>
-/// Members that answer, hang or refuse as recorded, on the test's clock. A request gets the newest answer whose request
-/// was sent by then, after the time that it took, or what is left of it. A timeout means no answer until the next
-/// recorded one.
-/// </summary>
+/// <summary>Replays recorded members on the test's clock. A request gets the latest response that was requested by that
+/// time in the recording, with its recorded latency. A recorded timeout blocks until the next recorded
+/// response.</summary>
 internal sealed class RecordedMembers(Recording recording, DateTimeOffset start, ManualClock clock) : HttpMessageHandler
 {
     private readonly string _anyMember = recording.Members[0];
@@ -56,18 +54,17 @@ internal sealed class RecordedMembers(Recording recording, DateTimeOffset start,
     private RecordedAnswer Find(string member, string path) =>
         recording.At(Now, member, path) ?? recording.Of(member, path)[0];
 
-    /// <summary>The recorded path that shows the state of the member at the time.</summary>
+    /// <summary>Returns the path itself if it was recorded, or else a recorded path from which the response can be
+    /// derived.</summary>
     private string Recorded(string path) =>
         recording.Of(_anyMember, path).Count > 0 ? path
         : path.StartsWith("/disk/", StringComparison.Ordinal) ? "/disk/list?count=200"
         : path.StartsWith("/service/", StringComparison.Ordinal) ? "/service/list"
         : "/config/get?key=disk_repair";
 
-    /// <summary>
-    /// Derives answers that were not recorded from recorded ones: a list by status is the recorded list without the
-    /// other rows, its next page is empty, a switch that was not read is unset, and all registered services are alive.
-    /// Dropping disks cannot be derived: these members do not know that path.
-    /// </summary>
+    /// <summary>Derives responses that were not recorded. A disk list by status is the recorded list, filtered, and its
+    /// next page is empty. An unrecorded switch is unset. All registered services are live. The list of dropping disks
+    /// cannot be derived, and returns 404.</summary>
     private static (int, string) Adapt(string path, RecordedAnswer answer)
     {
         if (answer.Status is not (200 or 404))

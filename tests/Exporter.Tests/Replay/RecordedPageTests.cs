@@ -1,11 +1,12 @@
 namespace ClustermgrExporter.Tests.Replay;
 
-/// <summary>What /metrics shows of recorded clusters; a person reviews it when it changes.</summary>
+/// <summary>Compares /metrics for recorded clusters with golden files, so that every change is reviewed.</summary>
 public sealed class RecordedPageTests
 {
     private const double BetweenPages = 20;
 
-    /// <summary>Families that move all the time: <see cref="AHealthyClustersPageIsThisToTheByte"/> has them.</summary>
+    /// <summary>Families whose values change constantly. <see cref="AHealthyClustersPageIsThisToTheByte"/> covers
+    /// them.</summary>
     private static readonly string[] Moving =
     [
         "clustermgr_poll",
@@ -18,7 +19,7 @@ public sealed class RecordedPageTests
         "clustermgr_space_",
     ];
 
-    /// <summary>Those that are long enough for two pages.</summary>
+    /// <summary>The recordings that last longer than the interval between two compared scrapes.</summary>
     public static TheoryData<string> Recordings =>
         [.. Recording.Names.Where(name => Recording.Of(name).Answers.Max(answer => answer.Done) > BetweenPages)];
 
@@ -31,8 +32,8 @@ public sealed class RecordedPageTests
         GoldenFile.AssertMatches($"tests/Exporter.Tests/Golden/{recording}-cluster.txt", page.Text);
     }
 
-    /// <summary>The lines that come and go from page to page, the first one compared with a healthy
-    /// cluster's.</summary>
+    /// <summary>The golden file lists the lines added and removed between scrapes. The first scrape is compared with a
+    /// healthy cluster.</summary>
     [Theory]
     [MemberData(nameof(Recordings))]
     public void AnIncidentChangesTheseLines(string recording)

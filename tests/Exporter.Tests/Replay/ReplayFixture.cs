@@ -4,7 +4,7 @@ using Serilog.Events;
 
 namespace ClustermgrExporter.Tests.Replay;
 
-/// <summary>The whole program with one recorded incident, on a clock that the test advances.</summary>
+/// <summary>Polls one recorded incident with the real pollers, on a clock that the test advances.</summary>
 internal sealed class ReplayFixture : ILogEventSink
 {
     private static readonly DateTimeOffset StartTime = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
@@ -16,7 +16,7 @@ internal sealed class ReplayFixture : ILogEventSink
     {
         Recording = recording;
         Config = config;
-        _clock = new ManualClock(StartTime.AddSeconds(1)); // by then every first answer was recorded
+        _clock = new ManualClock(StartTime.AddSeconds(1)); // every path has a response after 1 s
         var members = new RecordedMembers(recording, StartTime, _clock);
         _fleet = new ClusterRegistry(
             (_, _) => members,
@@ -65,7 +65,8 @@ internal sealed class ReplayFixture : ILogEventSink
         );
     }
 
-    /// <summary>The page at every second until the recording ends.</summary>
+    /// <summary>Advances the clock second by second until the recording ends, and returns /metrics at each
+    /// step.</summary>
     public IEnumerable<Page> EverySecond()
     {
         var end = Recording.Answers.Max(answer => answer.Done);
@@ -93,10 +94,10 @@ internal sealed class ReplayFixture : ILogEventSink
     }
 }
 
-/// <summary>One exposition at one time.</summary>
+/// <summary>The text of /metrics at one time, given in seconds since the start of the recording.</summary>
 internal sealed record Page(double At, string Text)
 {
-    /// <summary>Values by series, which is name{labels} as on the page.</summary>
+    /// <summary>The sample values, keyed by name{labels} as written in /metrics.</summary>
     public ImmutableDictionary<string, string> Samples { get; } =
         Text.Split('\n')
             .Where(line => line.Length > 0 && line[0] != '#')

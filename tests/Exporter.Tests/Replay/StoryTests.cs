@@ -1,13 +1,14 @@
 namespace ClustermgrExporter.Tests.Replay;
 
-/// <summary>What an operator must see, second by second, in each recorded incident with the default settings.</summary>
+/// <summary>Checks the metrics that an operator must see, second by second, during each recorded incident.</summary>
 public sealed class StoryTests
 {
     private const string A = "127.0.0.1:9998";
     private const string B = "127.0.0.1:9999";
     private const string C = "127.0.0.1:10000";
 
-    /// <summary>One poll interval, one timeout, and the second at which the page is read.</summary>
+    /// <summary>The seconds until a change must be visible: one poll interval, one timeout, and one step of the
+    /// test.</summary>
     private const double SeenWithin = 5 + 3 + 1;
 
     [Theory]
@@ -49,8 +50,7 @@ public sealed class StoryTests
     [Fact]
     public void WhenTheQuorumIsLostReadsFailWhileTheLeaderStillClaimsToLead()
     {
-        // According to /stat alone this cluster has a leader for another 10 s, but a read that hangs shows the lost
-        // quorum.
+        // /stat reports a leader for another 10 s, but a hung linearizable read reveals the lost quorum earlier.
         var replayed = ReplayFixture.Of("quorum-lost", pollInterval: 1, timeout: 2, taskInterval: 2);
         var killed = replayed.Recording.At("kill -9 both");
         var restarted = replayed.Recording.At("restart node 1");
@@ -94,7 +94,7 @@ public sealed class StoryTests
             pages.Where(page => page.At > 35 && page.At < restarted),
             page => Assert.Equal("0", page.Of("clustermgr_linearizable_read_up"))
         );
-        // Reads recover within a poll interval or two, not a task interval: a failed read is retried at every tick.
+        // Reads recover within two poll intervals, not a task interval, because a failed read is retried at every tick.
         Assert.All(
             pages.Where(page => page.At > restarted + 12),
             page => Assert.Equal("1", page.Of("clustermgr_linearizable_read_up"))
@@ -141,7 +141,8 @@ public sealed class StoryTests
             ),
         ];
 
-    /// <summary>The leader's own row flickers after elections, but no page may show the leader as inactive.</summary>
+    /// <summary>The leader's own peer entry flickers after elections, but /metrics must never show the leader as
+    /// inactive.</summary>
     private static void LeadersNeverActInactive(Page page)
     {
         foreach (var leader in Leading(page))

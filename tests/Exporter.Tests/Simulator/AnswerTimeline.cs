@@ -1,13 +1,14 @@
 namespace ClustermgrExporter.Tests.Simulator;
 
-/// <summary>The different answers of a member to one path in succession, each with the time of its first
-/// request.</summary>
+/// <summary>The sequence of distinct responses of one member for one path, each with the time when it first
+/// occurred.</summary>
 internal sealed record AnswerTimeline(string What, IReadOnlyList<(double T, string Said)> Steps)
 {
     public static AnswerTimeline Of(string what, IEnumerable<RecordedAnswer> answers, Func<RecordedAnswer, string> say)
     {
         var said = answers.OrderBy(a => a.T).Select(a => (a.T, Said: say(a))).ToList();
-        // An answer that only one poll saw is a flicker of CheckQuorum, which has its own test.
+        // Drop responses that only one poll saw. They are flickers caused by raft's CheckQuorum, which has its own
+        // test.
         for (var i = said.Count - 2; i > 0; i--)
         {
             if (said[i - 1].Said == said[i + 1].Said && said[i].Said != said[i - 1].Said)
@@ -26,8 +27,7 @@ internal sealed record AnswerTimeline(string What, IReadOnlyList<(double T, stri
         return new AnswerTimeline(what, steps);
     }
 
-    /// <summary>Asserts that the other timeline has the same steps, each at most so many seconds earlier or
-    /// later.</summary>
+    /// <summary>Asserts that the other timeline has the same steps, at the same times within the tolerance.</summary>
     public void MustBe(AnswerTimeline other, double toleranceSeconds)
     {
         Assert.True(
@@ -46,7 +46,8 @@ internal sealed record AnswerTimeline(string What, IReadOnlyList<(double T, stri
     public override string ToString() =>
         string.Join('\n', Steps.Select(s => string.Create(CultureInfo.InvariantCulture, $"  {s.T, 6:0.00} {s.Said}")));
 
-    /// <summary>Raft role, term, leader, transfer and peers of a /stat answer.</summary>
+    /// <summary>Returns a function that summarizes a /stat response as raft role, term, leader, transferee and
+    /// peers.</summary>
     public static Func<RecordedAnswer, string> Raft(ulong firstTerm) =>
         answer =>
             Failure(answer)
@@ -75,7 +76,7 @@ internal sealed record AnswerTimeline(string What, IReadOnlyList<(double T, stri
                 }
             );
 
-    /// <summary>Counts of disks and volumes in a successful /stat answer.</summary>
+    /// <summary>Summarizes the disk and volume counts of a successful /stat response.</summary>
     public static string Disks(RecordedAnswer answer) =>
         Said(
             answer,
@@ -99,7 +100,7 @@ internal sealed record AnswerTimeline(string What, IReadOnlyList<(double T, stri
             }
         );
 
-    /// <summary>ID, status and read-only flag of each disk in /disk/list.</summary>
+    /// <summary>Summarizes a /disk/list response as the ID, status and read-only flag of each disk.</summary>
     public static string DiskList(RecordedAnswer answer) =>
         Failure(answer)
         ?? Said(
@@ -118,7 +119,7 @@ internal sealed record AnswerTimeline(string What, IReadOnlyList<(double T, stri
                 + page.GetProperty("marker")
         );
 
-    /// <summary>Names in /service/list, sorted.</summary>
+    /// <summary>Summarizes a /service/list response as the sorted service names.</summary>
     public static string Services(RecordedAnswer answer) =>
         Failure(answer)
         ?? Said(
@@ -129,7 +130,7 @@ internal sealed record AnswerTimeline(string What, IReadOnlyList<(double T, stri
                     : "null"
         );
 
-    /// <summary>Status and the whole body.</summary>
+    /// <summary>Returns the status and the whole body, or the kind of failure.</summary>
     public static string Text(RecordedAnswer answer) => Failure(answer) ?? $"{answer.Status} {answer.Body}";
 
     private static string? Failure(RecordedAnswer answer) =>

@@ -4,8 +4,8 @@ using ClustermgrSimulator.Storage;
 
 namespace ClustermgrExporter.Tests.Simulator;
 
-/// <summary>The answers of the endpoints other than /stat, behind an HttpClient and on a clock that tests
-/// advance.</summary>
+/// <summary>The responses of the simulator's HTTP endpoints, tested through an in-memory handler on a manual
+/// clock.</summary>
 public sealed class EndpointTests : IDisposable
 {
     private readonly ManualClock _clock = new();

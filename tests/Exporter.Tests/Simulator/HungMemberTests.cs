@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace ClustermgrExporter.Tests.Simulator;
 
-/// <summary>A member that hangs keeps the heartbeats that it is sent, as in the recording
+/// <summary>A hung member blocks the heartbeats that are sent to it, as in the recording
 /// clients/member-hangs.jsonl.</summary>
 public sealed class HungMemberTests
 {

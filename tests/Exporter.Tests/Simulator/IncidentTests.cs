@@ -2,10 +2,9 @@ using ClustermgrSimulator.Storage;
 
 namespace ClustermgrExporter.Tests.Simulator;
 
-/// <summary>
-/// Compares the Simulator with the recordings: the same incident, polled in the same way, must give the same answers in
-/// the same order. Delays that are random in a running cluster are set to those of the recording.
-/// </summary>
+/// <summary>Compares the simulator with the recordings: the same incident, polled in the same way, must produce the
+/// same responses in the same order. Delays that are random in a real cluster are set to their recorded
+/// values.</summary>
 public sealed class IncidentTests
 {
     private static readonly Dictionary<string, string> SwitchValues = new()
@@ -132,7 +131,8 @@ public sealed class IncidentTests
             },
         }.MustHappenAlike();
 
-    /// <summary>The new leader's first check came after 8.4 s, not 10: hence the wider tolerance.</summary>
+    /// <summary>The tolerance is wider because the recorded leader ran its first quorum check after 8.4 s instead of 10
+    /// s.</summary>
     [Fact]
     public void ATransferMovesLeadershipWithinASecondAndATerm() =>
         new SimulatorIncident("leadership-transfer")

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Tests.Simulator;
 
-/// <summary>What the members' raft shows in /stat in cases without a recording.</summary>
+/// <summary>The raft state that the simulator reports in /stat, for cases that no recording covers.</summary>
 public sealed class RaftTests : IDisposable
 {
     private readonly ManualClock _clock = new();
@@ -171,7 +171,7 @@ public sealed class RaftTests : IDisposable
         var asked = _cluster.AnswerAsync(member, "GET", "/stat", null, default, TestContext.Current.CancellationToken);
         for (var s = 0; s < 12 && !asked.IsCompleted; s++)
         {
-            Pass(1); // a new leader reads from its quorum first
+            Pass(1); // a new leader responds only after a quorum read
         }
         Assert.True(asked.IsCompleted, $"member {member} does not answer");
         using var json = JsonDocument.Parse(Encoding.UTF8.GetString((await asked).Body.Span));

@@ -2,14 +2,13 @@ using ClustermgrSimulator.Http;
 
 namespace ClustermgrExporter.Tests.Simulator;
 
-/// <summary>
-/// Polls a simulated cluster in the way in which the recordings were made: /stat of every member once a second with a
-/// timeout of 2 s, the rest every 5 s with 12 s. A request that ends after its next turn is followed by another one
-/// immediately.
-/// </summary>
+/// <summary>Polls a simulated cluster on the schedule of the recordings: /stat every second with a 2 s timeout, and
+/// other paths every 5 s with a 12 s timeout. If a request overruns its interval, the next one starts
+/// immediately.</summary>
 internal sealed class Replay(SimulatedCluster cluster, ManualClock clock, string? secret = null)
 {
-    /// <summary>Time for the first refreshes, so that what was prepared before the start is visible.</summary>
+    /// <summary>The time before polling starts, so that the members' first refresh includes the prepared
+    /// state.</summary>
     public static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(20);
 
     private static readonly string[] SwitchNames =
@@ -47,7 +46,7 @@ internal sealed class Replay(SimulatedCluster cluster, ManualClock clock, string
             while (next < seconds)
             {
                 var wait = begin.AddSeconds(next) - clock.GetUtcNow();
-                // Task.Delay ignores fractions of a millisecond, and would end too early.
+                // Round up: Task.Delay ignores fractions of a millisecond, and would end too early.
                 if (wait > TimeSpan.Zero)
                 {
                     await Task.Delay(TimeSpan.FromMilliseconds(Math.Ceiling(wait.TotalMilliseconds)), clock);

@@ -18,7 +18,7 @@ public sealed class ScenarioTests
     {
         foreach (var scenario in Scenario.All)
         {
-            // What was always so does not count.
+            // Steps at time zero only set up the initial state.
             Assert.All(
                 scenario.Steps.Where(step => step.At > TimeSpan.Zero),
                 step => Assert.True(step.At >= TimeSpan.FromSeconds(20), scenario.Name)
@@ -75,7 +75,8 @@ public sealed class ScenarioTests
         Assert.Contains(cluster.Members, m => m.Id == 1);
     }
 
-    /// <summary>All answers of all members to /stat, every 5 s.</summary>
+    /// <summary>Runs a scenario for ten minutes, and returns the /stat responses of all members, polled every 5
+    /// s.</summary>
     private static async Task<string> PlayAsync(string name, ulong seed)
     {
         var clock = new ManualClock();

@@ -2,7 +2,7 @@ using ClustermgrSimulator.Faults;
 
 namespace ClustermgrExporter.Tests.Simulator;
 
-/// <summary>The simulated members on real sockets, where a client sees more than the answers.</summary>
+/// <summary>The simulator on real sockets, where clients also observe refused, reset and hung connections.</summary>
 public sealed class ServerTests : IAsyncLifetime
 {
     private readonly SimulatedCluster _cluster = new(
@@ -142,7 +142,8 @@ public sealed class ServerTests : IAsyncLifetime
 
     private Uri Stat(ulong member) => new(Url(member), "/stat");
 
-    /// <summary>The port of a member opens a moment after the cluster says that it listens.</summary>
+    /// <summary>Returns false on a connection error: a member's port opens slightly after the cluster reports it as
+    /// listening.</summary>
     private async Task<bool> AnswersAsync(ulong member)
     {
         try

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Tests.Simulator;
 
-/// <summary>All fields have the names, types and positions of the recorded bodies.</summary>
+/// <summary>The simulator's JSON must have the same field names, types and order as the recorded responses.</summary>
 public sealed class ShapeTests
 {
     [Theory]
@@ -70,7 +70,8 @@ public sealed class ShapeTests
         Assert.Contains("disk_stat_infos:Null", shape, StringComparison.Ordinal);
     }
 
-    /// <summary>Names and kinds in their order; a list has the shape of its first row.</summary>
+    /// <summary>Returns the field names and JSON types of a body, in order. An array is described by its first
+    /// element.</summary>
     private static string ShapeOf(string body)
     {
         using var json = JsonDocument.Parse(body);

@@ -1,26 +1,27 @@
 namespace ClustermgrExporter.Tests.Simulator;
 
-/// <summary>Simulates one recorded incident again, and compares answer by answer.</summary>
+/// <summary>Reproduces a recorded incident in the simulator, and compares the responses with the recording.</summary>
 internal sealed class SimulatorIncident(string recording)
 {
     private readonly Recording _recorded = Recording.Of(recording);
     private readonly ManualClock _clock = new();
 
-    /// <summary>Seconds by which a step may be earlier or later than recorded: a poll's interval and its
+    /// <summary>The seconds by which a change may be earlier or later than recorded: one poll interval plus
     /// jitter.</summary>
     public double Tolerance { get; init; } = 1.1;
 
-    /// <summary>Disk figures change with the next refresh, whose phase is not recorded.</summary>
+    /// <summary>Disk statistics need a wider tolerance: they change at the next refresh, whose timing is not
+    /// recorded.</summary>
     public double DiskTolerance { get; init; } = 11;
 
     public ServerVersion Version { get; init; } = ServerVersion.Master;
 
     public string? Secret { get; init; }
 
-    /// <summary>The secret with which the poller signs.</summary>
+    /// <summary>The secret with which the poller signs its requests.</summary>
     public string? SecretSent { get; init; }
 
-    /// <summary>Chosen so that the same member wins as in the recording.</summary>
+    /// <summary>The random seed, chosen so that the same member wins the election as in the recording.</summary>
     public ulong Seed { get; init; } = 1;
 
     public ulong FirstLeader { get; init; }
@@ -31,10 +32,11 @@ internal sealed class SimulatorIncident(string recording)
 
     public required Dictionary<string, string> Switches { get; init; }
 
-    /// <summary>Puts the disks into the state at the start of the recording.</summary>
+    /// <summary>Sets up the disk states that the cluster had at the start of the recording.</summary>
     public Action<SimulatedCluster> Before { get; init; } = static _ => { };
 
-    /// <summary>The actions, by a part of the recorded event's text.</summary>
+    /// <summary>The simulator action for each recorded event, keyed by a substring of the event's
+    /// description.</summary>
     public Dictionary<string, Action<SimulatedCluster>> Acts { get; init; } = [];
 
     public void MustHappenAlike()

@@ -2,11 +2,11 @@ using ClustermgrExporter.Tests.Cli;
 
 namespace ClustermgrExporter.Tests.Simulator;
 
-/// <summary>Clients stop writing to a simulated cluster as they did to the recorded ones of
-/// tests/TestSupport/Recordings/idc, whose times RecordedWritesTests shows.</summary>
+/// <summary>Writes to a simulated cluster must fail as they did in the recordings in tests/TestSupport/Recordings/idc.
+/// RecordedWritesTests lists the recorded times.</summary>
 public sealed class WriteIncidentTests
 {
-    private const int Tolerance = 25; // a heartbeat, a refresh and a poll
+    private const int Tolerance = 25; // seconds for a heartbeat, a refresh and a poll
 
     [Fact]
     public void OneSilentHostOfFourStopsAllWrites()
@@ -30,7 +30,7 @@ public sealed class WriteIncidentTests
         Assert.Equal("no: no volume can be allocated without the expired disks in z1", At(90, verdicts[^1]));
     }
 
-    /// <summary>Once its process is stopped, all is well within half a minute.</summary>
+    /// <summary>Writes recover within about half a minute after the partitioned member is stopped.</summary>
     [Fact]
     public void AMemberThatIsCutOffStopsWritesUntilItsProcessIsStopped()
     {
@@ -48,7 +48,7 @@ public sealed class WriteIncidentTests
         Assert.InRange(verdicts[^1].At, Stopped, Stopped + 24 + Tolerance);
     }
 
-    /// <summary>Members that just started take every disk for live.</summary>
+    /// <summary>A member that has just started counts every disk as live.</summary>
     [Fact]
     public void StatusIsNotHealthyAfterARestartOfTheMembersWhileHostsAreDead()
     {
@@ -78,7 +78,8 @@ public sealed class WriteIncidentTests
         return verdict.Text;
     }
 
-    /// <summary>The verdicts of an exporter, each with the second at which it changed.</summary>
+    /// <summary>Runs the actions, and returns each change of the exporter's write status with its time in
+    /// seconds.</summary>
     private static List<(int At, string Text)> Play(
         int hosts,
         int seconds,

@@ -5,7 +5,7 @@ using ClustermgrExporter.Tests.Explored;
 
 namespace ClustermgrExporter.Tests.Support;
 
-/// <summary>Starts the classes first that play the most incidents.</summary>
+/// <summary>Starts the test classes that simulate the most incidents first, because they take the longest.</summary>
 public sealed class IncidentsFirst()
     : SlowestFirst(
         typeof(MatrixTests),

@@ -1,16 +1,14 @@
 namespace ClustermgrExporter.Tests;
 
-/// <summary>The test's clock stands still while the test waits for a canary to stop, so its last deletion would never
-/// time out if it hung. Here it fails at once.</summary>
+/// <summary>Makes a hung canary deletion fail immediately during shutdown. The test clock stands still while a test
+/// waits for the canary to stop, so the deletion would never time out.</summary>
 internal sealed class CanaryCleanup
 {
     private bool _isWaiting;
 
-    /// <summary>The transport for a canary.</summary>
     public HttpMessageHandler Wrap(HttpMessageHandler inner) => new Transport(this, inner);
 
-    /// <summary>Blocks until something that stops canaries is done.</summary>
-    /// <returns>The completed task.</returns>
+    /// <summary>Runs an operation that stops canaries, and blocks until it completes.</summary>
     public T Wait<T>(Func<T> stop)
         where T : Task
     {

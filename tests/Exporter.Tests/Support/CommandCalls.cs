@@ -2,19 +2,19 @@ using System.CommandLine;
 
 namespace ClustermgrExporter.Tests.Support;
 
-/// <summary>Checks calls of the program in documents with the definitions by which it parses its command
-/// line.</summary>
+/// <summary>Validates the command lines in the documentation with the program's own parser.</summary>
 internal static partial class CommandCalls
 {
     private static readonly RootCommand Root = CommandLine.Create(() =>
         throw new InvalidOperationException("nothing is run here")
     );
 
-    /// <summary>The arguments of each call in a block, up to where a shell would end the command.</summary>
+    /// <summary>Returns the arguments of each clustermgr-exporter call in a code block, up to the end of the shell
+    /// command.</summary>
     public static IEnumerable<string> In(string block) =>
         Call().Matches(block).Select(call => call.Groups[1].Value.Trim());
 
-    /// <summary>The program's error message; "" if it accepts the arguments.</summary>
+    /// <summary>Returns the parser's error message, or "" if the arguments are valid.</summary>
     public static string Complaint(string arguments)
     {
         var parse = Root.Parse(arguments.Split(' ', StringSplitOptions.RemoveEmptyEntries));

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Tests.Support;
 
-/// <summary>What the shipped rules say of a single poll.</summary>
+/// <summary>Evaluates the shipped alert rules on the result of a single poll.</summary>
 internal static class Evaluation
 {
     private static readonly AlertRules Rules = DirectRules.LoadShipped();
@@ -8,7 +8,7 @@ internal static class Evaluation
     public static ClusterPage Evaluated(this ClusterAnalysis analysis) =>
         new(analysis) { Evaluated = ClusterRuleEvaluator.EvaluateOnce(Rules, analysis) };
 
-    /// <summary>Publishes the result for each cluster, as a running exporter does.</summary>
+    /// <summary>Evaluates the rules and publishes the alerts for each cluster, as a running exporter does.</summary>
     public static void Evaluate(this ClusterRegistry registry)
     {
         foreach (var publication in registry.Clusters.Select(poller => poller.Publication))

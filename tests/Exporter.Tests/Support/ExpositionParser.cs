@@ -1,10 +1,8 @@
 namespace ClustermgrExporter.Tests.Support;
 
-/// <summary>
-/// Parses both formats as strictly as their specifications allow, and more strictly where the program promises more:
-/// each family has HELP and TYPE and the same labels on all its lines, and a family of clusters has at least one
-/// sample.
-/// </summary>
+/// <summary>A strict parser for the Prometheus text format and OpenMetrics. It also checks the exporter's own
+/// guarantees: each family has HELP, TYPE and the same labels on every sample, and each cluster family has at least one
+/// sample.</summary>
 internal sealed partial class ExpositionParser
 {
     private static readonly string[] HistogramSuffixes = ["_bucket", "_sum", "_count"];
@@ -24,7 +22,7 @@ internal sealed partial class ExpositionParser
     public static ScrapedPage Parse(ReadOnlySpan<byte> bytes, MetricsFormat format) =>
         Parse(new UTF8Encoding(false, throwOnInvalidBytes: true).GetString(bytes), format);
 
-    /// <exception cref="FormatException">The text breaks a rule, which the message names.</exception>
+    /// <exception cref="FormatException">The text violates a format rule, which the message names.</exception>
     public static ScrapedPage Parse(string text, MetricsFormat format)
     {
         var parser = new ExpositionParser(format);
@@ -152,7 +150,7 @@ internal sealed partial class ExpositionParser
             type is "gauge" or "counter" or "histogram" || (IsOpenMetrics && type == "info"),
             $"{_name} has the type {type}"
         );
-        // prometheus-net writes headers of metrics that have no value yet.
+        // The exporter's own families may be empty: prometheus-net writes headers for metrics that have no value yet.
         Check(
             _samples.Count > 0 || ExporterSeries.All.Any(series => _name == series.Name || _name == series.Bare),
             $"{_name} has a header and no samples"
@@ -197,7 +195,8 @@ internal sealed partial class ExpositionParser
         _samples.Clear();
     }
 
-    /// <summary>Bounds and counts of buckets increase up to +Inf, whose count is the total.</summary>
+    /// <summary>Checks that bucket bounds and counts increase up to +Inf, and that the +Inf bucket equals the total
+    /// count.</summary>
     private void CheckHistogram()
     {
         foreach (
@@ -251,7 +250,7 @@ internal sealed partial class ExpositionParser
     [GeneratedRegex(@" ([+-]?(?:[0-9]+(?:\.[0-9]+)?(?:[eE][+-]?[0-9]+)?|Inf)|NaN)$")]
     private static partial Regex SampleValue();
 
-    // Not _count and _sum: OpenMetrics only advises against them, and .NET's client has dotnet_collection_count.
+    // _count and _sum are allowed: OpenMetrics only discourages them, and prometheus-net has dotnet_collection_count.
     [GeneratedRegex("_(total|info|created|bucket)$")]
     private static partial Regex Suffixed();
 }

@@ -1,2 +1,2 @@
-// A clock that moves only when it is told to. Tests and the forecast of a rehearsal use the same one.
+// A clock that advances only on request. The tests share this class with the simulator.
 global using ManualClock = ClustermgrSimulator.ManualClock;

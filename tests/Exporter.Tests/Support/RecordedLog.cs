@@ -13,7 +13,7 @@ internal sealed class RecordedLog : ILogEventSink
 
     public Logger Logger { get; }
 
-    /// <summary>What it has so far, as "Warning: text".</summary>
+    /// <summary>The lines logged so far, formatted as "Warning: text".</summary>
     public ImmutableList<string> Lines => Volatile.Read(ref _lines);
 
     public void Clear() => Volatile.Write(ref _lines, []);

@@ -1,16 +1,17 @@
 namespace ClustermgrExporter.Tests;
 
-/// <summary>Records the requests that pass, and can answer some of them itself.</summary>
+/// <summary>Records the requests that pass through, and lets a test override responses.</summary>
 internal sealed class RequestRecorder(HttpMessageHandler cluster) : DelegatingHandler(cluster)
 {
     public List<string> Requests { get; init; } = [];
 
     public bool IsRecording { get; init; } = true;
 
-    /// <summary>The body of the answer to a path and query; null to pass it on.</summary>
+    /// <summary>Returns a replacement response body for a path and query, or null to forward the request.</summary>
     public Func<string, string?> Instead { get; set; } = _ => null;
 
-    /// <summary>Answers a request, or throws, in place of the cluster; a null result passes the request on.</summary>
+    /// <summary>Responds to a request, or throws, in place of the cluster. A null result forwards the
+    /// request.</summary>
     public Func<HttpRequestMessage, CancellationToken, Task<HttpResponseMessage>?> Intercept { get; set; } =
         (_, _) => null;
 

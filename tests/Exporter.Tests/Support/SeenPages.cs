@@ -1,9 +1,8 @@
 namespace ClustermgrExporter.Tests.Support;
 
-/// <summary>Keeps the pages in the text format that tests render, so that promtool can check them after the tests:
-/// CLUSTERMGR_TEST_PAGES names the folder; without it nothing is kept. promtool judges lines and the order of families,
-/// and not the size of numbers: a page is kept if it has a line, but for its digits, or an order that no kept page
-/// has.</summary>
+/// <summary>Saves the /metrics output that tests render to the directory in CLUSTERMGR_TEST_PAGES, if set, so that
+/// promtool can check it afterwards. Output is saved only if it has a new line (ignoring digits) or a new order of
+/// families, because promtool does not check the values.</summary>
 internal static partial class SeenPages
 {
     private static readonly string? Folder = Environment.GetEnvironmentVariable("CLUSTERMGR_TEST_PAGES");

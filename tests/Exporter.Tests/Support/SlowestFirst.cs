@@ -3,8 +3,9 @@ using Xunit.v3;
 
 namespace ClustermgrExporter.Tests.Support;
 
-/// <summary>Starts some classes before all others, so that the run does not end with one of them alone.</summary>
-/// <param name="slowest">In the order in which they start.</param>
+/// <summary>Starts the slowest test classes first, so that a parallel run does not end waiting for one of
+/// them.</summary>
+/// <param name="slowest">The test classes, in the order in which to start them.</param>
 public abstract class SlowestFirst(params Type[] slowest) : ITestCollectionOrderer
 {
     public IReadOnlyCollection<TTestCollection> OrderTestCollections<TTestCollection>(

@@ -5,7 +5,7 @@ using Serilog.Formatting;
 
 namespace ClustermgrExporter.Tests.Support;
 
-/// <summary>Writes the lines of the program's log to a text instead of stderr.</summary>
+/// <summary>Writes the program's log to a <see cref="TextWriter"/> instead of stderr.</summary>
 internal sealed class WrittenLog(ITextFormatter formatter, TextWriter output) : ILogEventSink
 {
     private readonly Lock _gate = new();

@@ -11,10 +11,11 @@ using Serilog.Events;
 
 namespace ClustermgrExporter.Tests.Web;
 
-/// <summary>TLS, passwords, headers and the rate limit on a real socket.</summary>
+/// <summary>TLS, basic authentication, response headers and rate limiting of the web server, on a real
+/// socket.</summary>
 public sealed class AccessTests : IDisposable
 {
-    /// <summary>The hash of "secret", with the lowest possible cost.</summary>
+    /// <summary>The bcrypt hash of "secret", with the lowest possible cost.</summary>
     private static readonly string PasswordHash = BCrypt.Net.BCrypt.HashPassword("secret", 4);
 
     private readonly Lock _gate = new();
@@ -64,7 +65,7 @@ public sealed class AccessTests : IDisposable
         );
     }
 
-    /// <summary>As a browser that was given http:// for the port of HTTPS, or a scraper without its
+    /// <summary>Handshakes fail, for example, when a browser uses http:// on the HTTPS port, or a scraper lacks its
     /// certificate.</summary>
     [Fact]
     public async Task AtDebugLevelAHandshakeThatFailsIsLoggedWithItsClient()
@@ -163,7 +164,7 @@ public sealed class AccessTests : IDisposable
         Assert.Equal(Refused, await AskAsync(check, users, "alice", "Secret")); // a wrong password is not cached
         Assert.Equal(3, check.Checks);
         var other = users.SetItem("alice", BCrypt.Net.BCrypt.HashPassword("new", 4));
-        Assert.Equal(Refused, await AskAsync(check, other, "alice", "secret")); // as soon as the hash changes
+        Assert.Equal(Refused, await AskAsync(check, other, "alice", "secret")); // a new hash invalidates the cache
         Assert.Equal(Refused, await AskAsync(check, users.Remove("alice").Add("bob", PasswordHash), "alice", "secret"));
     }
 
@@ -180,7 +181,7 @@ public sealed class AccessTests : IDisposable
             known.Add(await TimeAsync(() => AskAsync(check, users, "alice", $"wrong {i}")));
             unknown.Add(await TimeAsync(() => AskAsync(check, users, $"user {i}", $"wrong {i}")));
         }
-        // Without a hash to check, an unknown user would take a thousandth of the time.
+        // Compare the medians. Without a hash check, an unknown user would take a thousandth of the time.
         Assert.InRange(unknown.Order().ElementAt(3) / known.Order().ElementAt(3), 0.4, 2.5);
         Assert.Equal(15, check.Checks);
     }
@@ -205,7 +206,7 @@ public sealed class AccessTests : IDisposable
         Assert.DoesNotContain(Accepted, all);
     }
 
-    /// <summary>As in Go: each certificate in the file is an authority, even if another one has signed it.</summary>
+    /// <summary>As in Go, every certificate in the CA file is trusted, even an intermediate CA.</summary>
     [Fact]
     public async Task AnIssuingAuthorityAloneIsEnough()
     {
@@ -218,7 +219,7 @@ public sealed class AccessTests : IDisposable
         );
         using var issued = issuer.Sign("CN=client");
         using var ofTheRoot = _authority.Sign("CN=client");
-        using var others = new Certificates("CN=An issuing authority"); // with the same name
+        using var others = new Certificates("CN=An issuing authority"); // same name, another key
         using var forged = others.Sign("CN=client");
         Assert.Equal(
             (true, false, false),
@@ -226,7 +227,8 @@ public sealed class AccessTests : IDisposable
         );
     }
 
-    /// <summary>Otherwise any client could make this machine request any address of the internal network.</summary>
+    /// <summary>Otherwise any client could make the exporter send requests to any address in the internal
+    /// network.</summary>
     [Theory]
     [InlineData("RequireAnyClientCert", "")]
     [InlineData("RequireAndVerifyClientCert", ", client_ca_file: ca.crt")]
@@ -289,7 +291,7 @@ public sealed class AccessTests : IDisposable
     }
 
     [Theory]
-    // the clients that are accepted: without a certificate, with one of another authority, with one of ours
+    // The flags say whether a client is accepted with no certificate, an untrusted one, and a trusted one.
     [InlineData("NoClientCert", true, true, true)]
     [InlineData("RequestClientCert", true, true, true)]
     [InlineData("RequireAnyClientCert", false, true, true)]
@@ -344,7 +346,7 @@ public sealed class AccessTests : IDisposable
     [InlineData("min_version: TLS13", SslProtocols.Tls13, true)]
     [InlineData("max_version: TLS12", SslProtocols.Tls13, false)]
     [InlineData("cipher_suites: [TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384]", SslProtocols.Tls12, true)]
-    // the key is not an RSA key
+    // The server has an ECDSA key, so an RSA suite cannot be negotiated in TLS 1.2.
     [InlineData("cipher_suites: [TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384]", SslProtocols.Tls12, false)]
     [InlineData("cipher_suites: [TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384]", SslProtocols.Tls13, true)]
     [InlineData("cipher_suites: [TLS_AES_128_GCM_SHA256]", SslProtocols.Tls12, false)]
@@ -392,7 +394,7 @@ public sealed class AccessTests : IDisposable
         await done.CancelAsync();
         await Task.WhenAll(load);
         Assert.Equal(0, failed);
-        Assert.InRange(serials.Count, 6, 7); // the last one may not have been seen
+        Assert.InRange(serials.Count, 6, 7); // the last certificate may not have been served yet
     }
 
     [Fact]
@@ -418,7 +420,7 @@ public sealed class AccessTests : IDisposable
         Assert.Equal("", new AccessGate(plain, false).Validate(users));
     }
 
-    /// <summary>A file that was cut while it was written lacks its last keys.</summary>
+    /// <summary>A file that is read while it is being written may lack its last keys.</summary>
     [Fact]
     public void NothingThatRestrictsWhoIsLetInIsLiftedByAFileThatLacksIt()
     {
@@ -507,7 +509,7 @@ public sealed class AccessTests : IDisposable
             SslOptions = new SslClientAuthenticationOptions
             {
                 EnabledSslProtocols = protocols,
-                // Offline, because this client would also fetch what its certificate names.
+                // Use offline mode, or the test client itself would fetch the issuer URL in its certificate.
                 ClientCertificateContext = certificate is null
                     ? null
                     : SslStreamCertificateContext.Create(certificate, null, offline: true),
@@ -551,7 +553,7 @@ public sealed class AccessTests : IDisposable
             }
             catch (HttpRequestException) when (tries < 5)
             {
-                // On a busy machine the server ends a handshake that takes too long. That is no refusal.
+                // Retry: on a busy machine the server times out a slow handshake, which is not a rejection.
             }
         }
     }

@@ -4,13 +4,13 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace ClustermgrExporter.Tests.Web;
 
-/// <summary>What the API answers at one moment.</summary>
-/// <param name="Bodies">By path, with reports.</param>
+/// <summary>The responses of the API at one point in time.</summary>
+/// <param name="Bodies">The response bodies by API path, including the optional reports.</param>
 internal sealed record ApiAnswers(ClusterPage Page, ImmutableDictionary<string, string> Bodies)
 {
     private const string Cluster = ApiEndpoints.Clusters + "/{name}";
 
-    /// <param name="registry">With one cluster, prod.</param>
+    /// <param name="registry">A registry with a single cluster, named "prod".</param>
     public static ApiAnswers Take(ClusterRegistry registry)
     {
         registry.Evaluate();

@@ -4,7 +4,7 @@ using ClustermgrExporter.Tests.Admin;
 
 namespace ClustermgrExporter.Tests.Web;
 
-/// <summary>The command beside each alert works when it is pasted.</summary>
+/// <summary>The command shown with each alert must work when it is pasted into a shell.</summary>
 public sealed class CommandTextTests
 {
     [Theory]

@@ -29,7 +29,7 @@ public sealed class ConnectionLimitTests
             Assert.Contains("clustermgr_up{", await scraper.GetStringAsync("/metrics", Ct), StringComparison.Ordinal);
         }
 
-        // The oldest ended for a scrape: nothing more comes.
+        // The server has closed the oldest idle connection to make room for a scrape.
         Assert.Equal(0, await idle[0].ReceiveAsync(new byte[1], Ct));
         idle.ForEach(socket => socket.Dispose());
     }

@@ -42,11 +42,10 @@ public sealed class DocumentPageTests
                     target
                 )
         );
-        // The contents lead to every entry.
+        // The table of contents links to every alert.
         Assert.All(alerts, alert => Assert.Contains($"#{alert.ToLowerInvariant()}", targets));
     }
 
-    /// <summary>Links between the documents, and inside them, have targets; tables are rendered as tables.</summary>
     [Fact]
     public async Task SeriesAndAlertsAreReadBesideTheRunbooks()
     {
@@ -89,12 +88,12 @@ public sealed class DocumentPageTests
         Assert.Contains("http://10.0.0.1:9998/member/remove", await site.TextAsync("/operations.md?cluster=prod-z0"));
         Assert.Contains("<a href=\"./?cluster=prod-z0\">prod-z0</a>", page);
         Assert.DoesNotMatch(@"<pre[^>]*>[^<]*\bNAME\b", page);
-        Assert.Contains("<code>NAME</code> (the cluster)", page); // the sentence that explains it
+        Assert.Contains("<code>NAME</code> (the cluster)", page); // the explanation of the placeholder stays
         Assert.Matches(@"<pre[^>]*><code[^>]*>[^<]*\bPEER\b", page); // a placeholder that cannot be known stays
     }
 
-    /// <summary>A configured name is not an address. If the members are not reached by plain http, the commands would
-    /// not work.</summary>
+    /// <summary>Commands need the leader's address, not its configured name. They work only with members that use plain
+    /// HTTP.</summary>
     [Theory]
     [InlineData("http://a:7777", "http://a:7777/member/remove", "Its leader was a:7777")]
     [InlineData("https://a:7777", "http://LEADER/member/remove", "Replace LEADER yourself")]
@@ -125,7 +124,8 @@ public sealed class DocumentPageTests
         Assert.Contains(said, page);
     }
 
-    /// <summary>Tickets stay in English, with the same anchors.</summary>
+    /// <summary>On the Chinese page, the runbooks of ticket alerts stay in English. The anchors are the same in both
+    /// languages.</summary>
     [Theory]
     [InlineData("zh-CN,zh;q=0.9,en;q=0.8", "", "zh")]
     [InlineData("de, en-GB;q=0.7, zh;q=0.3", "", "en")]
@@ -193,7 +193,7 @@ public sealed class DocumentPageTests
         Assert.DoesNotMatch("<script|<b |<img|javascript:|elsewhere", html);
         Assert.Contains("&lt;script&gt;alert(1)&lt;/script&gt;", html, StringComparison.Ordinal);
         Assert.Contains("a link", html, StringComparison.Ordinal);
-        Assert.Contains("<h2 id=\"three\">Three</h2>", html, StringComparison.Ordinal); // no level is skipped
+        Assert.Contains("<h2 id=\"three\">Three</h2>", html, StringComparison.Ordinal); // h3 becomes h2
         Assert.Matches("<pre[^>]* tabindex=\"0\"", html);
     }
 }

@@ -45,7 +45,8 @@ public sealed partial class LanguageTests
         Assert.Empty(EnglishWord().Matches(text).Select(word => word.Value));
     }
 
-    /// <summary>Markup, commands, the original text of alerts, and what members and the network answered.</summary>
+    /// <summary>Matches the parts of a page that are not translated: markup, commands, original alert texts and network
+    /// errors.</summary>
     [GeneratedRegex("""<code>.*?</code>|<p lang="en">.*?</p>|no answer within|<[^>]*>""", RegexOptions.Singleline)]
     private static partial Regex NotOurs();
 

@@ -134,7 +134,7 @@ public sealed class MetricsEndpointTests : IAsyncLifetime
     public async Task PlainScrapesSeeTheNewestPageInTheirFormatWhateverWasSentBefore()
     {
         var full = new ClusterPage(Samples.Full());
-        const int MembersUp = 2; // or down: those whose state is known
+        const int MembersUp = 2; // members with a clustermgr_up sample, whether 0 or 1
         foreach (var count in (int[])[1, 1, 0, 40, 2])
         {
             _server.Publish([.. Enumerable.Repeat(full, count)]);
@@ -153,7 +153,8 @@ public sealed class MetricsEndpointTests : IAsyncLifetime
     [Fact]
     public async Task AReaderThatLeavesInTheMiddleHarmsNobody()
     {
-        // Far more than the sockets buffer, so that the server is still writing when the reader disconnects.
+        // Publish far more than the sockets can buffer, so that the server is still writing when the client
+        // disconnects.
         _server.Publish([.. Enumerable.Repeat(new ClusterPage(Samples.Full()), 800)]);
         using (var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp))
         {

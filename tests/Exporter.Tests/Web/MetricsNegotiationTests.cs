@@ -10,7 +10,8 @@ public sealed class MetricsNegotiationTests
     private const string Text = nameof(MetricsFormat.Text004);
 
     [Theory]
-    // Prometheus 3, 2.50, 2.40 and 2.5; with protobuf, vmagent, Grafana Agent, curl and browsers.
+    // Accept headers of real clients: Prometheus 3, 2.50, 2.40 and 2.5, protobuf scrapers, vmagent, Grafana Agent, curl
+    // and browsers.
     [InlineData(
         "application/openmetrics-text;version=1.0.0;escaping=allow-utf-8;q=0.5,"
             + "application/openmetrics-text;version=0.0.1;q=0.4,"
@@ -42,7 +43,7 @@ public sealed class MetricsNegotiationTests
     [InlineData("text/plain;version=0.0.4;q=1,*/*;q=0.1", Text)]
     [InlineData("*/*", Text)]
     [InlineData("text/html,application/xhtml+xml,application/xml;q=0.9,image/avif,*/*;q=0.8", Text)]
-    // Single media types.
+    // Accept headers with a single media type.
     [InlineData("", Text)]
     [InlineData("text/plain", Text)]
     [InlineData("text/plain; version=0.0.4", Text)]
@@ -54,14 +55,14 @@ public sealed class MetricsNegotiationTests
     [InlineData("application/openmetrics-text; version=0.0.1", OpenMetrics)]
     [InlineData("Application/OpenMetrics-Text; Version=1.0.0", OpenMetrics)]
     [InlineData("application/openmetrics-text; version=1.0.0; charset=utf-8", OpenMetrics)]
-    // Types that are not supported: the answer is text, which every scraper can read.
+    // Unsupported media types get the text format, which every scraper can read.
     [InlineData("application/openmetrics-text; version=2.0.0", Text)]
     [InlineData("application/json", Text)]
     [InlineData("image/png, audio/*", Text)]
     [InlineData("text/html", Text)]
     [InlineData("nonsense", Text)]
     [InlineData(",,;;q=,", Text)]
-    // With weights.
+    // Accept headers with several media types or with q weights.
     [InlineData("application/openmetrics-text;q=0.2,text/plain;q=0.3", Text)]
     [InlineData("application/openmetrics-text;q=0.3,text/plain;q=0.2", OpenMetrics)]
     [InlineData("text/plain;q=0.201,application/openmetrics-text;q=0.202", OpenMetrics)]

@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging;
 
 namespace ClustermgrExporter.Tests.Web;
 
-/// <summary>The endpoint behind a real server on a free port, with pages that a test can swap.</summary>
+/// <summary>Serves the /metrics endpoint on a free port, with cluster data that a test can replace.</summary>
 internal sealed class MetricsServer : IAsyncDisposable
 {
     private readonly WebApplication _app;
@@ -19,10 +19,10 @@ internal sealed class MetricsServer : IAsyncDisposable
         _pages = pages;
     }
 
-    /// <summary>Does not decompress, and has no limit of connections.</summary>
+    /// <summary>A client that does not decompress responses, and has no connection limit.</summary>
     public HttpClient Http { get; }
 
-    /// <summary>Sets the pages for the next scrape.</summary>
+    /// <summary>Sets the cluster data for the next scrape.</summary>
     public void Publish(params ClusterPage[] pages) => Volatile.Write(ref _pages, pages);
 
     public static async Task<MetricsServer> StartAsync(

@@ -32,12 +32,12 @@ public sealed class MetricsTearingTests
 
         await done.CancelAsync();
         swapping.Join();
-        // The pages must have changed during the scrapes; otherwise this proves nothing.
+        // The test proves nothing unless the data changed during the scrapes.
         Assert.True(stamps.Distinct().Count() > 2, "no page was swapped between the scrapes");
     }
 
-    /// <summary>Scrapes in one of the four possible ways, and returns the stamp, of which each cluster must have only
-    /// one.</summary>
+    /// <summary>Scrapes in one of the four combinations of format and compression. Asserts that all stamped values of a
+    /// cluster are equal, and returns that value.</summary>
     private static async Task<string> StampAsync(MetricsServer server, int i, CancellationToken ct)
     {
         var format = i % 2 == 0 ? MetricsFormat.Text004 : MetricsFormat.OpenMetrics1;
@@ -76,7 +76,8 @@ public sealed class MetricsTearingTests
 
     private static ClusterPage[] Pages(ulong stamp) => [Page("left", stamp), Page("right", stamp)];
 
-    /// <summary>A cluster whose numbers are all the stamp.</summary>
+    /// <summary>Builds a cluster in which every checked value equals <paramref name="stamp"/>, so that mixed data is
+    /// detectable.</summary>
     private static ClusterPage Page(string cluster, ulong stamp)
     {
         var stat = Samples.Stat(1, term: stamp);

@@ -2,10 +2,8 @@ using YamlNode = YamlDotNet.RepresentationModel.YamlNode;
 
 namespace ClustermgrExporter.Tests.Web;
 
-/// <summary>
-/// Checks answers with docs/openapi.yaml. It knows only the JSON Schema keywords that the document uses, and reports
-/// any other one as an error, because an unchecked rule would be no rule.
-/// </summary>
+/// <summary>Validates API responses against docs/openapi.yaml. It supports only the JSON Schema keywords that the
+/// document uses, and reports any other keyword as an error, so that no constraint is silently ignored.</summary>
 internal sealed class OpenApi
 {
     private static readonly string[] Keywords =
@@ -30,19 +28,20 @@ internal sealed class OpenApi
         _root = (YamlMappingNode)yaml.Documents[0].RootNode;
     }
 
-    /// <summary>Schema.property for each property that was not null in some answer.</summary>
+    /// <summary>The properties, as "Schema.property", that were not null in at least one validated response.</summary>
     public HashSet<string> Seen { get; } = [];
 
     public IEnumerable<string> Paths => Keys(At("paths"));
 
-    /// <summary>Schema.property for each property of each schema.</summary>
+    /// <summary>All properties of all schemas, as "Schema.property".</summary>
     public IEnumerable<string> Properties =>
         Keys(At("components", "schemas"))
             .SelectMany(schema =>
                 Keys(At("components", "schemas", schema, "properties")).Select(property => $"{schema}.{property}")
             );
 
-    /// <summary>The errors in an answer to GET of a path; empty if it matches the document.</summary>
+    /// <summary>Returns the schema violations in the response to a GET request; empty if the response is
+    /// valid.</summary>
     public List<string> Judge(string path, int status, JsonElement answer)
     {
         var response = Follow(

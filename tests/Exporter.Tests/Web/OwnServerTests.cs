@@ -4,7 +4,7 @@ using Serilog.Events;
 
 namespace ClustermgrExporter.Tests.Web;
 
-/// <summary>What the exporter measures and logs about its own server, for any request.</summary>
+/// <summary>The metrics and log lines about requests to the exporter's own web server.</summary>
 public sealed class OwnServerTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
@@ -136,18 +136,18 @@ public sealed class OwnServerTests
         var buffer = new byte[4096];
         while (await socket.ReceiveAsync(buffer, Ct) > 0)
         {
-            // until the end
+            // Discard the response until the server closes the connection.
         }
     }
 
     private static async Task<ScrapedPage> ScrapeAsync(StatusSite site)
     {
-        // The shown metrics are at most a second old by the site's clock, which a test must advance.
+        // The exporter caches its own metrics for one second, so advance the clock to refresh them.
         site.Polled.Clock.Advance(TimeSpan.FromSeconds(1));
         return ExpositionParser.Parse(await site.TextAsync("/prom/metrics"), MetricsFormat.Text004);
     }
 
-    /// <summary>The exporter's own series, without values.</summary>
+    /// <summary>Returns the exporter's own series, without their values.</summary>
     private static async Task<List<string>> SeriesAsync(StatusSite site) =>
         [
             .. (await ScrapeAsync(site))

@@ -5,7 +5,7 @@ namespace ClustermgrExporter.Tests.Web;
 
 public sealed class RunbookFillerTests
 {
-    /// <summary>The only disk in repair need not be the one that a person wants to drop.</summary>
+    /// <summary>The only disk under repair is not necessarily the disk that the operator wants to drop.</summary>
     [Theory]
     [InlineData("disk show DISK --cluster=x", "disk show 7 --cluster=x")]
     [InlineData("""-d '{"disk_id":DISK}'""", """-d '{"disk_id":DISK}'""")]

@@ -5,7 +5,8 @@ using ClustermgrExporter.Web.Html;
 
 namespace ClustermgrExporter.Tests.Web;
 
-/// <summary>The rules alone say what is wrong. MatrixTests hold their evaluation against promtool.</summary>
+/// <summary>All views take their alerts from the rules. MatrixTests compares the evaluation of the rules with
+/// promtool.</summary>
 public sealed class SameAlertsTests
 {
     [Theory]

@@ -3,7 +3,7 @@ using SimulatedDiskStatus = ClustermgrSimulator.Storage.SimulatedDiskStatus;
 
 namespace ClustermgrExporter.Tests.Web;
 
-/// <summary>Figures about a repair and about volumes are the same wherever they are shown.</summary>
+/// <summary>Repair and volume statistics must be the same wherever they are shown.</summary>
 public sealed class SameFiguresTests
 {
     [Fact]

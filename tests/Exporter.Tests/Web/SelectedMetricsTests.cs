@@ -1,6 +1,7 @@
 namespace ClustermgrExporter.Tests.Web;
 
-/// <summary>Pages of selected clusters, and the targets that lead to them.</summary>
+/// <summary>Scraping selected clusters through /metrics?cluster= and /probe, and discovering them through
+/// /sd.</summary>
 public sealed class SelectedMetricsTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
@@ -84,7 +85,7 @@ public sealed class SelectedMetricsTests
         Assert.EndsWith("\nprobe_success 0\n", await site.TextAsync("/probe?cluster=prod"), StringComparison.Ordinal);
     }
 
-    /// <summary>The probe waits as long as the scrape timeout allows, and no longer.</summary>
+    /// <summary>/probe waits for the first poll, but no longer than the scrape timeout.</summary>
     [Fact]
     public async Task AClusterThatWasNotPolledYetIsWaitedFor()
     {
@@ -94,13 +95,13 @@ public sealed class SelectedMetricsTests
         };
         polled.Members.Instead = (_, _, ct) => polled.Members.HangAsync(ct);
         await using var site = await StatusSite.StartAsync(polled, seconds: 0.1);
-        // A probe that waits checks every 50 ms; no other timer is due so soon.
+        // A waiting /probe request checks every 50 ms, and no other timer is due that soon.
         bool IsProbeWaiting() => polled.Clock.NextDue - polled.Clock.GetUtcNow() <= TimeSpan.FromMilliseconds(50);
         Assert.False(IsProbeWaiting());
         var waiting = site.GetAsync("/probe?cluster=prod", ("X-Prometheus-Scrape-Timeout-Seconds", "2"));
         await Wait.UntilAsync(IsProbeWaiting);
         Assert.False(waiting.IsCompleted);
-        // The clock stops at the scrape's timeout, before that of the poll (3 s).
+        // Advance to the scrape timeout (2 s), which expires before the poll timeout (3 s).
         polled.Run(1.9);
         await Wait.UntilAsync(() => waiting.IsCompleted || IsProbeWaiting());
         polled.Run(0.1);
@@ -151,10 +152,11 @@ public sealed class SelectedMetricsTests
         );
     }
 
-    /// <summary>Labels of info series that a configuration may have used before those were there.</summary>
+    /// <summary>Labels of info series that stay allowed, because existing configurations may already use these
+    /// names.</summary>
     private static readonly string[] Tolerated = ["target_disk", "target_host", "volume", "cause", "harm", "title"];
 
-    /// <summary>As a label of the target it would replace the label of the series, which the rules need.</summary>
+    /// <summary>A target label would override the series label of the same name, which the alert rules need.</summary>
     [Fact]
     public void NoLabelOfASeriesCanBeGivenToACluster() =>
         Assert.Empty(

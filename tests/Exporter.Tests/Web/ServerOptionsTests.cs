@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Tests.Web;
 
-/// <summary>Where the pages are served, and how a reload is requested.</summary>
+/// <summary>Listen addresses, the route prefix, the external URL and the reload endpoint.</summary>
 public sealed class ServerOptionsTests
 {
     private static readonly ListenAddress LoopbackAddress = ListenAddress.Parse("127.0.0.1:0", _ => [], out _)!;
@@ -27,7 +27,7 @@ public sealed class ServerOptionsTests
             Assert.Equal(HttpStatusCode.MethodNotAllowed, refused.StatusCode);
             Assert.Equal(["POST", "PUT"], refused.Content.Headers.Allow);
         }
-        // HAProxy checks a server with OPTIONS /.
+        // OPTIONS must succeed, because HAProxy uses it for health checks.
         foreach (var path in (string[])["/", "/-/healthy", "/metrics", "/api/v1/clusters"])
         {
             using var options = await site.SendAsync(HttpMethod.Options, path);
@@ -70,7 +70,7 @@ public sealed class ServerOptionsTests
             await site.TextAsync("/metrics", HttpStatusCode.NotFound)
         );
         Assert.Equal(HttpStatusCode.NotFound, (await site.GetAsync("/cm/xy/metrics")).StatusCode);
-        // Relative addresses need the trailing slash.
+        // The prefix redirects to a URL with a trailing slash, which relative links need.
         using var handler = new HttpClientHandler { AllowAutoRedirect = false };
         using var http = new HttpClient(handler) { BaseAddress = site.Http.BaseAddress };
         foreach (var path in (string[])["", "/", "/cm/x"])
@@ -110,7 +110,7 @@ public sealed class ServerOptionsTests
         var path = Path.Combine(folder.Path, "exporter.sock");
         using (var killed = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified))
         {
-            // A killed process leaves a file without a listener.
+            // Simulate a killed process, which leaves a socket file without a listener.
             killed.Bind(new UnixDomainSocketEndPoint(path));
             File.Move(path, $"{path}.kept");
         }
@@ -136,7 +136,7 @@ public sealed class ServerOptionsTests
         );
     }
 
-    /// <summary>Connecting to a file is refused like connecting to a socket without a listener.</summary>
+    /// <summary>A regular file refuses connections just as a stale socket does, but must not be deleted.</summary>
     [Fact]
     public async Task AFileInTheWayOfASocketStays()
     {

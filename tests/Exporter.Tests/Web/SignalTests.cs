@@ -9,7 +9,7 @@ using Serilog.Events;
 
 namespace ClustermgrExporter.Tests.Web;
 
-/// <summary>Signals are for the verb that runs, whatever the server is doing.</summary>
+/// <summary>The running command handles signals; the web server must not react to them.</summary>
 public sealed class SignalTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
@@ -51,8 +51,8 @@ public sealed class SignalTests
         );
     }
 
-    /// <summary>Sends SIGTERM to this process when the host logs that it starts, before it listens, and continues when
-    /// all handlers have received it.</summary>
+    /// <summary>Sends SIGTERM to this process when the host logs that it is starting, before it listens. Blocks until
+    /// all signal handlers have run.</summary>
     private sealed class SignallingSink : ILogEventSink, IDisposable
     {
         private readonly ManualResetEventSlim _first = new(),
@@ -71,8 +71,8 @@ public sealed class SignalTests
             {
                 return;
             }
-            // Handlers are called in the order of their registration or in reverse: when both of these were called,
-            // those between them were called, too.
+            // Handlers run in registration order or in reverse. Once the first and the last have run, so have all
+            // handlers between them.
             _after = Hear(_last);
             using var kill = Process.Start("/bin/sh", ["-c", $"kill -TERM {Environment.ProcessId}"]);
             Heard = _first.Wait(TimeSpan.FromSeconds(60), Ct) && _last.Wait(TimeSpan.FromSeconds(60), Ct);
@@ -91,7 +91,7 @@ public sealed class SignalTests
                 PosixSignal.SIGTERM,
                 signal =>
                 {
-                    signal.Cancel = true; // it would stop the tests
+                    signal.Cancel = true; // otherwise the signal would terminate the test process
                     heard.Set();
                 }
             );

@@ -4,7 +4,7 @@ using ClustermgrSimulator.Storage;
 
 namespace ClustermgrExporter.Tests.Web;
 
-/// <summary>The page without scripts.</summary>
+/// <summary>The status page as the server renders it, without JavaScript.</summary>
 public sealed partial class StatusPageTests
 {
     private const string Hostile = "<img src=x onerror=alert(1)>\"'\n&amp;";
@@ -108,7 +108,7 @@ public sealed partial class StatusPageTests
             await sends.TextAsync("/"),
             StringComparison.Ordinal
         );
-        // Who scrapes need not send alerts.
+        // An exporter that is scraped may leave the sending of alerts to Prometheus.
         await using var scraped = await StatusSite.StartAsync(
             polled,
             alerting: Exposition.Samples.Alerting with
@@ -150,7 +150,7 @@ public sealed partial class StatusPageTests
             StringComparison.Ordinal
         );
         Assert.Contains("<h1 tabindex=\"-1\">prod-z0</h1>", page, StringComparison.Ordinal);
-        Assert.DoesNotContain("All clusters", page, StringComparison.Ordinal); // there is no other
+        Assert.DoesNotContain("All clusters", page, StringComparison.Ordinal); // there is only one cluster
         Assert.Contains(
             "<b>DiskBroken</b>\n<span class=\"sentence\">Disk 5 has failed",
             page,
@@ -174,7 +174,7 @@ public sealed partial class StatusPageTests
         Assert.Contains("<ol class=\"timeline\"", page, StringComparison.Ordinal);
     }
 
-    /// <summary>The whole of both pages, so that every change of what people see is reviewed.</summary>
+    /// <summary>Compares the whole main content of both pages, so that every visible change is reviewed.</summary>
     [Fact]
     public async Task AListAndADetailAreTheGoldenOnes()
     {
@@ -298,7 +298,7 @@ public sealed partial class StatusPageTests
         string[] texts =
         [
             "<img onerror=alert(1)>\"", // the path of a disk
-            "</table><script>", // its rack
+            "</table><script>", // the rack of a disk
             "n1'\"><img>:10110", // a peer
             "\"<img src=x>\"", // a switch
             "<svg onload=alert(2)>", // the IDC of a service
@@ -438,10 +438,10 @@ public sealed partial class StatusPageTests
         Assert.Equal(["B", "c10", "c9", "silent"], Rows(await site.TextAsync("/?sort=cluster")));
         Assert.Equal(["silent", "c9", "c10", "B"], Rows(await site.TextAsync("/?sort=-cluster")));
         Assert.Equal(["silent", "c10", "c9", "B"], Rows(await site.TextAsync("/?sort=members")));
-        // Unknown values are last in both directions.
+        // Unknown values sort last in both directions.
         Assert.Equal("silent", Rows(await site.TextAsync("/?sort=margin")).Last());
         Assert.Equal("silent", Rows(await site.TextAsync("/?sort=-margin")).Last());
-        Assert.Equal(["silent", "c10", "c9", "B"], Rows(await site.TextAsync("/?sort=<script>"))); // no error
+        Assert.Equal(["silent", "c10", "c9", "B"], Rows(await site.TextAsync("/?sort=<script>"))); // ignored
         var page = await site.TextAsync("/?sort=margin&q=c");
         Assert.Equal(1, Regex.Count(page, "aria-sort="));
         Assert.Contains("aria-sort=\"ascending\"><a href=\"?q=c&amp;sort=-margin\">Fault tolerance</a></th>", page);
@@ -534,7 +534,7 @@ public sealed partial class StatusPageTests
         var short10 = await site.TextAsync("/?range=10m");
         Assert.Contains("Term over the last 10 min:", short10);
         Assert.Contains("<a href=\"?cluster=prod-z0&amp;range=10m\" aria-current=\"true\">10 min</a>", short10);
-        Assert.Contains("Term over the last 3 h", await site.TextAsync("/?range=9999y")); // no error
+        Assert.Contains("Term over the last 3 h", await site.TextAsync("/?range=9999y")); // ignored
     }
 
     [Fact]
@@ -557,7 +557,7 @@ public sealed partial class StatusPageTests
         Assert.DoesNotContain("<th scope=\"row\" role=\"rowheader\"><code>balance</code></th>", page);
     }
 
-    /// <summary>Clusters without a finding.</summary>
+    /// <summary>Creates clusters that have no alerts.</summary>
     private static PollingFixture Healthy(params string[] names)
     {
         var clock = new ManualClock();
@@ -608,7 +608,8 @@ public sealed partial class StatusPageTests
         "disk_id":18446744073709551615,"used":1,"free":1,"size":2,"max_chunk_cnt":1,"free_chunk_cnt":1,"used_chunk_cnt":0}],"marker":0}
         """;
 
-    /// <summary>Answers with markup wherever they may contain text; null for the usual answer.</summary>
+    /// <summary>Returns a response with HTML injected into its text fields, or null to use the healthy
+    /// response.</summary>
     private static (int, string)? HostileAnswer(string member, string path) =>
         path switch
         {
@@ -636,7 +637,7 @@ public sealed partial class StatusPageTests
             .Matches(page, @"<a href=""\?cluster=[^""]*"">([^<]*)</a></th>")
             .Select(row => WebUtility.HtmlDecode(row.Groups[1].Value));
 
-    /// <summary>Elements that are not closed in the right order.</summary>
+    /// <summary>Returns the tags that are unclosed or wrongly nested.</summary>
     private static Stack<string> Unclosed(string page)
     {
         string[] empty = ["meta", "link", "input", "br", "hr", "wbr"];

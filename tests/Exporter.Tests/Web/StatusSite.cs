@@ -7,7 +7,7 @@ using Serilog.Core;
 
 namespace ClustermgrExporter.Tests.Web;
 
-/// <summary>Pages and API of polled clusters on a real socket; polls run only when a test advances their
+/// <summary>Serves the status page and the API on a real socket. Polls run only when a test advances the
 /// clock.</summary>
 internal sealed class StatusSite : IAsyncDisposable
 {
@@ -22,12 +22,13 @@ internal sealed class StatusSite : IAsyncDisposable
 
     public PollingFixture Polled { get; }
 
-    /// <summary>Does not decompress.</summary>
+    /// <summary>A client that does not decompress responses.</summary>
     public HttpClient Http { get; }
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    /// <summary>Starts with scripted members a, b and c in every cluster, which are polled for a while.</summary>
+    /// <summary>Starts a site whose clusters each have the scripted members a, b and c, and polls them for 20
+    /// s.</summary>
     public static Task<StatusSite> StartAsync(params string[] clusters) =>
         StartAsync(
             new PollingFixture
@@ -39,7 +40,7 @@ internal sealed class StatusSite : IAsyncDisposable
             }
         );
 
-    /// <summary>Starts with a simulated cluster, which is polled for a while.</summary>
+    /// <summary>Starts a site for a simulated cluster, and polls the cluster for a while.</summary>
     public static Task<StatusSite> StartAsync(
         Func<TimeProvider, SimulatedCluster> simulate,
         string name = "prod-z0",

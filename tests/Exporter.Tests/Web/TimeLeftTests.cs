@@ -4,13 +4,13 @@ using ClustermgrExporter.Web.Html;
 
 namespace ClustermgrExporter.Tests.Web;
 
-/// <summary>How long the space of a cluster lasts.</summary>
+/// <summary>The estimate of the time until a cluster is full.</summary>
 public sealed class TimeLeftTests
 {
     private static readonly ClusterAnalysis Cluster = Samples.Full();
     private static readonly SpaceReading Space = Cluster.Leader!.Reading!.Blobnodes!;
 
-    /// <summary>A tenth of what is writable was filled in an hour.</summary>
+    /// <summary>A tenth of the writable space was filled in the last hour, so ten hours remain.</summary>
     [Fact]
     public void ItIsThatOfTheLastHoursRate()
     {
@@ -31,7 +31,7 @@ public sealed class TimeLeftTests
         Assert.Null(KeyFigures.GetTimeLeft(Cluster, []));
     }
 
-    /// <summary>Disks that fall out take free and used space with them.</summary>
+    /// <summary>Used space shrinks when disks fail, because their space is no longer counted.</summary>
     [Fact]
     public void ItIsNotKnownWhileUsedSpaceShrinks() =>
         Assert.Null(KeyFigures.GetTimeLeft(Cluster, [Before(TimeSpan.FromHours(1), -1_000_000)]));
