@@ -13,7 +13,7 @@ public sealed class FileDescriptorsTests
     [InlineData(400, 512, true, 16)]
     [InlineData(400, 4080, false, 16)]
     [InlineData(400, 4079, true, 16)]
-    public void PollsComeFirst(int clusters, int limit, bool refused, int scrapes)
+    public void PollsGetFileDescriptorsBeforeScrapes(int clusters, int limit, bool refused, int scrapes)
     {
         var config = Config(clusters);
         Assert.Equal(refused, DescriptorBudget.FindProblem(config, limit) is not null);
@@ -21,14 +21,14 @@ public sealed class FileDescriptorsTests
     }
 
     [Fact]
-    public void WithoutALimitThereIsRoomForAll()
+    public void MaximumScrapesAreAllowedWithoutAFileDescriptorLimit()
     {
         Assert.Null(DescriptorBudget.FindProblem(Config(1000), null));
         Assert.Equal(DescriptorBudget.MaxScrapes, DescriptorBudget.ForScrapes(Config(1000), null));
     }
 
     [Fact]
-    public void WhatIsTooLittleIsSaidWithWhatToDo() =>
+    public void TooLowFileDescriptorLimitIsReportedWithTheFix() =>
         Assert.Equal(
             "1200 members in 400 clusters need up to 4080 file descriptors (3 a member, 1 for each scheduler, 64 of its own, 16 for "
                 + "scrapes), and this process may open 512: raise the limit "

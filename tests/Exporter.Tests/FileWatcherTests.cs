@@ -26,7 +26,7 @@ public sealed class FileWatcherTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    public async Task ANewSecretIsInUseWithin30SecondsAndABadOneIsNot()
+    public async Task NewSecretIsAppliedWithin30SecondsAndAnInvalidOneIsRejected()
     {
         await using var running = await StartAsync();
         Assert.Equal("first", Secret(running));
@@ -74,7 +74,7 @@ public sealed class FileWatcherTests : IDisposable
     }
 
     [Fact]
-    public async Task TheSettingsBesideANewSecretAreThoseInForce()
+    public async Task SecretChangeDoesNotApplyEditsToTheMainConfigurationFile()
     {
         await using var running = await StartAsync();
         _folder.Write(
@@ -87,7 +87,7 @@ public sealed class FileWatcherTests : IDisposable
     }
 
     [Fact]
-    public async Task ARefusedReloadIsNotForgottenForASecret()
+    public async Task SecretChangeDoesNotClearAFailedReload()
     {
         await using var running = await StartAsync();
         await running.ReloadAsync(() => new ConfigResult(null, ["bad"], [])).WaitAsync(TimeSpan.FromSeconds(30), Ct);
@@ -101,7 +101,7 @@ public sealed class FileWatcherTests : IDisposable
     }
 
     [Fact]
-    public async Task RulesThatAreCutOffAreNotUsed()
+    public async Task TruncatedRulesFileIsRejected()
     {
         var rules = DirectRules.ReadShippedText();
         var file = _folder.Write("site.yaml", rules);
@@ -115,7 +115,7 @@ public sealed class FileWatcherTests : IDisposable
 
     /// <summary>For example, a private key may be written just after its certificate.</summary>
     [Fact]
-    public async Task WhatChangesWhileItIsReadIsReadAgain()
+    public async Task FileThatChangesWhileBeingReadIsReadAgain()
     {
         var reads = 0;
         using var watch = new FileWatcher(
@@ -136,7 +136,7 @@ public sealed class FileWatcherTests : IDisposable
     }
 
     [Fact]
-    public async Task AFileThatIsGoneAndLinksInARingAreChangesToo()
+    public async Task DeletedFileIsAChangeAndASymlinkLoopCountsAsMissing()
     {
         var reads = 0;
         var path = Path.Combine(_folder.Path, "secret");
@@ -190,11 +190,11 @@ public sealed class FileWatcherTests : IDisposable
     /// true.</summary>
     private async Task PollAsync(Func<bool> until)
     {
-        for (var look = 0; look < 3 && !until(); look++)
+        for (var check = 0; check < 3 && !until(); check++)
         {
             _time.Advance(FileWatcher.Interval);
             // Wait longer after the last check, because its real duration depends on the machine.
-            for (var wait = 0; wait < (look < 2 ? 20 : 3000) && !until(); wait++)
+            for (var wait = 0; wait < (check < 2 ? 20 : 3000) && !until(); wait++)
             {
                 await Task.Delay(10, Ct);
             }
@@ -205,7 +205,7 @@ public sealed class FileWatcherTests : IDisposable
     /// <summary>Triggers three file checks, without waiting for a condition.</summary>
     private async Task PollAgainAsync()
     {
-        for (var look = 0; look < 3; look++)
+        for (var check = 0; check < 3; check++)
         {
             _time.Advance(FileWatcher.Interval);
             await Task.Delay(100, Ct);

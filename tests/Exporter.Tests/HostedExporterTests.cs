@@ -17,7 +17,7 @@ public sealed class HostedExporterTests
     [Theory]
     [InlineData("")]
     [InlineData("/cm")]
-    public async Task AHostServesItsMetricsBesideItsOwnPages(string group)
+    public async Task HostApplicationServesTheExporterAlongsideItsOwnEndpoints(string group)
     {
         using var cluster = new SimulatedCluster(new SimulatorOptions(), TimeProvider.System);
         await using var members = SimulatorServer.Start(cluster, IPAddress.Loopback, TimeProvider.System);
@@ -67,7 +67,7 @@ public sealed class HostedExporterTests
     }
 
     [Fact]
-    public void WhatIsNotValidIsRefusedWithAllItsErrors()
+    public void InvalidOptionsAreRejectedWithAllErrors()
     {
         var options = new ClustermgrExporterOptions
         {
@@ -90,7 +90,7 @@ public sealed class HostedExporterTests
     }
 
     [Fact]
-    public async Task ItsLinesAreInTheLogOfTheHost()
+    public async Task ExporterLogsToTheHostApplicationsLogger()
     {
         var builder = Host.CreateApplicationBuilder();
         var lines = new ConcurrentQueue<string>();
@@ -106,7 +106,7 @@ public sealed class HostedExporterTests
     }
 
     [Fact]
-    public void ASecondExporterIsRefused()
+    public void SecondCallOfAddClustermgrExporterThrows()
     {
         var options = new ClustermgrExporterOptions();
         options.Members.Add("http://10.0.0.1:9998");
@@ -125,7 +125,7 @@ public sealed class HostedExporterTests
     [Theory]
     [InlineData(1, true)]
     [InlineData(3, false)]
-    public void ASingleMemberIsNoClusterOfOne(int members, bool sidecar)
+    public void SingleConfiguredMemberEnablesSidecarMode(int members, bool sidecar)
     {
         var options = new ClustermgrExporterOptions();
         for (var i = 1; i <= members; i++)
@@ -136,7 +136,7 @@ public sealed class HostedExporterTests
     }
 
     [Fact]
-    public void WhatIsSetTwiceIsRefused()
+    public void ConflictingOptionsAndDuplicateMembersAreRejected()
     {
         var options = new ClustermgrExporterOptions { ConfigurationFile = "exporter.yaml", Cluster = "a\"b\n" };
         options.Members.Add("http://10.0.0.1:9998");
@@ -158,7 +158,7 @@ public sealed class HostedExporterTests
     }
 
     [Fact]
-    public void AFileIsReadAsTheProgramReadsIt()
+    public void ConfigurationFileErrorIsReportedWithItsLine()
     {
         using var folder = new TempFolder();
         var file = folder.Write(
@@ -176,7 +176,7 @@ public sealed class HostedExporterTests
     }
 
     [Fact]
-    public void MappingWithoutAddingSaysWhatToCall()
+    public void MapWithoutAddThrowsAndNamesTheMissingCall()
     {
         var app = WebApplication.CreateSlimBuilder().Build();
 

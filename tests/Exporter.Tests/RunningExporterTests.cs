@@ -14,7 +14,7 @@ public sealed class RunningExporterTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task AReloadThatThrowsIsLoggedAndCountsAsFailedAndTheNextOneMayMendIt()
+    public async Task ReloadThatThrowsIsLoggedAsFailedAndTheNextReloadCanSucceed()
     {
         await using var running = await StartAsync("a", "b");
         await Bounded(running.ReloadAsync(() => throw new TimeoutException("the file system hangs")));
@@ -39,7 +39,7 @@ public sealed class RunningExporterTests
     }
 
     [Fact]
-    public async Task AReloadThatMayNeedMoreDescriptorsThanThereAreWarns()
+    public async Task ReloadWarnsWhenTheFileDescriptorLimitIsTooLow()
     {
         await using var running = await StartAsync("a");
         await Bounded(
@@ -63,7 +63,7 @@ public sealed class RunningExporterTests
     /// <summary>A certificate file may disappear after the configuration was validated, for example during a DNS
     /// lookup.</summary>
     [Fact]
-    public async Task AReloadThatFailsHalfwaySendsAlertsToNobodyElse()
+    public async Task ReloadThatFailsHalfwayKeepsTheOldAlertingConfiguration()
     {
         var time = new FakeTimeProvider();
         var registry = new ClusterRegistry(
@@ -96,7 +96,7 @@ public sealed class RunningExporterTests
     /// <summary>A reload can take long, for example with slow DNS, so the file watcher may trigger in the
     /// meantime.</summary>
     [Fact]
-    public async Task AFileThatChangesDuringAReloadBringsNoOldSettingsBack()
+    public async Task FileChangeDuringAReloadDoesNotRestoreOldSettings()
     {
         using var folder = new TempFolder();
         var file = folder.Write("clusters.yaml", "clusters: []");
@@ -132,7 +132,7 @@ public sealed class RunningExporterTests
     }
 
     [Fact]
-    public async Task AReloadThatComesAfterTheEndFailsAndChangesNothing()
+    public async Task ReloadAfterShutdownFailsAndChangesNothing()
     {
         var running = await StartAsync("a");
         await running.DisposeAsync();
@@ -143,7 +143,7 @@ public sealed class RunningExporterTests
     }
 
     [Fact]
-    public async Task TheStatusPageTellsWhichTimeItIsOfAndComesAgainByItself()
+    public async Task StatusPageShowsItsTimestampAndRefreshesAutomatically()
     {
         await using var running = await StartAsync("a");
         var page = await PageAsync(running, "");
@@ -156,7 +156,7 @@ public sealed class RunningExporterTests
     }
 
     [Fact]
-    public async Task EveryPageCanBeMade()
+    public async Task EveryPageRendersWithoutAServerError()
     {
         await using var running = await StartAsync("a", "b");
         using var http = new HttpClient { Timeout = TimeSpan.FromSeconds(30) };

@@ -17,7 +17,7 @@ public sealed class WebConfigWatchTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    public async Task AnotherPasswordIsInForceWithoutARestartAndABadFileChangesNothing()
+    public async Task NewPasswordAppliesWithoutARestartAndAnInvalidFileIsIgnored()
     {
         Write("first");
         await using var running = await StartAsync();
@@ -53,7 +53,7 @@ public sealed class WebConfigWatchTests : IDisposable
     }
 
     [Fact]
-    public async Task TheExporterTellsWhenItsOwnCertificateExpires()
+    public async Task ExporterExposesTheExpiryOfItsOwnCertificate()
     {
         using var authority = new Certificates();
         using var own = authority.Sign("CN=exporter", "localhost");

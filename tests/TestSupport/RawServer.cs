@@ -123,14 +123,14 @@ public sealed class RawConnection(Socket socket, Stream stream, CancellationToke
     public async Task<string?> RequestAsync()
     {
         var head = new StringBuilder();
-        var one = new byte[1];
+        var buffer = new byte[1];
         while (!head.ToString().EndsWith("\r\n\r\n", StringComparison.Ordinal))
         {
-            if (await stream.ReadAsync(one, stop) == 0)
+            if (await stream.ReadAsync(buffer, stop) == 0)
             {
                 return null;
             }
-            head.Append((char)one[0]);
+            head.Append((char)buffer[0]);
         }
         return head.ToString();
     }

@@ -22,8 +22,8 @@ public sealed class CanaryVerdictTests
     [InlineData("++++--+++", true)]
     [InlineData("++++--++++", false)]
     [InlineData("-+++-", null)]
-    public void TwoOfFourFailedWritesAreAFailureUntilFourWork(string writes, bool? isFailing) =>
-        Assert.Equal(isFailing, Try(Healthy(), "z0", writes).CanaryTries.Single().Put.IsFailing);
+    public void CanaryIsFailingAfterTwoOfFourWritesFailUntilFourSucceed(string writes, bool? isFailing) =>
+        Assert.Equal(isFailing, WithCanaryWrites(Healthy(), "z0", writes).CanaryTries.Single().Put.IsFailing);
 
     [Theory]
     [InlineData("", 400, "yes")]
@@ -33,30 +33,30 @@ public sealed class CanaryVerdictTests
     [InlineData("", 0, "no: too few hosts have free chunks")]
     [InlineData("+", 0, "yes")] // a successful write overrides the statistics
     [InlineData("--", 0, "no: too few hosts have free chunks; z0 answers: broken")]
-    public void WritesAreBetterEvidenceThanFigures(string writes, long writable, string text)
+    public void CanaryWritesOverrideMemberStatistics(string writes, long writable, string text)
     {
         var space = new SpaceReading { Writable = writable, Idcs = [Live] };
         var snapshot = Of("a").Says(0, Leader(1, 5, [1UL]) with { Blobnodes = space });
 
-        Assert.Equal(text, Describe(Try(snapshot, "z0", writes)));
+        Assert.Equal(text, Describe(WithCanaryWrites(snapshot, "z0", writes)));
     }
 
     /// <summary>A read-only member rejects only some writes, so a few successful writes prove little.</summary>
     [Theory]
     [InlineData("++++", "intermittently: b is read-only")]
     [InlineData("++++++++++++", "yes")]
-    public void AFewWritesDoNotDisproveWhatSomeMeet(string writes, string text)
+    public void ReadOnlyMemberIsReportedUntilManyCanaryWritesSucceed(string writes, string text)
     {
         var snapshot = Of("a", "b")
             .Says(0, Leader(1, 5, [1UL, 2UL]).WithSpace(Live))
             .Says(1, Follower(2, 5, 1).WithSpace(Live) with { ReadOnly = true });
 
-        Assert.Equal(text, Describe(Try(snapshot, "z0", writes)));
+        Assert.Equal(text, Describe(WithCanaryWrites(snapshot, "z0", writes)));
     }
 
     /// <summary>The canary writes only in its own IDC.</summary>
     [Fact]
-    public void ItNeverDisprovesThatAnotherIdcLacksProxies()
+    public void CanarySuccessDoesNotHideMissingProxiesInAnotherIdc()
     {
         ServiceInstance[] proxies = [new("PROXY", "http://10.3.0.1", "z0"), new("PROXY", "http://10.3.1.1", "z1")];
         var snapshot = Of("a")
@@ -64,13 +64,16 @@ public sealed class CanaryVerdictTests
             .WithProxies(proxies, _ => true)
             .WithProxies(proxies, proxy => proxy.Idc == "z0");
 
-        Assert.Equal("not in z1: an IDC has no working proxy", Describe(Try(snapshot, "z0", "++++++++++++")));
+        Assert.Equal(
+            "not in z1: an IDC has no working proxy",
+            Describe(WithCanaryWrites(snapshot, "z0", "++++++++++++"))
+        );
     }
 
     private static string Describe(ClusterSnapshot snapshot) =>
         ClusterAnalysis.FromSnapshot(snapshot).Writes!.Describe();
 
-    private static ClusterSnapshot Try(ClusterSnapshot snapshot, string access, string writes) =>
+    private static ClusterSnapshot WithCanaryWrites(ClusterSnapshot snapshot, string access, string writes) =>
         writes.Aggregate(
             snapshot with
             {

@@ -18,27 +18,27 @@ public sealed class ClientWritesTests
 
     [Fact]
     public void ClientsWriteToAHealthyCluster() =>
-        Assert.Equal((ClientCan.Yes, "yes"), Judge(Leading(), Following(2), Following(3)));
+        Assert.Equal((ClientCan.Yes, "yes"), DescribeWrites(Leading(), Following(2), Following(3)));
 
     [Fact]
-    public void AMemberThatIsCutOffTurnsClientsAwayOnceItsDisksExpire()
+    public void WritesAreIntermittentOnceAPartitionedMemberReportsNoSpace()
     {
         var partitioned = Follower(3, 5, 0).WithSpace(Live);
 
-        Assert.Equal((ClientCan.Yes, "yes"), Judge(Leading(), Following(2), partitioned));
+        Assert.Equal((ClientCan.Yes, "yes"), DescribeWrites(Leading(), Following(2), partitioned));
         Assert.Equal(
             (ClientCan.Sometimes, "intermittently: c is partitioned from the other members"),
-            Judge(Leading(), Following(2), Full(partitioned))
+            DescribeWrites(Leading(), Following(2), Full(partitioned))
         );
     }
 
     /// <summary>Hosts expire on all members, because heartbeats that are sent to the partitioned member are
     /// lost.</summary>
     [Fact]
-    public void ItIsToBlameForTheHostsThatExpireOnTheOthers() =>
+    public void PartitionedMemberIsBlamedForHostsThatExpireOnAllMembers() =>
         Assert.Equal(
             (ClientCan.Sometimes, "intermittently: c is partitioned from the other members"),
-            Judge(
+            DescribeWrites(
                 Full(Leading().WithSpace(Silent)),
                 Full(Following(2).WithSpace(Silent)),
                 Full(Follower(3, 5, 0).WithSpace(Silent))
@@ -46,10 +46,10 @@ public sealed class ClientWritesTests
         );
 
     [Fact]
-    public void TooFewLiveHostsAreNoLackOfSpace() =>
+    public void ExpiredDisksAreReportedAsTooFewLiveHostsNotAsFullDisks() =>
         Assert.Equal(
             (ClientCan.No, "no: too few live hosts in z1"),
-            Judge(
+            DescribeWrites(
                 Full(Leading().WithSpace(Live, Silent)),
                 Full(Following(2).WithSpace(Live, Silent)),
                 Full(Following(3).WithSpace(Live, Silent))
@@ -59,10 +59,10 @@ public sealed class ClientWritesTests
     /// <summary>One disk of a full IDC was replaced: all hosts are live, but a stripe needs more hosts with free
     /// chunks.</summary>
     [Fact]
-    public void WhereNothingIsSilentHostsLackFreeChunks() =>
+    public void NoSpaceWithoutExpiredDisksIsReportedAsTooFewHostsWithFreeChunks() =>
         Assert.Equal(
             (ClientCan.No, "no: too few hosts have free chunks"),
-            Judge(
+            DescribeWrites(
                 Full(Leading().WithSpace(Live with { ChunksFree = 60 })),
                 Full(Following(2).WithSpace(Live with { ChunksFree = 60 })),
                 Full(Following(3).WithSpace(Live with { ChunksFree = 60 }))
@@ -70,13 +70,13 @@ public sealed class ClientWritesTests
         );
 
     [Fact]
-    public void FullDisksAreNoLackOfHosts()
+    public void FullDisksAreNotReportedAsTooFewHosts()
     {
         var full = Silent with { ChunksFree = 3 };
 
         Assert.Equal(
             (ClientCan.No, "no: the disks are full"),
-            Judge(
+            DescribeWrites(
                 Full(Leading().WithSpace(full)),
                 Full(Following(2).WithSpace(full)),
                 Full(Following(3).WithSpace(full))
@@ -86,27 +86,27 @@ public sealed class ClientWritesTests
 
     /// <summary>CubeFS master subtracts reserved space from writable_space.</summary>
     [Fact]
-    public void AReserveThatIsReachedIsNoLackOfHosts()
+    public void ReachingTheReservedSpaceIsReportedAsFullDisks()
     {
         var full = Full(Leading());
 
         Assert.Equal(
             (ClientCan.No, "no: the disks are full"),
-            Judge(full with { Blobnodes = full.Blobnodes! with { Reserved = 1 << 30 } })
+            DescribeWrites(full with { Blobnodes = full.Blobnodes! with { Reserved = 1 << 30 } })
         );
     }
 
     /// <summary>clustermgr does not count read-only disks as available.</summary>
     [Fact]
-    public void NobodyWritesWhenEveryDiskIsReadOnly() =>
+    public void ClientsCannotWriteWhenEveryDiskIsReadOnly() =>
         Assert.Equal(
             (ClientCan.No, "no: every disk is read-only"),
-            Judge(Full(Leading().WithSpace(Live with { Available = 0, Readonly = 8 })))
+            DescribeWrites(Full(Leading().WithSpace(Live with { Available = 0, Readonly = 8 })))
         );
 
     /// <summary>A member may omit writable_space from /stat.</summary>
     [Fact]
-    public void OneReadOnlyDiskSaysNothingOfTheOthers()
+    public void WriteStatusIsUnknownWithOneReadOnlyDiskAndNoWritableSpaceField()
     {
         var leader = Leading().WithSpace(Live with { Readonly = 1 });
 
@@ -117,10 +117,10 @@ public sealed class ClientWritesTests
     [InlineData(0, 0, "no: there is no volume that can be written")] // a new cluster
     [InlineData(6, 0, "no: there is no volume that can be written")] // all volumes are locked
     [InlineData(6, 2, "yes")] // the proxies hold two volumes
-    public void NobodyWritesWithoutAVolume(long total, long active, string text) =>
+    public void ClientsCannotWriteWithoutAnAllocatableOrActiveVolume(long total, long active, string text) =>
         Assert.Equal(
             text,
-            Judge(
+            DescribeWrites(
                 Leading() with
                 {
                     Volumes = new()
@@ -138,13 +138,13 @@ public sealed class ClientWritesTests
     [InlineData(0, 8, "no: no volume can be allocated without the expired disks in z1")]
     [InlineData(0, 0, "yes")] // the proxies keep using the volumes that they hold
     [InlineData(5, 8, "yes")]
-    public void ADeadIdcShowsInTheVolumesOfTheLeader(long allocatable, long expired, string text)
+    public void DeadIdcIsDetectedWhenTheLeaderHasNoAllocatableVolumes(long allocatable, long expired, string text)
     {
         IdcReading[] idcs = [Live, Live with { Idc = "z1", Expired = expired }];
 
         Assert.Equal(
             text,
-            Judge(
+            DescribeWrites(
                 Leading().WithSpace(idcs) with
                 {
                     Volumes = new() { Total = 6, Allocatable = allocatable },
@@ -156,17 +156,17 @@ public sealed class ClientWritesTests
     }
 
     [Fact]
-    public void AReadOnlyMemberTurnsClientsAway() =>
+    public void WritesAreIntermittentWhenOneMemberIsReadOnly() =>
         Assert.Equal(
             (ClientCan.Sometimes, "intermittently: b is read-only"),
-            Judge(Leading(), Following(2) with { ReadOnly = true }, Following(3))
+            DescribeWrites(Leading(), Following(2) with { ReadOnly = true }, Following(3))
         );
 
     [Theory]
     [InlineData("z0 z1", "yes")]
     [InlineData("z0", "not in z1: an IDC has no working proxy")]
     [InlineData("", "no: an IDC has no working proxy")]
-    public void NobodyWritesInAnIdcWithoutALiveProxy(string live, string text)
+    public void ClientsCannotWriteInAnIdcWithoutALiveProxy(string live, string text)
     {
         ServiceInstance[] proxies = [new("PROXY", "http://10.3.0.1", "z0"), new("PROXY", "http://10.3.1.1", "z1")];
         var snapshot = Of("a", "b", "c")
@@ -182,7 +182,7 @@ public sealed class ClientWritesTests
     [Theory]
     [InlineData(3, "not in z0: an IDC has no working proxy")]
     [InlineData(4, "yes")]
-    public void AProxyThatRefusesOnlyUsStaysListed(int minutes, string text)
+    public void ProxyThatRefusesProbesCountsAsLiveIfStillListedAfterFourMinutes(int minutes, string text)
     {
         ServiceInstance[] proxies = [new("PROXY", "http://10.3.0.1", "z0"), new("PROXY", "http://10.3.1.1", "z1")];
         var analysis = ClusterAnalysis.FromSnapshot(
@@ -207,7 +207,7 @@ public sealed class ClientWritesTests
     [InlineData("Unreachable", "Answers", "yes")] // probably a firewall
     [InlineData("Answers Unreachable", "Unreachable", "not in z0: an IDC has no working proxy")]
     [InlineData("Refused Answers", "Answers", "yes")]
-    public void AProxyIsAskedItself(string outcomes, string other, string text)
+    public void FailedProbesMarkAProxyAsDownUnlessAFirewallIsLikely(string outcomes, string other, string text)
     {
         ServiceInstance[] proxies = [new("PROXY", "http://10.3.0.1", "z0"), new("PROXY", "http://10.3.1.1", "z1")];
         var snapshot = Of("a", "b", "c").Says(0, Leading()).Reaching("z0").WithProxies(proxies, _ => true);
@@ -225,7 +225,7 @@ public sealed class ClientWritesTests
 
     /// <summary>A decommissioned IDC is recognized by having no live blobnode either.</summary>
     [Fact]
-    public void ProxiesThatWereRetiredLongAgoAreNotMissed()
+    public void ProxiesOfADecommissionedIdcAreIgnored()
     {
         ServiceInstance[] proxies = [new("PROXY", "http://10.3.0.1", "z0"), new("PROXY", "http://10.3.9.1", "old")];
         var snapshot = Of("a", "b", "c").Says(0, Leading()).WithProxies(proxies, proxy => proxy.Idc == "z0");
@@ -235,14 +235,14 @@ public sealed class ClientWritesTests
 
     /// <summary>Clients keep querying a removed member, because their member list is static.</summary>
     [Fact]
-    public void AMemberThatWasRemovedAndStillRunsTurnsClientsAway()
+    public void WritesAreIntermittentOnceARemovedButRunningMemberReportsNoSpace()
     {
         var removed = Follower(4, 5, 1).WithSpace(Live);
 
-        Assert.Equal((ClientCan.Yes, "yes"), Judge(Leading(), Following(2), removed));
+        Assert.Equal((ClientCan.Yes, "yes"), DescribeWrites(Leading(), Following(2), removed));
         Assert.Equal(
             (ClientCan.Sometimes, "intermittently: c was removed, and its process still runs"),
-            Judge(Leading(), Following(2), Full(removed))
+            DescribeWrites(Leading(), Following(2), Full(removed))
         );
     }
 
@@ -252,13 +252,13 @@ public sealed class ClientWritesTests
     [InlineData(0, "at risk: no leader reaches a quorum")]
     [InlineData(1, "intermittently: no leader reaches a quorum")]
     [InlineData(3, "no: no leader reaches a quorum")]
-    public void ClientsWriteForAWhileWithoutALeader(int withoutSpace, string text) =>
-        Assert.Equal(text, Judge(WithoutSpace(withoutSpace, leader: 0)).Text);
+    public void WritesWithoutALeaderAreAtRiskAndFailAsMembersReportNoSpace(int withoutSpace, string text) =>
+        Assert.Equal(text, DescribeWrites(WithoutSpace(withoutSpace, leader: 0)).Text);
 
     [Theory]
     [InlineData(0, "at risk: no leader reaches a quorum")]
     [InlineData(3, "no: no leader reaches a quorum")]
-    public void ALeaderWithoutAQuorumMayGoOnAnswering(int withoutSpace, string text) =>
+    public void WritesAreAtRiskOrFailWhenTheLeaderRespondsButHasNoQuorum(int withoutSpace, string text) =>
         Assert.Equal(
             text,
             ClusterAnalysis
@@ -269,10 +269,13 @@ public sealed class ClientWritesTests
     /// <summary>Members report no disks in a new cluster, and right after they have installed a raft
     /// snapshot.</summary>
     [Fact]
-    public void AMemberThatReportsNoDiskSaysNothing()
+    public void MemberThatReportsNoDisksIsIgnoredForTheWriteStatus()
     {
         Assert.Null(Analyse(Leader(1, 5, [1, 2, 3]), Follower(2, 5, 1), Follower(3, 5, 1)).Writes);
-        Assert.Equal((ClientCan.Yes, "yes"), Judge(Leading(), Following(2), Full(Follower(3, 5, 1).WithSpace())));
+        Assert.Equal(
+            (ClientCan.Yes, "yes"),
+            DescribeWrites(Leading(), Following(2), Full(Follower(3, 5, 1).WithSpace()))
+        );
     }
 
     /// <summary>If no disk has expired, the shortage is attributed to read-only, broken and repairing disks.</summary>
@@ -280,18 +283,21 @@ public sealed class ClientWritesTests
     [InlineData(1, 0, 0)]
     [InlineData(0, 1, 0)]
     [InlineData(0, 0, 1)]
-    public void AnIdcWhoseDisksAreOutOfUseLacksHosts(int readOnly, int broken, int repairing)
+    public void ReadOnlyOrBrokenDisksAreReportedAsTooFewLiveHostsInTheirIdc(int readOnly, int broken, int repairing)
     {
         var used = Live with { Readonly = 0, Broken = 0, Repairing = 0 };
         var unused = used with { Idc = "z1", Readonly = readOnly, Broken = broken, Repairing = repairing };
 
-        Assert.Equal((ClientCan.No, "no: too few live hosts in z1"), Judge(Full(Leading().WithSpace(used, unused))));
+        Assert.Equal(
+            (ClientCan.No, "no: too few live hosts in z1"),
+            DescribeWrites(Full(Leading().WithSpace(used, unused)))
+        );
     }
 
     /// <summary>A member that was hung reports no writable space until its next refresh of the disk
     /// statistics.</summary>
     [Fact]
-    public void WhetherAMemberTurnsClientsAwayForLongIsKnownInTime()
+    public void MemberWithoutSpaceCountsAsALastingFaultAfterTheRefreshInterval()
     {
         var away = Full(Following(2));
         var within = Thresholds.RefreshesWithin.TotalSeconds;
@@ -329,7 +335,7 @@ public sealed class ClientWritesTests
             Blobnodes = reading.Blobnodes! with { Writable = 0 },
         };
 
-    private static (ClientCan Answer, string Text) Judge(params StatReading[] members) =>
+    private static (ClientCan Answer, string Text) DescribeWrites(params StatReading[] members) =>
         Analyse(members).Writes is { } writes ? (writes.Answer, writes.Describe()) : default;
 
     private static ClusterAnalysis Analyse(params StatReading[] members) =>

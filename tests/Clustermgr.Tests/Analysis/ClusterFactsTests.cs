@@ -20,7 +20,7 @@ public sealed class ClusterFactsTests
     }
 
     [Fact]
-    public void TheLeaderIsWhoAnswersElseWhomTheOthersName()
+    public void LeaderIsTakenFromTheFollowersWhenItIsDownOrNotConfigured()
     {
         var healthy = ClusterAnalysis.FromSnapshot(Healthy());
         Assert.Equal(new LeaderFacts("a", 1, 5, true), healthy.DescribeLeader());
@@ -38,7 +38,7 @@ public sealed class ClusterFactsTests
     }
 
     [Fact]
-    public void DisksAreCountedOnlyIfEachIdcIsKnown()
+    public void DiskTotalIsUnknownUnlessEveryIdcReportsItsCount()
     {
         IdcReading z0 = new()
         {
@@ -63,7 +63,7 @@ public sealed class ClusterFactsTests
     }
 
     [Fact]
-    public void AMembersLagIsWhatTheLeaderSees()
+    public void MemberLagIsTakenFromTheLeadersPeerList()
     {
         var leader = Leader(1, 5, [Peer(1), Peer(2, match: 70), Peer(3)]);
         var analysis = ClusterAnalysis.FromSnapshot(Healthy().Says(0, leader));
@@ -78,6 +78,6 @@ public sealed class ClusterFactsTests
     [InlineData(59.5, "about 60m")]
     [InlineData(80, "about 1h20m")]
     [InlineData(2880, "about 2 days")]
-    public void ATimeThatIsLeftIsRounded(double minutes, string text) =>
+    public void RemainingTimeIsFormattedAsAnApproximation(double minutes, string text) =>
         Assert.Equal(text, ProgressFacts.FormatApproximate(TimeSpan.FromMinutes(minutes)).ToString());
 }

@@ -7,7 +7,7 @@ public sealed class ClusterTrackerTests
     private static readonly Condition Down = new(ConditionKind.MemberDown, new(Member: "c"), ConditionState.Yes);
 
     [Fact]
-    public void WhatHoldsAfterAPollIsRememberedWithoutAReader()
+    public void ConditionStartIsRecordedEvenIfTheAnalysisIsNeverRead()
     {
         var analysis = Play(isRead: false, (5.1, Outcome.Refused), (10.1, Outcome.Refused), (15.1, Outcome.Refused));
 
@@ -15,7 +15,7 @@ public sealed class ClusterTrackerTests
     }
 
     [Fact]
-    public void ItBeginsAgainAfterAPollInWhichItDidNotHold()
+    public void ConditionStartIsResetByAPollInWhichTheConditionIsFalse()
     {
         var analysis = Play(
             isRead: false,
@@ -31,7 +31,7 @@ public sealed class ClusterTrackerTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void WhenItBeganDoesNotDependOnReaders(bool isRead)
+    public void ConditionStartDoesNotDependOnWhetherTheAnalysisIsRead(bool isRead)
     {
         var analysis = Play(isRead, (5.1, Outcome.Refused), (5.2, Outcome.Refused), (10, Outcome.Refused));
 

@@ -9,10 +9,10 @@ public sealed class ConditionsTests
         "Reads work while the blobnodes keep running; writes stop within six minutes of the loss.";
 
     [Fact]
-    public void NothingIsWrongWithAHealthyCluster() => AssertHolds(Healthy());
+    public void HealthyClusterHasNoConditions() => AssertHolds(Healthy());
 
     [Fact]
-    public void WithoutOneOfThreeTheMajorityIsBare() =>
+    public void OneOfThreeMembersDownLeavesNoQuorumMargin() =>
         AssertHolds(
             Down(2),
             "no_quorum_margin: 2 of 3 voters are in the quorum: no fault tolerance. c is not responding.",
@@ -21,7 +21,7 @@ public sealed class ConditionsTests
 
     /// <summary>The text must not name the removed member c: starting it again would make client writes fail.</summary>
     [Fact]
-    public void AMemberThatWasRemovedIsNotMissed()
+    public void QuorumMarginTextDoesNotNameARemovedMember()
     {
         var replaced = Down(2);
         foreach (var at in (double[])[90, 100, 110])
@@ -32,12 +32,12 @@ public sealed class ConditionsTests
 
         Assert.Equal(
             "2 of 3 voters are in the quorum: no fault tolerance. Node 4 (d:10110) is not responding.",
-            Find(replaced).Single(one => one.Kind == ConditionKind.NoQuorumMargin).Text
+            Find(replaced).Single(condition => condition.Kind == ConditionKind.NoQuorumMargin).Text
         );
     }
 
     [Fact]
-    public void WithoutTwoOfThreeTheQuorumIsLost() =>
+    public void QuorumIsLostWhenTwoOfThreeMembersAreDown() =>
         AssertHolds(
             Down(1, 2),
             $"quorum_lost: Only 1 of 3 voters answers; 2 are needed. b is not responding. c is not responding. {Lost}",
@@ -46,7 +46,7 @@ public sealed class ConditionsTests
         );
 
     [Fact]
-    public void WhereNobodyAnswersNothingElseIsKnown()
+    public void ClusterIsBlindAndQuorumConditionsAreUnknownWhenNoMemberResponds()
     {
         var blind = Down(0, 1, 2);
 
@@ -60,8 +60,8 @@ public sealed class ConditionsTests
         Assert.Equal(
             ["quorum_lost", "no_leader", "no_quorum_margin", "two_leaders_in_one_term", "voter_mismatch", "risk_high"],
             Find(blind)
-                .Where(one => one.State == ConditionState.Unknown)
-                .Select(one => one.Kind.Name)
+                .Where(condition => condition.State == ConditionState.Unknown)
+                .Select(condition => condition.Kind.Name)
                 .Intersect(
                     ConditionKind
                         .All.Where(kind => kind.IsAlwaysExported)
@@ -72,7 +72,7 @@ public sealed class ConditionsTests
     }
 
     [Fact]
-    public void WhereEveryMemberRefusesTheSecretThatIsSaid()
+    public void ClusterBlindTextMentionsTheSecretWhenEveryMemberRejectsIt()
     {
         var refused = Of("a", "b").Fails(0, Outcome.Auth);
 
@@ -83,13 +83,13 @@ public sealed class ConditionsTests
         );
 
         static string GetText(ClusterSnapshot snapshot) =>
-            Find(snapshot).Single(one => one.Kind == ConditionKind.ClusterBlind).Text;
+            Find(snapshot).Single(condition => condition.Kind == ConditionKind.ClusterBlind).Text;
     }
 
     [Theory]
     [InlineData("cut short after 512 bytes", "invalid")] // the byte count differs on each attempt
     [InlineData(null, null)]
-    public void AWebPageInPlaceOfAMemberIsToldAsThat(string? detail, string? told)
+    public void MemberDownTextMentionsAnHtmlResponseButNoVaryingDetails(string? detail, string? told)
     {
         var page = ErrorResponse.DescribeMarkupPage(200);
         var answer = new Answer<StatReading>(Outcome.Invalid, null, detail ?? page, Start, TimeSpan.Zero);
@@ -97,14 +97,14 @@ public sealed class ConditionsTests
         Assert.Equal(
             $"b does not answer: {told ?? page}.",
             Find(Healthy().Apply(1, answer))
-                .Single(one => one.Kind == ConditionKind.MemberDown && one.Subject.Member == "b")
+                .Single(condition => condition.Kind == ConditionKind.MemberDown && condition.Subject.Member == "b")
                 .Text
         );
     }
 
     /// <summary>A sidecar polls one member, which stands for the whole cluster only if it is the only voter.</summary>
     [Fact]
-    public void BesideASilentMemberTheClusterIsUnknown()
+    public void SidecarReportsClusterBlindOnlyIfItsMemberIsTheOnlyVoter()
     {
         var beside = Of(Rules with { Sidecar = true }, "a");
 
@@ -116,7 +116,7 @@ public sealed class ConditionsTests
     }
 
     [Fact]
-    public void BesideAFollowerOnlyReadsProveThatItsLeaderLives()
+    public void FollowerSidecarNeedsAQuorumReadToConfirmALeader()
     {
         var beside = Of(Rules with { Sidecar = true }, "b").Says(0, Follower(2, 5, 1));
 
@@ -126,7 +126,7 @@ public sealed class ConditionsTests
     }
 
     [Fact]
-    public void ALeaderThatIsNotWatchedMayBeWell()
+    public void NoLeaderIsNotRaisedWhenAnUnpolledVoterLeads()
     {
         var watched = After(1, 2);
 
@@ -144,7 +144,7 @@ public sealed class ConditionsTests
     }
 
     [Fact]
-    public void AfterARestartWithoutALeaderNobodyKnowsWhoVotes() =>
+    public void QuorumLostIsUnknownUntilALeaderHasListedTheVoters() =>
         Assert.Equal(
             ConditionState.Unknown,
             GetState(
@@ -154,7 +154,7 @@ public sealed class ConditionsTests
         );
 
     [Fact]
-    public void SeveralOfFiveMayBeTooFew()
+    public void QuorumIsLostWhenThreeOfFiveMembersAreDown()
     {
         var five = Of("a", "b", "c", "d", "e").Says(0, Leader(1, 5, [1, 2, 3, 4, 5]));
         for (var i = 1; i < 5; i++)
@@ -169,13 +169,13 @@ public sealed class ConditionsTests
 
         Assert.StartsWith(
             "Only 2 of 5 voters answer; 3 are needed. c is not responding.",
-            Find(five).Single(one => one.Kind == ConditionKind.QuorumLost).Text,
+            Find(five).Single(condition => condition.Kind == ConditionKind.QuorumLost).Text,
             StringComparison.Ordinal
         );
     }
 
     [Fact]
-    public void ALeaderThatIsNamedAndSilentIsNone() =>
+    public void NoLeaderHoldsWhenTheReportedLeaderIsDown() =>
         AssertHolds(
             Down(0),
             $"no_leader: a is not responding. b names a leader that does not answer. "
@@ -185,7 +185,7 @@ public sealed class ConditionsTests
 
     /// <summary>The leader may be unreachable only from the exporter.</summary>
     [Fact]
-    public void WhileReadsReachAQuorumASilentLeaderWorks() =>
+    public void NoLeaderTextMentionsWorkingQuorumReadsWhenTheLeaderIsUnreachable() =>
         AssertHolds(
             Down(0).ApplyQuorum(true),
             "no_leader: a is not responding. b names a leader that does not answer. "
@@ -195,7 +195,7 @@ public sealed class ConditionsTests
         );
 
     [Fact]
-    public void WithoutAnElectionNobodyLeads() =>
+    public void NoLeaderHoldsWhenNoMemberReportsALeader() =>
         AssertHolds(
             Healthy().Says(0, Follower(1, 6, 0)).Says(1, Follower(2, 6, 0)).Says(2, Follower(3, 6, 0)),
             $"no_leader: a knows no leader. b knows no leader. c knows no leader. {Lost}"
@@ -204,7 +204,7 @@ public sealed class ConditionsTests
     /// <summary>The leader is down and an election is due. Member b still votes, although it rejects the exporter's
     /// secret.</summary>
     [Fact]
-    public void AMemberThatRefusesTheSecretIsNotMissingForAQuorum() =>
+    public void MemberThatRejectsTheSecretStillCountsForTheQuorum() =>
         Assert.Equal(
             ConditionState.No,
             ClusterAnalysis
@@ -219,7 +219,7 @@ public sealed class ConditionsTests
         );
 
     [Fact]
-    public void ALeaderWhoseReadsFailHasNoQuorum() =>
+    public void QuorumIsLostWhenTheLeadersQuorumReadsFail() =>
         AssertHolds(
             Healthy().Says(0, Leader(1, 5, [1, 2, 3]), at: 60).ApplyQuorum(false),
             $"quorum_lost: a leads, and reads that need a quorum fail. {Lost}"
@@ -228,7 +228,7 @@ public sealed class ConditionsTests
     /// <summary>A leader without followers keeps leading for some seconds. The alert text must not depend on that
     /// timing.</summary>
     [Fact]
-    public void ALeaderWhoseFollowersAreDeadNamesThem() =>
+    public void QuorumLostTextNamesTheDeadFollowersWhileTheLeaderStillLeads() =>
         Assert.Equal(
             $"Only 1 of 3 voters answers; 2 are needed. b is not responding. c is not responding. {Lost}",
             ClusterAnalysis
@@ -244,7 +244,7 @@ public sealed class ConditionsTests
         );
 
     [Fact]
-    public void WhereClientsCannotReadALostQuorumDoesNotSayThatTheyCan()
+    public void QuorumLostTextDoesNotClaimThatReadsWorkWhenTheyFail()
     {
         ServiceInstance[] proxies = [new("PROXY", "http://10.3.0.1", "z0")];
         var before = Healthy().WithProxies(proxies, _ => true).WithProxies(proxies, _ => false);
@@ -269,7 +269,7 @@ public sealed class ConditionsTests
     [InlineData(Outcome.Invalid, true)]
     [InlineData(Outcome.Auth, true)]
     [InlineData(Outcome.Refused, false)]
-    public void HeartbeatsWaitForAMachineThatVanishesLongAfterItsMemberBeganToFail(Outcome before, bool doWait)
+    public void UnreachableMemberBlocksHeartbeatsUnlessItHadExitedEarlier(Outcome before, bool doWait)
     {
         var vanished = new Answer<StatReading>(Outcome.Timeout, null, "", Start.AddSeconds(1205), TimeSpan.Zero)
         {
@@ -283,13 +283,15 @@ public sealed class ConditionsTests
 
         Assert.Equal(
             doWait,
-            ClusterAnalysis.FromSnapshot(snapshot).Conditions.Any(one => one.Kind == ConditionKind.HeartbeatsWait)
+            ClusterAnalysis
+                .FromSnapshot(snapshot)
+                .Conditions.Any(condition => condition.Kind == ConditionKind.HeartbeatsWait)
         );
     }
 
     /// <summary>The third voter is not among the configured members.</summary>
     [Fact]
-    public void WhereNotEveryVoterIsWatchedTheLeaderKnowsTheMargin()
+    public void QuorumMarginComesFromTheLeaderWhenAVoterIsNotPolled()
     {
         PeerReading[] peers = [Peer(1), Peer(2), Peer(3, active: false)];
         var snapshot = Of("a", "b").Says(0, Leader(1, 5, [1, 2, 3])).Says(1, Follower(2, 5, 1));
@@ -311,18 +313,18 @@ public sealed class ConditionsTests
     [Theory]
     [InlineData(0, $"no_leader: b knows no leader. {Lost}", "member_isolated: b answers but knows no leader.")]
     [InlineData(1)]
-    public void BesideAFollowerOnlyItsOwnViewIsKnown(int leader, params string[] expected) =>
+    public void FollowerSidecarReportsOnlyTheViewOfItsOwnMember(int leader, params string[] expected) =>
         AssertHolds(Of(Rules with { Sidecar = true }, "b").Says(0, Follower(2, 5, (ulong)leader)), expected);
 
     [Fact]
-    public void AFollowerWithoutALeaderIsIsolated() =>
+    public void FollowerWithoutALeaderIsIsolatedWhileAnotherMemberLeads() =>
         AssertHolds(
             Healthy().Says(2, Follower(3, 5, 0)),
             "member_isolated: c is partitioned from a, which leads. Clients that ask it do not write."
         );
 
     [Fact]
-    public void TwoLeadersInOneTermAreAContradiction() =>
+    public void TwoLeadersInOneTermAlsoRaiseLeaderDisagreement() =>
         AssertHolds(
             Healthy().Says(1, Leader(2, 5, [1, 2, 3])),
             "two_leaders_in_one_term: a and b lead in term 5. Raft allows one leader a term: their metadata may diverge.",
@@ -330,7 +332,7 @@ public sealed class ConditionsTests
         );
 
     [Fact]
-    public void AMemberThatTheLeaderDoesNotListIsAStranger() =>
+    public void MemberMissingFromTheLeadersListIsAVoterMismatch() =>
         AssertHolds(
             Healthy().Says(0, Leader(1, 5, [1, 2])),
             "no_quorum_margin: Only two of 3 members vote, and both are needed. Add a voter.",
@@ -338,7 +340,7 @@ public sealed class ConditionsTests
         );
 
     [Fact]
-    public void WhatTheLeaderSaysOfItsFollowersIsToldOfThem() =>
+    public void PeersInProbeOrSnapshotStateRaiseConditions() =>
         AssertHolds(
             Healthy()
                 .Says(0, Leader(1, 5, [Peer(1), Peer(2, state: PeerState.Probe), Peer(3, state: PeerState.Snapshot)])),
@@ -348,7 +350,7 @@ public sealed class ConditionsTests
         );
 
     [Fact]
-    public void BrokenAndSilentDisksAreCountedByIdc() =>
+    public void BrokenAndExpiredDisksAreCountedByIdc() =>
         AssertHolds(
             Healthy()
                 .Says(
@@ -374,7 +376,7 @@ public sealed class ConditionsTests
     [InlineData(2L, true)]
     [InlineData(5L, false)]
     [InlineData(null, false)]
-    public void ARepairLacksChunksOnlyWhereTheyAreKnown(long? free, bool lacks)
+    public void RepairHasNoTargetOnlyIfFreeChunksAreKnownToBeTooFew(long? free, bool lacks)
     {
         DiskReading broken = new(7, "http://a:8889", "/data", "z0", "", Readonly: false),
             other = new DiskReading(8, "http://b:8889", "/data", "z0", "", Readonly: false)
@@ -394,7 +396,8 @@ public sealed class ConditionsTests
 
         Assert.Equal(
             lacks,
-            Find(snapshot).Any(one => one is { Kind.Name: "repair_has_no_target", State: ConditionState.Yes })
+            Find(snapshot)
+                .Any(condition => condition is { Kind.Name: "repair_has_no_target", State: ConditionState.Yes })
         );
     }
 
@@ -403,13 +406,14 @@ public sealed class ConditionsTests
     [Theory]
     [InlineData("HTTP 500: request 17 failed", "HTTP 500", "HTTP 500")]
     [InlineData("HTTP 502, an HTML page: a proxy answers", "", "HTTP 502, an HTML page: a proxy answers")]
-    public void AMembersOwnWordsAreInNoText(string detail, string reason, string told)
+    public void ConditionTextOmitsTheMembersErrorMessage(string detail, string reason, string told)
     {
         var down = Down(2);
         var member = down.Members[2] with { Outcome = Outcome.HttpError, Detail = detail, Reason = reason };
         Assert.Contains(
             Find(down with { Members = down.Members.SetItem(2, member) }),
-            one => one is { Kind.Name: "member_down", Text: var text } && text == $"c does not answer: {told}."
+            condition =>
+                condition is { Kind.Name: "member_down", Text: var text } && text == $"c does not answer: {told}."
         );
     }
 
@@ -437,7 +441,7 @@ public sealed class ConditionsTests
         ClusterAnalysis.FromSnapshot(snapshot).Conditions;
 
     internal static ConditionState GetState(ClusterSnapshot snapshot, string condition) =>
-        ClusterAnalysis.FromSnapshot(snapshot).Conditions.First(one => one.Kind.Name == condition).State;
+        ClusterAnalysis.FromSnapshot(snapshot).Conditions.First(candidate => candidate.Kind.Name == condition).State;
 
     internal static void AssertHolds(ClusterSnapshot snapshot, params string[] expected) =>
         Assert.Equal(
@@ -445,8 +449,8 @@ public sealed class ConditionsTests
             string.Join(
                 '\n',
                 Find(snapshot)
-                    .Where(one => one is { State: ConditionState.Yes, Text.Length: > 0 })
-                    .Select(one => $"{one.Kind.Name}: {one.Text.Trim()}")
+                    .Where(condition => condition is { State: ConditionState.Yes, Text.Length: > 0 })
+                    .Select(condition => $"{condition.Kind.Name}: {condition.Text.Trim()}")
             )
         );
 }

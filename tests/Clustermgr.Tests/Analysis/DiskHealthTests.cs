@@ -63,7 +63,7 @@ public sealed class DiskHealthTests
 
     [Theory]
     [MemberData(nameof(Situations))]
-    public void CountersDecideWhichDisksAreUnhealthy(string situation) =>
+    public void IoCountersDecideWhichDisksAreUnhealthy(string situation) =>
         Assert.Equal(
             Rows[situation].Unhealthy,
             string.Join(", ", Analyze(situation).Health.Unhealthy.Select(disk => $"{disk.Disk.Id} {disk.Health}"))
@@ -75,7 +75,7 @@ public sealed class DiskHealthTests
     [InlineData("slow", 29, 0)]
     [InlineData("a blobnode that restarts", 30, 0)]
     [InlineData("the stale series of a repaired disk", 29, 0)]
-    public void OnlyDisksThatWorkCountAsOk(string situation, long ok, long unmeasured)
+    public void IdleSlowAndRepairedDisksDoNotCountAsOk(string situation, long ok, long unmeasured)
     {
         var health = Analyze(situation).Health;
 
@@ -87,7 +87,7 @@ public sealed class DiskHealthTests
     [InlineData("slow", "No client impact yet: disk 1 is slow: /data/1 on 10.1.0.0:8889")]
     [InlineData("all disks of a host slow", "No client impact yet: all disks of 10.1.0.0:8889 are slow")]
     [InlineData("bad shards", "Degraded: disk 2 corrupts data: /data/2 on 10.1.0.0:8889")]
-    public void OneIncidentNamesTheDiskOrItsHost(string situation, string title) =>
+    public void UnhealthyDiskRaisesOneIncidentThatNamesTheDiskOrItsHost(string situation, string title) =>
         Assert.Equal([title], Analyze(situation).Incidents.Select(incident => incident.Title));
 
     private static ClusterAnalysis Analyze(string situation)

@@ -6,7 +6,7 @@ public sealed class DiskProgressTests
     private static readonly DateTimeOffset StartTime = new(2026, 11, 30, 0, 0, 0, TimeSpan.Zero);
 
     [Fact]
-    public void TheTimeLeftIsThatOfTheObservedRateAndNotKnownBefore()
+    public void RemainingTimeIsUnknownUntilARateIsObserved()
     {
         var disk = After(null, 0, 90);
         Assert.Null(disk.EstimateRemaining(At(0)));
@@ -18,7 +18,7 @@ public sealed class DiskProgressTests
     }
 
     [Fact]
-    public void TheTimeBeforeTheFirstUnitLeavesIsNoPartOfTheRate()
+    public void RateExcludesTheWaitBeforeTheFirstUnitMoves()
     {
         var waits = After(After(null, 0, 240), 240, 240);
 
@@ -28,7 +28,7 @@ public sealed class DiskProgressTests
     }
 
     [Fact]
-    public void WhileNothingMovesTheRateFallsAndTheTimeLeftGrows()
+    public void RateFallsAndRemainingTimeGrowsWhileARepairIsStalled()
     {
         var disk = After(After(After(null, 0, 90), 30, 87), 60, 84);
         var stalled = After(disk, 600, 84);
@@ -38,7 +38,7 @@ public sealed class DiskProgressTests
     }
 
     [Fact]
-    public void AnEmptyDiskHasNothingLeft()
+    public void EmptyDiskIsDoneAndHasNoRemainingTime()
     {
         var disk = After(After(After(null, 0, 4), 60, 2), 120, 0);
         Assert.True(disk.IsDone);
@@ -47,7 +47,7 @@ public sealed class DiskProgressTests
     }
 
     [Fact]
-    public void MoreUnitsThanBeforeOrAnotherTaskBeginAnew()
+    public void ProgressRestartsWhenUnitsIncreaseOrTheTaskChanges()
     {
         var disk = After(After(null, 0, 50), 30, 97);
         Assert.Equal((97, 0, At(30)), (disk.Total, disk.Done, disk.AdvancedAt));
@@ -56,7 +56,7 @@ public sealed class DiskProgressTests
     }
 
     [Fact]
-    public void TheRateIsThatOfTheLastHour()
+    public void RateCoversTheLastHourWithABoundedNumberOfSamples()
     {
         DiskProgress? disk = null;
         for (var i = 0; i <= 200; i++)
@@ -72,7 +72,7 @@ public sealed class DiskProgressTests
     [Theory]
     [InlineData("drop-two-disks", "0/2 1/2 2/2", "0/3 1/3 2/3 3/3")]
     [InlineData("v3.5-drop-two-disks", "0/2 1/2 2/2", "0/2 1/2 2/2")]
-    public void ARecordedDropIsFollowedToItsEnd(string recording, string first, string second)
+    public void ProgressOfARecordedDiskDropIsTrackedToCompletion(string recording, string first, string second)
     {
         Assert.Equal(first, Follow(recording, 4));
         Assert.Equal(second, Follow(recording, 7));

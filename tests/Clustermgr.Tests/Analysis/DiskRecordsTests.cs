@@ -5,7 +5,7 @@ namespace Clustermgr.Tests.Analysis;
 public sealed class DiskRecordsTests
 {
     [Fact]
-    public void ADisksStateKeepsTheTimeOfItsFirstSight()
+    public void DiskStateKeepsTheTimeWhenItWasFirstSeen()
     {
         var snapshot = Healthy().Fold(DiskState.Broken, At(10, 5)).Fold(DiskState.Broken, At(70, 5));
         Assert.Equal(Start.AddSeconds(10), snapshot.Disks.Disks.Single().Since);
@@ -17,14 +17,14 @@ public sealed class DiskRecordsTests
     }
 
     [Fact]
-    public void ADiskThatMovedBetweenTwoListsHasTheStateReadLast()
+    public void DiskInTwoListsHasTheStateOfTheListReadLast()
     {
         var moved = Healthy().Fold((DiskState.Broken, At(10, 5)), (DiskState.Repairing, At(11, 5)));
         Assert.Equal(DiskState.Repairing, moved.Disks.Disks.Single().State);
     }
 
     [Fact]
-    public void DroppingIsAFlagSoAnyStatusWins()
+    public void BrokenStateTakesPrecedenceOverTheDroppingFlag()
     {
         var both = Healthy().Fold((DiskState.Broken, At(11, 5)), (DiskState.Dropping, At(12, 5, 6)));
         Assert.Equal(
@@ -34,7 +34,7 @@ public sealed class DiskRecordsTests
     }
 
     [Fact]
-    public void TheBoundKeepsTheWorstAndSaysThatItCut()
+    public void DiskLimitKeepsTheWorstStatesAndMarksTheListTruncated()
     {
         var many = Enumerable.Range(1, Thresholds.MaxDiskRows).Select(id => (ulong)id).ToArray();
         var full = Healthy().Fold((DiskState.Repaired, At(10, many)), (DiskState.Broken, At(11, 9000)));
@@ -53,14 +53,14 @@ public sealed class DiskRecordsTests
     }
 
     [Fact]
-    public void WithoutBothListsThatMatterNothingIsSaidToBeKnown()
+    public void DisksAreUnknownUntilTheBrokenAndRepairingListsAreRead()
     {
         var half = Healthy().Apply(new Dictionary<DiskState, DiskList> { [DiskState.Repaired] = At(10, 5) });
         Assert.Null(half.Disks.ReadAt);
     }
 
     [Fact]
-    public void AnOutageStartsNoClockAnew()
+    public void DiskStateKeepsItsStartTimeAcrossAPollingOutage()
     {
         var repairing = Healthy().Fold(DiskState.Repairing, At(10, 5));
         var stale = repairing.Says(0, Leader(1, 5, [1, 2, 3]), at: 400);
@@ -71,7 +71,7 @@ public sealed class DiskRecordsTests
     }
 
     [Fact]
-    public void AnInstanceThatIsRegisteredAndNotLiveIsOffline()
+    public void RegisteredServiceInstanceThatIsNotLiveCountsAsOffline()
     {
         ServiceInstance[] registered =
         [

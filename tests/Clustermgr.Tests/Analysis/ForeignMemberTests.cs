@@ -12,7 +12,7 @@ public sealed class ForeignMemberTests
     [InlineData(2UL, 2, 1, 0)]
     [InlineData(3UL, 2, 1, 0)]
     [InlineData(3UL, 1, 0, 2)]
-    public void AFollowerOfAHigherTermDoesNotOverruleOurLeader(ulong id, params int[] order)
+    public void ForeignFollowerWithAHigherTermDoesNotReplaceTheLeader(ulong id, params int[] order)
     {
         StatReading[] answers = [Leader(1, 5, [1, 2, 3]), Follower(2, 5, 1), Follower(id, 900, 1)];
         var snapshot = order.Aggregate(Of("a", "b", "x"), (before, i) => before.Says(i, answers[i]));
@@ -20,7 +20,7 @@ public sealed class ForeignMemberTests
 
         Assert.Equal(
             [Outcome.Ok, Outcome.Ok, Outcome.OtherCluster],
-            snapshot.Members.Select(one => one.Outcome!.Value)
+            snapshot.Members.Select(member => member.Outcome!.Value)
         );
         Assert.Equal(
             "these members belong to different clusters: a, b (term 5, commit 100) and x (term 900, commit 100)",
@@ -33,7 +33,7 @@ public sealed class ForeignMemberTests
     [Theory]
     [InlineData(0UL)] // the other cluster has no quorum
     [InlineData(2UL)]
-    public void ItStaysForeignWithEveryAnswer(ulong leader)
+    public void ForeignMemberStaysForeignUntilItsUrlIsCorrected(ulong leader)
     {
         var snapshot = Healthy();
         for (var at = 5; at <= 60; at += 5)
@@ -51,7 +51,7 @@ public sealed class ForeignMemberTests
     }
 
     [Fact]
-    public void ALeaderWithoutFollowersHereIsBelievedOnceItWouldHaveSteppedDown()
+    public void LeaderWithoutPolledFollowersIsAcceptedAfterTheStepDownTimeout()
     {
         var snapshot = Of("a", "b", "x").Fails(1, Outcome.Refused);
         for (var at = 0; at <= 20; at += 5)
@@ -65,7 +65,7 @@ public sealed class ForeignMemberTests
 
     /// <summary>A leader whose host was frozen learns of the new term as late as a partitioned leader does.</summary>
     [Fact]
-    public void ALeaderThatWakesUpClaimsToLeadForAWhile()
+    public void ResumedOldLeaderDoesNotMakeTheNewLeaderForeign()
     {
         var snapshot = Of("a", "b", "c").Says(0, Leader(1, 5, [1, 2, 3])).Fails(1, Outcome.Invalid);
         for (var at = 5; at <= 40; at += 5)
@@ -79,7 +79,7 @@ public sealed class ForeignMemberTests
     }
 
     [Fact]
-    public void AVoterThatGoesOnNamingALeaderOfALowerTermIsForeign()
+    public void VoterThatKeepsReportingALeaderOfALowerTermIsForeign()
     {
         var snapshot = Of("a", "b", "x");
         for (var at = 0; at <= 25; at += 5)
@@ -94,7 +94,7 @@ public sealed class ForeignMemberTests
     }
 
     [Fact]
-    public void ALearnerMayFollowItsOldLeaderForEver()
+    public void LearnerThatKeepsReportingAnOldLeaderIsNotForeign()
     {
         var snapshot = Of("a", "b", "l");
         for (var at = 0; at <= 60; at += 5)
@@ -114,7 +114,11 @@ public sealed class ForeignMemberTests
     [InlineData(900UL, 5000UL, 5000UL)]
     [InlineData(5UL, 5000UL, 100UL)]
     [InlineData(5UL, 100UL, 5000UL)]
-    public void TheLeaderIsForeignWhenMoreMembersFollowAnother(ulong term, ulong leaders, ulong followers)
+    public void LeaderBelongsToAnotherClusterWhenMostMembersFollowADifferentLeader(
+        ulong term,
+        ulong leaders,
+        ulong followers
+    )
     {
         var snapshot = Of("x", "b", "c");
         for (var at = 0; at <= 150; at += 5)
@@ -158,7 +162,7 @@ public sealed class ForeignMemberTests
     }
 
     [Fact]
-    public void AFollowerThatLostCommitsIsNotForeign()
+    public void FollowerWithALowerCommitIndexIsNotTakenForAnotherClustersMember()
     {
         var snapshot = Healthy();
         for (var at = 5; at <= 300; at += 5)
@@ -169,7 +173,7 @@ public sealed class ForeignMemberTests
     }
 
     [Fact]
-    public void AFollowerThatLagsBelongsToItsLeader()
+    public void LaggingFollowerIsNotForeign()
     {
         var snapshot = Of("a", "b", "c");
         for (var at = 0; at <= 300; at += 5)
@@ -186,7 +190,7 @@ public sealed class ForeignMemberTests
     /// <summary>Each member takes the leader's address from its own configuration file, so the spellings may
     /// differ.</summary>
     [Fact]
-    public void AtFirstSightAnotherAddressOfTheLeaderIsADoubt()
+    public void DifferentLeaderAddressCausesDoubtOnlyInTheFirstPoll()
     {
         var snapshot = Of("x", "b", "c");
         for (var at = 0; at <= 10; at += 5)
@@ -207,7 +211,7 @@ public sealed class ForeignMemberTests
     /// <summary>The other members last responded before the election; the new leader responds three seconds
     /// later.</summary>
     [Fact]
-    public void ANewLeaderIsNotForeignWhileTheLastAnswersOfTheOthersAreOlder()
+    public void NewLeaderIsNotForeignWhileOtherResponsesPredateTheElection()
     {
         var elected = Healthy()
             .Says(0, Leader(1, 5, [1, 2, 3]), at: 5)

@@ -6,7 +6,7 @@ namespace Clustermgr.Tests.Analysis;
 public sealed class HandicapTests
 {
     [Fact]
-    public void AMemberThatAppliesNothingMustNotLead()
+    public void MemberWithStalledApplyIsUnfitToLead()
     {
         var snapshot = Healthy();
         var stuck = snapshot.Members[1] with
@@ -23,7 +23,7 @@ public sealed class HandicapTests
     [InlineData(true, false, false)]
     [InlineData(false, true, true)]
     [InlineData(false, false, null)]
-    public void AMemberThatHasNotAppliedAnythingYetMayOnlyBeBusy(bool hasApplied, bool isOverdue, bool? expected)
+    public void ApplyStallIsUnknownUntilTheFirstApplyIsOverdue(bool hasApplied, bool isOverdue, bool? expected)
     {
         var snapshot = Healthy();
         var limit = hasApplied ? Thresholds.AppliesWithin : Thresholds.FirstAppliesWithin;
@@ -45,7 +45,7 @@ public sealed class HandicapTests
     [Theory]
     [InlineData(0UL, false)]
     [InlineData(2UL, true)]
-    public void ATransferOfLeadershipIsATransition(ulong transferee, bool expected)
+    public void LeadershipTransferCountsAsAClusterInTransition(ulong transferee, bool expected)
     {
         var leader = Leader(1, 5, [1, 2, 3]);
         var snapshot = Healthy().Says(0, leader with { Raft = leader.Raft with { Transferee = transferee } });
@@ -55,7 +55,7 @@ public sealed class HandicapTests
 
     /// <summary>Restarting the leader causes an election, which the stalled follower could win.</summary>
     [Fact]
-    public void BesideSuchAFollowerTheLeaderIsNotSafeToRestart()
+    public void LeaderIsNotSafeToRestartWhileAFollowersApplyIsStalled()
     {
         var snapshot = Healthy();
         var stuck = snapshot.Members[1] with
@@ -72,7 +72,7 @@ public sealed class HandicapTests
     }
 
     [Fact]
-    public void ANewMemberThatRunsWithAnotherIdIsNamed()
+    public void PeerNotReplicatingTextPointsOutAWrongNodeId()
     {
         var probed = Peer(4) with { Host = "d:10110", State = PeerState.Probe };
         var snapshot = Of("a", "b", "d")
@@ -84,7 +84,7 @@ public sealed class HandicapTests
             "Node 4 (d:10110): node 3 answers at d:9998, the address of node 4. Correct nodeId in its file.",
             ClusterAnalysis
                 .FromSnapshot(snapshot)
-                .Conditions.Single(one => one.Kind == ConditionKind.PeerNotReplicating)
+                .Conditions.Single(condition => condition.Kind == ConditionKind.PeerNotReplicating)
                 .Text
         );
     }
@@ -93,7 +93,7 @@ public sealed class HandicapTests
     [InlineData(9, 0, "has other metadata than the leader")]
     [InlineData(10, 0, null)]
     [InlineData(9, 1_000_000, null)] // the follower lags, and has not applied the newest volumes yet
-    public void AMemberThatCountsOtherVolumesMustNotLead(long volumes, int behind, string? expected)
+    public void MemberWithADifferentVolumeCountIsUnfitToLead(long volumes, int behind, string? expected)
     {
         const ulong Commit = 2_000_000;
         var snapshot = Healthy()

@@ -12,7 +12,12 @@ public sealed class ImpairedViewTests
     [InlineData("b", 12, Outcome.Ok, false)]
     [InlineData("a", 40, Outcome.Timeout, false)] // a leader briefly serves reads without a majority
     [InlineData("a", 41, Outcome.Timeout, true)]
-    public void OnlyALaterQuorumReadProvesThatTheClusterWorks(string own, double readAt, Outcome third, bool expected)
+    public void OnlyAQuorumReadAfterThePeerFailuresProvesThatTheClusterWorks(
+        string own,
+        double readAt,
+        Outcome third,
+        bool expected
+    )
     {
         var snapshot = Healthy().Fails(own == "a" ? 1 : 0, Outcome.Timeout, at: 10);
         snapshot = (third == Outcome.Ok ? snapshot : snapshot.Fails(2, third, at: 10)) with

@@ -18,7 +18,7 @@ public sealed class LayeringTests
     ];
 
     [Fact]
-    public void NoStageUsesALaterOne()
+    public void AnalysisStagesDoNotDependOnLaterStages()
     {
         using var module = ModuleDefinition.ReadModule(typeof(ClusterAnalysis).Assembly.Location);
         var uses = (

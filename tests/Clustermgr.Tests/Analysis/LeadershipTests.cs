@@ -5,7 +5,7 @@ namespace Clustermgr.Tests.Analysis;
 public sealed class LeadershipTests
 {
     [Fact]
-    public void TheLeaderIsTheMemberThatSaysSoInTheHighestTerm()
+    public void LeaderIsTheMemberThatClaimsLeadershipInTheHighestTerm()
     {
         var analysis = ClusterAnalysis.FromSnapshot(Healthy());
         Assert.Equal("a", analysis.Leader?.Name);
@@ -13,7 +13,7 @@ public sealed class LeadershipTests
     }
 
     [Fact]
-    public void ADeposedLeaderThatGoesOnClaimingItsOldTermIsNotTheLeader()
+    public void DeposedLeaderInAnOldTermIsNotTheLeader()
     {
         var cut = Healthy().Says(1, Leader(2, 6, [1, 2, 3])).Says(2, Follower(3, 6, 2));
         Assert.Equal("b", ClusterAnalysis.FromSnapshot(cut).Leader?.Name);
@@ -21,7 +21,7 @@ public sealed class LeadershipTests
     }
 
     [Fact]
-    public void WhileTheNewLeaderStillBlocksNobodyLeadsNotEvenTheOldOne()
+    public void LeaderIsUnknownUntilTheNewlyElectedLeaderResponds()
     {
         var blocked = Healthy().Says(2, Follower(3, 6, 2));
         var analysis = ClusterAnalysis.FromSnapshot(blocked);
@@ -31,7 +31,7 @@ public sealed class LeadershipTests
     }
 
     [Fact]
-    public void ADeadLeaderIsStillNamedByTheOthers()
+    public void DeadLeaderIsStillReportedByTheFollowers()
     {
         var dead = Healthy().Fails(0, Outcome.Refused, times: 3);
         var analysis = ClusterAnalysis.FromSnapshot(dead);
@@ -41,14 +41,14 @@ public sealed class LeadershipTests
     }
 
     [Fact]
-    public void DifferentLeadersInTheHighestTermAreADisagreement()
+    public void DifferentLeadersInTheHighestTermAreBothCounted()
     {
         var split = Healthy().Says(2, Follower(3, 5, 2));
         Assert.Equal(2, ClusterAnalysis.FromSnapshot(split).Leaders);
     }
 
     [Fact]
-    public void AChangeOfLeaderIsCountedOnceByEachMemberThatSawIt()
+    public void LeaderChangeIsCountedOncePerMemberThatObservedIt()
     {
         var after = Healthy()
             .Says(1, Follower(2, 5, 0))
@@ -60,7 +60,7 @@ public sealed class LeadershipTests
     }
 
     [Fact]
-    public void ALeaderLostAndFoundAgainIsNoChangeOfLeader()
+    public void ReelectionOfTheSameLeaderIsNotALeaderChange()
     {
         var after = Healthy().Says(1, Follower(2, 5, 0)).Says(1, Follower(2, 6, 1));
         Assert.Equal(0, after.Members[1].LeaderChanges);
@@ -75,7 +75,7 @@ public sealed class LeadershipTests
     }
 
     [Fact]
-    public void ADeadMembersLastWordOfAHigherTermLeavesOpenWhoLeads()
+    public void DeadMemberWithTheHighestTermStaysLeaderUntilItsResponseIsStale()
     {
         var died = Healthy().Says(1, Leader(2, 6, [1, 2, 3])).Fails(1, Outcome.Refused);
         Assert.Null(ClusterAnalysis.FromSnapshot(died).NamedLeader); // the others are still in the previous term

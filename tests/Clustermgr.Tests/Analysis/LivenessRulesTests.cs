@@ -80,7 +80,7 @@ public sealed class LivenessRulesTests
         Assert.Equal(Rows[situation].Expected, LivenessRules.Decide(Rows[situation].Host));
 
     [Fact]
-    public void TheTableHasARowForEveryState() =>
+    public void TestCasesCoverEveryLivenessState() =>
         Assert.Empty(Enum.GetValues<Liveness>().Except(Rows.Values.Select(row => row.Expected)));
 
     private static HostEvidence Live(ProbeOutcome? probe, int seconds = 0) =>

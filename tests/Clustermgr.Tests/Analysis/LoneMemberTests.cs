@@ -13,7 +13,7 @@ public sealed class LoneMemberTests
     [InlineData(0, 1000, "no leader is elected. Wait: an election takes up to 40 s. " + Rejoin)]
     [InlineData(45, 1000, "a cannot reach a majority. " + Rejoin)]
     [InlineData(0, 0, "a cannot reach a majority. " + Rejoin)]
-    public void BothAreMended(double seconds, long writable, string expected)
+    public void RemediationCoversBothDeadMembersAndANetworkPartition(double seconds, long writable, string expected)
     {
         var reading = Follower(1, 5, 0).WithSpace(new IdcReading { Idc = "z0", Available = 3 });
         reading = reading with { Blobnodes = reading.Blobnodes! with { Writable = writable } };

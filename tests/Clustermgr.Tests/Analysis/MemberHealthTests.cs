@@ -68,7 +68,7 @@ public sealed class MemberHealthTests
     }
 
     [Fact]
-    public void TheTableHasARowForEveryState()
+    public void TestCasesCoverEveryHttpAndRaftState()
     {
         Assert.Empty(Enum.GetValues<HttpState>().Except(Rows.Values.Select(row => row.Http)));
         Assert.Empty(Enum.GetValues<RaftStanding>().Except(Rows.Values.Select(row => row.Raft)));

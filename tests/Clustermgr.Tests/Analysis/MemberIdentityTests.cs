@@ -11,7 +11,7 @@ public sealed class MemberIdentityTests
     private static readonly StatReading Elsewhere = LeaderBody with { LeaderHost = "10.0.0.1:9998" };
 
     [Fact]
-    public void ASickMembersAnswerWithTheLeadersBodyIsNotItsOwn()
+    public void FollowerThatReturnsTheLeadersStatIsMarkedAsForwarded()
     {
         var sick = Healthy().Says(2, LeaderBody);
         Assert.Equal(Outcome.Forwarded, sick.Members[2].Outcome);
@@ -21,11 +21,11 @@ public sealed class MemberIdentityTests
     }
 
     [Fact]
-    public void AfterThreeForwardedAnswersTheMembersOwnSeriesGo() =>
+    public void MemberDataIsDroppedAfterThreeForwardedResponses() =>
         Assert.Null(Healthy().Says(2, LeaderBody).Says(2, LeaderBody).Says(2, LeaderBody).Members[2].Reading);
 
     [Fact]
-    public void TheLeadersAddressTellsEvenAtFirstContact()
+    public void ForwardedResponseIsDetectedByLeaderHostInTheFirstPoll()
     {
         var first = Of("a", "b", "c").Says(2, LeaderBody);
         Assert.Equal(Outcome.Forwarded, first.Members[2].Outcome);
@@ -33,14 +33,14 @@ public sealed class MemberIdentityTests
     }
 
     [Fact]
-    public void ALeaderWhoseOwnAddressIsNamedIsBelievedWhateverItWasBefore()
+    public void FormerFollowerIsAcceptedAsLeaderWhenLeaderHostIsItsAddress()
     {
         var elected = Healthy().Says(1, Leader(2, 6, [1, 2, 3]));
         Assert.Equal(Outcome.Ok, elected.Members[1].Outcome);
     }
 
     [Fact]
-    public void BehindNamesThatLeaderHostDoesNotUseMemoryTells()
+    public void ForwardedResponseIsDetectedByKnownNodeIdWhenLeaderHostDoesNotMatch()
     {
         var body = Leader(1, 5, [1, 2, 3]) with { LeaderHost = "10.0.0.1:9998" };
         var known = Of("a", "b").Says(0, body).Says(1, Follower(2, 5, 1)).Says(1, body);
@@ -48,7 +48,7 @@ public sealed class MemberIdentityTests
     }
 
     [Fact]
-    public void ALeadersBodyFromAMemberKnownUnderAnotherIdIsForwardedEvenIfNobodyHoldsThatId()
+    public void SidecarDetectsAForwardedResponseByTheChangedNodeId()
     {
         var body = Leader(1, 5, [1, 2, 3]) with { LeaderHost = "10.0.0.1:9998" };
         var sidecar = Of(Rules with { Sidecar = true }, "b").Says(0, Follower(2, 5, 1)).Says(0, body);
@@ -59,7 +59,7 @@ public sealed class MemberIdentityTests
     [Theory]
     [InlineData(0, 1)] // the leader answers first
     [InlineData(1, 0)] // the forwarding member answers first
-    public void TwoThatAnswerAsOneLeaderAtFirstContactAreBothBelievedUntilOneSpeaksForItself(int first, int second)
+    public void TwoMembersReturningOneLeadersStatAreAcceptedUntilOneReportsItsOwnId(int first, int second)
     {
         var body = Leader(1, 5, [Peer(1), Peer(2, state: PeerState.Snapshot), Peer(3)]) with
         {
@@ -82,7 +82,7 @@ public sealed class MemberIdentityTests
     }
 
     [Fact]
-    public void WhoSpokeAsAFollowerKeepsItsIdWhenItLeadsThoughAnotherAnswersAsItAtFirstContact()
+    public void FormerFollowerKeepsItsNodeIdAsLeaderWhenAnotherMemberForwardsToIt()
     {
         var away = Of("a", "b", "c").Says(0, Follower(1, 4, 0)).Fails(0, Outcome.Refused, times: 3);
         var elected = away.Says(1, Elsewhere).Says(0, Elsewhere);
@@ -91,7 +91,7 @@ public sealed class MemberIdentityTests
     }
 
     [Fact]
-    public void AFollowerIsBelievedAgainstWhoOnlyAnsweredAsALeaderUnderItsId()
+    public void FollowerResponseWinsANodeIdOverAMemberSeenOnlyAsLeader()
     {
         var changed = Of("a", "b", "c").Says(1, Elsewhere).Says(0, Elsewhere).Says(0, Follower(1, 6, 3));
         Assert.Equal(Outcome.Ok, changed.Members[0].Outcome);
@@ -102,7 +102,7 @@ public sealed class MemberIdentityTests
     }
 
     [Fact]
-    public void AFollowerThatAnswersUnderAnIdThatAnotherMemberHoldsIsNotCountedTwice()
+    public void FollowerWithAnotherMembersNodeIdIsNotCountedTwice()
     {
         var twice = Healthy().Says(2, Follower(2, 5, 1));
         Assert.Equal(Outcome.Forwarded, twice.Members[2].Outcome);
@@ -129,7 +129,7 @@ public sealed class MemberIdentityTests
     [Theory]
     [InlineData(PeerState.Replicate, true)]
     [InlineData(PeerState.Snapshot, false)]
-    public void ASecondAddressOfTheLeaderIsToldFromAMemberThatForwards(PeerState third, bool isListedTwice)
+    public void SecondAddressOfTheLeaderIsDistinguishedFromAForwardingMember(PeerState third, bool isListedTwice)
     {
         var body = Leader(1, 5, [Peer(1), Peer(2), Peer(3, state: third)]);
         var cluster = Of("a", "b", "alias").Says(0, body).Says(1, Follower(2, 5, 1)).Says(2, body);
@@ -141,7 +141,7 @@ public sealed class MemberIdentityTests
     }
 
     [Fact]
-    public void ASecondAddressIsNoSilentVoter()
+    public void DuplicateAddressIsNotCountedAsAVoterThatIsDown()
     {
         var body = Follower(2, 5, 1);
         var cluster = Of("a", "b", "alias").Says(0, LeaderBody).Says(1, body).Says(2, body);
@@ -149,7 +149,7 @@ public sealed class MemberIdentityTests
     }
 
     [Fact]
-    public void AMemberThatForwardsIsNotListedTwice()
+    public void ForwardingMemberIsNotReportedAsADuplicate()
     {
         var body = Leader(1, 5, [1, 2, 3]);
         var cluster = Of("a", "b", "c").Says(0, body).Says(1, Follower(2, 5, 1)).Says(2, body);
@@ -158,7 +158,7 @@ public sealed class MemberIdentityTests
     }
 
     [Fact]
-    public void AMemberRebuiltUnderANewIdIsBelievedAsAFollower()
+    public void FollowerRebuiltWithANewNodeIdIsAccepted()
     {
         var rebuilt = Healthy().Fails(2, Outcome.Refused, times: 3).Says(2, Follower(4, 5, 1));
         Assert.Equal((Outcome.Ok, 4UL), (rebuilt.Members[2].Outcome!.Value, rebuilt.Members[2].NodeId!.Value));

@@ -5,7 +5,7 @@ namespace Clustermgr.Tests.Analysis;
 public sealed class QuorumTests
 {
     [Fact]
-    public void AHealthyClusterOfThreeMayLoseOne()
+    public void HealthyClusterOfThreeHasAQuorumMarginOfOne()
     {
         var analysis = ClusterAnalysis.FromSnapshot(Healthy());
         Assert.Equal((3, 3, 2, 1), (analysis.MemberCount, analysis.Voters, analysis.Quorum, analysis.QuorumMargin));
@@ -13,7 +13,7 @@ public sealed class QuorumTests
     }
 
     [Fact]
-    public void WithOneDownNoMarginIsLeftAndOnlyTheDeadOneIsSafeToRestart()
+    public void OnlyTheDeadMemberIsSafeToRestartWhenOneOfThreeIsDown()
     {
         var analysis = ClusterAnalysis.FromSnapshot(Healthy().Fails(2, Outcome.Refused, times: 3));
         Assert.Equal(0, analysis.QuorumMargin);
@@ -25,7 +25,7 @@ public sealed class QuorumTests
     [Theory]
     [InlineData(Outcome.Refused, null)]
     [InlineData(Outcome.Auth, true)] // the member runs, so it votes
-    public void BesideAMemberThatNeverAnsweredNoneIsSafeToRestart(Outcome outcome, bool? isSafe)
+    public void RestartSafetyIsUnknownWhileAMemberHasNeverResponded(Outcome outcome, bool? isSafe)
     {
         var snapshot = Of("a", "b", "c").Says(0, Leader(1, 5, [1, 2, 3])).Says(1, Follower(2, 5, 1)).Fails(2, outcome);
 
@@ -34,7 +34,7 @@ public sealed class QuorumTests
 
     /// <summary>Node 3 is configured twice: its first address is down, and its second address responds.</summary>
     [Fact]
-    public void AMemberThatIsListedTwiceIsHealthyWhenOneOfItsAddressesAnswers()
+    public void MemberConfiguredTwiceIsHealthyIfOneAddressResponds()
     {
         var snapshot = Of("a", "b", "c", "d")
             .Says(0, Leader(1, 5, [1, 2, 3]))
@@ -47,7 +47,7 @@ public sealed class QuorumTests
     }
 
     [Fact]
-    public void WithoutAMajorityTheMarginIsNegativeAndNothingIsSafe()
+    public void QuorumMarginIsNegativeAndNoRestartIsSafeWithoutAMajority()
     {
         var lost = Healthy()
             .Fails(1, Outcome.Refused, times: 3)
@@ -60,7 +60,7 @@ public sealed class QuorumTests
 
     /// <summary>A working voter may reject the exporter's secret, or be behind a firewall.</summary>
     [Fact]
-    public void AVoterThatOnlyTheLeaderHearsCountsWhereReadsReachAQuorum()
+    public void VoterThatOnlyTheLeaderReachesCountsWhenQuorumReadsSucceed()
     {
         PeerReading[] peers = [Peer(1), Peer(2), Peer(3, active: false)];
         var snapshot = Healthy().Fails(1, Outcome.Auth).Fails(2, Outcome.Refused);
@@ -97,7 +97,7 @@ public sealed class QuorumTests
     [InlineData(1, 1, 0)]
     [InlineData(2, 2, 0)]
     [InlineData(5, 3, 2)]
-    public void SmallAndLargeClustersHaveTheirMajorities(int members, int quorum, int margin)
+    public void QuorumAndMarginFollowTheClusterSize(int members, int quorum, int margin)
     {
         var ids = Enumerable.Range(1, members).Select(id => (ulong)id).ToArray();
         var snapshot = Of([.. ids.Select(id => ((char)('a' + (int)id - 1)).ToString())]).Says(0, Leader(1, 5, ids));
@@ -110,7 +110,7 @@ public sealed class QuorumTests
     }
 
     [Fact]
-    public void ALaggingFollowerIsNoneToLeanOn()
+    public void LaggingFollowerMakesRestartingTheOthersUnsafe()
     {
         var reading = Leader(1, 5, [Peer(1, match: 5000), Peer(2, match: 5000), Peer(3, match: 100)], commit: 5000);
         var analysis = ClusterAnalysis.FromSnapshot(Healthy().Says(0, reading));
@@ -120,7 +120,7 @@ public sealed class QuorumTests
 
     /// <summary>A new leader starts with match index 0 for each peer, and it stays 0 for a dead peer.</summary>
     [Fact]
-    public void HowFarAPeerIsThatTheNewLeaderNeverHeardIsNotKnown()
+    public void LagIsUnknownForAPeerThatTheNewLeaderNeverReached()
     {
         var reading = Leader(
             1,
@@ -133,14 +133,14 @@ public sealed class QuorumTests
     }
 
     [Fact]
-    public void AFollowerCutOffFromTheOthersIsNoneToLeanOnThoughItAnswersUs() =>
+    public void PartitionedFollowerMakesRestartingTheOthersUnsafe() =>
         Assert.Equal(
             [false, false, true],
             ClusterAnalysis.FromSnapshot(Healthy().Says(2, Follower(3, 5, 0))).SafeToRestart
         );
 
     [Fact]
-    public void BeforeTheFirstLeaderWhoVotesIsNotKnown()
+    public void VotersAreUnknownUntilALeaderHasResponded()
     {
         var analysis = ClusterAnalysis.FromSnapshot(
             Of("a", "b", "c").Says(0, Follower(1, 5, 0)).Fails(1, Outcome.Refused).Fails(2, Outcome.Refused)
@@ -150,7 +150,7 @@ public sealed class QuorumTests
     }
 
     [Fact]
-    public void BeforeEveryMemberWasAskedNothingIsSaidOfTheQuorum()
+    public void QuorumMarginIsUnknownUntilEveryMemberWasPolled()
     {
         var first = ClusterAnalysis.FromSnapshot(Of("a", "b", "c").Says(0, Leader(1, 5, [1, 2, 3])));
         Assert.Null(first.QuorumMargin);
@@ -158,7 +158,7 @@ public sealed class QuorumTests
     }
 
     [Fact]
-    public void AVoterThatIsCutOffAnswersUsAndCountsForNothing()
+    public void PartitionedVoterDoesNotCountForTheQuorumMargin()
     {
         var cut = Healthy().Says(2, Follower(3, 5, 0));
         Assert.Equal(0, ClusterAnalysis.FromSnapshot(cut).QuorumMargin);
@@ -166,14 +166,14 @@ public sealed class QuorumTests
     }
 
     [Fact]
-    public void WhoWaitsForAnElectionIsNotCutOff()
+    public void MemberWaitingForAnElectionIsNotPartitioned()
     {
         var leaderGone = Healthy().Fails(0, Outcome.Refused).Says(2, Follower(3, 5, 0)); // b still reports a as leader
         Assert.Equal(0, ClusterAnalysis.FromSnapshot(leaderGone).QuorumMargin);
     }
 
     [Fact]
-    public void WhoAnsweredBeforeTheElectionIsNotCutOffFromItsLeader()
+    public void MemberPolledBeforeTheElectionIsNotPartitioned()
     {
         var elected = Healthy().Says(2, Leader(3, 6, [1, 2, 3]), at: 5);
         Assert.Equal(1, ClusterAnalysis.FromSnapshot(elected).QuorumMargin);
@@ -184,7 +184,7 @@ public sealed class QuorumTests
     }
 
     [Fact]
-    public void WhoIsAskedAfterTheElectionAndIsInTheOldTermIsCutOff()
+    public void MemberStillInTheOldTermAfterTheElectionIsPartitioned()
     {
         var elected = Healthy().Says(1, Leader(2, 6, [1, 2, 3]), at: 5).Says(2, Follower(3, 6, 2), at: 5);
         var deposed = ClusterAnalysis.FromSnapshot(elected.Says(0, Leader(1, 5, [1, 2, 3]), at: 10));
@@ -193,7 +193,7 @@ public sealed class QuorumTests
     }
 
     [Fact]
-    public void WhoWasCutOffBeforeTheElectionIsSoUntilItSaysOtherwise()
+    public void PartitionedMemberStaysPartitionedAcrossElectionsUntilItReportsTheLeader()
     {
         var cut = Healthy().Says(2, Follower(3, 5, 0), at: 5);
         var elected = cut.Says(1, Leader(2, 6, [1, 2, 3]), at: 10);
@@ -203,7 +203,7 @@ public sealed class QuorumTests
     }
 
     [Fact]
-    public void WhoKnewNoLeaderWhenNobodyDidIsNotCutOffFromTheOneThatIsElectedThen()
+    public void MemberOfALeaderlessClusterIsNotPartitionedWhenALeaderIsElected()
     {
         var leaderless = Healthy()
             .Fails(0, Outcome.Refused)
@@ -214,7 +214,7 @@ public sealed class QuorumTests
     }
 
     [Fact]
-    public void TermsThatDifferWhenEveryMemberIsAskedForTheFirstTimeAreNoElection()
+    public void DifferentTermsInTheFirstPollAreNotMistakenForAnElection()
     {
         var first = Of("a", "b", "c")
             .Says(2, Follower(3, 5, 0))
@@ -224,7 +224,7 @@ public sealed class QuorumTests
     }
 
     [Fact]
-    public void WhenNobodyAnswersItMayBeUsWhoAreCutOff()
+    public void QuorumMarginIsUnknownWhenNoMemberResponds()
     {
         var blind = ClusterAnalysis.FromSnapshot(
             Healthy().Fails(0, Outcome.Timeout).Fails(1, Outcome.Timeout).Fails(2, Outcome.Timeout)
@@ -243,7 +243,7 @@ public sealed class QuorumTests
     }
 
     [Fact]
-    public void BesideAFollowerAloneNothingOfTheClusterIsKnown()
+    public void FollowerSidecarWithoutPeersKnowsNeitherVotersNorQuorum()
     {
         var analysis = ClusterAnalysis.FromSnapshot(Of(Rules with { Sidecar = true }, "b").Says(0, Follower(2, 5, 1)));
         Assert.Equal(
@@ -255,7 +255,7 @@ public sealed class QuorumTests
     }
 
     [Fact]
-    public void BesideTheLeaderAloneItsListTellsVotersAndWhetherItMayRestartButNotWhoAnswersUs()
+    public void LeaderSidecarKnowsVotersAndRestartSafetyButNotTheQuorumMargin()
     {
         var analysis = ClusterAnalysis.FromSnapshot(
             Of(Rules with { Sidecar = true }, "a").Says(0, Leader(1, 5, [1, 2, 3]))
@@ -265,7 +265,7 @@ public sealed class QuorumTests
     }
 
     [Fact]
-    public void ARemovedMemberThatStillNamesALeaderIsNoVoter()
+    public void RemovedMemberThatStillReportsALeaderIsNotAVoter()
     {
         var analysis = ClusterAnalysis.FromSnapshot(Healthy().Says(0, Leader(1, 5, [1, 2])));
         Assert.Equal((2, 2, 0), (analysis.Voters, analysis.Quorum, analysis.QuorumMargin));
@@ -276,7 +276,7 @@ public sealed class QuorumTests
     [Theory]
     [InlineData(0, false)]
     [InlineData(90, null)]
-    public void NoRestartIsSafeThatDependsOnAVoterThatNeverAnswered(ulong match, bool? expected)
+    public void RestartIsNotSafeIfTheQuorumWouldDependOnAnUnpolledVoter(ulong match, bool? expected)
     {
         var snapshot = Of("a", "b")
             .Says(0, Leader(1, 5, [Peer(1), Peer(2), Peer(4, match: match)]))

@@ -21,11 +21,11 @@ public sealed class RecordedClientsTests
     [InlineData("follower-cut-off")]
     [InlineData("removed-member")]
     [InlineData("member-hangs")]
-    public void TheVerdictAgreesWithTheClient(string recording)
+    public void ComputedClientStatusMatchesTheResultsOfARecordedClient(string recording)
     {
         var rows = Read(recording);
         var events = rows.Where(row => row.Event is not null).Select(row => row.At).ToList();
-        var verdicts = Judge(rows);
+        var verdicts = ComputeVerdicts(rows);
         var compared = 0;
         for (var at = Change; at <= rows[^1].At; at++)
         {
@@ -36,7 +36,11 @@ public sealed class RecordedClientsTests
             // Skip times when the status has just changed: the access service polls every 3 s, so clients see a change
             // later than the exporter.
             if (
-                verdicts.Where(one => one.At > at - 4 && one.At <= at).Select(one => one.Verdict).Distinct().ToList()
+                verdicts
+                    .Where(sample => sample.At > at - 4 && sample.At <= at)
+                    .Select(sample => sample.Verdict)
+                    .Distinct()
+                    .ToList()
                 is not [var (writes, reads)]
             )
             {
@@ -71,7 +75,7 @@ public sealed class RecordedClientsTests
     }
 
     /// <summary>Computes, for each second, whether a client in z0 can write and read.</summary>
-    private static List<(double At, (ClientCan Writes, ClientCan Reads) Verdict)> Judge(List<Row> rows)
+    private static List<(double At, (ClientCan Writes, ClientCan Reads) Verdict)> ComputeVerdicts(List<Row> rows)
     {
         var snapshot = Of("33001", "33002", "33003");
         var verdicts = new List<(double, (ClientCan, ClientCan))>();
@@ -80,22 +84,22 @@ public sealed class RecordedClientsTests
         {
             foreach (var row in rows.Where(row => row.At >= at && row.At < at + 1))
             {
-                snapshot = Fold(snapshot, row);
+                snapshot = ApplyRow(snapshot, row);
                 if (row.Path == "/stat")
                 {
                     last[row.Member] = row;
                 }
             }
             // The recording omits unchanged responses, so repeat the last response of each member.
-            snapshot = last.Values.Aggregate(snapshot, (before, row) => Fold(before, row with { At = at + 1 }));
+            snapshot = last.Values.Aggregate(snapshot, (before, row) => ApplyRow(before, row with { At = at + 1 }));
             var writes = ClusterAnalysis.FromSnapshot(snapshot).Writes!;
-            var isDeaf = writes.Obstacle == WriteObstacle.Proxies && writes.Where.Contains("z0");
-            verdicts.Add((at + 1, isDeaf ? (ClientCan.No, ClientCan.No) : (writes.Answer, ClientCan.Yes)));
+            var lacksProxy = writes.Obstacle == WriteObstacle.Proxies && writes.Where.Contains("z0");
+            verdicts.Add((at + 1, lacksProxy ? (ClientCan.No, ClientCan.No) : (writes.Answer, ClientCan.Yes)));
         }
         return verdicts;
     }
 
-    private static ClusterSnapshot Fold(ClusterSnapshot snapshot, Row row)
+    private static ClusterSnapshot ApplyRow(ClusterSnapshot snapshot, Row row)
     {
         var at = Start.AddSeconds(row.At);
         if (row.Event is not null)

@@ -21,7 +21,7 @@ public sealed class RecordedWritesTests
         "52 no: too few live hosts in z0, z1, z2"
     )]
     [InlineData("idc-dead", "0 yes", "90 no: no volume can be allocated without the expired disks in z1")]
-    public void TheVerdictFollowsTheMembersAnswers(string recording, params string[] expected) =>
+    public void WriteStatusFollowsTheRecordedMemberResponses(string recording, params string[] expected) =>
         Assert.Equal(expected, Replay(recording));
 
     private static List<string> Replay(string recording)

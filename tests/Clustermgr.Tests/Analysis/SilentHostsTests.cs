@@ -16,7 +16,7 @@ public sealed class SilentHostsTests
     };
 
     [Fact]
-    public void TheDisksOfSilentHostsAreSilentWhateverTheMemberSays()
+    public void DisksOfAnExpiredHostCountAsSilentEvenIfStatReportsNoneExpired()
     {
         var snapshot = Healthy()
             .Says(0, Leader(1, 5, [1, 2, 3]).WithSpace(Started))
@@ -37,7 +37,7 @@ public sealed class SilentHostsTests
     }
 
     [Fact]
-    public void AUnitIsMissingOnceIfItsHostIsSilentAndItsDiskBroken()
+    public void UnitOnABrokenDiskOfAnExpiredHostIsCountedAsMissingOnce()
     {
         var volume = new VolumeRow(1, 2, Missing: 0)
         {

@@ -5,7 +5,7 @@ namespace Clustermgr.Tests.Analysis;
 public sealed class StalenessTests
 {
     [Fact]
-    public void AMembersAnswerStaysForTwoFailedPollsAndGoesWithTheThird()
+    public void MemberDataBecomesStaleAfterThreeFailedPolls()
     {
         var twice = Healthy().Fails(0, Outcome.Timeout, times: 2);
         Assert.NotNull(twice.Members[0].Reading);
@@ -14,7 +14,7 @@ public sealed class StalenessTests
     }
 
     [Fact]
-    public void OneGoodAnswerStartsTheCountAnew()
+    public void SuccessfulPollResetsTheFailureCount()
     {
         var after = Healthy()
             .Fails(1, Outcome.Timeout, times: 2)
@@ -36,7 +36,7 @@ public sealed class StalenessTests
     }
 
     [Fact]
-    public void TheLastSuccessIsTheLastOwnAnswerNotTheLastPoll()
+    public void LastSuccessTimeIgnoresFailedPolls()
     {
         var tally = Healthy().Says(1, Follower(2, 5, 1), at: 5).Fails(1, Outcome.Timeout, at: 10).Members[1].Tallies[
             (int)Endpoint.Stat
@@ -46,7 +46,7 @@ public sealed class StalenessTests
     }
 
     [Fact]
-    public void ASwitchThatCouldNotBeReadForThreeIntervalsIsUnknown()
+    public void TaskSwitchIsUnknownAfterThreeIntervalsWithoutARead()
     {
         var read = Healthy().Apply("disk_repair", new SwitchReading("true"), Start);
         Assert.Equal(SwitchState.Enabled, State(read.Says(0, Leader(1, 5, [1, 2, 3]), at: 90)));
@@ -57,7 +57,7 @@ public sealed class StalenessTests
     }
 
     [Fact]
-    public void DisksAndServicesThatCouldNotBeReadForThreeIntervalsGo()
+    public void DisksAndServicesAreDroppedAfterThreeIntervalsWithoutARead()
     {
         var disk = new DiskReading(5, "http://h", "/d", "z0", "r", false);
         var read = Healthy()
@@ -76,7 +76,7 @@ public sealed class StalenessTests
     }
 
     [Fact]
-    public void AFlickerOfActiveIsNoSilence()
+    public void PeerCountsAsInactiveOnlyAfterFifteenSecondsOfInactiveReadings()
     {
         var silent = Leader(1, 5, [Peer(1), Peer(2, active: false), Peer(3)]);
         var snapshot = Healthy();
@@ -92,7 +92,7 @@ public sealed class StalenessTests
     }
 
     [Fact]
-    public void TwoFlickersInARowOfSlowPollsAreNoSilence()
+    public void PeerCountsAsInactiveOnlyAfterThreeReadingsWhenPollsAreSlow()
     {
         var silent = Leader(1, 5, [Peer(1), Peer(2, active: false), Peer(3)]);
         var snapshot = Healthy().Says(0, silent, 15).Says(0, silent, 30);
@@ -101,7 +101,7 @@ public sealed class StalenessTests
     }
 
     [Fact]
-    public void WhatOneLeaderCountedIsVoidUnderTheNext()
+    public void UnconfirmedPeerInactivityIsResetByALeaderChange()
     {
         var silent = new[] { Peer(1), Peer(2), Peer(3, active: false) };
         var snapshot = Healthy().Says(0, Leader(1, 5, silent), 5).Says(0, Leader(1, 5, silent), 12);
@@ -110,7 +110,7 @@ public sealed class StalenessTests
     }
 
     [Fact]
-    public void APeerThatWasSilentIsSilentUnderTheNextLeaderToo()
+    public void InactivePeerStaysInactiveAfterALeaderChange()
     {
         var silent = new[] { Peer(1), Peer(2), Peer(3, active: false) };
         var snapshot = Healthy();
@@ -125,7 +125,7 @@ public sealed class StalenessTests
     /// <summary>Right after the exporter starts, active=false could be a momentary flicker or a week-long
     /// outage.</summary>
     [Fact]
-    public void WhetherAPeerIsSilentIsUnknownAtFirst()
+    public void InactivePeerInTheFirstPollIsUnknownUnlessItIsDownOrPartitioned()
     {
         var silent = Leader(1, 5, [Peer(1), Peer(2), Peer(3, active: false)]);
         var snapshot = Of("a", "b", "c").Says(0, silent).Says(1, Follower(2, 5, 1)).Says(2, Follower(3, 5, 1));
@@ -139,7 +139,7 @@ public sealed class StalenessTests
     }
 
     [Fact]
-    public void TheLeadersOwnRowIsActiveByDefinition()
+    public void LeadersOwnPeerEntryAlwaysCountsAsActive()
     {
         var own = Leader(1, 5, [Peer(1, active: false, state: PeerState.Probe), Peer(2), Peer(3)]);
         var snapshot = Healthy();

@@ -8,7 +8,7 @@ namespace Clustermgr.Tests.Analysis;
 public sealed class StorageConditionsTests
 {
     [Fact]
-    public void AnIdcWithoutALiveProxyIsCutOffFromItsData()
+    public void ProxiesDownHoldsForAnIdcWithoutALiveProxy()
     {
         ServiceInstance[] proxies = [new("PROXY", "http://10.3.0.1", "z0"), new("PROXY", "http://10.3.1.1", "z1")];
 
@@ -24,7 +24,7 @@ public sealed class StorageConditionsTests
     [InlineData("z0", "No client in z0 can write or read: all proxies in z0 are down")]
     [InlineData("region-one-zone-a", "No client in region-one-zone-a can write or read: all proxies in…")]
     [InlineData("a-name-that-is-longer-than-any-title-can-be-and-nobody-would-choose-it-for-an-idc", "No client in…")]
-    public void ATitleNamesTheIdcInAtMost80Characters(string idc, string title)
+    public void IncidentTitleWithALongIdcNameIsTruncatedTo80Characters(string idc, string title)
     {
         ServiceInstance[] proxies = [new("PROXY", "http://10.3.0.1", idc), new("PROXY", "http://10.3.1.1", "z1")];
         var snapshot = Healthy().WithProxies(proxies, _ => true).WithProxies(proxies, proxy => proxy.Idc == "z1");
@@ -41,7 +41,7 @@ public sealed class StorageConditionsTests
     }
 
     [Fact]
-    public void ProxiesThatAreNotAskedAnyMoreLiveIfClustermgrSaysSo()
+    public void ProxyStateFollowsClustermgrOnceProbesAreDisabled()
     {
         ServiceInstance[] proxies = [new("PROXY", "http://10.3.0.1", "z0")];
         var asked = Of(Rules with { SchedulerInterval = TimeSpan.FromSeconds(30) }, "a", "b", "c")
@@ -60,7 +60,7 @@ public sealed class StorageConditionsTests
     /// <summary>A follower reports no space right after installing a snapshot. A freshly started exporter cannot
     /// distinguish that from a fault that has lasted for hours.</summary>
     [Fact]
-    public void AfterARestartItIsUnknownWhetherAFollowerTurnsClientsAway()
+    public void ClientsCannotWriteIsUnknownIfAFollowerHasNoSpaceAtStartup()
     {
         var idc = new IdcReading
         {
@@ -78,7 +78,7 @@ public sealed class StorageConditionsTests
 
     /// <summary>The leader may refresh its statistics up to five minutes after the follower does.</summary>
     [Fact]
-    public void AFollowerThatLacksAHostWhichIsDownTurnsClientsAwayForLong()
+    public void ClientsCannotWriteHoldsIfAFollowerHasNoSpaceAndABlobnodeExpired()
     {
         var idc = new IdcReading
         {
@@ -99,7 +99,7 @@ public sealed class StorageConditionsTests
     }
 
     [Fact]
-    public void BeforeTheDisksAreListedTheRiskIsUnknown() =>
+    public void VolumeRiskIsUnknownUntilTheDisksAreListed() =>
         Assert.Equal(ConditionState.Unknown, GetState(Healthy(), "volume_at_risk"));
 
     [Theory]
@@ -122,11 +122,14 @@ public sealed class StorageConditionsTests
         "task_switch_off: volume_inspect is unset. If it stays off, damaged data is not found. If it should be off, set it to "
             + "disabled under tasks in the exporter's configuration."
     )]
-    public void ASwitchThatIsOffIsToldWhereNobodyWouldNotice(string key, string? value, string? expected) =>
-        AssertHolds(Healthy().Apply(key, new SwitchReading(value), Start), expected is null ? [] : [expected]);
+    public void IneffectiveSwitchesAndDisabledProtectiveTasksRaiseConditions(
+        string key,
+        string? value,
+        string? expected
+    ) => AssertHolds(Healthy().Apply(key, new SwitchReading(value), Start), expected is null ? [] : [expected]);
 
     [Fact]
-    public void BrokenDisksAreNotRepairedWhileTheSwitchIsOff()
+    public void BrokenDisksRaiseAnExtraConditionWhileDiskRepairIsDisabled()
     {
         var disks = new IdcReading
         {
@@ -148,7 +151,7 @@ public sealed class StorageConditionsTests
     }
 
     [Fact]
-    public void ADiskIsNotPulledBeforeItIsKnownToBeEmpty()
+    public void DiskNotReplacedWarnsAgainstPullingADiskNotKnownToBeEmpty()
     {
         var repaired = new DiskList(Start, [new DiskReading(5, "http://h", "/d5", "z0", "r", false)], false);
 
@@ -161,7 +164,7 @@ public sealed class StorageConditionsTests
 
     /// <summary>EC6P6 survives the loss of six units.</summary>
     [Fact]
-    public void WhileTheRiskIsUnknownAScanTellsWhatVolumesCanStillLose()
+    public void VolumeScanSuppliesTheRiskWhileDiskListsAreUnknown()
     {
         const string WorstCase = "Units on unavailable or corrupt disks count as lost.";
         var counts = new Dictionary<(int CodeMode, int Missing), long>

@@ -21,7 +21,7 @@ public sealed class VolumeStockTests
     [InlineData(1, -5, 10, false)] // 13 of 18 units, and a write needs 14
     [InlineData(3, 0, 10, false)] // locked
     [InlineData(1, 0, 0, false)] // full
-    public void OnlyVolumesOfEnabledCodeModesCount(int status, int health, long free, bool isAllocatable)
+    public void OnlyVolumesOfEnabledCodeModesCountAsAllocatable(int status, int health, long free, bool isAllocatable)
     {
         var snapshot = Stocked(
             new VolumeRow(1, Old, 0)
@@ -52,7 +52,7 @@ public sealed class VolumeStockTests
     [InlineData(1, 0, false)]
     [InlineData(5, 4, true)] // 14 of 18 units, local parity included
     [InlineData(5, 5, false)]
-    public void AVolumeIsAllocatableAsClustermgrDecidesIt(long freeGib, int missing, bool isAllocatable)
+    public void VolumeIsAllocatableOnlyWithEnoughFreeSpaceAndLiveUnits(long freeGib, int missing, bool isAllocatable)
     {
         var volume = new VolumeRow(1, New, missing)
         {
@@ -75,7 +75,7 @@ public sealed class VolumeStockTests
     [InlineData(6, 2, "not with EC12P4: the proxies have no volume to write to")]
     [InlineData(0, 2, "yes")]
     [InlineData(0, 3, "no: the proxies have no volume to write to")]
-    public void ACodeModeThatNobodyUsesMattersOnlyIfThereIsNoOther(long used, int otherStatus, string expected)
+    public void UnusedCodeModeWithoutVolumesMattersOnlyIfNoOtherIsWritable(long used, int otherStatus, string expected)
     {
         var (small, large) = (CodeMode.Find("EC12P4")!, CodeMode.Find("EC6P6")!);
         var snapshot = Stocked(
@@ -102,7 +102,7 @@ public sealed class VolumeStockTests
     }
 
     [Fact]
-    public void AsLongAsNotAllVolumesWereSeenItIsUnknown()
+    public void NoAllocatableVolumesIsUnknownUntilAllVolumesWereListed()
     {
         var snapshot = Stocked();
 

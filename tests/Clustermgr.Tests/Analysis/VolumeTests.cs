@@ -17,7 +17,7 @@ public sealed class VolumeTests
     [InlineData(15, "EC24P8", 8, 2)]
     [InlineData(100, "Replica3", 2, 0)]
     [InlineData(202, "Replica4TwoAZ", 3, 1)]
-    public void AModeSurvivesWhatItsParitySays(int number, string name, int data, int writes)
+    public void CodeModeToleratesLossesAccordingToItsParityAndPutQuorum(int number, string name, int data, int writes)
     {
         var mode = CodeMode.Find(number)!;
         Assert.Equal((name, data, writes), (mode.Name, mode.DataLeft(0), mode.WritesLeft(0)));
@@ -26,7 +26,7 @@ public sealed class VolumeTests
     }
 
     [Fact]
-    public void AModeOfTheSitesOwnIsCountedAndNotGuessed()
+    public void VolumesOfACustomCodeModeAreCountedAsUnknown()
     {
         Assert.Null(CodeMode.Find(240));
         var scan = Scan(new(1, 240, 3), new(2, 2, 0));
@@ -35,7 +35,7 @@ public sealed class VolumeTests
     }
 
     [Fact]
-    public void TheWorstAreThoseWithTheLeastLeftWhateverTheirCode()
+    public void WorstVolumesAreOrderedByRemainingToleranceAcrossCodeModes()
     {
         var scan = Scan(new(1, 2, 3), new(2, 11, 3), new(3, 2, 7), new(4, 2, 0), new(5, 240, 9));
         Assert.Equal([3UL, 2, 1, 5], scan.Worst.Select(volume => volume.Id));
@@ -44,13 +44,13 @@ public sealed class VolumeTests
     }
 
     [Fact]
-    public void WithoutAHostEachOfItsUnitsIsMissingButThoseThatAreAlready()
+    public void HostRemovalDoesNotCountAlreadyMissingUnitsTwice()
     {
         var snapshot = Cluster
             .Healthy()
             .Fold(DiskState.Broken, new DiskList(Cluster.Start, [Disk(1, "10.1.0.1", 0)], false));
-        var what = new RemovalImpact(ClusterAnalysis.FromSnapshot(snapshot), ["10.1.0.1:8889"], []);
-        what.Add(
+        var impact = new RemovalImpact(ClusterAnalysis.FromSnapshot(snapshot), ["10.1.0.1:8889"], []);
+        impact.Add(
             Page(
                 // Volume 1 has two units on the host. The unit on the broken disk is already missing.
                 Row(1, 11, 1, (1, "http://10.1.0.1:8889"), (2, "http://10.1.0.1:8889/"), (9, "http://10.1.0.2:8889")),
@@ -59,10 +59,10 @@ public sealed class VolumeTests
                 Row(3, 11, 3, (2, "http://10.1.0.1:8889"))
             )
         );
-        Assert.Equal([new CodeModeImpact("EC3P3", 3, NothingLeft: 1, DataLost: 1, WritesStop: 1)], what.Modes);
-        Assert.True(what.IsHarmful);
-        Assert.Equal([(3UL, 4), (4UL, 3)], what.Worst.Select(one => (one.Id, one.Damage.Missing)));
-        Assert.Empty(what.Unmatched);
+        Assert.Equal([new CodeModeImpact("EC3P3", 3, NothingLeft: 1, DataLost: 1, WritesStop: 1)], impact.Modes);
+        Assert.True(impact.IsHarmful);
+        Assert.Equal([(3UL, 4), (4UL, 3)], impact.Worst.Select(volume => (volume.Id, volume.Damage.Missing)));
+        Assert.Empty(impact.Unmatched);
     }
 
     [Theory]
@@ -78,18 +78,18 @@ public sealed class VolumeTests
     }
 
     [Fact]
-    public void WhatNoUnitLiesOnIsSaid()
+    public void RemovalImpactListsHostsAndDisksThatHoldNoUnits()
     {
-        var what = new RemovalImpact(ClusterAnalysis.FromSnapshot(Cluster.Healthy()), ["10.9.9.9:1"], [7, 9]);
-        what.Add(Page(Row(1, 11, 0, (9, "http://10.1.0.2:8889"))));
-        Assert.Equal(["10.9.9.9:1", "disk 7"], what.Unmatched);
-        Assert.False(what.IsHarmful);
+        var impact = new RemovalImpact(ClusterAnalysis.FromSnapshot(Cluster.Healthy()), ["10.9.9.9:1"], [7, 9]);
+        impact.Add(Page(Row(1, 11, 0, (9, "http://10.1.0.2:8889"))));
+        Assert.Equal(["10.9.9.9:1", "disk 7"], impact.Unmatched);
+        Assert.False(impact.IsHarmful);
     }
 
     /// <summary>The median is 100 free chunks, so 10 are enough and 9 are too few. Read-only disks do not
     /// count.</summary>
     [Fact]
-    public void AHostIsShortBelowATenthOfTheMedian()
+    public void HostIsShortOfChunksBelowATenthOfTheMedian()
     {
         var chunks = Hosts(
             Disk(1, "a", 60),
@@ -113,7 +113,7 @@ public sealed class VolumeTests
 
     /// <summary>clustermgr places units by the larger of the free and the oversold free chunk counts.</summary>
     [Fact]
-    public void OversoldChunksCanBeUsed() =>
+    public void OversoldChunksCountAsFree() =>
         Assert.Equal(
             [80, 70],
             Hosts(Disk(1, "a", 20) with { OversoldFreeChunks = 80 }, Disk(2, "b", 70) with { OversoldFreeChunks = 0 })
@@ -124,11 +124,11 @@ public sealed class VolumeTests
     [Theory]
     [InlineData(9, 0)] // a tenth of the median is less than one chunk
     [InlineData(10, 1)]
-    public void AFullClusterHasNoHostThatIsShort(long others, int expected) =>
+    public void NoHostIsShortOfChunksWhenTheWholeClusterIsFull(long others, int expected) =>
         Assert.Equal(expected, Hosts(Disk(1, "a", 0), Disk(2, "b", others), Disk(3, "c", others)).Sparse.Length);
 
     [Fact]
-    public void AbsurdChunksOverflowIntoNothing()
+    public void HugeChunkCountsSaturateInsteadOfOverflowing()
     {
         var chunks = Hosts(Disk(1, "a", long.MaxValue), Disk(2, "a", long.MaxValue), Disk(3, "b", 1));
         Assert.Equal(1, chunks.Median);
@@ -137,7 +137,7 @@ public sealed class VolumeTests
     }
 
     [Fact]
-    public void AHostWithADiskThatDoesNotTellIsInNoFigure()
+    public void HostWithAnUnknownChunkCountIsExcludedFromTheStatistics()
     {
         var chunks = Hosts(Disk(1, "a", 50), Disk(2, "a", 0) with { FreeChunks = null }, Disk(3, "b", 70));
 

@@ -7,11 +7,11 @@ public sealed class AuthTokenTests : AskingTests
     [Theory]
     [InlineData("/stat", "APFTZQAAAACHT8VHY5ieS7Py-0BWC1tt")]
     [InlineData("/config/getkey=disk_repair", "APFTZQAAAACoFdo1E5ShRhgX5qGiUd1q")]
-    public void TheTokenIsTheOneThatARealServerTook(string param, string token) =>
+    public void TokenMatchesValuesThatARealServerAccepted(string param, string token) =>
         Assert.Equal(token, AuthToken.Create(param, 1_700_000_000, "testsecret"));
 
     [Fact]
-    public void TheTokenIsSafeInAHeaderWhateverTheTimeAndTheSecret()
+    public void TokenIsUrlSafeForAnyTimestampAndANonAsciiSecret()
     {
         for (var second = 0L; second < 500; second++)
         {
@@ -25,7 +25,7 @@ public sealed class AuthTokenTests : AskingTests
     [InlineData("plain")]
     [InlineData("with space & ampersand=?#%20+/")]
     [InlineData("ключ")]
-    public async Task AServerThatComputesTheTokenItselfAgrees(string key)
+    public async Task ServerAcceptsTheTokenOnlyWithTheRightSecret(string key)
     {
         await using var server = new RawServer(async connection =>
         {
@@ -53,7 +53,7 @@ public sealed class AuthTokenTests : AskingTests
     [Theory]
     [InlineData("z0/node-1")]
     [InlineData("z0/node-1/")]
-    public async Task BelowThePathOfAProxyTheTokenIsOfWhatTheMemberSees(string path)
+    public async Task TokenExcludesThePathPrefixOfAReverseProxy(string path)
     {
         var targets = new List<string>();
         await using var proxy = new RawServer(async connection =>
@@ -74,7 +74,7 @@ public sealed class AuthTokenTests : AskingTests
     [Theory]
     [InlineData("http://h:9998", "http://h:9998/service/register")]
     [InlineData("http://h:9998/z0/", "http://h:9998/z0/service/register")]
-    public void ACallIsBelowThePath(string url, string expected)
+    public void RequestUrlKeepsThePathPrefixOfTheMemberUrl(string url, string expected)
     {
         var options = new ClientOptions(new Uri(url), null, TimeSpan.FromSeconds(1), 1);
         Assert.Equal(expected, $"{options.At("/service/register")}");

@@ -14,9 +14,9 @@ public sealed class DeadlineTests : AskingTests
             await Task.Delay(Timeout.InfiniteTimeSpan, ct);
             throw new InvalidOperationException("unreachable");
         };
-        var asking = Client(new Uri("http://127.0.0.1:1"), http: handler).GetStatAsync(Ct);
+        var pending = Client(new Uri("http://127.0.0.1:1"), http: handler).GetStatAsync(Ct);
         await Bounded(connecting.WaitAsync(Ct));
-        await TimesOutAsync(asking);
+        await TimesOutAsync(pending);
     }
 
     [Fact]
@@ -29,9 +29,9 @@ public sealed class DeadlineTests : AskingTests
             asked.SetResult();
             await connection.HangAsync();
         });
-        var asking = Client(server.Url).GetStatAsync(Ct);
+        var pending = Client(server.Url).GetStatAsync(Ct);
         await Bounded(asked.Task);
-        await TimesOutAsync(asking);
+        await TimesOutAsync(pending);
     }
 
     [Fact]
@@ -50,32 +50,32 @@ public sealed class DeadlineTests : AskingTests
                 await more.WaitAsync(connection.Stop);
             }
         });
-        var asking = Client(server.Url).GetStatAsync(Ct);
+        var pending = Client(server.Url).GetStatAsync(Ct);
         for (var second = 1; second <= 3; second++)
         {
             await Bounded(sent.WaitAsync(Ct));
-            Assert.False(asking.IsCompleted);
+            Assert.False(pending.IsCompleted);
             Clock.Advance(TimeSpan.FromSeconds(1));
             more.Release();
         }
-        Assert.Equal((Outcome.Timeout, TimeSpan.FromSeconds(3)), Ended(await Bounded(asking)));
+        Assert.Equal((Outcome.Timeout, TimeSpan.FromSeconds(3)), Ended(await Bounded(pending)));
     }
 
     [Theory]
     [InlineData(200)]
     [InlineData(500)]
-    public async Task AHalfBodyAndThenSilenceTimesOutAndSaysHowFarItCame(int status)
+    public async Task StalledBodyTimesOutAndReportsTheBytesReceived(int status)
     {
         var reading = new StalledStream("{\"raft_status\""u8.ToArray(), observesCancellation: true);
         using var http = new StreamHandler(status, reading);
-        var asking = Client(new Uri("http://a:1"), http: http).GetStatAsync(Ct);
+        var pending = Client(new Uri("http://a:1"), http: http).GetStatAsync(Ct);
         await Bounded(reading.Stalled.Task);
         Clock.Advance(TimeSpan.FromSeconds(3));
-        Is(Outcome.Timeout, "only 14 bytes of the body came within 3 s", await Bounded(asking));
+        Is(Outcome.Timeout, "only 14 bytes of the body came within 3 s", await Bounded(pending));
     }
 
     [Fact]
-    public async Task TheCallerWhoGivesUpGetsAnExceptionAtOnce()
+    public async Task CancellationThrowsImmediatelyWhileWaitingForHeaders()
     {
         var asked = new TaskCompletionSource();
         await using var server = new RawServer(async connection =>
@@ -85,28 +85,28 @@ public sealed class DeadlineTests : AskingTests
             await connection.HangAsync();
         });
         using var caller = new CancellationTokenSource();
-        var asking = Client(server.Url).GetStatAsync(caller.Token);
+        var pending = Client(server.Url).GetStatAsync(caller.Token);
         await Bounded(asked.Task);
         await caller.CancelAsync();
-        var thrown = await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Bounded(asking));
+        var thrown = await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Bounded(pending));
         Assert.Equal(caller.Token, thrown.CancellationToken);
     }
 
     [Fact]
-    public async Task TheCallerWhoGivesUpInTheMiddleOfABodyGetsAnException()
+    public async Task CancellationThrowsWhileReadingTheBody()
     {
         var reading = new StalledStream("{"u8.ToArray(), observesCancellation: true);
         using var http = new StreamHandler(200, reading);
         using var caller = new CancellationTokenSource();
-        var asking = Client(new Uri("http://a:1"), http: http).GetStatAsync(caller.Token);
+        var pending = Client(new Uri("http://a:1"), http: http).GetStatAsync(caller.Token);
         await Bounded(reading.Stalled.Task);
         await caller.CancelAsync();
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Bounded(asking));
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Bounded(pending));
     }
 
     /// <summary>A transport may ignore cancellation, for example while it waits for a lock.</summary>
     [Fact]
-    public async Task ATransportThatNeverReturnsCostsItsDeadlineAndWhatComesTooLateIsClosed()
+    public async Task HungTransportTimesOutAndItsLateResponseIsDisposed()
     {
         var late = new StalledStream([], observesCancellation: true);
         using var http = new HangingHandler();
@@ -121,26 +121,26 @@ public sealed class DeadlineTests : AskingTests
     [Theory]
     [InlineData(200)]
     [InlineData(500)]
-    public async Task ABodyWhoseReadNeverReturnsCostsItsDeadline(int status)
+    public async Task BodyReadThatIgnoresCancellationStillTimesOut(int status)
     {
         var reading = new StalledStream("{\"raft_status\""u8.ToArray(), observesCancellation: false);
         using var http = new StreamHandler(status, reading);
-        var asking = Client(new Uri("http://a:1"), http: http).GetStatAsync(Ct);
+        var pending = Client(new Uri("http://a:1"), http: http).GetStatAsync(Ct);
         await Bounded(reading.Stalled.Task);
         Clock.Advance(TimeSpan.FromSeconds(3));
-        Is(Outcome.Timeout, "only 14 bytes of the body came within 3 s", await Bounded(asking));
+        Is(Outcome.Timeout, "only 14 bytes of the body came within 3 s", await Bounded(pending));
     }
 
     /// <summary>An abandoned read may still write to its buffer, so the buffer must not be reused.</summary>
     [Fact]
-    public async Task ABufferThatAnAbandonedReadMayStillWriteToIsNeverUsedAgain()
+    public async Task BufferOfAnAbandonedReadIsNotReturnedToThePool()
     {
         var reading = new StalledStream([], observesCancellation: false);
         using var http = new StreamHandler(200, reading);
-        var asking = Client(new Uri("http://a:1"), http: http).GetStatAsync(Ct);
+        var pending = Client(new Uri("http://a:1"), http: http).GetStatAsync(Ct);
         await Bounded(reading.Stalled.Task);
         Clock.Advance(TimeSpan.FromSeconds(3));
-        await Bounded(asking);
+        await Bounded(pending);
 
         var rented = Enumerable
             .Range(0, 64)
@@ -155,18 +155,18 @@ public sealed class DeadlineTests : AskingTests
     }
 
     [Fact]
-    public async Task ACallerWhoGivesUpIsNotKeptByATransportThatHearsNothing()
+    public async Task CancellationThrowsEvenIfTheTransportIgnoresIt()
     {
         using var http = new HangingHandler();
         using var caller = new CancellationTokenSource();
-        var asking = Client(new Uri("http://a:1"), http: http).GetStatAsync(caller.Token);
+        var pending = Client(new Uri("http://a:1"), http: http).GetStatAsync(caller.Token);
         await caller.CancelAsync();
-        var thrown = await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Bounded(asking));
+        var thrown = await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Bounded(pending));
         Assert.Equal(caller.Token, thrown.CancellationToken);
     }
 
     [Fact]
-    public async Task ACallerWhoHasGivenUpAlreadyAsksNothing()
+    public async Task AlreadyCancelledRequestOpensNoConnection()
     {
         await using var server = RawServer.Once(RawServer.Response(200, SmallStat));
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
@@ -175,12 +175,12 @@ public sealed class DeadlineTests : AskingTests
         Assert.Equal(0, server.Connections);
     }
 
-    private async Task TimesOutAsync(Task<Answer<StatReading>> asking)
+    private async Task TimesOutAsync(Task<Answer<StatReading>> pending)
     {
         Clock.Advance(TimeSpan.FromSeconds(3) - TimeSpan.FromTicks(1));
-        Assert.False(asking.IsCompleted);
+        Assert.False(pending.IsCompleted);
         Clock.Advance(TimeSpan.FromTicks(1));
-        var answer = await Bounded(asking);
+        var answer = await Bounded(pending);
         Is(Outcome.Timeout, "no answer within 3 s", answer);
         Assert.Equal(TimeSpan.FromSeconds(3), answer.Took);
     }

@@ -17,7 +17,7 @@ public sealed class HappyEyeballsConnectorTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task AnAddressThatDropsEverythingCostsAQuarterOfASecondOnce()
+    public async Task BlackholedAddressDelaysOnlyTheFirstConnection()
     {
         _dropping.Add("10.0.0.1");
         var connecting = ConnectAsync("10.0.0.1", "10.0.0.2");
@@ -32,14 +32,14 @@ public sealed class HappyEyeballsConnectorTests
     }
 
     [Fact]
-    public async Task OneThatRefusesCostsNothing()
+    public async Task NextAddressIsTriedImmediatelyAfterARefusal()
     {
         _refusing.Add("10.0.0.1");
         Assert.Equal("10.0.0.2", ((Made)await Bounded(ConnectAsync("10.0.0.1", "10.0.0.2"))).Address);
     }
 
     [Fact]
-    public async Task WhereAllRefuseTheFirstFailureIsTold()
+    public async Task ConnectFailsAsRefusedWhenAllAddressesRefuse()
     {
         _refusing.UnionWith(["10.0.0.1", "10.0.0.2", "10.0.0.3"]);
         var e = await Assert.ThrowsAsync<SocketException>(() =>
@@ -50,7 +50,7 @@ public sealed class HappyEyeballsConnectorTests
     }
 
     [Fact]
-    public async Task WhereAllDropItEndsAtTheCallersDeadlineAndLeavesNothingOpen()
+    public async Task ConnectIsCancelledWithoutLeaksWhenAllAddressesAreBlackholed()
     {
         _dropping.UnionWith(["10.0.0.1", "10.0.0.2"]);
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(Ct);
@@ -70,7 +70,7 @@ public sealed class HappyEyeballsConnectorTests
     }
 
     [Fact]
-    public async Task TheKindsOfAddressTakeTurns()
+    public async Task Ipv6AndIpv4AddressesAreTriedAlternately()
     {
         _refusing.UnionWith(["10.0.0.1", "10.0.0.2", "fd00::1", "fd00::2"]);
         await Assert.ThrowsAsync<SocketException>(() =>
@@ -80,7 +80,7 @@ public sealed class HappyEyeballsConnectorTests
     }
 
     [Fact]
-    public async Task AnAddressThatWorkedAndIsGoneIsNoLongerTried()
+    public async Task RememberedAddressIsNotTriedOnceDnsNoLongerReturnsIt()
     {
         _refusing.Add("10.0.0.1");
         await Bounded(ConnectAsync("10.0.0.1", "10.0.0.2"));
@@ -93,7 +93,7 @@ public sealed class HappyEyeballsConnectorTests
     /// <summary>Uses real sockets: the first of two addresses refuses the connection, and the member listens on the
     /// second.</summary>
     [Fact]
-    public async Task AMemberOfTwoAddressesAnswersByTheSecond()
+    public async Task MemberIsReachedAtItsSecondAddressWhenTheFirstRefuses()
     {
         await using var server = RawServer.Once(
             "HTTP/1.1 200 OK\r\nContent-Length: " + AskingTests.SmallStat.Length + "\r\n\r\n" + AskingTests.SmallStat

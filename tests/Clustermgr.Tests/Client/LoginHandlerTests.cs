@@ -18,7 +18,13 @@ public sealed class LoginHandlerTests
     [InlineData("POST", 302, "/prefix/api", Start, true)]
     [InlineData("GET", 302, "/prefix/api", "http://am:9093/prefix/api", true)]
     [InlineData("GET", 307, "file:///etc/passwd", Start, true)]
-    public async Task ARedirectIsFollowed(string method, int status, string location, string last, bool hasLogin)
+    public async Task RedirectKeepsMethodAndBodyAndSendsCredentialsOnlyToTheSameHost(
+        string method,
+        int status,
+        string location,
+        string last,
+        bool hasLogin
+    )
     {
         using var server = new RedirectingHandler(status, location);
         using var client = new HttpMessageInvoker(new LoginHandler(new(null, new Secret("t0ken")), server));
@@ -33,7 +39,7 @@ public sealed class LoginHandlerTests
     }
 
     [Fact]
-    public async Task AnEncryptedLoginIsNeverSentInPlainText()
+    public async Task CredentialsAreDroppedOnARedirectFromHttpsToHttp()
     {
         using var server = new RedirectingHandler(307, "http://am/api");
         using var client = new HttpMessageInvoker(new LoginHandler(new(null, new Secret("t0ken")), server));
@@ -44,7 +50,7 @@ public sealed class LoginHandlerTests
     }
 
     [Fact]
-    public async Task ACircleEnds()
+    public async Task RedirectLoopStopsAfterFiveRedirects()
     {
         using var server = new RedirectingHandler(307, "/api", always: true);
         using var client = new HttpMessageInvoker(new LoginHandler(null, server));

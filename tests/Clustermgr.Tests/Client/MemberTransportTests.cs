@@ -11,7 +11,7 @@ public sealed class MemberTransportTests : AskingTests
     [InlineData("PUT")]
     [InlineData("DELETE")]
     [InlineData("HEAD")]
-    public async Task NothingButAGetEverLeavesForAMember(string method)
+    public async Task MemberTransportRejectsEveryMethodExceptGet(string method)
     {
         await using var server = RawServer.Always(Stat);
         using var http = new HttpMessageInvoker(MemberTransport.Create(null, new NameResolver()));
@@ -23,7 +23,7 @@ public sealed class MemberTransportTests : AskingTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task BehindOneProxyAMemberThatHangsHoldsUpNoOther(bool byProxyUrl)
+    public async Task HungMemberDoesNotDelayOtherMembersBehindTheSameProxy(bool byProxyUrl)
     {
         await using var proxy = new RawServer(async connection =>
         {

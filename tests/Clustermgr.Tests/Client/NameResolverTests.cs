@@ -13,7 +13,7 @@ public sealed class NameResolverTests : AskingTests
     public NameResolverTests() => _names = new NameResolver(host => _lookups.GetOrAdd(host, _ => new()).Task);
 
     [Fact]
-    public async Task WhileThirtyNamesHangAMemberByAddressIsAnsweredAndEachNameKeepsItsOwnDeadline()
+    public async Task HungLookupsTimeOutWithoutDelayingAMemberGivenByIpAddress()
     {
         await using var server = RawServer.Always(RawServer.Response(200, SmallStat));
         using var http = MemberTransport.Create(null, _names);
@@ -24,7 +24,7 @@ public sealed class NameResolverTests : AskingTests
 
         Assert.Equal(Outcome.Ok, (await Bounded(Client(server.Url, http: http).GetStatAsync(Ct))).Outcome);
         await Wait.UntilAsync(() => _lookups.Count >= NameResolver.MaxLookups); // lookups start on other threads
-        Assert.DoesNotContain(named, asking => asking.IsCompleted);
+        Assert.DoesNotContain(named, pending => pending.IsCompleted);
         Clock.Advance(TimeSpan.FromSeconds(3));
 
         Assert.All(
@@ -35,7 +35,7 @@ public sealed class NameResolverTests : AskingTests
     }
 
     [Fact]
-    public async Task WhileNamesHangAnotherKeepsItsLastAddresses()
+    public async Task LastKnownAddressesAreUsedWhileAllLookupSlotsAreHung()
     {
         var known = _names.ResolveAsync("known.example", Ct);
         _lookups["known.example"].SetResult(Loopback);
@@ -50,7 +50,7 @@ public sealed class NameResolverTests : AskingTests
     }
 
     [Fact]
-    public async Task ANameIsLookedUpAndItsMemberAnswers()
+    public async Task MemberIsReachedByItsHostName()
     {
         await using var server = RawServer.Always(RawServer.Response(200, SmallStat));
         using var http = MemberTransport.Create(null, new NameResolver(_ => Task.FromResult(Loopback)));
@@ -62,7 +62,7 @@ public sealed class NameResolverTests : AskingTests
     [InlineData(SocketError.HostNotFound)]
     [InlineData(SocketError.TryAgain)]
     [InlineData(SocketError.NoData)]
-    public async Task WhateverTheResolverFailsWithIsDns(SocketError error)
+    public async Task EveryResolverErrorHasTheOutcomeDns(SocketError error)
     {
         var names = new NameResolver(_ => Task.FromException<IPAddress[]>(new SocketException((int)error)));
         using var http = MemberTransport.Create(null, names);
@@ -74,7 +74,7 @@ public sealed class NameResolverTests : AskingTests
     }
 
     [Fact]
-    public async Task ANameWithoutAnAddressIsDns()
+    public async Task NameWithoutAddressesHasTheOutcomeDns()
     {
         using var http = MemberTransport.Create(null, new NameResolver(_ => Task.FromResult<IPAddress[]>([])));
         Assert.Equal(
@@ -84,7 +84,7 @@ public sealed class NameResolverTests : AskingTests
     }
 
     [Fact]
-    public async Task ASlotComesBackWhenTheResolverReturnsAndNotWhenItsAskerGivesUp()
+    public async Task LookupSlotIsFreedWhenTheLookupEndsNotWhenTheCallerCancels()
     {
         using var impatient = new CancellationTokenSource();
         var hung = Enumerable
@@ -92,9 +92,9 @@ public sealed class NameResolverTests : AskingTests
             .Select(i => _names.ResolveAsync($"n{i}", impatient.Token))
             .ToList();
         await impatient.CancelAsync();
-        foreach (var asking in hung)
+        foreach (var pending in hung)
         {
-            await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Bounded(asking));
+            await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Bounded(pending));
         }
         var ninth = _names.ResolveAsync("ninth", Ct);
         Assert.DoesNotContain("ninth", _lookups.Keys);
@@ -116,7 +116,7 @@ public sealed class NameResolverTests : AskingTests
     }
 
     [Fact]
-    public async Task WhoWaitsForASlotGivesUpWithHisOwnToken()
+    public async Task WaitForALookupSlotCanBeCancelled()
     {
         for (var i = 0; i < NameResolver.MaxLookups; i++)
         {
@@ -132,7 +132,7 @@ public sealed class NameResolverTests : AskingTests
     }
 
     [Fact]
-    public async Task OneNameTakesOneSlotHoweverManyAskForItAndIsLookedUpAnewAfterwards()
+    public async Task ConcurrentRequestsForOneNameShareOneLookup()
     {
         var calls = 0;
         var lookup = new TaskCompletionSource<IPAddress[]>();
@@ -141,10 +141,13 @@ public sealed class NameResolverTests : AskingTests
             calls++;
             return lookup.Task;
         });
-        var asking = Enumerable.Range(0, 20).Select(i => names.ResolveAsync(i % 2 == 0 ? "cm-1" : "CM-1", Ct)).ToList();
+        var pending = Enumerable
+            .Range(0, 20)
+            .Select(i => names.ResolveAsync(i % 2 == 0 ? "cm-1" : "CM-1", Ct))
+            .ToList();
         Assert.Equal(1, calls);
         lookup.SetResult(Loopback);
-        Assert.All(await Bounded(Task.WhenAll(asking)), addresses => Assert.Equal(Loopback, addresses));
+        Assert.All(await Bounded(Task.WhenAll(pending)), addresses => Assert.Equal(Loopback, addresses));
         await Bounded(names.ResolveAsync("cm-1", Ct));
         Assert.Equal(2, calls);
     }
@@ -153,7 +156,7 @@ public sealed class NameResolverTests : AskingTests
     [InlineData("10.0.0.1")]
     [InlineData("::1")]
     [InlineData("[::1]")]
-    public async Task AnAddressIsNeverLookedUp(string host)
+    public async Task IpAddressIsNotLookedUp(string host)
     {
         Assert.Equal(IPAddress.Parse(host), Assert.Single(await Bounded(_names.ResolveAsync(host, Ct))));
         Assert.Empty(_lookups);

@@ -6,7 +6,7 @@ namespace Clustermgr.Tests.Client;
 public sealed class NetworkTests : AskingTests
 {
     [Fact]
-    public async Task NobodyListensIsRefused()
+    public async Task ClosedPortHasTheOutcomeRefused()
     {
         using var held = new Socket(SocketType.Stream, ProtocolType.Tcp);
         held.Bind(new IPEndPoint(IPAddress.Loopback, 0)); // bound but not listening: no other process can take the port
@@ -15,7 +15,7 @@ public sealed class NetworkTests : AskingTests
     }
 
     [Fact]
-    public async Task WhoAcceptsANewConnectionAndNeverAnswersHangs()
+    public async Task ServerThatAcceptsButNeverRespondsIsReportedAsHung()
     {
         var asked = new TaskCompletionSource();
         await using var server = new RawServer(async connection =>
@@ -24,16 +24,16 @@ public sealed class NetworkTests : AskingTests
             asked.SetResult();
             await connection.RequestAsync(); // waits until the client disconnects
         });
-        var asking = Client(server.Url).GetStatAsync(Ct);
+        var pending = Client(server.Url).GetStatAsync(Ct);
         await Bounded(asked.Task);
         Clock.Advance(TimeSpan.FromSeconds(3));
-        Assert.Equal((Outcome.Timeout, Unresponsiveness.Hangs), ToSilence(await Bounded(asking)));
+        Assert.Equal((Outcome.Timeout, Unresponsiveness.Hangs), ToSilence(await Bounded(pending)));
     }
 
     /// <summary>Simulates an unreachable host: the kernel drops SYN packets for a port whose accept queue is
     /// full.</summary>
     [Fact]
-    public async Task WhereNoPacketComesBackTheMachineHasVanished()
+    public async Task ConnectTimeoutIsReportedAsUnreachable()
     {
         using var port = new Socket(SocketType.Stream, ProtocolType.Tcp);
         port.Bind(new IPEndPoint(IPAddress.Loopback, 0));
@@ -42,18 +42,18 @@ public sealed class NetworkTests : AskingTests
         await queued.ConnectAsync(port.LocalEndPoint!, Ct);
         var number = ((IPEndPoint)port.LocalEndPoint!).Port;
 
-        var asking = Client(new Uri($"http://127.0.0.1:{number}")).GetStatAsync(Ct);
+        var pending = Client(new Uri($"http://127.0.0.1:{number}")).GetStatAsync(Ct);
         while (
             !IPGlobalProperties
                 .GetIPGlobalProperties()
                 .GetActiveTcpConnections()
-                .Any(one => one.State == TcpState.SynSent && one.RemoteEndPoint.Port == number)
+                .Any(connection => connection.State == TcpState.SynSent && connection.RemoteEndPoint.Port == number)
         )
         {
             await Task.Delay(10, Ct);
         }
         Clock.Advance(TimeSpan.FromSeconds(3));
-        Assert.Equal((Outcome.Timeout, Unresponsiveness.Unreachable), ToSilence(await Bounded(asking)));
+        Assert.Equal((Outcome.Timeout, Unresponsiveness.Unreachable), ToSilence(await Bounded(pending)));
     }
 
     private static (Outcome, Unresponsiveness?) ToSilence(Answer<StatReading> answer) =>
@@ -62,15 +62,15 @@ public sealed class NetworkTests : AskingTests
     [Theory]
     [InlineData("")]
     [InlineData("HTTP/1.1 200 OK\r\nContent-")]
-    public async Task AConnectionThatEndsBeforeTheHeadersDoIsRefused(string said) =>
+    public async Task ConnectionClosedBeforeTheHeadersHasTheOutcomeRefused(string response) =>
         Is(
             Outcome.Refused,
             "connection closed before an answer; perhaps the port speaks TLS: write https://",
-            await StatOfAsync(said)
+            await StatOfAsync(response)
         );
 
     [Fact]
-    public async Task AConnectionThatIsResetBeforeAnAnswerIsRefused()
+    public async Task ConnectionResetBeforeTheResponseHasTheOutcomeRefused()
     {
         await using var server = new RawServer(async connection =>
         {
@@ -85,7 +85,7 @@ public sealed class NetworkTests : AskingTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task AReusedConnectionThatEndsBeforeTheAnswerIsOneMoreTryOnANewOne(bool reset)
+    public async Task RequestIsRetriedOnANewConnectionWhenAReusedConnectionFails(bool reset)
     {
         await using var server = new RawServer(async connection =>
         {
@@ -107,7 +107,7 @@ public sealed class NetworkTests : AskingTests
     }
 
     [Fact]
-    public async Task AProxyIsAskedInTheMembersPlace()
+    public async Task RequestIsSentThroughTheConfiguredHttpProxy()
     {
         var asked = "";
         await using var proxy = new RawServer(async connection =>
@@ -126,7 +126,11 @@ public sealed class NetworkTests : AskingTests
     [InlineData("http", "wrong", "HTTP 407: the proxy asks for a login, or refuses it; check proxy_auth")]
     [InlineData("http", null, "HTTP 407: the proxy asks for a login, or refuses it; check proxy_auth")]
     [InlineData("https", "wrong", "HTTP 407: the proxy asks for a login, or refuses it; check proxy_auth")]
-    public async Task AProxyGetsItsLoginAndARefusalIsCalledItsOwn(string scheme, string? password, string detail)
+    public async Task ProxyCredentialsAreSentAndA407IsAttributedToTheProxy(
+        string scheme,
+        string? password,
+        string detail
+    )
     {
         var right = $"Proxy-Authorization: Basic {Convert.ToBase64String("me:right"u8)}\r\n";
         await using var proxy = new RawServer(async connection =>
@@ -152,7 +156,7 @@ public sealed class NetworkTests : AskingTests
     }
 
     [Fact]
-    public async Task OnANewConnectionThereIsNoOtherTry()
+    public async Task RequestIsNotRetriedWhenANewConnectionFails()
     {
         await using var server = new RawServer(async connection =>
         {
@@ -172,9 +176,9 @@ public sealed class NetworkTests : AskingTests
     [InlineData("220 smtp.example ESMTP\r\n")]
     [InlineData("HTTP/1.1 two hundred\r\n\r\n")]
     [InlineData("\0\u0001\u0002\u00ff\r\n\r\n")]
-    public async Task AnotherProtocolIsInvalid(string said)
+    public async Task NonHttpResponseIsInvalid(string response)
     {
-        var answer = await StatOfAsync(said);
+        var answer = await StatOfAsync(response);
         Assert.Equal(Outcome.Invalid, answer.Outcome);
         Assert.StartsWith("not an HTTP answer: ", answer.Detail, StringComparison.Ordinal);
         Assert.DoesNotContain(answer.Detail, char.IsControl);
@@ -185,9 +189,9 @@ public sealed class NetworkTests : AskingTests
     [InlineData("Content-Length: 100\r\n\r\n", "cut short after 0 bytes: ")]
     [InlineData("Transfer-Encoding: chunked\r\n\r\nf\r\n{\"raft_status\":\r\n", "cut short after 15 bytes: ")]
     [InlineData("Transfer-Encoding: chunked\r\n\r\nf\r\n{\"raft_status\":\r\nmud\r\n", "cut short after ")]
-    public async Task ABodyThatEndsTooEarlyIsInvalid(string said, string detail)
+    public async Task ABodyThatEndsTooEarlyIsInvalid(string response, string detail)
     {
-        var answer = await StatOfAsync("HTTP/1.1 200 OK\r\n" + said);
+        var answer = await StatOfAsync("HTTP/1.1 200 OK\r\n" + response);
         Assert.Equal(Outcome.Invalid, answer.Outcome);
         Assert.StartsWith(detail, answer.Detail, StringComparison.Ordinal);
     }
@@ -200,7 +204,7 @@ public sealed class NetworkTests : AskingTests
         {
             await connection.RequestAsync();
             await connection.SendAsync("HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\n{\"raft_status\":");
-            await got.Task; // the reset would overtake the bytes
+            await got.Task; // otherwise the reset could arrive before the data
             connection.Reset();
         });
         using var http = new SeenHandler(got);
@@ -210,7 +214,7 @@ public sealed class NetworkTests : AskingTests
     }
 
     [Fact]
-    public async Task AnErrorWhoseTextIsCutIsStillThatError()
+    public async Task ErrorStatusIsKeptWhenItsBodyIsTruncated()
     {
         var cut = "Content-Length: 100\r\n\r\n{\"err";
         Assert.Equal(Outcome.ReadIndex, (await StatOfAsync("HTTP/1.1 908 X\r\n" + cut)).Outcome);
@@ -230,7 +234,7 @@ public sealed class NetworkTests : AskingTests
     }
 
     [Fact]
-    public async Task AnErrorDoesNotCostTheConnection()
+    public async Task ConnectionIsReusedAfterAnErrorResponse()
     {
         await using var server = RawServer.Always(RawServer.Response(908, """{"error":"raft read index error"}"""));
         var client = Client(server.Url);
@@ -276,7 +280,7 @@ public sealed class NetworkTests : AskingTests
     }
 
     [Fact]
-    public async Task ANameThatDoesNotResolveIsDns()
+    public async Task UnresolvableHostNameHasTheOutcomeDns()
     {
         // First with a simulated error, then with the real resolver: .invalid never resolves.
         using var http = new ThrowingHandler(
@@ -296,7 +300,7 @@ public sealed class NetworkTests : AskingTests
     }
 
     [Fact]
-    public async Task WhatTheKernelSaysOfARouteIsInTheDetail()
+    public async Task UnreachableHostIsReportedAsRefusedWithTheSocketError()
     {
         using var http = new ThrowingHandler(
             new HttpRequestException(

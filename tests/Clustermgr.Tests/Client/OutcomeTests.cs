@@ -13,7 +13,7 @@ public sealed class OutcomeTests : AskingTests
     [InlineData(200, """{"Status":908,"Code":"","Err":{}}""", Outcome.ReadIndex)]
     [InlineData(908, "", Outcome.ReadIndex)]
     [InlineData(403, "", Outcome.Auth)]
-    public async Task AnErrorWithAnOutcomeOfItsOwnHasItWhereverTheNumberStands(int status, string body, object outcome)
+    public async Task KnownErrorCodeIsRecognizedInTheHttpStatusOrTheBody(int status, string body, object outcome)
     {
         var answer = await StatOfAsync(status, body);
         Assert.Equal(outcome, answer.Outcome);
@@ -51,11 +51,11 @@ public sealed class OutcomeTests : AskingTests
     [InlineData(500, """{"error":"half a pair \ud800"}""", """HTTP 500: {"error":"half a pair \ud800"}""")]
     [InlineData(500, """{"error":""}""", "HTTP 500, without an error text")]
     [InlineData(500, """{"error":7}""", """HTTP 500: {"error":7}""")]
-    public async Task AnyOtherStatusShowsItsNumberAndTheTextOnOneLine(int status, string body, string detail) =>
+    public async Task OtherHttpErrorsShowStatusAndMessageOnOneLine(int status, string body, string detail) =>
         Is(Outcome.HttpError, detail, await StatOfAsync(status, body));
 
     [Fact]
-    public async Task APageForBrowsersIsNoAnswer() =>
+    public async Task HtmlPageWithStatus200IsInvalid() =>
         Is(
             Outcome.Invalid,
             "HTTP 200, an HTML page: this is not a clustermgr; check host and port",
@@ -63,7 +63,7 @@ public sealed class OutcomeTests : AskingTests
         );
 
     [Fact]
-    public async Task ALongErrorIsCutAndAHugeOneIsNotEvenRead()
+    public async Task HugeErrorBodyIsTruncatedTo200Characters()
     {
         var body = string.Create(50_000_000, 'x', (span, c) => span.Fill(c));
         var answer = await StatOfAsync(RawServer.Response(500, body));
@@ -86,22 +86,22 @@ public sealed class OutcomeTests : AskingTests
     [Theory]
     [InlineData(304, "HTTP 304, with an empty body")]
     [InlineData(305, "HTTP 305, with an empty body")]
-    public async Task ARedirectToNowhereIsAnErrorLikeAnother(int status, string detail) =>
+    public async Task RedirectWithoutALocationIsAPlainHttpError(int status, string detail) =>
         Is(Outcome.HttpError, detail, await StatOfAsync($"HTTP/1.1 {status} X\r\nContent-Length: 0\r\n\r\n"));
 
     [Fact]
-    public async Task ALocationDoesNotHideWhatTheStatusSays() =>
+    public async Task LocationHeaderDoesNotOverrideAKnownErrorCode() =>
         Assert.Equal(Outcome.NoLeader, (await StatOfAsync("HTTP/1.1 907 X\r\nLocation: /x\r\n\r\n")).Outcome);
 
     [Fact]
-    public void NoProxyOfTheEnvironmentAnswersInAMembersName()
+    public void ProxyEnvironmentVariablesAreIgnored()
     {
         using var handler = ClustermgrTransport.Create(null, new NameResolver());
         Assert.False(handler.UseProxy);
     }
 
     [Fact]
-    public async Task AContinueBeforeTheAnswerIsPassedOver()
+    public async Task Status100ContinueIsSkipped()
     {
         var answer = await StatOfAsync("HTTP/1.1 100 Continue\r\n\r\n" + RawServer.Response(200, SmallStat));
         Assert.Equal(Outcome.Ok, answer.Outcome);
@@ -110,7 +110,7 @@ public sealed class OutcomeTests : AskingTests
     [Theory]
     [InlineData("Content-Length: 2000000\r\n\r\n", "a body of 2000000 bytes is announced, the limit is 1000")]
     [InlineData("\r\n", "the body is larger than 1000 bytes")]
-    public async Task ABodyOverTheLimitIsTooLargeAnnouncedOrNot(string headers, string detail)
+    public async Task OversizedBodyIsRejectedWithOrWithoutContentLength(string headers, string detail)
     {
         var body = SmallStat + new string(' ', 2_000_000 - SmallStat.Length);
         Is(Outcome.TooLarge, detail, await StatOfAsync($"HTTP/1.1 200 OK\r\n{headers}{body}", maxBodyBytes: 1000));
@@ -125,7 +125,7 @@ public sealed class OutcomeTests : AskingTests
     }
 
     [Fact]
-    public async Task ABodyOfExactlyTheLimitFits()
+    public async Task BodyOfExactlyTheSizeLimitIsAccepted()
     {
         var body = SmallStat + new string(' ', 70_000 - SmallStat.Length);
         Assert.Equal(Outcome.Ok, (await StatOfAsync(RawServer.Response(200, body), 70_000)).Outcome);
@@ -146,7 +146,7 @@ public sealed class OutcomeTests : AskingTests
         Assert.Equal(Outcome.Ok, (await StatOfAsync(Chunked(SmallStat, 7) + "0\r\n\r\n")).Outcome);
 
     [Fact]
-    public async Task AnEncodedBodyIsInvalid() =>
+    public async Task UnrequestedGzipBodyIsInvalid() =>
         Is(
             Outcome.Invalid,
             "the body is encoded (gzip), which was not requested",
@@ -154,7 +154,7 @@ public sealed class OutcomeTests : AskingTests
         );
 
     [Fact]
-    public async Task NothingIsAskedForButPlainJson()
+    public async Task StatRequestHasOnlyHostUserAgentAndCacheControlHeaders()
     {
         string? head = null;
         await using var server = new RawServer(async connection =>
@@ -171,7 +171,7 @@ public sealed class OutcomeTests : AskingTests
     }
 
     [Fact]
-    public async Task AnErrorTextUnder200IsInvalidAndShown() =>
+    public async Task ErrorBodyWithStatus200IsInvalidAndItsMessageIsShown() =>
         Is(
             Outcome.Invalid,
             "HTTP 200 with an error: out of luck",
@@ -179,7 +179,7 @@ public sealed class OutcomeTests : AskingTests
         );
 
     [Fact]
-    public async Task TheAnswerSaysWhenAndHowLong()
+    public async Task ResultHasTheCompletionTimeAndDurationOfTheRequest()
     {
         await using var server = new RawServer(async connection =>
         {

@@ -29,7 +29,7 @@ public sealed class PemFileTests : IDisposable
     public void Dispose() => File.Delete(_path);
 
     [Fact]
-    public void CommentsMayBeInAnyEncoding()
+    public void PemCommentsMayBeInAnyEncoding()
     {
         File.WriteAllBytes(_path, Encoding.Latin1.GetBytes($"friendlyName: M\u00fcller\n{Make("one").Certificate}\n"));
 
@@ -37,7 +37,7 @@ public sealed class PemFileTests : IDisposable
     }
 
     [Fact]
-    public void AByteOrderMarkAndCertificatesInCommentsAreSkipped()
+    public void ByteOrderMarkAndCommentedOutCertificatesAreSkipped()
     {
         var (certificate, key) = Make("one");
         var commented = $"# {Ed25519Certificate.Replace("\n", "\n# ", StringComparison.Ordinal)}";
@@ -64,7 +64,7 @@ public sealed class PemFileTests : IDisposable
     }
 
     [Fact]
-    public void ABinaryFileIsNamedAsOne()
+    public void DerFileIsRejectedWithAConversionHint()
     {
         using var certificate = X509Certificate2.CreateFromPem(Make("one").Certificate);
         File.WriteAllBytes(_path, certificate.RawData);
@@ -76,17 +76,17 @@ public sealed class PemFileTests : IDisposable
     }
 
     [Fact]
-    public void ThePairSaysWhatIsWrongWithIt()
+    public void MismatchedOrUnsupportedPrivateKeyIsRejectedWithTheReason()
     {
         var (own, key) = Make("own");
         var (other, _) = Make("other");
 
         Assert.True(Pair(own + "\n" + other, key).HasPrivateKey);
-        Says("\"KEY\" is the key of certificate 2 in \"CERT\"; put that one first", other + "\n" + own, key);
-        Says("\"KEY\" is not the key of \"CERT\"", other, key);
-        Says("\"KEY\" is an Ed25519 key, which .NET cannot use", Ed25519Certificate, Ed25519Key);
+        AssertRejected("\"KEY\" is the key of certificate 2 in \"CERT\"; put that one first", other + "\n" + own, key);
+        AssertRejected("\"KEY\" is not the key of \"CERT\"", other, key);
+        AssertRejected("\"KEY\" is an Ed25519 key, which .NET cannot use", Ed25519Certificate, Ed25519Key);
 
-        void Says(string message, string certificates, string with) =>
+        void AssertRejected(string message, string certificates, string with) =>
             Assert.StartsWith(
                 message,
                 Assert.Throws<InvalidDataException>(() => Pair(certificates, with)).Message,

@@ -11,7 +11,7 @@ public sealed class ProbeClientTests
     [InlineData(500, ProbeOutcome.Answers)]
     [InlineData(502, ProbeOutcome.Unreachable)]
     [InlineData(504, ProbeOutcome.Unreachable)]
-    public async Task AnyAnswerOfTheProcessItselfProvesThatItWorks(int status, ProbeOutcome expected)
+    public async Task ProbeOutcomeDependsOnWhetherTheProcessOrAProxyResponded(int status, ProbeOutcome expected)
     {
         using var transport = new StreamHandler(status, new MemoryStream("[]"u8.ToArray()));
 
@@ -23,7 +23,7 @@ public sealed class ProbeClientTests
     [InlineData(SocketError.ConnectionReset, ProbeOutcome.Unreachable)]
     [InlineData(SocketError.HostUnreachable, ProbeOutcome.Unreachable)]
     [InlineData(SocketError.TooManyOpenSockets, ProbeOutcome.LocalFailure)]
-    public async Task AnErrorOfTheSocketCountsUnlessItIsLocal(SocketError error, ProbeOutcome? expected)
+    public async Task SocketErrorIsAttributedToTheTargetUnlessItIsLocal(SocketError error, ProbeOutcome? expected)
     {
         using var transport = new ThrowingHandler(new HttpRequestException("", new SocketException((int)error)));
 

@@ -8,7 +8,7 @@ public sealed class SecretTests : AskingTests
     private const string Secret = "hunter2-очень-тайно";
 
     [Fact]
-    public void OptionsPrintWithoutTheSecretAndWithoutCredentialsOfTheUrl()
+    public void OptionsToStringOmitsTheSecretAndUrlCredentials()
     {
         var options = new ClientOptions(new Uri("http://user:pass@h:1"), Secret, TimeSpan.FromSeconds(3), 7);
         Assert.Equal("http://h:1 with secret, timeout 3 s, at most 7 bytes", options.ToString());
@@ -22,7 +22,7 @@ public sealed class SecretTests : AskingTests
     [Theory]
     [InlineData("HTTP/1.1 500 X\r\n\r\n", Outcome.HttpError, "HTTP 500: you sent (secret) with (secret)")]
     [InlineData("HTTP/1.1 200 OK\r\n\r\n", Outcome.Invalid, "HTTP 200 with an error: you sent (secret) with (secret)")]
-    public async Task AServerThatEchoesTheTokenAndTheSecretIsNotQuotedOnThem(string head, object outcome, string detail)
+    public async Task SecretAndTokenEchoedByAServerAreRedacted(string head, object outcome, string detail)
     {
         await using var server = new RawServer(async connection =>
         {
@@ -35,7 +35,7 @@ public sealed class SecretTests : AskingTests
     }
 
     [Fact]
-    public async Task ASecretThatStandsAcrossTheCutIsNotShownInPart()
+    public async Task SecretIsRedactedBeforeTheErrorTextIsTruncated()
     {
         var body = new string('x', 180) + Secret;
         await using var server = new RawServer(async connection =>
@@ -48,7 +48,7 @@ public sealed class SecretTests : AskingTests
     }
 
     [Fact]
-    public async Task TheTokenIsSentInNoTraceAndNoOtherHeaderIsAdded()
+    public async Task RequestHasTheTokenHeaderAndNoTracingHeaders()
     {
         using var activity = new Activity("poll").Start();
         string? head = null;
@@ -63,7 +63,7 @@ public sealed class SecretTests : AskingTests
     }
 
     [Fact]
-    public async Task TheCallersCancellationCarriesNoSecret()
+    public async Task CancellationExceptionDoesNotContainTheSecret()
     {
         using var caller = new CancellationTokenSource();
         await using var server = new RawServer(async connection =>

@@ -18,7 +18,7 @@ public sealed class SharedTransportsTests : AskingTests
     private readonly List<int> _served = [];
 
     [Fact]
-    public void ClustersThatAreAskedAlikeShareOneSetAndOthersHaveTheirOwn()
+    public void ClustersWithTheSameConnectionSettingsShareATransport()
     {
         List<HttpMessageHandler> leases =
         [
@@ -44,7 +44,7 @@ public sealed class SharedTransportsTests : AskingTests
     }
 
     [Fact]
-    public async Task AClusterThatGoesTakesNoConnectionFromThoseThatStay()
+    public async Task RemovingAClusterKeepsSharedConnectionsOpen()
     {
         await using var server = Serve();
         var gone = Of(server, 5);
@@ -64,7 +64,7 @@ public sealed class SharedTransportsTests : AskingTests
     }
 
     [Fact]
-    public async Task OfALongIntervalAPlainConnectionIsNotKeptButForOneRound()
+    public async Task PlainConnectionIsClosedBetweenPollsWhenTheIntervalIsLong()
     {
         var ended = new TaskCompletionSource();
         await using var server = Serve(ended: ended);
@@ -79,7 +79,7 @@ public sealed class SharedTransportsTests : AskingTests
     }
 
     [Fact]
-    public async Task OfAShortIntervalAndWithTlsItIsKept()
+    public async Task ConnectionIsKeptBetweenPollsWithAShortIntervalOrTls()
     {
         using var certificates = new Certificates();
         using var certificate = certificates.Sign("CN=a member", "127.0.0.1");

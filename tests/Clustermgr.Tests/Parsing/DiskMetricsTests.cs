@@ -32,7 +32,7 @@ public sealed class DiskMetricsTests
     }
 
     [Fact]
-    public async Task TheRecordedSlowDiskTakesAbout300Milliseconds()
+    public async Task RecordedSlowDiskHasAMeanLatencyOfAbout300Milliseconds()
     {
         var (first, second) = (await ParseAsync(Read("slow-1")), await ParseAsync(Read("slow-2")));
 
@@ -47,7 +47,7 @@ public sealed class DiskMetricsTests
     }
 
     [Fact]
-    public async Task ADiskIsHungIfItsVeryFirstOperationNeverCompletes()
+    public async Task FirstOperationOfADiskIsCountedBeforeItCompletes()
     {
         var counters = await ParseAsync(
             """blobstore_blobnode_iopool_count{disk_id="7",op_stage="dequeue",pool_type="write"} 1""" + "\n"
@@ -73,7 +73,7 @@ public sealed class DiskMetricsTests
         Assert.Null(await ParseAsync(string.Concat(Enumerable.Repeat(new string('#', length) + "\n", lines))));
 
     [Fact]
-    public async Task TheClientAsksForGzipAndDecompressesIt()
+    public async Task ProbeClientRequestsGzipAndDecompressesIt()
     {
         using var packed = new MemoryStream();
         await using (var gzip = new GZipStream(packed, CompressionLevel.Fastest))

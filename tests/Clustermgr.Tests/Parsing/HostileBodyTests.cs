@@ -42,14 +42,14 @@ public sealed class HostileBodyTests : AskingTests
         "two rows of disk_stat_infos[] have the same key"
     )]
     [InlineData("{" + Raft + "},\"leader_host\":\"\\ud800\"}", "a string holds half of a surrogate pair")]
-    public void ItIsNoReadingAndTheReasonSaysWhatAndWhere(string body, string reason)
+    public void MalformedStatBodyIsRejectedWithASpecificReason(string body, string reason)
     {
         Assert.Null(StatParser.Parse(Encoding.UTF8.GetBytes(body), out var said));
         Assert.StartsWith(reason, said, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void AByteOrderMarkAndBrokenUtf8AreNamed()
+    public void ByteOrderMarkAndInvalidUtf8AreRejectedWithAReason()
     {
         Assert.Null(StatParser.Parse((byte[])[0xEF, 0xBB, 0xBF, .. Encoding.UTF8.GetBytes(SmallStat)], out var mark));
         Assert.Equal("the body begins with a byte order mark", mark);
@@ -59,7 +59,7 @@ public sealed class HostileBodyTests : AskingTests
     }
 
     [Fact]
-    public void ADeepNestIsRefusedEvenInAFieldThatWeDoNotRead()
+    public void DeepNestingIsRejectedEvenInAnUnknownField()
     {
         var deep = new string('[', 100_000) + new string(']', 100_000);
         var body = Encoding.UTF8.GetBytes("{\"new\":" + deep + "," + SmallStat[1..]);
@@ -68,7 +68,7 @@ public sealed class HostileBodyTests : AskingTests
     }
 
     [Fact]
-    public void ARowWithoutItsKeyEmptiesTheListInsteadOfCountingTooFew()
+    public void ListIsDiscardedWhenOneRowLacksItsKey()
     {
         var reading = StatParser.Parse(
             Encoding.UTF8.GetBytes(
@@ -87,7 +87,7 @@ public sealed class HostileBodyTests : AskingTests
     }
 
     [Fact]
-    public void RowsAreSortedAndFindingsOfManyRowsAreOne()
+    public void RowsAreSortedAndSchemaFindingsAreDeduplicated()
     {
         var reading = StatParser.Parse(
             Encoding.UTF8.GetBytes(
@@ -105,7 +105,7 @@ public sealed class HostileBodyTests : AskingTests
     }
 
     [Fact]
-    public void UnknownFieldsAreNamedOnceCleanedCutAndCounted()
+    public void UnknownFieldNamesAreDeduplicatedSanitizedAndLimited()
     {
         var unknown = string.Join(",", Enumerable.Range(0, 1000).Select(i => $"\"new{i}\":{{\"deep\":[1,2]}}"));
         var long_ = new string('n', 5000);
@@ -132,7 +132,7 @@ public sealed class HostileBodyTests : AskingTests
     }
 
     [Fact]
-    public void OfHundredThousandsOfIdcsTheFirstAreKeptAndTheOthersCounted()
+    public void IdcsBeyondTheLimitAreDroppedAndCounted()
     {
         var rows = string.Join(",", Enumerable.Range(0, 300_000).Select(i => $"{{\"idc\":\"{i}\"}}"));
         var body = Encoding.UTF8.GetBytes("{" + Raft + "},\"space_stat\":{\"disk_stat_infos\":[" + rows + "]}}");
@@ -148,7 +148,7 @@ public sealed class HostileBodyTests : AskingTests
     [InlineData("a\"b\n\t", "a\"b\n\t", false)]
     [InlineData("\u001b[31mz\u202e0\u0085", "\\u001b[31mz\\u202e0\\u0085", false)]
     [InlineData("机房", "机房", false)]
-    public void TextIsSpeltOutWhereItDoesNotPrint(string text, string shown, bool cut)
+    public void UnprintableCharactersInMemberTextAreEscaped(string text, string shown, bool cut)
     {
         Assert.Equal(shown, MemberText.Truncate(text, out var wasCut));
         Assert.Equal(cut, wasCut);
@@ -163,7 +163,7 @@ public sealed class HostileBodyTests : AskingTests
     [InlineData("😀", 65, true)]
     [InlineData("\u001b", 100, true)]
     [InlineData("x", 8_000_000, true)]
-    public void ALongTextIsCutAtACharacterAndCounted(string unit, int times, bool cut)
+    public void LongMemberTextIsTruncatedAtACharacterBoundary(string unit, int times, bool cut)
     {
         var shown = MemberText.Truncate(string.Concat(Enumerable.Repeat(unit, times)), out var wasCut);
         Assert.Equal((cut, cut), (wasCut, shown.EndsWith('…')));

@@ -10,7 +10,7 @@ public sealed class ListTests : AskingTests
     [InlineData("true")]
     [InlineData("Enable")]
     [InlineData("{\\\"a\\\":1}")]
-    public async Task ASetSwitchIsItsStringAsItIs(string json)
+    public async Task TaskSwitchValueIsReturnedVerbatim(string json)
     {
         var answer = await SwitchOfAsync(200, $"\"{json}\"");
         Assert.Equal(Outcome.Ok, answer.Outcome);
@@ -18,7 +18,7 @@ public sealed class ListTests : AskingTests
     }
 
     [Fact]
-    public async Task AnUnsetSwitchIsAnAnswer()
+    public async Task NotFoundResponseMeansThatTheTaskSwitchIsUnset()
     {
         var answer = await SwitchOfAsync(404, """{"error":"Not Found"}""");
         Assert.Equal((Outcome.Ok, new SwitchReading((string?)null)), (answer.Outcome, answer.Value));
@@ -30,7 +30,7 @@ public sealed class ListTests : AskingTests
     [InlineData("EC12P4", 12.0 / 16)]
     [InlineData("EC6P10L2", 6.0 / 18)]
     [InlineData("EC7P7", null)] // an unknown code mode
-    public async Task TheWidestCodeModeThatIsEnabledGivesTheShareOfData(string widest, double? share)
+    public async Task DataShareComesFromTheWidestEnabledCodeMode(string widest, double? share)
     {
         var policies = string.Join(',', Policy("EC3P3", true), Policy("EC15P12", false), Policy(widest, true));
 
@@ -53,13 +53,17 @@ public sealed class ListTests : AskingTests
     [InlineData(200, "", Outcome.Invalid, "HTTP 200 with an empty body")]
     [InlineData(200, "true", Outcome.Invalid, "the value is not a JSON string")]
     [InlineData(200, "null", Outcome.Invalid, "the value is not a JSON string")]
-    public async Task WhatIsNoValueIsNotTakenForOne(int status, string body, object outcome, string detail) =>
-        Is((Outcome)outcome, detail, await SwitchOfAsync(status, body));
+    public async Task ErrorOrMalformedResponseIsNotTakenAsASwitchValue(
+        int status,
+        string body,
+        object outcome,
+        string detail
+    ) => Is((Outcome)outcome, detail, await SwitchOfAsync(status, body));
 
     [Theory]
     [InlineData("""{"disks":null,"marker":0}""")]
     [InlineData("""{"disks":[],"marker":0}""")]
-    public async Task NoDisksAreAnEmptyPage(string body)
+    public async Task NullOrEmptyDiskArrayIsAnEmptyPage(string body)
     {
         var answer = await DisksOfAsync(body);
         Assert.Equal(Outcome.Ok, answer.Outcome);
@@ -67,7 +71,7 @@ public sealed class ListTests : AskingTests
     }
 
     [Fact]
-    public async Task AnEmptyBodyIsNoListThatIsEmpty()
+    public async Task EmptyBodyIsInvalidAndNotAnEmptyList()
     {
         const string detail = "HTTP 200 with an empty body";
         Is(Outcome.Invalid, detail, await DisksOfAsync(""));
@@ -81,7 +85,7 @@ public sealed class ListTests : AskingTests
     }
 
     [Fact]
-    public async Task APageHasItsDisksAndItsMarker()
+    public async Task DiskPageIsParsedWithItsDisksAndMarker()
     {
         var answer = await DisksOfAsync(
             "{\"disks\":["
@@ -104,7 +108,7 @@ public sealed class ListTests : AskingTests
     [InlineData("disk_id", "disks[].disk_id is missing or of another type")]
     [InlineData("host", "disks[].host is missing or of another type")]
     [InlineData("disks", "disks is missing or of another type")]
-    public async Task APageThatLacksWhatWeReadIsInvalid(string name, string detail)
+    public async Task DiskPageWithoutARequiredFieldIsInvalid(string name, string detail)
     {
         var body = "{\"disks\":[" + Row + "],\"marker\":7}";
         Is(Outcome.Invalid, detail, await DisksOfAsync(body.Replace($"\"{name}\"", "\"x\"", StringComparison.Ordinal)));
@@ -115,13 +119,13 @@ public sealed class ListTests : AskingTests
     [InlineData("""{"disks":[7]}""", "disks[] is missing or of another type")]
     [InlineData("""[]""", "the body is not an object")]
     [InlineData("""{"disks":[],"disks":[]}""", "disks comes twice")]
-    public async Task AnotherShapeIsInvalid(string body, string detail) =>
+    public async Task DiskPageWithAWrongJsonStructureIsInvalid(string body, string detail) =>
         Is(Outcome.Invalid, detail, await DisksOfAsync(body));
 
     [Theory]
     [InlineData("""{"nodes":null}""")]
     [InlineData("""{"nodes":[]}""")]
-    public async Task NoServicesAreAnEmptyPage(string body)
+    public async Task NullOrEmptyServiceArrayIsAnEmptyList(string body)
     {
         var answer = await AnswerOfAsync(200, body, client => client.GetServiceAsync("PROXY", Ct));
         Assert.Equal(Outcome.Ok, answer.Outcome);
@@ -129,7 +133,7 @@ public sealed class ListTests : AskingTests
     }
 
     [Fact]
-    public async Task EachCallAsksForItsPathWithItsQueryEscaped()
+    public async Task EachClientMethodRequestsItsPathWithAnEscapedQuery()
     {
         var asked = new List<string>();
         await using var server = new RawServer(async connection =>

@@ -23,22 +23,22 @@ public sealed partial class ParserProperties : AskingTests
     private static readonly JsonSerializerOptions Words = new() { Converters = { new JsonStringEnumConverter() } };
 
     [Fact]
-    public void AnyBytesAreAReadingOrAReasonAndNeverAnException() =>
+    public void ParsersReturnAValueOrAnErrorForRandomBytesAndNeverThrow() =>
         Prop.ForAll(
                 JsonByte.ArrayOf().ToArbitrary(),
                 bytes =>
                 {
-                    ReadsOrSaysWhy(StatParser.Parse, bytes);
-                    ReadsOrSaysWhy(SwitchParser.Parse, bytes);
-                    ReadsOrSaysWhy(DiskBatchParser.Parse, bytes);
-                    ReadsOrSaysWhy(ServiceListParser.Parse, bytes);
+                    AssertValueOrReason(StatParser.Parse, bytes);
+                    AssertValueOrReason(SwitchParser.Parse, bytes);
+                    AssertValueOrReason(DiskBatchParser.Parse, bytes);
+                    AssertValueOrReason(ServiceListParser.Parse, bytes);
                     Assert.NotNull(ErrorBody.Parse(bytes).Text);
                 }
             )
             .Check(FsConfig.QuickThrowOnFailure.WithReplay(1, 1).WithMaxTest(3000));
 
     [Fact]
-    public void ARecordedBodyThatWasDamagedShowsNoNumberThatIsNotInIt()
+    public void MutatedStatBodyNeverYieldsANumberThatIsNotInTheBody()
     {
         string[] bodies = [Recorded.MasterStat, Recorded.ReleasedStat, Recorded.Documented];
         var read = 0;
@@ -46,7 +46,7 @@ public sealed partial class ParserProperties : AskingTests
                 Damaged(bodies).ToArbitrary(),
                 bytes =>
                 {
-                    var reading = ReadsOrSaysWhy(StatParser.Parse, bytes);
+                    var reading = AssertValueOrReason(StatParser.Parse, bytes);
                     if (reading is null)
                     {
                         return;
@@ -66,7 +66,7 @@ public sealed partial class ParserProperties : AskingTests
     }
 
     [Fact]
-    public void ADamagedListIsAPageOrAReason()
+    public void MutatedListBodyYieldsAPageOrAnError()
     {
         var disks = Recorded.Answers("/disk/list", "healthy.jsonl").Select(a => a.Body).First();
         var services = Recorded.Answers("/service/list", "healthy.jsonl").Select(a => a.Body).First();
@@ -74,7 +74,7 @@ public sealed partial class ParserProperties : AskingTests
                 Damaged([disks]).ToArbitrary(),
                 bytes =>
                 {
-                    var page = ReadsOrSaysWhy(DiskBatchParser.Parse, bytes);
+                    var page = AssertValueOrReason(DiskBatchParser.Parse, bytes);
                     var text = Encoding.UTF8.GetString(bytes);
                     Assert.All(
                         page?.Disks ?? [],
@@ -92,14 +92,14 @@ public sealed partial class ParserProperties : AskingTests
                 Damaged([services]).ToArbitrary(),
                 bytes =>
                 {
-                    ReadsOrSaysWhy(ServiceListParser.Parse, bytes);
+                    AssertValueOrReason(ServiceListParser.Parse, bytes);
                 }
             )
             .Check(FsConfig.QuickThrowOnFailure.WithReplay(1, 1).WithMaxTest(1000));
     }
 
     [Fact]
-    public void CleanTextIsOneShortPrintableLine() =>
+    public void SanitizedTextIsOneShortPrintableLine() =>
         Prop.ForAll(
                 ArbMap.Default.ArbFor<string>(),
                 text =>
@@ -114,9 +114,9 @@ public sealed partial class ParserProperties : AskingTests
             .Check(FsConfig.QuickThrowOnFailure.WithReplay(1, 1));
 
     [Fact]
-    public async Task AnyBytesOnTheWireAreAnAnswer()
+    public async Task ClientReturnsAnOutcomeForRandomBytesOnTheWire()
     {
-        var said = Gen.Elements(
+        var prefixes = Gen.Elements(
             "",
             "HTTP/1.1 ",
             "HTTP/1.1 200 OK\r\n",
@@ -128,7 +128,7 @@ public sealed partial class ParserProperties : AskingTests
             "HTTP/1.1 302 X\r\nLocation: "
         );
         var wire =
-            from head in said
+            from head in prefixes
             from tail in Gen.OneOf(AnyByte, JsonByte, Gen.Elements("\r\n: 5;"u8.ToArray())).ArrayOf()
             select (byte[])[.. Encoding.Latin1.GetBytes(head), .. tail];
         foreach (var bytes in wire.Sample(40, 400))
@@ -142,7 +142,7 @@ public sealed partial class ParserProperties : AskingTests
         }
     }
 
-    private static T? ReadsOrSaysWhy<T>(BodyParser<T> parse, byte[] bytes)
+    private static T? AssertValueOrReason<T>(BodyParser<T> parse, byte[] bytes)
         where T : class
     {
         var value = parse(bytes, out var reason);

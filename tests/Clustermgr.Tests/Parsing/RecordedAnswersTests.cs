@@ -4,7 +4,7 @@ namespace Clustermgr.Tests.Parsing;
 public sealed class RecordedAnswersTests : AskingTests
 {
     [Fact]
-    public void EveryRecordedStatIsReadWholeAndWithoutFindings()
+    public void EveryRecordedStatParsesWithoutSchemaFindings()
     {
         var stats = Recorded.Stats();
         Assert.True(stats.Count > 250, $"only {stats.Count} recorded answers were found");
@@ -17,7 +17,7 @@ public sealed class RecordedAnswersTests : AskingTests
     }
 
     [Fact]
-    public void AReadingCostsLittleMoreMemoryThanItself()
+    public void ParsingAStatAllocatesAtMost8KiB()
     {
         var body = Bytes(Recorded.MasterStat);
         StatParser.Parse(body, out _);
@@ -26,19 +26,19 @@ public sealed class RecordedAnswersTests : AskingTests
         {
             StatParser.Parse(body, out _);
         }
-        var each = (GC.GetAllocatedBytesForCurrentThread() - before) / 100;
-        Assert.InRange(each, 1, 8192);
+        var bytesPerParse = (GC.GetAllocatedBytesForCurrentThread() - before) / 100;
+        Assert.InRange(bytesPerParse, 1, 8192);
     }
 
     [Theory]
     [InlineData("healthy.jsonl", Dialect.SnakeCase)]
     [InlineData("v3.5-healthy.jsonl", Dialect.CamelCase)]
     [InlineData("v3.3-auth-leader-killed.jsonl", Dialect.CamelCase)]
-    public void TheSpellingIsTold(string file, object dialect) =>
+    public void FieldNameDialectIsDetectedForEachVersion(string file, object dialect) =>
         Assert.Equal(dialect, StatParser.Parse(Bytes(Recorded.LeaderStat(file)), out _)?.Dialect);
 
     [Fact]
-    public void TheDocumentedSampleIsReadWithItsOlderWordsAndWithoutFindings()
+    public void StatSampleFromTheCubeFsDocumentationParsesWithoutSchemaFindings()
     {
         var reading = StatParser.Parse(Bytes(Recorded.Documented), out var reason);
         Assert.True(reading is not null, reason);
@@ -55,7 +55,7 @@ public sealed class RecordedAnswersTests : AskingTests
     }
 
     [Fact]
-    public async Task EveryRecordedAnswerToASwitchIsWhatTheTableSays()
+    public async Task EveryRecordedSwitchResponseHasTheExpectedOutcome()
     {
         foreach (var answer in Recorded.Answers("/config/get").DistinctBy(a => (a.Status, a.Body)))
         {
@@ -73,7 +73,7 @@ public sealed class RecordedAnswersTests : AskingTests
     }
 
     [Fact]
-    public void EveryRecordedDiskListIsReadWhole()
+    public void EveryRecordedDiskListIsParsedCompletely()
     {
         var lists = Recorded.Answers("/disk/list").Where(a => a.Status == 200).ToList();
         Assert.Contains(lists, list => list.Body.Contains("\"status\":3", StringComparison.Ordinal));
@@ -108,7 +108,7 @@ public sealed class RecordedAnswersTests : AskingTests
     /// <summary>A partial count of a host's chunks would be wrong. Lists that do not need chunk counts are not
     /// affected.</summary>
     [Fact]
-    public void ADiskWithoutItsChunksSpoilsTheListThatCountsThemAlone()
+    public void MissingChunkCountIsAnErrorOnlyWhenChunksAreNeeded()
     {
         var body = DiskWith("");
         Assert.Null(DiskBatchParser.ParseWithChunks(body, out var reason));
@@ -120,7 +120,7 @@ public sealed class RecordedAnswersTests : AskingTests
     [InlineData("-1")]
     [InlineData("\"7\"")]
     [InlineData("9223372036854775808")]
-    public void ADiskWhoseChunksCannotBeRightHasNone(string free)
+    public void InvalidFreeChunkCountIsParsedAsUnknown(string free)
     {
         var page = DiskBatchParser.ParseWithChunks(
             DiskWith($",\"free_chunk_cnt\":{free},\"used_chunk_cnt\":5"),
@@ -139,7 +139,7 @@ public sealed class RecordedAnswersTests : AskingTests
         );
 
     [Fact]
-    public void EveryRecordedServiceListIsReadWhole()
+    public void EveryRecordedServiceListIsParsedCompletely()
     {
         foreach (var list in Recorded.Answers("/service/list").Where(a => a.Status == 200))
         {
@@ -157,7 +157,7 @@ public sealed class RecordedAnswersTests : AskingTests
     }
 
     [Fact]
-    public async Task EveryRecordedErrorOfStatHasItsOutcome()
+    public async Task EveryRecordedStatErrorHasTheExpectedOutcome()
     {
         var errors = Recorded.Answers("/stat").Where(a => a.Status != 200).DistinctBy(a => (a.Status, a.Body)).ToList();
         Assert.Equal([403, 908], errors.Select(e => e.Status!.Value).Order());

@@ -14,7 +14,7 @@ public sealed class SchedulerTests : AskingTests
 
     /// <summary>CubeFS v3.2 serves the leader's statistics at /leader/stats.</summary>
     [Fact]
-    public async Task TheLeaderOfAnOldReleaseIsFound()
+    public async Task LeaderStatsAreReadFromTheV32Path()
     {
         using var server = WireMockServer.Start();
         server
@@ -25,7 +25,7 @@ public sealed class SchedulerTests : AskingTests
     }
 
     [Fact]
-    public async Task AnIdleSchedulerHasAllItsTasksAndNoJobs()
+    public async Task IdleSchedulerReportsAllTasksWithoutJobs()
     {
         var answer = await StatsOfAsync(BodyOf("leader, idle, asked of the leader"));
         Assert.Equal(Outcome.Ok, answer.Outcome);
@@ -48,11 +48,11 @@ public sealed class SchedulerTests : AskingTests
 
     /// <summary>A scheduler returns 502 when it forwards the request to a dead leader.</summary>
     [Fact]
-    public async Task ARefusalIsAFailure() => Is(Outcome.HttpError, await StatsOfAsync("", 502));
+    public async Task Status502IsAnHttpError() => Is(Outcome.HttpError, await StatsOfAsync("", 502));
 
     /// <summary>Older releases list the tasks at the top level, and a follower lists only some of the tasks.</summary>
     [Fact]
-    public async Task BothShapesAreRead()
+    public async Task OldReleaseAndFollowerResponsesAreParsed()
     {
         var old = await StatsOfAsync(
             """{"disk_repair":{"enable":true,"repairing_disks":[7,3],"total_tasks_cnt":9,"repaired_tasks_cnt":-1}}"""
@@ -69,7 +69,7 @@ public sealed class SchedulerTests : AskingTests
     [InlineData("""{"raft_status":{}}""", "no task of a scheduler is in it")]
     [InlineData("""[]""", "the body is not an object")]
     [InlineData("""{"blobnode":{"blobnode":{"disk_repair":{}}}}""", "no task of a scheduler is in it")]
-    public async Task LiesAndStrangersAreRefused(string body, string reason)
+    public async Task DuplicateTasksAndNonSchedulerBodiesAreInvalid(string body, string reason)
     {
         var answer = await StatsOfAsync(body);
         Assert.Equal(Outcome.Invalid, answer.Outcome);
@@ -78,7 +78,7 @@ public sealed class SchedulerTests : AskingTests
 
     /// <summary>A scheduler needs no token, and its address might belong to a third party.</summary>
     [Fact]
-    public async Task NoTokenIsEverSent()
+    public async Task AuthTokenIsNeverSentToAScheduler()
     {
         using var server = WireMockServer.Start();
         server.Given(Request.Create()).RespondWith(Response.Create().WithStatusCode(403));

@@ -47,7 +47,7 @@ public sealed class StatSchemaTests
     [Theory]
     [InlineData("master")]
     [InlineData("release")]
-    public void EachFieldIsReadAndItsAbsenceIsToldOrNormal(string version)
+    public void ParsedStatAndTheEffectOfEachMissingFieldMatchTheGoldenFile(string version)
     {
         var full = version == "release" ? Camel(Full) : Full;
         var whole = Show(Parse(full));
@@ -67,7 +67,7 @@ public sealed class StatSchemaTests
     }
 
     [Fact]
-    public void AFieldOfAnotherTypeIsAbsentWithAFindingWhateverTheOtherTypeIs()
+    public void FieldOfAWrongTypeIsTreatedAsMissingAndReported()
     {
         foreach (var path in Paths(Full))
         {
@@ -91,7 +91,7 @@ public sealed class StatSchemaTests
     }
 
     [Fact]
-    public void ANegativeIndexIsAnotherType()
+    public void NegativeCommitIndexIsTreatedAsMissing()
     {
         const string Commit = "raft_status.commit";
         AssertReadAlike(Without(Full, Commit), With(Full, Commit, "-1"), Commit);
@@ -100,11 +100,11 @@ public sealed class StatSchemaTests
     [Theory]
     [InlineData("space_stat.free_space")]
     [InlineData("volume_stat.total_volume")]
-    public void ANegativeFigureIsUnknownAndTheRestCounts(string path) =>
+    public void NegativeSpaceOrVolumeCountIsUnknownAndOtherFieldsAreKept(string path) =>
         AssertReadAlike(Without(Full, path), With(Full, path, "-1"), path);
 
     [Fact]
-    public void ANegativeCountOfRaftSpoilsTheAnswer()
+    public void NegativeRaftCountInvalidatesTheResponse()
     {
         const string path = "raft_status.applying_length";
         Assert.Null(StatParser.Parse(System.Text.Encoding.UTF8.GetBytes(With(Full, path, "-1")), out var reason));
@@ -112,7 +112,7 @@ public sealed class StatSchemaTests
     }
 
     [Fact]
-    public void LeftOutWhenZeroIsZeroAndWhatAReleaseLacksIsNull()
+    public void OmittedZeroFieldIsZeroButAFieldThatAReleaseLacksIsNull()
     {
         var master = Parse(Recorded.MasterStat.Replace("\"total_blob_node\":1,", "", StringComparison.Ordinal));
         Assert.Equal((0L, 0L), (master.Blobnodes?.Nodes, master.Shardnodes?.Nodes));
@@ -125,7 +125,7 @@ public sealed class StatSchemaTests
     [InlineData("9007199254740993", 9007199254740993UL)]
     [InlineData("1152921504606846977", 1152921504606846977UL)]
     [InlineData("18446744073709551615", ulong.MaxValue)]
-    public void IndexesKeepEveryDigit(string text, ulong value)
+    public void TermsAndIndexesKeepFull64BitPrecision(string text, ulong value)
     {
         var reading = Parse(With(With(Full, "raft_status.term", text), "raft_status.peers[].match", text));
         Assert.Equal((value, (ulong?)value), (reading.Raft.Term, reading.Raft.Peers[0].Match));
@@ -139,7 +139,7 @@ public sealed class StatSchemaTests
     [InlineData("StateWitness", RaftState.Unknown)]
     [InlineData("stateleader", RaftState.Unknown)]
     [InlineData("", RaftState.Unknown)]
-    public void AStateThatIsNotKnownIsUnknown(string word, object state)
+    public void RaftStateIsParsedAndUnrecognizedValuesAreUnknown(string word, object state)
     {
         var reading = Parse(With(Full, "raft_status.raft_state", $"\"{word}\""));
         Assert.Equal(state, reading.Raft.State);
@@ -154,7 +154,7 @@ public sealed class StatSchemaTests
     [InlineData("StateSnapshot", PeerState.Snapshot)]
     [InlineData("ProgressStateSnapshot", PeerState.Snapshot)]
     [InlineData("StateLost", PeerState.Unknown)]
-    public void APeersStateHasTwoSpellings(string word, object state) =>
+    public void PeerStateIsParsedWithOrWithoutTheProgressPrefix(string word, object state) =>
         Assert.Equal(state, Parse(With(Full, "raft_status.peers[].state", $"\"{word}\"")).Raft.Peers[0].State);
 
     [Fact]
@@ -164,7 +164,7 @@ public sealed class StatSchemaTests
     }
 
     [Fact]
-    public void MixedSpellingsAreReadAndTheNodeIdTellsTheDialect()
+    public void MixedFieldSpellingsAreParsedAndNodeIdDecidesTheDialect()
     {
         var mixed = Full.Replace("is_learner", "isLearner", StringComparison.Ordinal)
             .Replace("raft_applied", "raftApplied", StringComparison.Ordinal);
@@ -173,7 +173,7 @@ public sealed class StatSchemaTests
     }
 
     [Fact]
-    public void EscapedNamesAndTextsAreReadAsWhatTheyMean()
+    public void JsonEscapesInNamesAndValuesAreDecoded()
     {
         var reading = Parse(
             Full.Replace("\"term\"", "\"te\\u0072m\"", StringComparison.Ordinal)

@@ -9,6 +9,6 @@ public sealed class UnitListTests
     [InlineData("{}", null)]
     [InlineData("""{"volume_unit_infos":7}""", null)]
     [InlineData("""{"volume_unit_infos":[{"vuid":1}""", null)]
-    public void OnlyAWholeListIsCounted(string body, int? expected) =>
+    public void UnitsAreCountedOnlyInACompleteList(string body, int? expected) =>
         Assert.Equal(expected, UnitList.Parse(Encoding.UTF8.GetBytes(body), out _)?.Units.Length);
 }

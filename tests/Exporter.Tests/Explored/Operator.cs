@@ -5,16 +5,16 @@ namespace ClustermgrExporter.Tests.Explored;
 internal sealed class Operator(ExploredCluster cluster, Action<string, string> impact)
 {
     /// <summary>The seconds for which an incident must be shown before the operator takes the first step.</summary>
-    private const double ReadsFor = 120;
+    private const double ReactionTime = 120;
 
     private const double BetweenActs = 20;
 
     /// <summary>The seconds after which the operator repeats the remediation of an incident that is still
     /// shown.</summary>
-    private const double Waits = 300;
+    private const double RetryAfter = 300;
 
     /// <summary>The seconds by which the status page may lag behind the cluster.</summary>
-    private const double Outdated = 45;
+    private const double MaxPageLag = 45;
 
     private readonly Durations _durations = new();
     private readonly Queue<RemediationStep> _toDo = [];
@@ -36,7 +36,7 @@ internal sealed class Operator(ExploredCluster cluster, Action<string, string> i
             _durations.For(now, $"{member.Name} answers", member.Answers);
         }
         var read = (incidents ?? [])
-            .Where(incident => _durations.For(now, $"reads {Name(incident)}", holds: true) >= ReadsFor)
+            .Where(incident => _durations.For(now, $"reads {Name(incident)}", holds: true) >= ReactionTime)
             .ToList();
         if (now < _next)
         {
@@ -44,7 +44,9 @@ internal sealed class Operator(ExploredCluster cluster, Action<string, string> i
         }
         if (_toDo.Count == 0)
         {
-            var worst = read.Find(incident => !(now - _done.GetValueOrDefault(Name(incident), -Waits) < Waits));
+            var worst = read.Find(incident =>
+                !(now - _done.GetValueOrDefault(Name(incident), -RetryAfter) < RetryAfter)
+            );
             if (worst is null)
             {
                 return false;
@@ -70,7 +72,7 @@ internal sealed class Operator(ExploredCluster cluster, Action<string, string> i
 
     /// <summary>Returns the 1-based number by which simulator commands refer to a blobnode.</summary>
     private int GetNumber(string host) =>
-        1 + cluster.Simulated.Blobnodes.Index().Single(one => new Uri(one.Item).Authority == host).Index;
+        1 + cluster.Simulated.Blobnodes.Index().Single(blobnode => new Uri(blobnode.Item).Authority == host).Index;
 
     private static string Name(Incident incident) => $"{incident.Cause} {string.Join(' ', incident.Subjects)}";
 
@@ -133,7 +135,7 @@ internal sealed class Operator(ExploredCluster cluster, Action<string, string> i
 
     private bool Stop(string name, double now)
     {
-        if (_durations.For(now, $"{name} works", Find(name)?.Works is true) > Outdated)
+        if (_durations.For(now, $"{name} works", Find(name)?.Works is true) > MaxPageLag)
         {
             impact($"stop {name}", "is advised, and it is well");
         }
@@ -142,7 +144,7 @@ internal sealed class Operator(ExploredCluster cluster, Action<string, string> i
 
     private bool Start(string name, double now)
     {
-        if (_durations.For(now, $"{name} answers", Find(name)?.Answers is true) > Outdated)
+        if (_durations.For(now, $"{name} answers", Find(name)?.Answers is true) > MaxPageLag)
         {
             impact($"start {name}", "is advised, and it answers");
         }

@@ -20,7 +20,7 @@ internal sealed class Recovery
     private readonly Durations _durations = new();
     private Moment? _now;
     private (Moment Moment, bool IsLed)? _before;
-    private (double At, bool HadHands)? _episode;
+    private (double At, bool NeededOnSiteWork)? _episode;
 
     public Recovery(ExploredCluster cluster, ExploredJudge judge)
     {
@@ -41,7 +41,7 @@ internal sealed class Recovery
     public bool Advance(Moment now, ExploredExporter? exporter)
     {
         _now = now;
-        var isHurt = !now.IsReadOnly && now.Clients.Any(one => !one.Writes || !one.Reads);
+        var isHurt = !now.IsReadOnly && now.Clients.Any(client => !client.Writes || !client.Reads);
         var pages = exporter?.Firing?.Where(alert => alert.Value == "page").Select(alert => alert.Key).ToList() ?? [];
         var incidents = exporter?.Firing is null ? (ImmutableArray<Incident>?)null : exporter.Analysis.Incidents;
         Count(now, isHurt, pages.Count > 0, incidents);
@@ -107,11 +107,11 @@ internal sealed class Recovery
         }
         var lost = before
             .Clients.Zip(now.Clients)
-            .Where(one =>
+            .Where(pair =>
                 !_cluster.NeedsOnSiteWork
-                && ((one.First.Writes && !one.Second.Writes) || (one.First.Reads && !one.Second.Reads))
+                && ((pair.First.Writes && !pair.Second.Writes) || (pair.First.Reads && !pair.Second.Reads))
             )
-            .Select(one => $"clients of {one.First.Idc}")
+            .Select(pair => $"clients of {pair.First.Idc}")
             .Concat(wasLed && _cluster.Simulated.Leader is null ? ["the quorum"] : []);
         if (lost.FirstOrDefault() is { } what)
         {
@@ -125,30 +125,31 @@ internal sealed class Recovery
         {
             _judge.Break(now, "not healed", "clients cannot write or read although the advice was followed");
         }
-        var isUseless = isHurt && _cluster.NeedsOnSiteWork && incidents?.Any(CallsForHands) is false;
+        var isUseless = isHurt && _cluster.NeedsOnSiteWork && incidents?.Any(NeedsOnSiteWork) is false;
         if (For("hurt until somebody goes there, and nobody is sent", isUseless) > HealsWithin / 2)
         {
             _judge.Break(now, "no hands", "are asked for, although only somebody at the machines can help");
         }
-        if (!isHurt && _episode is var (since, hadHands))
+        if (!isHurt && _episode is var (since, neededOnSiteWork))
         {
             _episode = null;
-            if (!hadHands)
+            if (!neededOnSiteWork)
             {
                 Healed.Add(now.Seconds - since);
             }
         }
         else if (For("hurt", isHurt) > ElectionLasts && (isPaged || _episode is not null))
         {
-            _episode = (_episode?.At ?? now.Seconds, _episode?.HadHands is true || _cluster.NeedsOnSiteWork);
+            _episode = (_episode?.At ?? now.Seconds, _episode?.NeededOnSiteWork is true || _cluster.NeedsOnSiteWork);
         }
     }
 
-    private static bool CallsForHands(Incident incident) => incident.Remediation.Any(remedy => remedy.NeedsOnSiteWork);
+    private static bool NeedsOnSiteWork(Incident incident) =>
+        incident.Remediation.Any(remedy => remedy.NeedsOnSiteWork);
 
     /// <summary>Counts an outage that is still open at the end of the run as not healed, unless it needed on-site
     /// work.</summary>
-    public void End() => NotHealed += _episode is { HadHands: false } ? 1 : 0;
+    public void End() => NotHealed += _episode is { NeededOnSiteWork: false } ? 1 : 0;
 
     private void Impact(string invariant, string text)
     {

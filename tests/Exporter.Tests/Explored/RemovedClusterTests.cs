@@ -5,7 +5,7 @@ public sealed class RemovedClusterTests
     private readonly ManualClock _clock = new();
 
     [Fact]
-    public void ItsAlertsEndWithinAMinute()
+    public void AlertsOfARemovedClusterResolveInAlertmanagerWithinAMinute()
     {
         using var cluster = new SimulatedCluster(new SimulatorOptions { FirstLeader = 1 }, _clock);
         var alertmanager = new PretendedAlertmanager(_clock);
@@ -14,12 +14,12 @@ public sealed class RemovedClusterTests
         cluster.Kill(2);
         cluster.Kill(3);
         Advance(120);
-        Assert.Contains(alertmanager.Firing, Tells("QuorumLost"));
+        Assert.Contains(alertmanager.Firing, IsAlert("QuorumLost"));
 
         exporter.Reload(config with { Clusters = [] });
         Advance(60);
 
-        Assert.DoesNotContain(alertmanager.Firing, Tells("QuorumLost"));
+        Assert.DoesNotContain(alertmanager.Firing, IsAlert("QuorumLost"));
         Assert.Empty(exporter.Errors);
 
         void Advance(int seconds)
@@ -31,6 +31,6 @@ public sealed class RemovedClusterTests
             }
         }
 
-        static Predicate<string> Tells(string alert) => held => held.Contains(alert, StringComparison.Ordinal);
+        static Predicate<string> IsAlert(string alert) => held => held.Contains(alert, StringComparison.Ordinal);
     }
 }

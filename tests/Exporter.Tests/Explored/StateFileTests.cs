@@ -26,7 +26,7 @@ public sealed class StateFileTests : IDisposable
     [Theory]
     [InlineData("")]
     [InlineData("eu1")]
-    public void WhatAnEarlierBuildHasToldEndsWithinAMinute(string site)
+    public void AlertsDeliveredByAnOlderVersionResolveAfterAnUpgrade(string site)
     {
         var alert = JsonNode.Parse(
             """
@@ -71,7 +71,7 @@ public sealed class StateFileTests : IDisposable
     [InlineData("""{ "metric": "up", "labels": { "cluster": "prod" }, "runs": [[20]] }""")]
     [InlineData("""{ "metric": "up", "labels": { "cluster": null }, "runs": [[20, 10, 1]] }""")]
     [InlineData("""{ "metric": "up", "labels": { "cluster": "prod" }, "runs": [[-1e300, 1e300, 1], [1e300, 0, 1]] }""")]
-    public void NumbersThatDoNotFitEndNothingAndAreReplaced(string past)
+    public void InvalidSamplesInTheStateFileCauseNoErrorAndAreOverwritten(string past)
     {
         Save(
             new JsonObject

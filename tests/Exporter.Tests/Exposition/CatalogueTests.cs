@@ -8,10 +8,10 @@ public sealed class CatalogueTests
         Catalogue.Cluster.Select(entry => entry.Family).Concat(ExporterSeries.All);
 
     [Fact]
-    public void NoNameStandsTwice() => Assert.Distinct(All.Select(family => family.Name));
+    public void MetricNamesAreUnique() => Assert.Distinct(All.Select(family => family.Name));
 
     [Fact]
-    public void EveryFamilyOfAClusterBeginsWithTheClusterLabelAndThePrefix() =>
+    public void ClusterMetricsHaveTheClustermgrPrefixAndClusterAsFirstLabel() =>
         Assert.All(
             Catalogue.Cluster,
             entry =>
@@ -24,7 +24,7 @@ public sealed class CatalogueTests
     /// <summary>The exception is clustermgr_exporter_cluster_*, which describes clusters that are no longer
     /// polled.</summary>
     [Fact]
-    public void NoFamilyOfTheExporterItselfNamesACluster() =>
+    public void ExporterMetricsHaveNoClusterLabel() =>
         Assert.All(
             ExporterSeries.All.Where(series =>
                 !series.Name.StartsWith("clustermgr_exporter_cluster_", StringComparison.Ordinal)
@@ -33,7 +33,7 @@ public sealed class CatalogueTests
         );
 
     [Fact]
-    public void EveryFamilyIsRenderedWhereAllIsKnownAndNothingElseIs()
+    public void FullSampleRendersExactlyTheCataloguedFamiliesWithTheirLabels()
     {
         var page = Samples.Scrape(MetricsFormat.Text004, Samples.Full());
 
@@ -105,7 +105,7 @@ public sealed class CatalogueTests
     [InlineData("total", "available", "readonly", "expired", "broken", "repairing", "repaired", "dropping", "dropped")]
     [InlineData("total_chunk", "total_free_chunk", "total_oversold_free_chunk", "total_shard", "total_free_shard")]
     [InlineData("total_volume", "idle_volume", "can_alloc_volume", "active_volume", "lock_volume", "unlocking_volume")]
-    public void EveryFieldOfStatIsNamedByTheFamilyThatExposesIt(params string[] fields)
+    public void EveryStatFieldIsMentionedInTheMetricDocumentation(params string[] fields)
     {
         var named = All.SelectMany(series =>
                 $"{series.Help} {series.Notes}".Split(' ', '.', ',', '(', ')', ';', ':', '[', ']')
@@ -116,7 +116,7 @@ public sealed class CatalogueTests
     }
 
     [Fact]
-    public void EveryNumberOfAnAnswerReachesThePage()
+    public void EveryStatValueIsExposedAsASample()
     {
         var page = Samples.Scrape(MetricsFormat.Text004, Samples.Full());
 

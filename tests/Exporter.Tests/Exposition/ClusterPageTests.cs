@@ -22,7 +22,7 @@ public sealed class ClusterPageTests
     }
 
     [Fact]
-    public void AFieldThatTheAnswerDoesNotHoldIsAbsentAndNotZero()
+    public void FieldMissingFromTheResponseIsAbsentAndNotZero()
     {
         var page = Render(Samples.Member("a:1") with { Outcome = Outcome.Ok, Reading = Samples.Stat(1) });
 
@@ -33,21 +33,21 @@ public sealed class ClusterPageTests
     }
 
     [Fact]
-    public void AFamilyThatCannotBeWrittenCostsItsOwnLinesAndIsTold()
+    public void FamilyThatThrowsIsOmittedAndReportedWhileOthersAreRendered()
     {
         var full = Samples.Full();
         // Services is never null in a real analysis. Here null simulates a bug in the renderer of a family.
         var broken = Samples.Full(snapshot => snapshot with { Services = null! });
-        var told = new List<string>();
-        var page = new ClusterPage(broken, (family, fault) => told.Add($"{family}: {fault.GetType().Name}"));
+        var reported = new List<string>();
+        var page = new ClusterPage(broken, (family, fault) => reported.Add($"{family}: {fault.GetType().Name}"));
 
         var lines = Families(Samples.Bytes(new MetricsBody([page], Samples.NoOwnLines)));
 
-        Assert.NotEmpty(told);
-        Assert.Equal(told.Distinct(), told);
-        Assert.All(told, line => Assert.EndsWith(": NullReferenceException", line, StringComparison.Ordinal));
+        Assert.NotEmpty(reported);
+        Assert.Equal(reported.Distinct(), reported);
+        Assert.All(reported, line => Assert.EndsWith(": NullReferenceException", line, StringComparison.Ordinal));
         var whole = Families(Samples.Bytes(new MetricsBody([new ClusterPage(full)], Samples.NoOwnLines)));
-        Assert.Equal(whole.Where(family => !told.Contains($"{family.Key}: NullReferenceException")), lines);
+        Assert.Equal(whole.Where(family => !reported.Contains($"{family.Key}: NullReferenceException")), lines);
 
         static List<KeyValuePair<string, string>> Families(byte[] page) =>
             [
@@ -81,7 +81,7 @@ public sealed class ClusterPageTests
     }
 
     [Fact]
-    public void APageMayBeLargerThanAnyBufferThatItStartsWith()
+    public void MetricsLargerThanTheInitialBufferAreRenderedCompletely()
     {
         var path = "/" + new string('é', 70_000);
         DiskReading Disk(ulong id) => new(id, "h", id == 250 ? path : "/data", "z0", "r", false);
@@ -102,7 +102,7 @@ public sealed class ClusterPageTests
     }
 
     [Fact]
-    public void HostileNamesBreakNoLine()
+    public void SpecialCharactersInLabelValuesDoNotBreakTheExposition()
     {
         const string evil = "\"} 1\n# EOF\nup{x=\"\\";
         var stat = Samples.Stat(1) with

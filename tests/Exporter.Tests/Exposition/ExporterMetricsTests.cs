@@ -8,7 +8,7 @@ public sealed class ExporterMetricsTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public void ItIsCollectedAtMostOnceASecondHoweverOftenItIsAsked()
+    public void ExporterMetricsAreCollectedAtMostOnceASecond()
     {
         var page = Page();
 
@@ -24,7 +24,7 @@ public sealed class ExporterMetricsTests
 
     /// <summary>A request may be recorded while prometheus-net is reading the buckets one by one.</summary>
     [Fact]
-    public async Task AHistogramsCountIsAlwaysThatOfItsBuckets()
+    public async Task HistogramCountMatchesItsBucketsUnderConcurrentUpdates()
     {
         var telemetry = new ExporterTelemetry(() => new ConfigState(true, DateTimeOffset.UnixEpoch, 1), () => null);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(Ct);
@@ -70,7 +70,7 @@ public sealed class ExporterMetricsTests
     }
 
     [Fact]
-    public void AScrapeIsToldInTheLinesThatComeAfterIt()
+    public void LastScrapeTimestampAppearsFromTheNextScrapeOn()
     {
         var page = Page();
         Assert.Empty(Parse(page.GetCurrent()).All("clustermgr_exporter_last_scrape_timestamp_seconds"));
@@ -84,7 +84,7 @@ public sealed class ExporterMetricsTests
     }
 
     [Fact]
-    public void AFailedReloadShowsWithTheTimeOfTheLastGoodOne()
+    public void FailedReloadIsExposedWithTheTimeOfTheLastSuccessfulReload()
     {
         var page = Parse(new ExporterTelemetry(() => new ConfigState(false, Samples.Now, 2), () => null).Collect());
 
@@ -96,7 +96,7 @@ public sealed class ExporterMetricsTests
     }
 
     [Fact]
-    public void AClusterThatWentWithFindingsIsToldForADayOrUntilItIsBack()
+    public void ClusterRemovedWithAlertsIsExposedForADayOrUntilItReturns()
     {
         const string metric = "clustermgr_exporter_cluster_unwatched_timestamp_seconds";
         var at = Samples.Now;
@@ -150,7 +150,7 @@ public sealed class ExporterMetricsTests
     }
 
     [Fact]
-    public void ThisProcessIsMeasured()
+    public void ProcessMetricsHavePlausibleValues()
     {
         var page = Parse(
             new ExporterMetrics(
@@ -179,7 +179,7 @@ public sealed class ExporterMetricsTests
     }
 
     [Fact]
-    public void WhatCannotBeReadOfTheProcessIsAbsent()
+    public void UnreadableProcessMetricsAreAbsent()
     {
         ProcessReading? reading = Samples.Process;
         var telemetry = new ExporterTelemetry(() => new ConfigState(true, Samples.Now, 1), () => reading);
@@ -205,7 +205,7 @@ public sealed class ExporterMetricsTests
     [InlineData("Max open files            unlimited            unlimited            files", null)]
     [InlineData("Max open files", null)]
     [InlineData("Max processes             1024                 524288               processes", null)]
-    public void TheLimitOfDescriptorsIsTheSoftOne(string line, long? expected) =>
+    public void MaxFileDescriptorsIsTheSoftLimit(string line, long? expected) =>
         Assert.Equal(expected, ProcessReading.ParseMaxFds(["Limit   Soft Limit   Hard Limit   Units", line]));
 
     [Theory]
@@ -213,7 +213,7 @@ public sealed class ExporterMetricsTests
     [InlineData("0.1.0", "0.1.0", "unknown")]
     [InlineData("0.1.0+", "0.1.0", "unknown")]
     [InlineData("", "unknown", "unknown")]
-    public void TheVersionIsSplitFromItsRevision(string informational, string version, string revision) =>
+    public void BuildVersionIsParsedIntoVersionAndRevision(string informational, string version, string revision) =>
         Assert.Equal((version, revision), BuildVersion.Parse(informational));
 
     private ExporterMetrics Page() =>
@@ -233,7 +233,7 @@ public sealed class ExporterMetricsTests
         ExpositionParser.Parse(Samples.Bytes(new MetricsBody([], own), format), format);
 
     [Fact]
-    public void WhoScrapesSomeClustersHasNotScrapedAll()
+    public void ScrapeOfSelectedClustersDoesNotResetTheTimeSinceTheLastScrape()
     {
         var clock = new Microsoft.Extensions.Time.Testing.FakeTimeProvider();
         var page = new ExporterMetrics(Samples.Telemetry(), clock);

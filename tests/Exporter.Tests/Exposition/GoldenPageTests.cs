@@ -5,7 +5,7 @@ public sealed class GoldenPageTests
     [Theory]
     [InlineData(nameof(MetricsFormat.Text004), "full-page.txt")]
     [InlineData(nameof(MetricsFormat.OpenMetrics1), "full-page.openmetrics.txt")]
-    public void AClusterWithEverySeriesIsExposedByteForByte(string format, string file)
+    public void ExpositionOfAllSeriesMatchesTheGoldenFile(string format, string file)
     {
         var bytes = Samples.Bytes(Enum.Parse<MetricsFormat>(format), Samples.Full());
 
@@ -22,7 +22,7 @@ public sealed class GoldenPageTests
     }
 
     [Fact]
-    public void TheDocumentationOfTheMetricsIsTheCatalogue()
+    public void MetricsDocumentationMatchesTheCatalogue()
     {
         var markdown = new StringWriter { NewLine = "\n" };
         CatalogueMarkdown.Write(markdown, ExporterSeries.All);
@@ -31,7 +31,7 @@ public sealed class GoldenPageTests
     }
 
     [Fact]
-    public void AClusterBeforeItsFirstPollExposesCountersAtZeroAndNoValueThatNobodyMeasured()
+    public void ClusterExposesOnlyZeroCountersBeforeItsFirstPoll()
     {
         var analysis = new ClusterAnalysis { Snapshot = Samples.Snapshot("new", Samples.Member("a:1")) };
 

@@ -16,7 +16,8 @@ public sealed class LabelTextTests
     [InlineData("\r\t\0\u007f", "\r\t\0\u007f")]
     [InlineData("机房-é-😀", "机房-é-😀")]
     [InlineData("{cluster=\"x\"} 1", "{cluster=\\\"x\\\"} 1")]
-    public void AValueIsEscapedAsTheFormatsAsk(string value, string written) => Assert.Equal(written, Write(value));
+    public void LabelValueIsEscapedAsTheExpositionFormatsRequire(string value, string written) =>
+        Assert.Equal(written, Write(value));
 
     [Fact]
     public void HalfASurrogatePairBecomesTheReplacementCharacter()
@@ -28,7 +29,7 @@ public sealed class LabelTextTests
     }
 
     [Fact]
-    public void AnyLabelValueSurvivesTheWayThroughAPage()
+    public void AnyLabelValueRoundTripsThroughTheExposition()
     {
         // Generate strings that mix exposition syntax characters with arbitrary characters.
         var hostile = Gen.Elements(
@@ -76,7 +77,7 @@ public sealed class LabelTextTests
     private static string Write(string value) => Valid(LabelText.Escape(value));
 
     [Fact]
-    public void ALongTextLosesWholeSentencesUntilItFitsTheExampleLimit()
+    public void LongIncidentTextDropsWholeSentencesToFitTheLengthLimit()
     {
         var sentence = $"{new string('x', 300)}.";
 

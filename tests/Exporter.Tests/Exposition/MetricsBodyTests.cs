@@ -3,7 +3,7 @@ namespace ClustermgrExporter.Tests.Exposition;
 public sealed class MetricsBodyTests
 {
     [Fact]
-    public void TheLinesOfAllClustersStandUnderOneHeaderInTheOrderGiven()
+    public void SamplesOfAllClustersShareOneFamilyHeaderAndKeepTheirOrder()
     {
         var full = Samples.Full();
         var clusters = new[] { "b", "a", "c" }.Select(name =>
@@ -35,7 +35,7 @@ public sealed class MetricsBodyTests
     }
 
     [Fact]
-    public void WithoutAnyClusterThePageStillHoldsTheExporter()
+    public void OnlyExporterMetricsAreExposedWithoutClusters()
     {
         foreach (var format in Enum.GetValues<MetricsFormat>())
         {

@@ -3,7 +3,7 @@ namespace ClustermgrExporter.Tests.Exposition;
 public sealed class NumberTests
 {
     [Fact]
-    public void IntegersLoseNoDigit()
+    public void IntegersAreWrittenWithFullPrecision()
     {
         Assert.Equal("18446744073709551615", Write(ulong.MaxValue));
         Assert.Equal("9007199254740993", Write(9_007_199_254_740_993UL));
@@ -22,7 +22,7 @@ public sealed class NumberTests
     }
 
     [Fact]
-    public void BooleansAreOneAndZero()
+    public void BooleanSamplesAreWrittenAsOneAndZero()
     {
         Assert.Equal("1", Write(true));
         Assert.Equal("0", Write(false));
@@ -37,7 +37,7 @@ public sealed class NumberTests
     }
 
     [Fact]
-    public void WhatIsNullIsAbsent()
+    public void NullSampleValuesAreAbsent()
     {
         Assert.True(((SampleValue)(ulong?)null).IsAbsent);
         Assert.True(((SampleValue)(long?)null).IsAbsent);

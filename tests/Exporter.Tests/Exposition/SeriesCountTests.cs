@@ -38,7 +38,7 @@ public sealed class SeriesCountTests
 
     /// <summary>Most scheduler series describe the stages of five tasks.</summary>
     [Fact]
-    public void ASchedulerThatAnswersIsAtMost32SeriesMore()
+    public void RespondingSchedulerAddsAtMost32Series()
     {
         Assert.InRange(Count(scheduler: true) - Count(scheduler: false), 20, 32);
 

@@ -46,7 +46,7 @@ public sealed class HistoryFilesTests : IDisposable
     }
 
     [Fact]
-    public void VersionOneOpensWholeAndIsWrittenBackUnchanged()
+    public void VersionOneHistoryFilesAreLoadedAndWrittenBackUnchanged()
     {
         WriteSample(_state);
         Start();
@@ -60,7 +60,7 @@ public sealed class HistoryFilesTests : IDisposable
     }
 
     [Fact]
-    public void AFileThatIsCutOffLosesOnlyItsNewestEntry()
+    public void TruncatedHistoryFileLosesOnlyItsNewestEntry()
     {
         WriteSample(_state, text => $"{text[..^40]}\0\0\0");
         Start();
@@ -76,7 +76,7 @@ public sealed class HistoryFilesTests : IDisposable
     [InlineData("\"version\":1", "\"version\":2")]
     [InlineData("\"impact\":\"", "\"impact\":\"newer_")]
     [InlineData("\"omitted\":", "\"newer\":true,\"omitted\":")]
-    public void LinesOfALaterReleaseAreKeptAsTheyAre(string known, string newer)
+    public void HistoryLinesFromALaterReleaseArePreserved(string known, string newer)
     {
         WriteSample(_state);
         var outage = HistoryLine.Parse(Encoding.UTF8.GetBytes(File.ReadLines(FinishedPath).First())).Incident!;
@@ -105,7 +105,7 @@ public sealed class HistoryFilesTests : IDisposable
     }
 
     [Fact]
-    public void AFileThatCannotBeReadIsKeptReportedAndMergedOnceItCanBe()
+    public void UnreadableHistoryFileIsKeptReportedAndMergedOnceReadable()
     {
         WriteSample(_state);
         var before = File.ReadAllLines(FinishedPath);
@@ -128,7 +128,7 @@ public sealed class HistoryFilesTests : IDisposable
     }
 
     [Fact]
-    public void AFileAboveTheLimitIsSetAsideUnread()
+    public void OversizedHistoryFileIsRenamedWithoutBeingRead()
     {
         using (var file = File.Create(FinishedPath))
         {
@@ -141,7 +141,7 @@ public sealed class HistoryFilesTests : IDisposable
     }
 
     [Fact]
-    public void ANewExporterSavesOnceThePreviousOneHasReleasedTheLock()
+    public void HistoryIsSavedOnceThePreviousExporterReleasesTheStorageLock()
     {
         using (var previous = new StorageDirectory(_state.Path, _log.Logger))
         {
@@ -159,7 +159,7 @@ public sealed class HistoryFilesTests : IDisposable
     }
 
     [Fact]
-    public void AWriteThatFailsKeepsTheFileIsLoggedOnceAndIsRepeated()
+    public void FailedWriteKeepsTheOldFileIsLoggedOnceAndIsRetried()
     {
         WriteSample(_state);
         Start();
@@ -176,7 +176,7 @@ public sealed class HistoryFilesTests : IDisposable
     }
 
     [Fact]
-    public void ClustersThatFlapStayWithinTheBoundsAndPushOutNoOutage()
+    public void FlappingClustersStayWithinTheArchiveLimitsAndEvictNoOutage()
     {
         WriteSample(_state);
         Start();

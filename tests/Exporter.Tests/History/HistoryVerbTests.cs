@@ -18,7 +18,7 @@ public sealed class HistoryVerbTests
     [InlineData("99999999", 2, "there is no incident \"99999999\"")]
     [InlineData("--cluster=prd", 2, "no cluster \"prd\" is configured.*prod")]
     [InlineData("--since=week", 2, "\"week\" is not a duration")]
-    public async Task ItPrintsWhatTheExporterHasRecorded(string arguments, int exit, string printed)
+    public async Task HistoryCommandPrintsTheRecordedIncidents(string arguments, int exit, string printed)
     {
         await using var site = await StartAsync();
         using var output = new StringWriter();

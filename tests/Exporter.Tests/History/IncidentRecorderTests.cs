@@ -27,7 +27,7 @@ public sealed class IncidentRecorderTests : IDisposable
     }
 
     [Fact]
-    public void ADiskThatHasBeenBrokenForLongIsNoPartOfAnOutage()
+    public void OldBrokenDiskAndALaterQuorumLossAreSeparateIncidents()
     {
         _recorded.Run(240, "disk 5 broken");
         var lost = _recorded.Now;
@@ -61,7 +61,7 @@ public sealed class IncidentRecorderTests : IDisposable
     }
 
     [Fact]
-    public async Task WhatEndsWhileNobodyObservesHasNoKnownEnd()
+    public async Task IncidentThatEndsWhileTheExporterIsDownHasNoKnownEnd()
     {
         _recorded.Run(120, "service ACCESS off");
         await _recorded.RestartAsync(600, "service ACCESS on");
@@ -77,7 +77,7 @@ public sealed class IncidentRecorderTests : IDisposable
     [Theory]
     [InlineData(130, @"^y{9}\?\.\?y{5}$")] // the exporter was suspended, or the clock jumped forward
     [InlineData(-300, @"^y{4}\?y{4}$")]
-    public void TimeBetweenTwoPollsThatAreFarApartIsUnknown(int jump, string bar)
+    public void WriteStatusIsUnknownDuringAGapBetweenPolls(int jump, string bar)
     {
         var recorder = new IncidentRecorder("prod", _ => { });
         var healthy = ClusterDiagram.Cluster("1L 2 3");
@@ -139,7 +139,7 @@ public sealed class IncidentRecorderTests : IDisposable
     }
 
     [Fact]
-    public void ASecondHostThatFailsWithTheSameCauseIsAnEvent()
+    public void SecondHostFailureIsAddedToTheOpenIncidentAsAnEvent()
     {
         _recorded.Run(120, "host 1 off");
         _recorded.Run(120, "host 6 off");

@@ -15,7 +15,7 @@ public sealed partial class DocumentLinkTests
 
     [Theory]
     [MemberData(nameof(Documents))]
-    public void EveryLinkLeadsToAFileAndToAHeadingOfIt(string document)
+    public void EveryRelativeLinkPointsToAnExistingFileAndHeading(string document)
     {
         var text = File.ReadAllText(Path.Combine(RepositoryRoot, document));
         var folder = Path.GetDirectoryName(Path.Combine(RepositoryRoot, document))!;
@@ -29,7 +29,7 @@ public sealed partial class DocumentLinkTests
     }
 
     [Fact]
-    public void ThereAreDocuments() => Assert.InRange(Documents.Count, 12, 60);
+    public void LinkCheckFindsTheMarkdownDocuments() => Assert.InRange(Documents.Count, 12, 60);
 
     private static bool Leads(string folder, string document, string target)
     {

@@ -12,11 +12,11 @@ public sealed class JournalFormatterTests
     [InlineData("9:123", null, false)]
     [InlineData(null, "socket:[123]", false)]
     [InlineData("", "socket:[]", false)]
-    public void OnlyTheSocketThatSystemdNamedIsTheJournal(string? stream, string? stderr, bool expected) =>
+    public void JournalIsDetectedOnlyIfStderrMatchesJournalStream(string? stream, string? stderr, bool expected) =>
         Assert.Equal(expected, JournalFormatter.IsJournal(stream, stderr));
 
     [Fact]
-    public void EachLineBeginsWithItsPriority() =>
+    public void EachLogLineBeginsWithItsSyslogPriority() =>
         Assert.Equal(
             "<7>\n<7>\n<6>\n<4>\n<3>\n<2>\n",
             Regex.Replace(

@@ -9,7 +9,7 @@ public sealed class JsonLineFormatterTests
     private static string Of(Action<ILogger> write) => Lines.Of(new JsonLineFormatter(withStacks: false), write);
 
     [Fact]
-    public void AnEventIsOneObjectWithTheKeysOfLogfmt() =>
+    public void LogEventIsOneJsonObjectWithTheSameKeysAsLogfmt() =>
         Assert.Equal(
             """{"ts":"2026-01-02T03:04:05.678Z","level":"error","msg":"cluster a \"b\" is blind","cluster":"a """
                 + """\"b\"","logger":"X"}"""
@@ -18,7 +18,7 @@ public sealed class JsonLineFormatterTests
         );
 
     [Fact]
-    public void NumbersTruthsAndListsKeepTheirKind() =>
+    public void NumbersBooleansAndListsKeepTheirJsonType() =>
         Assert.Equal(
             """{"ts":"2026-01-02T03:04:05.678Z","level":"debug","msg":"x","b":false,"d":0.5,"l":18446744073709551615"""
                 + ""","n":null,"nan":"NaN","o":{"A":1},"s":[1,"two"],"t":"00:00:05","z":-1}"""
@@ -38,7 +38,7 @@ public sealed class JsonLineFormatterTests
         );
 
     [Fact]
-    public void WhateverIsLoggedIsOneLineOfValidJson() =>
+    public void AnyLoggedTextYieldsOneLineOfValidJson() =>
         Check.One(
             FsCheck.Config.QuickThrowOnFailure.WithReplay(1, 1).WithMaxTest(1000),
             Prop.ForAll(
@@ -58,7 +58,7 @@ public sealed class JsonLineFormatterTests
         );
 
     [Fact]
-    public void AMessageThatIsOnePropertyIsNotSaidTwice()
+    public void MessageThatIsASinglePropertyIsNotRepeatedAsAField()
     {
         using var json = JsonDocument.Parse(
             Of(log => log.ForContext("cluster", "a").Information("{Sentence:l}", "the leader is gone"))

@@ -18,7 +18,7 @@ public sealed class LogfmtFormatterTests
     [InlineData("\0\u001b[31m\u0085\u2028", "\"\\u0000\\u001B[31m\\u0085\\u2028\"")]
     [InlineData("Zürich", "\"Zürich\"")]
     [InlineData("🙂", "\"🙂\"")]
-    public void AValueIsQuotedWhereItCouldBeMisread(string value, string escaped) =>
+    public void ValueIsQuotedIfItIsEmptyOrHasSpecialCharacters(string value, string escaped) =>
         Assert.Equal(escaped, LogfmtFormatter.Escape(value));
 
     [Fact]
@@ -26,7 +26,7 @@ public sealed class LogfmtFormatterTests
         Assert.Equal("\"a\\uD83D\"", LogfmtFormatter.Escape("a\ud83d"));
 
     [Fact]
-    public void WhateverIsWrittenReadsBackTheSameFromOneLine() =>
+    public void AnyValueRoundTripsThroughOneLogfmtLine() =>
         Check.One(
             FsCheck.Config.QuickThrowOnFailure.WithReplay(1, 1).WithMaxTest(2000),
             Prop.ForAll(
@@ -51,7 +51,7 @@ public sealed class LogfmtFormatterTests
         );
 
     [Fact]
-    public void AnEventIsOneLineOfKeysAndValues() =>
+    public void LogEventIsOneLineOfKeyValuePairs() =>
         Assert.Equal(
             "ts=2026-01-02T03:04:05.678Z level=info msg=\"cluster prod z0 has 3 members\" cluster=\"prod z0\" "
                 + "members=3\n",
@@ -61,14 +61,14 @@ public sealed class LogfmtFormatterTests
     [Theory]
     [InlineData("{Sentence:l}{More:l}")]
     [InlineData("{Sentence:l}: {More:l}")]
-    public void AMessageWithoutWordsOfItsOwnIsNotRepeatedInFields(string template) =>
+    public void MessageMadeOnlyOfPropertiesIsNotRepeatedInFields(string template) =>
         Assert.Matches(
             "^ts=[^ ]+ level=info msg=\"leader is a[^\"]*\" cluster=z0\n$",
             Lines.Of(false, log => log.ForContext("cluster", "z0").Information(template, "leader is a", "b"))
         );
 
     [Fact]
-    public void KeysAreSnakeCaseAndNeverThoseOfTheLineItself() =>
+    public void KeysAreSnakeCaseAndReservedKeysGetAPrefix() =>
         Assert.Equal(
             "ts=2026-01-02T03:04:05.678Z level=warn msg=hi a_b=4 field_msg=2 field_ts=3 logger=Some.Class "
                 + "member_name=1\n",
@@ -85,7 +85,7 @@ public sealed class LogfmtFormatterTests
         );
 
     [Fact]
-    public void ValuesOfEveryKindAreWrittenTheSameEverywhere() =>
+    public void ValuesOfEveryTypeHaveAnInvariantFormat() =>
         Assert.Equal(
             "ts=2026-01-02T03:04:05.678Z level=info msg=x b=true d=1.5 "
                 + "l=18446744073709551615 n=null s=[1,2] t=00:00:05\n",
@@ -103,7 +103,7 @@ public sealed class LogfmtFormatterTests
         );
 
     [Fact]
-    public void AnExceptionIsOneFieldWithItsCauses() =>
+    public void ExceptionAndItsInnerExceptionsAreLoggedInOneField() =>
         Assert.Equal(
             "ts=2026-01-02T03:04:05.678Z level=warn msg=failed "
                 + "err=\"InvalidOperationException: outer\\nline <- IOException: no space\"\n",

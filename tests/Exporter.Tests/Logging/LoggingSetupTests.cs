@@ -37,23 +37,23 @@ public sealed class LoggingSetupTests
     [InlineData(LogEventLevel.Information, "info warn error")]
     [InlineData(LogEventLevel.Warning, "warn error")]
     [InlineData(LogEventLevel.Error, "error")]
-    public void TheLevelHoldsForOurOwnCode(LogEventLevel level, string shown) =>
+    public void LogLevelAppliesToTheExportersOwnLoggers(LogEventLevel level, string shown) =>
         Assert.Equal(shown, string.Join(' ', LevelsThatShow(level, "ClustermgrExporter.Polling.ClusterPoller")));
 
     [Theory]
     [InlineData(LogEventLevel.Debug, "warn error")]
     [InlineData(LogEventLevel.Information, "warn error")]
     [InlineData(LogEventLevel.Error, "error")]
-    public void TheFrameworksAreHeardFromWarningOn(LogEventLevel level, string shown) =>
+    public void FrameworkLogsBelowWarningAreSuppressed(LogEventLevel level, string shown) =>
         Assert.Equal(shown, string.Join(' ', LevelsThatShow(level, "Microsoft.AspNetCore.Server.Kestrel")));
 
     /// <summary>If this log category is enabled, ASP.NET Core creates a trace for every request.</summary>
     [Fact]
-    public void TheLogThatCostsATraceOfEachRequestIsSilent() =>
+    public void HostingDiagnosticsLogIsDisabled() =>
         Assert.Empty(LevelsThatShow(LogEventLevel.Debug, "Microsoft.AspNetCore.Hosting.Diagnostics"));
 
     [Fact]
-    public void JsonIsWrittenWhereItIsAskedFor()
+    public void LogIsWrittenAsJsonWhenThatFormatIsSelected()
     {
         var output = new StringWriter();
         using (var logger = WrittenLog.Create(LogEventLevel.Information, LogFormat.Json, output))

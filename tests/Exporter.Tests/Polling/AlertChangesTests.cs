@@ -5,7 +5,7 @@ namespace ClustermgrExporter.Tests.Polling;
 public sealed class AlertChangesTests
 {
     [Fact]
-    public void AnAlertIsToldWhenItBeginsToFireAndWhenItEnds()
+    public void AlertIsReportedWhenItFiresAndWhenItResolves()
     {
         var firing = new Alert("DiskBroken", Severity.Page, "", "A disk is broken.");
         var pending = new AlertList([firing with { FiresAt = DateTimeOffset.UnixEpoch }], "");
@@ -26,7 +26,7 @@ public sealed class AlertChangesTests
     }
 
     [Fact]
-    public void WhatNoOtherEventTellsIsToldAsSoonAsSomethingIsWrong()
+    public void AlertThatNoOtherEventCoversIsReportedWhileStillPending()
     {
         var pending = new Alert("IdcBottleneck", Severity.Ticket, "z1", "z1 is full.")
         {

@@ -14,13 +14,13 @@ public sealed class ChangeLogTests
     }
 
     [Fact]
-    public void AMemberThatFlapsForAnHourIsToldInTenLinesAndTheLastOneIsTrue()
+    public void FlappingMemberIsRateLimitedInTheLogAndItsFinalStateIsLogged()
     {
         for (var cycle = 0; cycle < 180; cycle++)
         {
             Flap();
         }
-        var lines = Told("member ");
+        var lines = LinesContaining("member ");
         // Startup counts as the first change. The 360 further changes produce five lines, and then one line every ten
         // minutes.
         Assert.InRange(lines.Count, 9, 11);
@@ -33,11 +33,11 @@ public sealed class ChangeLogTests
 
         _down = true;
         _polled.Run(20 * 60);
-        Assert.StartsWith("Warning: member down", Told("member ")[^1], StringComparison.Ordinal);
+        Assert.StartsWith("Warning: member down", LinesContaining("member ")[^1], StringComparison.Ordinal);
     }
 
     [Fact]
-    public void WhatHasStayedForTenMinutesIsToldAtOnceAgain()
+    public void LogRateLimitIsLiftedAfterAQuietPeriod()
     {
         for (var cycle = 0; cycle < 5; cycle++)
         {
@@ -49,7 +49,7 @@ public sealed class ChangeLogTests
         Flap();
 
         Assert.Collection(
-            Told("member "),
+            LinesContaining("member "),
             line => Assert.Matches("^Warning: member down after 2[0-9]m[0-9]+s up, refused: .*[^s]$", line),
             line => Assert.Matches(@"^Information: member up again as node 3 after [0-9]+s \(refused\)$", line)
         );
@@ -58,24 +58,24 @@ public sealed class ChangeLogTests
     /// <summary>A reload that changes or removes the cluster discards its change log, so suppressed changes must be
     /// logged first.</summary>
     [Fact]
-    public async Task TheLastStateIsToldWhenItsPollsEnd()
+    public async Task SuppressedLastStateIsLoggedWhenPollingStops()
     {
         for (var cycle = 0; cycle < 10; cycle++)
         {
             Flap();
         }
-        Assert.StartsWith("Warning: member down", Told("member ")[^1], StringComparison.Ordinal);
+        Assert.StartsWith("Warning: member down", LinesContaining("member ")[^1], StringComparison.Ordinal);
 
         await _polled.Registry.StopAsync();
 
         Assert.Matches(
             "^Information: member up .*; the last of [0-9]+ changes within ten minutes$",
-            Told("member ")[^1]
+            LinesContaining("member ")[^1]
         );
     }
 
     [Fact]
-    public void WhatAnotherDoesIsToldMeanwhile()
+    public void RateLimitOfOneMemberDoesNotSuppressAnotherMembersChanges()
     {
         for (var cycle = 0; cycle < 10; cycle++)
         {
@@ -87,7 +87,7 @@ public sealed class ChangeLogTests
 
         _polled.Run(10);
 
-        Assert.StartsWith("Warning: member down", Assert.Single(Told("member ")), StringComparison.Ordinal);
+        Assert.StartsWith("Warning: member down", Assert.Single(LinesContaining("member ")), StringComparison.Ordinal);
     }
 
     /// <summary>Takes member c down for ten seconds, and then up for ten seconds.</summary>
@@ -99,6 +99,6 @@ public sealed class ChangeLogTests
         _polled.Run(10);
     }
 
-    private List<string> Told(string what) =>
+    private List<string> LinesContaining(string what) =>
         [.. _polled.Log.Lines.Where(line => line.Contains(what, StringComparison.Ordinal))];
 }

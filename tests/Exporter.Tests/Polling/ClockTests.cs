@@ -17,7 +17,7 @@ public sealed class ClockTests
     [InlineData(-3600)]
     [InlineData(-86_400 * 365)]
     [InlineData(3600)]
-    public void WhatNobodyAnswersGoesAtItsTime(int seconds)
+    public void DataGoesStaleOnTimeDespiteAWallClockJump(int seconds)
     {
         _polled.Start().Run(70);
         Assert.All(_polled.Analysis.Snapshot.Switches, entry => Assert.NotNull(entry.Reading));
@@ -36,7 +36,7 @@ public sealed class ClockTests
     /// <summary>The clock jumps from 2026 to 2036. Any timestamp that still shows 2026 was not converted to wall-clock
     /// time.</summary>
     [Fact]
-    public void WhatIsShownIsTheTimeOfTheWall()
+    public void DisplayedTimestampsFollowTheWallClock()
     {
         _polled.Members.Instead = (member, path, _) =>
             Task.FromResult<(int, string)?>(
@@ -60,7 +60,7 @@ public sealed class ClockTests
     }
 
     [Fact]
-    public void AClockThatTremblesIsNotFollowed()
+    public void WallClockChangesBelowOneSecondAreIgnored()
     {
         var clock = new SteadyClock(_polled.Clock);
         _polled.Clock.Set(TimeSpan.FromSeconds(0.9));

@@ -3,7 +3,7 @@ namespace ClustermgrExporter.Tests.Polling;
 public sealed class ClusterRegistryTests
 {
     [Fact]
-    public async Task EverythingThatHangsStopsAtOnce()
+    public async Task StopCancelsHungRequestsImmediately()
     {
         var polled = new PollingFixture();
         polled.Members.Instead = (_, _, ct) => polled.Members.HangAsync(ct);
@@ -18,7 +18,7 @@ public sealed class ClusterRegistryTests
 
     [Fact]
     [Trait("Run", "release")]
-    public void TheListsOfManyClustersAreReadOverTheWholeInterval()
+    public void ListReadsOfManyClustersAreSpreadOverTheInterval()
     {
         const int clusters = 1_000;
         var clock = new ManualClock();
@@ -42,13 +42,13 @@ public sealed class ClusterRegistryTests
         {
             clock.Advance(TimeSpan.FromSeconds(1));
         }
-        var start = members.Min(one => one.Asked[0].At);
+        var start = members.Min(transport => transport.Asked[0].At);
         var reads = members
-            .SelectMany(one => one.Asked)
+            .SelectMany(transport => transport.Asked)
             .Where(asked => asked.Path == "/service/list")
             .Select(asked => (asked.At - start).TotalSeconds)
             .ToList();
-        Assert.All(members, one => Assert.InRange(one.Paths("a", "/service/list").Count(), 2, 4));
+        Assert.All(members, transport => Assert.InRange(transport.Paths("a", "/service/list").Count(), 2, 4));
         // The first reads follow the first /stat responses. In the second minute, reads are spread evenly: about a
         // sixth in each ten seconds.
         Assert.Equal(clusters, reads.Count(at => at < 6));
@@ -63,7 +63,7 @@ public sealed class ClusterRegistryTests
     [Theory]
     [InlineData(3, "exporter_cut_off The exporter is blind: most clusters stopped responding at once")]
     [InlineData(2, "cluster_silent Writes may be at risk: no member answers")]
-    public void MostClustersThatFallSilentTogetherAreNotWhatIsBroken(int silent, string expected)
+    public void ExporterIsBlamedWhenMostClustersStopRespondingAtOnce(int silent, string expected)
     {
         var clock = new ManualClock();
         var isDown = false;
@@ -96,7 +96,7 @@ public sealed class ClusterRegistryTests
     }
 
     [Fact]
-    public async Task ANewConfigurationLeavesAloneWhatStayedTheSame()
+    public async Task ReloadKeepsThePollersOfUnchangedClusters()
     {
         var members = new Dictionary<string, ScriptedMembers>();
         var clock = new PollingFixture();
@@ -121,7 +121,7 @@ public sealed class ClusterRegistryTests
     }
 
     [Fact]
-    public async Task ANewTimingIsANewPollerForEveryCluster()
+    public async Task ReloadReplacesPollersForANewTimeoutButNotForAlertSettings()
     {
         var polled = new PollingFixture().Start();
         var before = polled.Registry.Clusters.Single();
@@ -142,7 +142,7 @@ public sealed class ClusterRegistryTests
     }
 
     [Fact]
-    public async Task ATransportThatCannotBeMadeLeavesAllAsItWas()
+    public async Task ReloadChangesNothingIfATransportCannotBeCreated()
     {
         var made = new List<ScriptedMembers>();
         var clock = new ManualClock();
@@ -164,14 +164,14 @@ public sealed class ClusterRegistryTests
     }
 
     [Fact]
-    public void AChangeNamesFiveClustersOfEachKindAtMost()
+    public void ReloadSummaryListsAtMostFiveClusterNamesPerCategory()
     {
         var change = RegistryChange.Between([], ["a", "b", "c", "d", "e", "f"], new HashSet<string>());
         Assert.Equal("6 added (a, b, c, d, e, …), 0 removed, 0 changed, 0 unchanged", change.ToString());
     }
 
     [Fact]
-    public void ACertificateThatWasRenewedInItsPlaceIsAChange()
+    public void CertificateFileWithNewContentIsAConfigurationChange()
     {
         using var folder = new Config.ConfigFolder();
         var before = Parse(folder);
@@ -201,12 +201,12 @@ public sealed class ClusterRegistryTests
     }
 
     [Fact]
-    public void EqualSecretsAndMembersAreNoChange()
+    public void ClusterConfigsMatchOnlyWithEqualSecretsAndMembers()
     {
-        var one = PollingFixture.Cluster("a", "abc") with { Secret = new Secret("s") };
-        Assert.True(one.Matches(PollingFixture.Cluster("a", "abc") with { Secret = new Secret("s") }));
-        Assert.False(one.Matches(PollingFixture.Cluster("a", "abc") with { Secret = new Secret("t") }));
-        Assert.False(one.Matches(PollingFixture.Cluster("a", "abd") with { Secret = new Secret("s") }));
+        var config = PollingFixture.Cluster("a", "abc") with { Secret = new Secret("s") };
+        Assert.True(config.Matches(PollingFixture.Cluster("a", "abc") with { Secret = new Secret("s") }));
+        Assert.False(config.Matches(PollingFixture.Cluster("a", "abc") with { Secret = new Secret("t") }));
+        Assert.False(config.Matches(PollingFixture.Cluster("a", "abd") with { Secret = new Secret("s") }));
     }
 
     private static ExporterConfig Config(params string[] clusters) =>

@@ -9,26 +9,26 @@ public sealed class ClusterVerdictTests
         Ticket = new("MemberDown", Severity.Ticket, "c", "It is down.");
 
     [Fact]
-    public void TheVerdictCountsPagesAndTickets()
+    public void VerdictTextCountsAlertsBySeverity()
     {
-        Assert.Equal((VerdictKind.Healthy, "healthy"), Verdict(Judged()));
-        Assert.Equal((VerdictKind.Findings, "not healthy, 1 page"), Verdict(Judged(Page)));
-        Assert.Equal((VerdictKind.Findings, "not healthy, 2 tickets"), Verdict(Judged(Ticket, Ticket)));
+        Assert.Equal((VerdictKind.Healthy, "healthy"), Verdict(PageWithAlerts()));
+        Assert.Equal((VerdictKind.Findings, "not healthy, 1 page"), Verdict(PageWithAlerts(Page)));
+        Assert.Equal((VerdictKind.Findings, "not healthy, 2 tickets"), Verdict(PageWithAlerts(Ticket, Ticket)));
         Assert.Equal(
             (VerdictKind.Findings, "not healthy, 1 page and 2 tickets"),
-            Verdict(Judged(Page, Ticket, Ticket))
+            Verdict(PageWithAlerts(Page, Ticket, Ticket))
         );
         var soon = Page with { FiresAt = Start };
         Assert.Equal(
             (VerdictKind.Findings, "not healthy, 1 ticket, 2 alerts pending"),
-            Verdict(Judged(Ticket, soon, soon))
+            Verdict(PageWithAlerts(Ticket, soon, soon))
         );
-        Assert.Equal((VerdictKind.Findings, "not healthy, 1 alert pending"), Verdict(Judged(soon)));
+        Assert.Equal((VerdictKind.Findings, "not healthy, 1 alert pending"), Verdict(PageWithAlerts(soon)));
         var distant = Ticket with { FiresAt = Start.AddHours(72) };
-        Assert.Equal((VerdictKind.Healthy, "nothing wrong now, 1 alert pending"), Verdict(Judged(distant)));
+        Assert.Equal((VerdictKind.Healthy, "nothing wrong now, 1 alert pending"), Verdict(PageWithAlerts(distant)));
         // After an exporter restart, a condition may be older than it appears.
-        Assert.Equal(VerdictKind.Healthy, Verdict(Judged(distant with { MayBeOlder = true })).Item1);
-        var once = Judged(distant);
+        Assert.Equal(VerdictKind.Healthy, Verdict(PageWithAlerts(distant with { MayBeOlder = true })).Item1);
+        var once = PageWithAlerts(distant);
         Assert.Equal(
             VerdictKind.Findings,
             Verdict(once with { Evaluated = once.Evaluated! with { IsOneOffCheck = true } }).Item1
@@ -38,18 +38,18 @@ public sealed class ClusterVerdictTests
     /// <summary>An alert keeps firing for some minutes after recovery. A condition that only a PromQL rule decides may
     /// still hold.</summary>
     [Fact]
-    public void WhatIsOverIsNotCalledBroken()
+    public void VerdictIsRecoveredOnlyIfAllFiringAlertsHaveClearedConditions()
     {
         var ended = Page with { Kind = ConditionKind.NoLeader, FiredAt = Start };
-        Assert.Equal((VerdictKind.Findings, "recovered, 2 pages still firing"), Verdict(Judged(ended, ended)));
+        Assert.Equal((VerdictKind.Findings, "recovered, 2 pages still firing"), Verdict(PageWithAlerts(ended, ended)));
         var ofRule = ended with { Kind = ConditionKind.LeaderFlapping };
-        Assert.Equal((VerdictKind.Findings, "not healthy, 2 pages"), Verdict(Judged(ended, ofRule)));
+        Assert.Equal((VerdictKind.Findings, "not healthy, 2 pages"), Verdict(PageWithAlerts(ended, ofRule)));
         var unread = ended with { Kind = ConditionKind.ProxiesDown };
-        Assert.Equal((VerdictKind.Findings, "not healthy, 1 page"), Verdict(Judged(unread)));
+        Assert.Equal((VerdictKind.Findings, "not healthy, 1 page"), Verdict(PageWithAlerts(unread)));
     }
 
     [Fact]
-    public void WithoutAVoterTheClusterCannotBeCalledHealthy()
+    public void VerdictIsUnknownWhenAVoterIsNotPolled()
     {
         var some = Of("a", "b").Says(0, Leader(1, 5, [1, 2, 3])).Says(1, Follower(2, 5, 1));
         Assert.Equal(
@@ -59,7 +59,7 @@ public sealed class ClusterVerdictTests
     }
 
     [Fact]
-    public void WhatCannotBeJudgedIsUnknownWhateverTheRulesSay()
+    public void VerdictIsUnknownWhenPollsOrRuleEvaluationAreIncomplete()
     {
         var healthy = AlertList.None;
         var none = Of("a", "b").Fails(0, Outcome.Refused).Fails(1, Outcome.Timeout);
@@ -82,26 +82,26 @@ public sealed class ClusterVerdictTests
     }
 
     [Fact]
-    public void BesideOneMemberTheOthersAreUnknown()
+    public void SidecarVerdictStatesThatTheOtherMembersAreUnknown()
     {
-        var beside = Of(Clustermgr.Tests.Analysis.Cluster.Rules with { Sidecar = true }, "a")
+        var sidecar = Of(Clustermgr.Tests.Analysis.Cluster.Rules with { Sidecar = true }, "a")
             .Says(0, Follower(1, 5, 2));
         Assert.Equal(
             (VerdictKind.Healthy, "nothing wrong at the 1 member polled; the others are unknown"),
-            Verdict(PageOf(beside, AlertList.None))
+            Verdict(PageOf(sidecar, AlertList.None))
         );
         Assert.Equal(
             (VerdictKind.Unknown, "cannot tell, reads reach no quorum, and not every member was polled"),
-            Verdict(PageOf(beside with { LinearizableReadUp = false }, AlertList.None))
+            Verdict(PageOf(sidecar with { LinearizableReadUp = false }, AlertList.None))
         );
     }
 
     [Fact]
-    public void TheMostUrgentClusterIsFirst()
+    public void ClustersAreRankedByUrgency()
     {
         var blind = PageOf(Of("a").Fails(0, Outcome.Refused), AlertList.None);
         var unknown = PageOf(Healthy(), null);
-        var unread = Judged(Page);
+        var unread = PageWithAlerts(Page);
         var leaderless = PageOf(
             Of("a", "b").Says(0, Follower(1, 5, 0)).Says(1, Follower(2, 5, 0)),
             new AlertList([Page with { FiresAt = Start }], "")
@@ -115,10 +115,10 @@ public sealed class ClusterVerdictTests
             // An unreachable cluster ranks high, because its clients may be affected.
             blind,
             unknown,
-            Judged(Page, Page),
-            Judged(Page, Ticket),
-            Judged(Page),
-            Judged(Page with { FiresAt = Start }, Ticket, Ticket),
+            PageWithAlerts(Page, Page),
+            PageWithAlerts(Page, Ticket),
+            PageWithAlerts(Page),
+            PageWithAlerts(Page with { FiresAt = Start }, Ticket, Ticket),
             // An election has no client impact, and ends on its own.
             leaderless with
             {
@@ -128,9 +128,9 @@ public sealed class ClusterVerdictTests
                     Writes = new(ClientCan.Yes, WriteObstacle.NoQuorum, []),
                 },
             },
-            Judged(Ticket, Ticket),
-            Judged(Ticket),
-            Judged(),
+            PageWithAlerts(Ticket, Ticket),
+            PageWithAlerts(Ticket),
+            PageWithAlerts(),
         ];
 
         var urgencies = order.Select(page => page.Urgency).ToList();
@@ -139,7 +139,8 @@ public sealed class ClusterVerdictTests
         Assert.Equal(0, urgencies[^1]);
     }
 
-    private static ClusterPage Judged(params Alert[] alerts) => PageOf(Healthy(), new AlertList([.. alerts], ""));
+    private static ClusterPage PageWithAlerts(params Alert[] alerts) =>
+        PageOf(Healthy(), new AlertList([.. alerts], ""));
 
     private static ClusterPage PageOf(ClusterSnapshot snapshot, AlertList? alerts) =>
         new(ClusterAnalysis.FromSnapshot(snapshot)) { Evaluated = alerts };

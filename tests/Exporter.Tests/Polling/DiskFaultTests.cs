@@ -24,7 +24,7 @@ public sealed class DiskFaultTests : SimulatedPolling
     }
 
     [Fact]
-    public void DiskBrokenEndsAfter15MinutesOfProgressAndTheIncidentWithTheRepair()
+    public void DiskBrokenClearsAfter15MinutesOfRepairProgressButTheIncidentStaysOpen()
     {
         Start(Repairing with { Timings = new() { RepairJob = TimeSpan.FromMinutes(1) } });
 
@@ -39,7 +39,7 @@ public sealed class DiskFaultTests : SimulatedPolling
     }
 
     [Fact]
-    public void ARepairThatBeganBeforeTheExporterStartsNoPage()
+    public void DiskBrokenIsUnknownForARepairThatBeganBeforeStartup()
     {
         Start(new(), prepare: cluster => cluster.SetDisk(5, SimulatedDiskStatus.Repairing));
 
@@ -136,7 +136,7 @@ public sealed class DiskFaultTests : SimulatedPolling
     }
 
     [Fact]
-    public void DisksOfAVersionWithoutTheseMetricsAreUnmeasured()
+    public void DisksAreUnmeasuredOnACubeFsVersionWithoutIoMetrics()
     {
         Start(new() { Version = ServerVersion.V33 });
 

@@ -6,7 +6,7 @@ public sealed class DiskListsTests
     /// <summary>The disk lists need a quorum read and are polled once a minute. A changed count in /stat triggers an
     /// earlier read.</summary>
     [Fact]
-    public void TheListsAreReadAnewAtTheNextTickOnceTheLeaderCountsOtherDisks()
+    public void DiskListsAreReadEarlyWhenTheLeadersDiskCountsChange()
     {
         var polled = new PollingFixture();
         var broken = 0;
@@ -42,7 +42,7 @@ public sealed class DiskListsTests
     }
 
     [Fact]
-    public void AListWhoseMarkerStandsStillMayLackRowsAndSaysSo()
+    public void DiskListWhoseMarkerDoesNotAdvanceIsMarkedTruncated()
     {
         var polled = new PollingFixture();
         polled.Members.Instead = (_, path, _) =>
@@ -53,7 +53,7 @@ public sealed class DiskListsTests
     }
 
     [Fact]
-    public void OneListThatHangsHidesNoOther()
+    public void HungDiskListDoesNotBlockTheOtherLists()
     {
         var polled = new PollingFixture();
         polled.Members.Instead = (_, path, ct) =>
@@ -84,7 +84,7 @@ public sealed class DiskListsTests
     }
 
     [Fact]
-    public void AListThatNeverEndsIsReadUpToTheBoundAndOneWhoseMarkerStandsStillOnce()
+    public void PaginationStopsAtTheDiskLimitOrWhenTheMarkerDoesNotAdvance()
     {
         var polled = new PollingFixture();
         var next = 1;

@@ -48,7 +48,8 @@ public sealed class DiskPollingTests
             }
         }
 
-        var missing = Polled(cluster, 400).Analysis.Conditions.Where(one => one.Kind == ConditionKind.DiskNotReplaced);
+        var missing = Polled(cluster, 400)
+            .Analysis.Conditions.Where(condition => condition.Kind == ConditionKind.DiskNotReplaced);
 
         Assert.Equal("99", Assert.Single(missing).Subject.Disk);
     }
@@ -56,7 +57,7 @@ public sealed class DiskPollingTests
     /// <summary>All disks are listed only every five minutes. A replacement must be noticed sooner, or an operator may
     /// pull the new disk.</summary>
     [Fact]
-    public void ADiskThatWasJustReplacedIsNotToBePulled()
+    public void DiskReplacementIsDetectedWithinAboutAMinute()
     {
         using var cluster = new SimulatedCluster(new SimulatorOptions(), _clock);
         cluster.SetDisk(5, SimulatedDiskStatus.Repaired);
@@ -68,7 +69,7 @@ public sealed class DiskPollingTests
         Assert.Equal([true], polled.Analysis.Snapshot.Disks.Replaced.Values);
         Assert.Equal(
             ConditionState.No,
-            polled.Analysis.Conditions.Single(one => one.Kind == ConditionKind.DiskNotReplaced).State
+            polled.Analysis.Conditions.Single(condition => condition.Kind == ConditionKind.DiskNotReplaced).State
         );
 
         polled.Run(65);
@@ -76,7 +77,7 @@ public sealed class DiskPollingTests
     }
 
     [Fact]
-    public void ABrokenDiskOfAShardnodeIsNotTakenForThatOfABlobnode()
+    public void BrokenShardnodeDiskIsNotReportedAsABlobnodeDisk()
     {
         using var cluster = new SimulatedCluster(
             new SimulatorOptions { ShardnodesPerIdc = 2, RefreshInterval = TimeSpan.FromSeconds(5) },
@@ -96,7 +97,7 @@ public sealed class DiskPollingTests
     /// <summary>CubeFS v3.5.1 to v3.5.3 omit dropping, repaired and dropped disks from /stat. They also lack some of
     /// the task switches of CubeFS master.</summary>
     [Fact]
-    public void DisksThatAReleaseDoesNotCountAreCountedByTheirLists()
+    public void DiskStatesMissingFromAReleasesStatAreCountedFromTheDiskLists()
     {
         using var cluster = new SimulatedCluster(
             new SimulatorOptions { Version = ServerVersion.V35, RefreshInterval = TimeSpan.FromSeconds(5) },
@@ -125,7 +126,7 @@ public sealed class DiskPollingTests
 
     /// <summary>With this many expired disks, clustermgr does not update the health scores of its volumes.</summary>
     [Fact]
-    public void WhenMoreThanTwoThousandDisksFallSilentTheVolumesAreAtRisk()
+    public void VolumesAreAtRiskWhenMoreThanTwoThousandDisksExpire()
     {
         using var cluster = new SimulatedCluster(
             new SimulatorOptions
@@ -150,7 +151,7 @@ public sealed class DiskPollingTests
     [Theory]
     [InlineData(30)]
     [InlineData(300)]
-    public void DisksAreNoLongerSilentWhenTheirHostIsBack(double silentFor)
+    public void DisksStopCountingAsSilentWhenTheirBlobnodeRestarts(double silentFor)
     {
         using var cluster = new SimulatedCluster(
             new SimulatorOptions { RefreshInterval = TimeSpan.FromSeconds(5) },
@@ -177,7 +178,7 @@ public sealed class DiskPollingTests
 
     /// <summary>The capacity must account for parity, which is half of each EC6P6 stripe.</summary>
     [Fact]
-    public void AnEmptyClusterIsWhollyWritable()
+    public void WritableSpaceOfAnEmptyClusterEqualsItsCapacity()
     {
         using var cluster = new SimulatedCluster(new SimulatorOptions { Fill = 0 }, _clock);
         var analysis = Polled(cluster, 10).Analysis;

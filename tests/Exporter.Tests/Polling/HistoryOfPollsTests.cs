@@ -6,7 +6,7 @@ namespace ClustermgrExporter.Tests.Polling;
 public sealed class HistoryOfPollsTests
 {
     [Fact]
-    public void ACalmClusterGetsOneSampleAMinuteAndOnlyTheEventsOfItsStart()
+    public void StableClusterGetsOneSampleAMinuteAndOnlyStartupEvents()
     {
         var polled = new PollingFixture().Start();
         polled.Run(5 * 60);
@@ -31,7 +31,7 @@ public sealed class HistoryOfPollsTests
     }
 
     [Fact]
-    public void WhatIsNotKnownIsAbsentInTheSamplesToo()
+    public void UnknownValuesAreNullInHistorySamples()
     {
         var polled = new PollingFixture();
         polled.Members.Instead = (_, _, _) => throw ScriptedMembers.Refused;
@@ -42,18 +42,18 @@ public sealed class HistoryOfPollsTests
     }
 
     [Fact]
-    public void TheHistoryTellsWhatTheLogTells()
+    public void HistoryEventsMatchTheLogLines()
     {
         var polled = new PollingFixture().Start();
         polled.Run(10);
         polled.Members.Instead = (member, _, _) =>
             member == "a" ? throw ScriptedMembers.Refused : Task.FromResult<(int, string)?>(null);
         polled.Run(60);
-        var told = polled.Registry.Clusters.Single().Publication.History.Events();
-        Assert.Contains(told, entry => entry.Change is { Kind: "member", Subject: "a:9998", Bad: true });
+        var events = polled.Registry.Clusters.Single().Publication.History.Events();
+        Assert.Contains(events, entry => entry.Change is { Kind: "member", Subject: "a:9998", Bad: true });
         Assert.Equal(
             polled.Log.Lines,
-            told.Select(entry => $"{(entry.Change.Bad ? "Warning" : "Information")}: {entry.Change.Sentence}")
+            events.Select(entry => $"{(entry.Change.Bad ? "Warning" : "Information")}: {entry.Change.Sentence}")
         );
     }
 
@@ -77,7 +77,7 @@ public sealed class HistoryOfPollsTests
     }
 
     [Fact]
-    public void TheEventsOfAllClustersAreOneListAndNoneIsMissedBetweenTwoLooks()
+    public void IncrementalEventQueriesAcrossClustersMissNoEvent()
     {
         var polled = new PollingFixture { Config = Config([.. Enumerable.Range(0, 20).Select(i => $"c{i} abc")]) };
         polled.Start();

@@ -11,7 +11,7 @@ public sealed class HistoryTests
     private readonly EventSequence _sequence = new();
 
     [Fact]
-    public void SixHoursAreKeptOneSampleAMinuteAndTheOldestGoFirst()
+    public void HistoryKeepsOneSampleAMinuteForSixHours()
     {
         var history = new ClusterHistory("prod", _sequence);
         var analysis = ClusterDiagram.Cluster("1L 2 3");
@@ -28,7 +28,7 @@ public sealed class HistoryTests
     }
 
     [Fact]
-    public void TheOldestEventsGoFirstAndEndlessTextsAreShortened()
+    public void HistoryEvictsTheOldestEventsAndTruncatesLongTexts()
     {
         var history = new ClusterHistory("prod", _sequence);
         for (var i = 0; i < 500; i++)
@@ -48,7 +48,7 @@ public sealed class HistoryTests
     }
 
     [Fact]
-    public void AnIdRisesThoughTheClockStandsOrGoesBack()
+    public void EventIdsIncreaseEvenIfTheClockStopsOrGoesBack()
     {
         DateTimeOffset[] times =
         [

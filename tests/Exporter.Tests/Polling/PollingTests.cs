@@ -3,7 +3,7 @@ namespace ClustermgrExporter.Tests.Polling;
 public sealed class PollingTests
 {
     [Fact]
-    public void SlowReadsRunTwoAtATime()
+    public void SlowReadsAreLimitedToTwoConcurrentRequestsPerGroup()
     {
         var polled = new PollingFixture();
         var open = 0;
@@ -30,7 +30,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void AMemberThatHangsEndsItsPartOfARoundAndTheNextReadsAllKeys()
+    public void SwitchReadsFailOverToTheNextMemberWhenOneHangs()
     {
         var polled = new PollingFixture();
         polled.Members.Instead = (member, path, ct) =>
@@ -42,7 +42,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void AMemberThatAnswersAtOnceIsAskedForOneKeyAtATime()
+    public void SwitchesAreReadOneAtATimeFromAFastMember()
     {
         var polled = new PollingFixture();
         var open = 0;
@@ -68,7 +68,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void TwoKeysThatHangHoldBackNoOther()
+    public void TwoHungSwitchReadsDoNotBlockTheOtherSwitches()
     {
         var polled = new PollingFixture();
         polled.Members.Instead = (_, path, ct) =>
@@ -84,7 +84,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void WithoutAQuorumARoundAsksEveryMemberForTwoKeysAtMost()
+    public void EachMemberGetsAtMostTwoSwitchReadsPerRoundWithoutAQuorum()
     {
         var polled = new PollingFixture();
         polled.Members.Instead = (_, path, ct) => path == "/stat" ? Healthy : polled.Members.HangAsync(ct);
@@ -97,7 +97,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void AClusterIsKnownWithinTheFirstMoment()
+    public void LeaderQuorumServicesAndDisksAreKnownRightAfterStartup()
     {
         var polled = new PollingFixture().Start();
         polled.Run(0.1);
@@ -108,7 +108,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void AHungSwitchHoldsBackNeitherStatNorTheOtherSwitchesNorDisks()
+    public void HungSwitchReadDoesNotDelayStatOtherSwitchesOrDisks()
     {
         var polled = new PollingFixture();
         polled.Members.Instead = (_, path, ct) =>
@@ -125,7 +125,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void AMemberThatHangsIsAskedNoSecondTimeMeanwhileAndDelaysNobody()
+    public void HungMemberGetsNoOverlappingPollsAndDoesNotDelayOthers()
     {
         var polled = new PollingFixture { Config = Slow() };
         polled.Members.Instead = (member, path, ct) =>
@@ -141,7 +141,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void AMemberThatStopsAnsweringShowsOneIntervalAndOneTimeoutLaterAtMost()
+    public void HungMemberIsDownWithinOneIntervalPlusOneTimeout()
     {
         var polled = new PollingFixture().Start();
         polled.Run(7);
@@ -151,7 +151,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void ACalmClustersSwitchesAreAskedOfTheLeaderAloneOnceAnInterval()
+    public void SwitchesOfAStableClusterAreReadOnlyFromTheLeaderOncePerInterval()
     {
         var polled = new PollingFixture().Start();
         polled.Run(120);
@@ -161,7 +161,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void AReadThatTheLeaderDoesNotAnswerIsAskedOfTheNext()
+    public void ReadFailsOverToTheNextMemberWhenTheLeaderRefusesIt()
     {
         var polled = new PollingFixture();
         polled.Members.Instead = (member, path, _) =>
@@ -173,7 +173,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void AMemberThatDeniesTheQuorumIsTheLastThatIsAskedAndItIsAskedAgainAtTheNextTick()
+    public void ReadIndexErrorStopsFailoverAndIsRetriedAtTheNextTick()
     {
         var polled = new PollingFixture();
         polled.Members.Instead = (_, path, _) =>
@@ -191,7 +191,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void AnAnswerThatSaysNothingOfTheQuorumLeavesItUnknown()
+    public void AuthErrorLeavesTheQuorumStateUnknown()
     {
         var polled = new PollingFixture();
         polled.Members.Instead = (_, path, _) => path == "/stat" ? Healthy : Task.FromResult<(int, string)?>((403, ""));
@@ -200,7 +200,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void WithEveryMemberDownNothingElseIsAskedAndAllIsReadAtOnceWhenOneComesBack()
+    public void OnlyStatIsPolledWhileAllMembersAreDownAndReadsResumeOnRecovery()
     {
         var polled = new PollingFixture();
         polled.Members.Instead = (_, _, _) => throw ScriptedMembers.Refused;
@@ -214,7 +214,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void AFaultOfOursIsLoggedAndThePollingGoesOn()
+    public void UnexpectedExceptionIsLoggedAndPollingContinues()
     {
         var polled = new PollingFixture();
         var broken = true;
@@ -231,7 +231,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void AFaultOfOursLeavesNoMembersLastGoodValuesStanding()
+    public void UnexpectedExceptionMarksTheMemberDownAndDropsItsStaleSeries()
     {
         var polled = new PollingFixture().Start();
         polled.Run(1);
@@ -248,7 +248,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void AMemberThatIsCutOffSpeaksForItselfAloneWhenItDeniesTheQuorum()
+    public void PartitionedMemberIsSkippedForQuorumReads()
     {
         var polled = new PollingFixture();
         // b is the leader, unreachable only from the exporter. a is partitioned from b and c. c follows b and can serve
@@ -276,7 +276,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void AReadThatAlwaysFailsIsNotAskedMoreOftenThanTwiceAnInterval()
+    public void FailingReadIsAttemptedAtMostTwicePerInterval()
     {
         var polled = new PollingFixture();
         polled.Members.Instead = (_, path, _) =>
@@ -289,7 +289,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void ARefusedTokenIsNoReasonToAskForSwitchesAtEveryTick()
+    public void RejectedTokenDoesNotCauseSwitchRetriesAtEveryTick()
     {
         var polled = new PollingFixture();
         polled.Members.Instead = (_, path, _) =>
@@ -302,7 +302,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void TheFirstAnswerOfThreeSaysNothingOfTheQuorum()
+    public void QuorumSeriesAreAbsentWhileOnlyOneOfThreeMembersHasResponded()
     {
         var polled = new PollingFixture();
         polled.Members.Instead = (member, _, ct) =>
@@ -315,7 +315,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void AThousandClustersDoNotFireTogether()
+    public void PollsOfAThousandClustersAreSpreadOverTheInterval()
     {
         var polled = new PollingFixture
         {
@@ -337,7 +337,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void BesideOneMemberWhatOnlyTheOthersKnowIsAbsent()
+    public void FollowerSidecarOmitsSeriesThatNeedTheOtherMembers()
     {
         var polled = new PollingFixture
         {

@@ -7,7 +7,11 @@ public sealed class ProbeCadenceTests
     [InlineData(5, 10, 15 * 40)] // per host: a probe every 10 s, disk metrics every 30 s
     [InlineData(100, 10, 30 * 300)] // capped at 20 probes and 10 metrics requests a second
     [InlineData(5, 0, 0)]
-    public void HealthyBlobnodesShareABudget(int hostsPerIdc, int intervalSeconds, int expected)
+    public void ProbeRateOfHealthyBlobnodesFollowsTheIntervalUpToALimit(
+        int hostsPerIdc,
+        int intervalSeconds,
+        int expected
+    )
     {
         var clock = new ManualClock();
         using var cluster = new SimulatedCluster(new() { BlobnodesPerIdc = hostsPerIdc, DisksPerBlobnode = 1 }, clock);
@@ -22,7 +26,10 @@ public sealed class ProbeCadenceTests
                     Name = "prod",
                     Members =
                     [
-                        .. cluster.Members.Select(one => new MemberConfig(one.HttpHost, new($"http://{one.HttpHost}"))),
+                        .. cluster.Members.Select(member => new MemberConfig(
+                            member.HttpHost,
+                            new($"http://{member.HttpHost}")
+                        )),
                     ],
                 },
             ],
@@ -52,7 +59,7 @@ public sealed class ProbeCadenceTests
     }
 
     [Fact]
-    public void ASchedulerThatHungAtTheStartIsProbedOnceItAnswersForItsTasks()
+    public void SchedulerHungAtStartupIsProbedAgainOnceItServesItsStats()
     {
         var clock = new ManualClock();
         using var cluster = new SimulatedCluster(new() { SchedulersRun = true }, clock);

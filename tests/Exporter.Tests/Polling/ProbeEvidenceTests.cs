@@ -42,7 +42,11 @@ public sealed class ProbeEvidenceTests : SimulatedPolling
     [InlineData(HttpStatusCode.OK, "<html>It works!</html>", "text/html")]
     [InlineData(HttpStatusCode.NotFound, "not found", "text/plain")]
     [InlineData(HttpStatusCode.Forbidden, "<html>Access denied</html>", "text/html")]
-    public void DataIsAtRiskWhenAWebServerAnswersForDeadBlobnodes(HttpStatusCode status, string body, string type)
+    public void VolumeAtRiskHoldsEvenIfAWebServerRespondsAtDeadBlobnodeAddresses(
+        HttpStatusCode status,
+        string body,
+        string type
+    )
     {
         Start(new());
 
@@ -85,7 +89,7 @@ public sealed class ProbeEvidenceTests : SimulatedPolling
     }
 
     [Fact]
-    public void AnOversizedResponseCountsAsAnAnswer()
+    public void OversizedProbeResponseCountsAsHealthy()
     {
         Start(new());
 
@@ -110,7 +114,7 @@ public sealed class ProbeEvidenceTests : SimulatedPolling
     }
 
     [Fact]
-    public async Task AVerdictExpiresWhenItsHostIsNoLongerProbed()
+    public async Task HungStateIsClearedWhenTheHostIsNoLongerProbed()
     {
         Start(new());
         Play("process PROXY hung z0", seconds: 45);
@@ -123,7 +127,7 @@ public sealed class ProbeEvidenceTests : SimulatedPolling
     }
 
     [Fact]
-    public void EachBlobnodeThatIsDownLeadsItsOwnAlertText()
+    public void EachBlobnodeDownTextBeginsWithItsOwnHost()
     {
         Start(new() { BlobnodesPerIdc = 12 });
 
@@ -150,7 +154,7 @@ public sealed class ProbeEvidenceTests : SimulatedPolling
     }
 
     [Fact]
-    public void ALostDiskIsCheckedBeforeItsBlobnodeIsRestarted()
+    public void RemediationForALostDiskChecksTheDeviceAndWarnsAgainstARestart()
     {
         Start(new() { RefreshInterval = TimeSpan.FromSeconds(10) });
 

@@ -40,7 +40,7 @@ public sealed class ReloadedStateTests
 
     [Theory]
     [MemberData(nameof(Changes))]
-    public async Task WhatIsKnownOfTheSameClusterStays(string change)
+    public async Task ClusterStateSurvivesAReloadThatKeepsAtLeastHalfOfTheMembers(string change)
     {
         _polled.Start().Run(70);
         var before = _polled.Analysis.Snapshot;
@@ -76,7 +76,7 @@ public sealed class ReloadedStateTests
     [Theory]
     [InlineData("xyz")]
     [InlineData("axy")]
-    public async Task OfAnotherClusterOfTheSameNameNothingIsKnown(string members)
+    public async Task ClusterStateIsDiscardedWhenAReloadReplacesMostMembers(string members)
     {
         _polled.Start().Run(70);
         await _polled
@@ -89,7 +89,7 @@ public sealed class ReloadedStateTests
     }
 
     [Fact]
-    public async Task AClusterThatGoesDuringItsIncidentIsToldOf()
+    public async Task RemovingAClusterWithFiringAlertsLogsAWarning()
     {
         _polled.Start().Run(70);
         _polled.Registry.Evaluate();

@@ -25,7 +25,7 @@ public sealed class SchedulerPollingTests : IDisposable
     public void Dispose() => _cluster.Dispose();
 
     [Fact]
-    public void ARepairIsFollowedJobByJobUntilTheDiskIsRepaired()
+    public void RepairProgressIsTrackedUntilTheDiskIsRepaired()
     {
         var polled = Polled();
         polled.Run(10);
@@ -59,7 +59,7 @@ public sealed class SchedulerPollingTests : IDisposable
     }
 
     [Fact]
-    public void WithTheSwitchOffAllJobsAreDoneAndTheLastStepWaits()
+    public void EmptiedDiskIsReportedAsWaitingWhileDiskRepairIsDisabled()
     {
         var polled = Polled();
         _cluster.SetDisk(5, SimulatedDiskStatus.Broken);
@@ -78,7 +78,7 @@ public sealed class SchedulerPollingTests : IDisposable
     }
 
     [Fact]
-    public void AJobThatHangsIsToldAsAStandstillAndPromisesNothing()
+    public void StalledRepairIsReportedWithoutATimeEstimate()
     {
         var polled = Polled();
         _cluster.SetDisk(5, SimulatedDiskStatus.Broken);
@@ -93,20 +93,20 @@ public sealed class SchedulerPollingTests : IDisposable
     /// <summary>The sum must not drop when one scheduler misses a poll: Prometheus would treat that as a counter
     /// reset.</summary>
     [Fact]
-    public void TheErrorsOfAllSchedulersAreAdded()
+    public void ErrorCountsOfAllSchedulersAreSummedAndNeverDecrease()
     {
         _cluster.SetRepairErrors(1);
         var polled = Polled();
         polled.Run(61);
-        var one = CountErrors(polled);
+        var errorsBefore = CountErrors(polled);
         _cluster.SetService("SCHEDULER", online: false, "z1");
         polled.Run(60);
-        Assert.InRange(one, 90, 122); // two schedulers, each with one error a second
-        Assert.InRange(CountErrors(polled), one + 40, one + 62);
+        Assert.InRange(errorsBefore, 90, 122); // two schedulers, each with one error a second
+        Assert.InRange(CountErrors(polled), errorsBefore + 40, errorsBefore + 62);
         // A scheduler that comes back reports old errors, which must not be counted again.
         _cluster.SetService("SCHEDULER", online: true, "z1");
         polled.Run(60);
-        Assert.InRange(CountErrors(polled), one + 100, one + 242);
+        Assert.InRange(CountErrors(polled), errorsBefore + 100, errorsBefore + 242);
 
         static long CountErrors(PollingFixture polled) =>
             polled.Analysis.Snapshot.Scheduler.Reading!.Task("shard_repair")!.Errors!.Value;
@@ -114,7 +114,7 @@ public sealed class SchedulerPollingTests : IDisposable
 
     /// <summary>No other scheduler takes over while the leading scheduler is down.</summary>
     [Fact]
-    public void TheSchedulerThatLeadsIsAskedFirstAndTheOthersForTheirErrors()
+    public void LeadingSchedulerIsPolledFirstAndPollingBacksOffWhenAllAreDown()
     {
         var polled = Polled();
         polled.Run(100);
@@ -142,7 +142,7 @@ public sealed class SchedulerPollingTests : IDisposable
 
     /// <summary>Unit counts come from clustermgr, so they stay available while the scheduler is down.</summary>
     [Fact]
-    public void WithoutASchedulerTheUnitsOfADiskAreKnownAndStandStill()
+    public void RepairIsReportedAsStalledWhileTheSchedulerIsDown()
     {
         var polled = Polled();
         _cluster.SetDisk(5, SimulatedDiskStatus.Broken);
@@ -161,7 +161,7 @@ public sealed class SchedulerPollingTests : IDisposable
     /// <summary>Listing the registered schedulers needs a quorum. Without a quorum, the last known schedulers are
     /// polled.</summary>
     [Fact]
-    public void ALostQuorumHidesNoSchedulerThatWasKnown()
+    public void KnownSchedulersAreStillPolledAfterTheQuorumIsLost()
     {
         var polled = Polled();
         polled.Run(40);
@@ -177,7 +177,10 @@ public sealed class SchedulerPollingTests : IDisposable
     [Theory]
     [InlineData(SchedulerFault.Hang, Outcome.Timeout)]
     [InlineData(SchedulerFault.Redirect, Outcome.HttpError)]
-    public void WhatIsNoAnswerIsNotShownAndHoldsUpNobody(SchedulerFault fault, Outcome outcome)
+    public void HungOrRedirectingSchedulerExposesNoTasksAndDoesNotBlockDiskPolling(
+        SchedulerFault fault,
+        Outcome outcome
+    )
     {
         _cluster.SetSchedulerFault(fault);
         _cluster.SetDisk(5, SimulatedDiskStatus.Broken);
@@ -197,7 +200,7 @@ public sealed class SchedulerPollingTests : IDisposable
     [InlineData("ftp://a:1", "no registered scheduler has an address that can be asked")]
     [InlineData("http://u:p@10.2.0.1:9800/x", "no registered scheduler has an address that can be asked")]
     [InlineData("", "no registered scheduler has an address that can be asked")]
-    public void AnAddressThatCannotBeMeantFromHereIsNotAsked(string host, string reason)
+    public void SchedulerWithALoopbackOrInvalidAddressIsNotPolled(string host, string reason)
     {
         using var cluster = new SimulatedCluster(
             new SimulatorOptions { SchedulersRun = true, Services = [new("SCHEDULER", host, "z0")] },
@@ -213,7 +216,7 @@ public sealed class SchedulerPollingTests : IDisposable
     }
 
     [Fact]
-    public void NobodyIsAskedWhereItIsOffAndWhoIsConfiguredIsAskedInstead()
+    public void SchedulerPollingCanBeDisabledOrLimitedToConfiguredAddresses()
     {
         var off = Polled(config: config => config with { SchedulerInterval = TimeSpan.Zero });
         off.Run(100);
@@ -224,7 +227,7 @@ public sealed class SchedulerPollingTests : IDisposable
     }
 
     [Fact]
-    public void OfManyDisksEachHasItsTurn()
+    public void ProgressOfManyDisksIsReadInBatchesUntilAllAreCovered()
     {
         using var cluster = new SimulatedCluster(new SimulatorOptions { BlobnodesPerIdc = 10 }, _clock);
         foreach (var disk in cluster.DiskIds.Take(50))
@@ -241,7 +244,7 @@ public sealed class SchedulerPollingTests : IDisposable
     /// <summary>A disk that waits for its turn still has all its units, even if the scheduler reports it as
     /// done.</summary>
     [Fact]
-    public void OfTwoDisksThatAreDroppedTheSecondWaits()
+    public void SecondDroppingDiskIsReportedAsWaitingForTheFirst()
     {
         var polled = Polled();
         polled.Run(10);

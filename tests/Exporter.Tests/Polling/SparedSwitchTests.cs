@@ -20,8 +20,8 @@ public sealed class SparedSwitchTests : IDisposable
     private readonly ManualClock _clock = new();
     private readonly SimulatedCluster _cluster;
     private readonly List<string> _read = [];
-    private string? _schedulerSays;
-    private string? _fails;
+    private string? _schedulerResponse;
+    private string? _failingKey;
 
     public SparedSwitchTests()
     {
@@ -35,7 +35,7 @@ public sealed class SparedSwitchTests : IDisposable
     public void Dispose() => _cluster.Dispose();
 
     [Fact]
-    public void WhatTheSchedulerRunsIsReadEveryFiveMinutesAndTheRestEveryRound()
+    public void SwitchesEnabledInTheSchedulerAreReadEveryFiveMinutesAndOthersEveryRound()
     {
         var polled = Polled();
         polled.Run(60);
@@ -67,7 +67,7 @@ public sealed class SparedSwitchTests : IDisposable
     [InlineData("false", SwitchState.Disabled)]
     [InlineData("Enable", SwitchState.Ineffective)]
     [InlineData(null, SwitchState.Unset)]
-    public void WhatIsSwitchedOffIsSeenOnceTheSchedulerHasHeardIt(string? value, SwitchState state)
+    public void DisabledSwitchIsDetectedSoonAfterTheSchedulerReportsIt(string? value, SwitchState state)
     {
         var polled = Polled();
         polled.Run(123);
@@ -89,7 +89,7 @@ public sealed class SparedSwitchTests : IDisposable
     }
 
     [Fact]
-    public void WhatWasWrongIsToldWithItsTimeWhenItCanNoLongerBeRead()
+    public void SwitchConditionShowsItsLastConfirmationTimeWhenReadsFail()
     {
         _cluster.SetSwitch("balance", "Enable");
         var polled = Polled();
@@ -106,7 +106,7 @@ public sealed class SparedSwitchTests : IDisposable
     }
 
     [Fact]
-    public void WithoutTheSchedulerAllAreReadAtOnceAndFromThenOnEveryRound()
+    public void AllSwitchesAreReadEveryRoundWhileTheSchedulerIsDown()
     {
         var polled = Polled();
         polled.Run(123);
@@ -121,11 +121,11 @@ public sealed class SparedSwitchTests : IDisposable
     }
 
     [Fact]
-    public void ASchedulerThatSaysWhatIsNotSoHidesItForFiveMinutesAtMost()
+    public void WrongSchedulerValueHidesADisabledSwitchForAboutFiveMinutes()
     {
         var polled = Polled();
         polled.Run(70);
-        _schedulerSays = /*lang=json,strict*/
+        _schedulerResponse = /*lang=json,strict*/
             """{"blobnode":{"balance":{"enable":true},"disk_repair":{"enable":true}}}""";
         polled.Run(60);
         _cluster.SetSwitch("balance", "false");
@@ -135,11 +135,11 @@ public sealed class SparedSwitchTests : IDisposable
 
     /// <summary>Reads of the other switches prove a quorum, so the scheduler's value is trusted for a while.</summary>
     [Fact]
-    public void ASwitchThatCanNoLongerBeReadBecomesUnknownWhateverTheSchedulerSays()
+    public void UnreadableSwitchBecomesUnknownEvenIfTheSchedulerReportsIt()
     {
         var polled = Polled();
         polled.Run(123);
-        _fails = "balance";
+        _failingKey = "balance";
         polled.Run(300 + (5 * 30) + 95);
         Assert.True(polled.Analysis.Snapshot.LinearizableReadUp);
         Assert.Equal(SwitchState.Unknown, State(polled, "balance"));
@@ -147,11 +147,11 @@ public sealed class SparedSwitchTests : IDisposable
     }
 
     [Fact]
-    public void WithoutAQuorumWhatTheSchedulerSaysIsNoKnowledgeOfASwitch()
+    public void SwitchesAreUnknownWithoutAQuorumEvenIfTheSchedulerReportsThem()
     {
         var polled = Polled();
         polled.Run(123);
-        _schedulerSays = /*lang=json,strict*/
+        _schedulerResponse = /*lang=json,strict*/
             """{"blobnode":{"balance":{"enable":true},"disk_repair":{"enable":true}}}""";
         _cluster.Kill(1);
         _cluster.Kill(2);
@@ -161,7 +161,7 @@ public sealed class SparedSwitchTests : IDisposable
     }
 
     [Fact]
-    public async Task ANewConfigurationReadsAllAnew()
+    public async Task ReloadReadsAllSwitchesAgain()
     {
         var polled = Polled();
         polled.Run(123);
@@ -173,7 +173,7 @@ public sealed class SparedSwitchTests : IDisposable
 
     /// <summary>A scheduler that is polled less often than the switches cannot replace their reads.</summary>
     [Fact]
-    public void ASchedulerThatIsSeldomAskedSparesNothing()
+    public void SwitchesAreReadEveryRoundWhenTheSchedulerIntervalIsLong()
     {
         var polled = Polled(config => config with { SchedulerInterval = TimeSpan.FromMinutes(5) });
         polled.Run(400);
@@ -225,12 +225,12 @@ public sealed class SparedSwitchTests : IDisposable
                 {
                     test._read.Add(url.Query["?key=".Length..]);
                 }
-                if (url.Query == $"?key={test._fails}")
+                if (url.Query == $"?key={test._failingKey}")
                 {
                     return Task.FromResult(new HttpResponseMessage(HttpStatusCode.InternalServerError));
                 }
             }
-            return url.AbsolutePath == "/stats" && test._schedulerSays is { } says
+            return url.AbsolutePath == "/stats" && test._schedulerResponse is { } says
                 ? Task.FromResult(new HttpResponseMessage(HttpStatusCode.OK) { Content = new StringContent(says) })
                 : base.SendAsync(request, cancellationToken);
         }

@@ -8,7 +8,7 @@ public sealed class VolumeRiskTests : SimulatedPolling
     private const string UnitLists = "/volume/unit/list";
 
     [Fact]
-    public void AHealthyClusterCostsNoRequestAndEachListIsReadOnce()
+    public void UnitListsAreReadOnlyForUnavailableDisksAndOnlyOnce()
     {
         Start(new() { BlobnodesPerIdc = 12 });
         Assert.Equal((0, null), (Network.Count(UnitLists), Analysis.RiskText));
@@ -22,7 +22,7 @@ public sealed class VolumeRiskTests : SimulatedPolling
     [InlineData("host 1 off; host 13 off", 4)]
     [InlineData("host 1 off; disk 40 broken; mount 75 off", 4)]
     [InlineData("host 1 off; host 13 off; host 25 off", 3)]
-    public void TheCountsEqualThoseOfAScan(string commands, int left)
+    public void RiskFromUnitListsEqualsTheResultOfAFullVolumeScan(string commands, int left)
     {
         Start(
             new()
@@ -37,7 +37,7 @@ public sealed class VolumeRiskTests : SimulatedPolling
         Play(commands, seconds: 240);
 
         var scan = Analysis.Snapshot.VolumeScan!;
-        var worst = scan.CountWithDataLeft(one => one == left);
+        var worst = scan.CountWithDataLeft(unitsLeft => unitsLeft == left);
         Assert.Equal(scan.Counts.Where(count => count.Key.Missing > 0), Analysis.Snapshot.LostUnits.Counts);
         Assert.Equal(
             $"The worst volume can lose {left} more units ({worst} volumes).",
@@ -74,7 +74,7 @@ public sealed class VolumeRiskTests : SimulatedPolling
     }
 
     [Fact]
-    public void AWorstCaseDoesNotPageAndTheCodeModesAreReadAgainAfterAFailure()
+    public void WorstCaseBoundDoesNotPageAndBecomesExactOnceVolumesCanBeListed()
     {
         // With EC12P4, the four units that a volume loses with an IDC would use up its parity.
         Start(new(), instead: path => path == "/config/get?key=code_mode" ? Modes("EC6P6", "EC12P4") : null);
@@ -93,7 +93,7 @@ public sealed class VolumeRiskTests : SimulatedPolling
     }
 
     [Fact]
-    public void CodeModesAreReadUntilNoVolumeMayBeCloseToLoss()
+    public void CodeModesOfManyVolumesAreReadUntilTheRiskIsExact()
     {
         Start(
             new() { Volumes = 20_400 },
@@ -126,7 +126,7 @@ public sealed class VolumeRiskTests : SimulatedPolling
         );
 
     [Fact]
-    public void WithOneCodeModeNoVolumeIsRead()
+    public void VolumesAreNotListedWhenThereIsOnlyOneCodeMode()
     {
         Start(
             new(),
@@ -140,7 +140,7 @@ public sealed class VolumeRiskTests : SimulatedPolling
     }
 
     [Fact]
-    public void TheCountFollowsARepair()
+    public void NumberOfVolumesAtRiskFallsAsARepairProgresses()
     {
         Start(new() { SchedulersRun = true, Volumes = 400 });
         Play("repair stalled; disk 5 broken", seconds: 120);
@@ -156,7 +156,7 @@ public sealed class VolumeRiskTests : SimulatedPolling
     [InlineData("hang 3", "")] // probes show that all hosts run
     [InlineData("firewall drop; hang 3", "the state of some blobnodes is unknown")]
     [InlineData("firewall drop; mount 5 off", "some disks with an expired heartbeat cannot be identified")]
-    public void WhatIsNotKnownToBeOutIsNeverCounted(string commands, string doubt)
+    public void DisksInAnUnknownStateAreNotCountedAsUnavailable(string commands, string doubt)
     {
         Start(new() { FirstLeader = 1, RefreshInterval = TimeSpan.FromSeconds(10) });
 
@@ -167,7 +167,7 @@ public sealed class VolumeRiskTests : SimulatedPolling
     }
 
     [Fact]
-    public void ForALargeIdcThePlacementGivesABound()
+    public void RiskIsAWorstCaseBoundWhenALargeIdcIsDown()
     {
         Start(new() { BlobnodesPerIdc = 21, DisksPerBlobnode = 100 });
 
@@ -191,7 +191,7 @@ public sealed class VolumeRiskTests : SimulatedPolling
     }
 
     [Fact]
-    public void EveryHostThatIsDownIsCountedAndGetsAdvice()
+    public void EveryHostThatIsDownIsCountedAndListedInTheRemediation()
     {
         Start(new() { BlobnodesPerIdc = 110, DisksPerBlobnode = 1 });
 

@@ -16,7 +16,7 @@ public sealed class VolumeScanTests : IDisposable
     private Func<ulong, HttpStatusCode?> _fails = _ => null;
     private readonly List<(string Member, ulong Marker)> _listed = [];
     private Func<ulong, bool> _ends = _ => false;
-    private string _sick = "";
+    private string _failingMember = "";
 
     public VolumeScanTests() => _cluster = Create(hosts: 5);
 
@@ -36,7 +36,7 @@ public sealed class VolumeScanTests : IDisposable
     public void Dispose() => _cluster.Dispose();
 
     [Fact]
-    public void AFollowerIsAskedForEachPageOnceWithPausesBetween()
+    public void VolumeScanReadsEachPageOnceFromAFollowerWithPauses()
     {
         var polled = Polled();
         polled.Run(20);
@@ -57,7 +57,7 @@ public sealed class VolumeScanTests : IDisposable
 
     /// <summary>The simulated cluster has a disabled code mode.</summary>
     [Fact]
-    public void WhereACodeModeIsDisabledTheNewestVolumesTellWhetherSomeAreLeft()
+    public void NewestVolumesAreCheckedForAllocatabilityWhenACodeModeIsDisabled()
     {
         var polled = Polled();
         polled.Run(360);
@@ -73,7 +73,7 @@ public sealed class VolumeScanTests : IDisposable
     [InlineData(800)]
     [InlineData(1000)]
     [InlineData(1010)]
-    public void AScanThatIsInterruptedGoesOnWhereItWas(ulong at)
+    public void InterruptedScanResumesAtTheFailedPage(ulong at)
     {
         var left = 3;
         _fails = marker => marker == at && left-- > 0 ? HttpStatusCode.InternalServerError : null;
@@ -103,7 +103,7 @@ public sealed class VolumeScanTests : IDisposable
     }
 
     [Fact]
-    public void StatusSaysWhatWouldBeWithoutAHostADiskOrAnIdc()
+    public void StatusPredictsTheImpactOfRemovingAHostDiskOrIdc()
     {
         var (output, exit) = Status(new(["10.1.0.1:8889"], [], []));
         Assert.Contains("\n  WITHOUT IT  VOLUMES AFFECTED  NO SPARE UNIT  DATA LOST  WRITES STOP\n", output, default);
@@ -130,7 +130,7 @@ public sealed class VolumeScanTests : IDisposable
     [Theory]
     [InlineData(4, 0)]
     [InlineData(5, 1)]
-    public void WithoutASpareHostAllWritesStop(int hosts, int silent)
+    public void StatusPredictsThatWritesStopWhenAnIdcHasNoSpareHost(int hosts, int silent)
     {
         _cluster.Dispose();
         _cluster = Create(hosts);
@@ -150,7 +150,7 @@ public sealed class VolumeScanTests : IDisposable
     /// <summary>Hosts are set read-only before maintenance. Their units are already unwritable, and must not be counted
     /// twice.</summary>
     [Fact]
-    public void AReadOnlyHostCostsNoWritesThatItDoesNotCostAlready()
+    public void RemovingAReadOnlyHostIsPredictedToStopNoWrites()
     {
         foreach (var disk in _cluster.DiskIds.Take(3))
         {
@@ -163,7 +163,7 @@ public sealed class VolumeScanTests : IDisposable
 
     /// <summary>An HTTP proxy may return an empty body, which looks like the end of the volume list.</summary>
     [Fact]
-    public void AnEndBeforeAllVolumesIsNone()
+    public void ScanThatEndsBeforeAllVolumesIsDiscarded()
     {
         _ends = marker => marker == 400;
         var polled = Polled();
@@ -175,17 +175,17 @@ public sealed class VolumeScanTests : IDisposable
     }
 
     [Fact]
-    public void WhoFailsIsNotAskedAgainForEachPage()
+    public void FailingMemberIsNotRetriedForEachPage()
     {
-        _sick = "10.0.0.2:9998";
+        _failingMember = "10.0.0.2:9998";
         var polled = Polled();
         polled.Run(30);
-        Assert.Equal(1, _asked.Count(page => page.Member == _sick));
+        Assert.Equal(1, _asked.Count(page => page.Member == _failingMember));
         Assert.Equal(1010, polled.Analysis.Snapshot.VolumeScan!.Volumes);
     }
 
     [Fact]
-    public void AHostThatIsShortOfChunksIsNamedOnceTheDisksAreListed()
+    public void HostShortOfChunksIsRaisedOnceTheDisksAreListed()
     {
         var polled = Polled();
         Fill(1);
@@ -212,7 +212,7 @@ public sealed class VolumeScanTests : IDisposable
 
     /// <summary>A disk that is being dropped accepts no writes, regardless of its readonly flag.</summary>
     [Fact]
-    public void AHostWhoseDisksAreDroppedIsNotShort()
+    public void HostWhoseDisksAreBeingDroppedIsNotShortOfChunks()
     {
         Fill(1);
         foreach (var disk in _cluster.DiskIds.Take(3))
@@ -231,7 +231,7 @@ public sealed class VolumeScanTests : IDisposable
     [InlineData("10.1.0.2")]
     [InlineData("10.1.0.2:8889")]
     [InlineData("http://10.1.0.2:8889/")]
-    public void AHostMayBeNamedWithoutItsPort(string host)
+    public void HostToRemoveMayBeGivenWithOrWithoutPortAndScheme(string host)
     {
         var (output, exit) = Status(new([host], [], []));
 
@@ -241,7 +241,7 @@ public sealed class VolumeScanTests : IDisposable
     }
 
     [Fact]
-    public void StatusNamesItToo()
+    public void StatusCommandReportsHostShortOfChunks()
     {
         Fill(1);
         Assert.Contains("HostShortOfChunks", Status(new(["10.1.0.2:8889"], [], [])).Output, StringComparison.Ordinal);
@@ -305,7 +305,7 @@ public sealed class VolumeScanTests : IDisposable
             }
             test._asked.Add((url.Authority, marker));
             answer.StatusCode =
-                url.Authority == test._sick
+                url.Authority == test._failingMember
                     ? HttpStatusCode.InternalServerError
                     : test._fails(marker) ?? answer.StatusCode;
             if (test._ends(marker))

@@ -13,7 +13,7 @@ public sealed class ReleasedTests(ConfigFolder folder) : IClassFixture<ConfigFol
     private static string[] Lines(string file) => Text(file).Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
     [Fact]
-    public void EverySeriesHasItsNameTypeAndLabels()
+    public void ReleasedSeriesKeepTheirNameTypeAndLabels()
     {
         var today = Catalogue
             .Cluster.Select(entry => entry.Family)
@@ -25,7 +25,7 @@ public sealed class ReleasedTests(ConfigFolder folder) : IClassFixture<ConfigFol
     }
 
     [Fact]
-    public void EveryFlagIsThere()
+    public void ReleasedFlagsStillExist()
     {
         var root = CommandLine.Create(() => throw new InvalidOperationException("nothing is run here"));
 
@@ -38,7 +38,7 @@ public sealed class ReleasedTests(ConfigFolder folder) : IClassFixture<ConfigFol
     [Theory]
     [InlineData("exporter-1d8deec.yaml")]
     [InlineData("exporter-46549ae.yaml")]
-    public void TheExampleConfigurationIsValid(string file)
+    public void ReleasedExampleConfigurationsAreStillValid(string file)
     {
         var result = folder.Parse(Text(file));
 
@@ -52,7 +52,7 @@ public sealed class ReleasedTests(ConfigFolder folder) : IClassFixture<ConfigFol
     [InlineData("rules-46549ae.yaml", "both-followers-killed")]
     [InlineData("rules-1d8deec.yaml", "the-exporters-are-gone")]
     [InlineData("rules-46549ae.yaml", "the-exporters-are-gone")]
-    public void TheRulesRaiseTheirAlerts(string file, string incident)
+    public void ReleasedRulesStillRaiseTheirAlerts(string file, string incident)
     {
         var timeline = IncidentRun.Play(Incidents.Named(incident)).Evaluate(AlertRules.Parse(Text(file), file));
 
@@ -63,7 +63,7 @@ public sealed class ReleasedTests(ConfigFolder folder) : IClassFixture<ConfigFol
     /// <summary>rules-inputs.txt holds the rules version of the last release, followed by the series and conditions
     /// that its rules read.</summary>
     [Fact]
-    public void RulesThatReadSomethingNewPageForAnExporterThatLacksIt()
+    public void RulesThatUseNewSeriesRequireAHigherRulesVersion()
     {
         var rules = DirectRules.ReadShippedText();
         var released = Lines("rules-inputs.txt");
@@ -85,7 +85,7 @@ public sealed class ReleasedTests(ConfigFolder folder) : IClassFixture<ConfigFol
     }
 
     [Fact]
-    public void EveryFieldOfTheApiIsThere()
+    public void ReleasedApiFieldsStillExist()
     {
         var today = Properties(File.ReadAllText(Path.Combine(GoldenFile.GetRepositoryRoot(), "docs/openapi.yaml")));
 

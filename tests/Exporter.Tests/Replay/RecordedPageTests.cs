@@ -5,8 +5,8 @@ public sealed class RecordedPageTests
 {
     private const double BetweenPages = 20;
 
-    /// <summary>Families whose values change constantly. <see cref="AHealthyClustersPageIsThisToTheByte"/> covers
-    /// them.</summary>
+    /// <summary>Families whose values change constantly. <see cref="MetricsOfAHealthyClusterMatchTheGoldenFile"/>
+    /// covers them.</summary>
     private static readonly string[] Moving =
     [
         "clustermgr_poll",
@@ -26,7 +26,7 @@ public sealed class RecordedPageTests
     [Theory]
     [InlineData("healthy")]
     [InlineData("v3.5-healthy")]
-    public void AHealthyClustersPageIsThisToTheByte(string recording)
+    public void MetricsOfAHealthyClusterMatchTheGoldenFile(string recording)
     {
         var page = ReplayFixture.Of(recording).EverySecond().Last();
         GoldenFile.AssertMatches($"tests/Exporter.Tests/Golden/{recording}-cluster.txt", page.Text);
@@ -36,9 +36,9 @@ public sealed class RecordedPageTests
     /// healthy cluster.</summary>
     [Theory]
     [MemberData(nameof(Recordings))]
-    public void AnIncidentChangesTheseLines(string recording)
+    public void MetricChangesDuringARecordedIncidentMatchTheGoldenFile(string recording)
     {
-        var said = new StringBuilder();
+        var changes = new StringBuilder();
         var before = Lines(ReplayFixture.Of("healthy").EverySecond().First(page => page.At >= BetweenPages));
         var replayed = ReplayFixture.Of(recording);
         foreach (var page in replayed.EverySecond())
@@ -49,13 +49,14 @@ public sealed class RecordedPageTests
                 continue;
             }
             var lines = Lines(page);
-            said.Append(System.Globalization.CultureInfo.InvariantCulture, $"after {page.At} s\n")
+            changes
+                .Append(System.Globalization.CultureInfo.InvariantCulture, $"after {page.At} s\n")
                 .AppendJoin("", before.Except(lines).Select(line => $"- {line}\n"))
                 .AppendJoin("", lines.Except(before).Select(line => $"+ {line}\n"));
             before = lines;
         }
-        said.Append("logged\n").AppendJoin('\n', replayed.LogLines.Select(line => line.Line)).Append('\n');
-        GoldenFile.AssertMatches($"tests/Exporter.Tests/Golden/Replay/{recording}.txt", said.ToString());
+        changes.Append("logged\n").AppendJoin('\n', replayed.LogLines.Select(line => line.Line)).Append('\n');
+        GoldenFile.AssertMatches($"tests/Exporter.Tests/Golden/Replay/{recording}.txt", changes.ToString());
     }
 
     private static List<string> Lines(Page page) =>

@@ -38,11 +38,11 @@ public sealed class StoryTests
 
     [Theory]
     [MemberData(nameof(RecordedPageTests.Recordings), MemberType = typeof(RecordedPageTests))]
-    public void NoPageShowsTwoLeadersOrOneThatIsInactive(string recording)
+    public void MetricsNeverShowTwoLeadersOrAnInactiveLeader(string recording)
     {
         foreach (var page in ReplayFixture.Of(recording).EverySecond())
         {
-            LeadersNeverActInactive(page);
+            AssertLeadersAreActive(page);
             Assert.True(Leading(page).Count <= 1, $"two leaders shown at {page.At}");
         }
     }
@@ -85,7 +85,7 @@ public sealed class StoryTests
     }
 
     [Fact]
-    public void ALostQuorumShowsInTheReadsSoonWithTheSettingsAsShipped()
+    public void LinearizableReadUpTracksALostQuorumWithTheDefaultSettings()
     {
         var replayed = ReplayFixture.Of("quorum-lost");
         var restarted = replayed.Recording.At("restart node 1");
@@ -102,7 +102,7 @@ public sealed class StoryTests
     }
 
     [Fact]
-    public void AWrongSecretIsAuthOnEveryMemberAndTellsNothingElse()
+    public void WrongSecretYieldsAuthErrorsAndNoRaftSeries()
     {
         var replayed = ReplayFixture.Of("v3.3-auth-wrong-secret", pollInterval: 1);
         var end = replayed.EverySecond().Last();
@@ -143,7 +143,7 @@ public sealed class StoryTests
 
     /// <summary>The leader's own peer entry flickers after elections, but /metrics must never show the leader as
     /// inactive.</summary>
-    private static void LeadersNeverActInactive(Page page)
+    private static void AssertLeadersAreActive(Page page)
     {
         foreach (var leader in Leading(page))
         {

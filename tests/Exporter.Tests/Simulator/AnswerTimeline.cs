@@ -2,24 +2,31 @@ namespace ClustermgrExporter.Tests.Simulator;
 
 /// <summary>The sequence of distinct responses of one member for one path, each with the time when it first
 /// occurred.</summary>
-internal sealed record AnswerTimeline(string What, IReadOnlyList<(double T, string Said)> Steps)
+internal sealed record AnswerTimeline(string What, IReadOnlyList<(double T, string Summary)> Steps)
 {
-    public static AnswerTimeline Of(string what, IEnumerable<RecordedAnswer> answers, Func<RecordedAnswer, string> say)
+    public static AnswerTimeline Of(
+        string what,
+        IEnumerable<RecordedAnswer> answers,
+        Func<RecordedAnswer, string> summarize
+    )
     {
-        var said = answers.OrderBy(a => a.T).Select(a => (a.T, Said: say(a))).ToList();
+        var summaries = answers.OrderBy(a => a.T).Select(a => (a.T, Summary: summarize(a))).ToList();
         // Drop responses that only one poll saw. They are flickers caused by raft's CheckQuorum, which has its own
         // test.
-        for (var i = said.Count - 2; i > 0; i--)
+        for (var i = summaries.Count - 2; i > 0; i--)
         {
-            if (said[i - 1].Said == said[i + 1].Said && said[i].Said != said[i - 1].Said)
+            if (
+                summaries[i - 1].Summary == summaries[i + 1].Summary
+                && summaries[i].Summary != summaries[i - 1].Summary
+            )
             {
-                said.RemoveAt(i);
+                summaries.RemoveAt(i);
             }
         }
         var steps = new List<(double, string)>();
-        foreach (var step in said)
+        foreach (var step in summaries)
         {
-            if (steps.Count == 0 || steps[^1].Item2 != step.Said)
+            if (steps.Count == 0 || steps[^1].Item2 != step.Summary)
             {
                 steps.Add(step);
             }
@@ -31,7 +38,7 @@ internal sealed record AnswerTimeline(string What, IReadOnlyList<(double T, stri
     public void MustBe(AnswerTimeline other, double toleranceSeconds)
     {
         Assert.True(
-            Steps.Select(s => s.Said).SequenceEqual(other.Steps.Select(s => s.Said)),
+            Steps.Select(s => s.Summary).SequenceEqual(other.Steps.Select(s => s.Summary)),
             $"{What}\nrecorded:\n{this}\nsimulated:\n{other}"
         );
         for (var i = 0; i < Steps.Count; i++)
@@ -44,14 +51,17 @@ internal sealed record AnswerTimeline(string What, IReadOnlyList<(double T, stri
     }
 
     public override string ToString() =>
-        string.Join('\n', Steps.Select(s => string.Create(CultureInfo.InvariantCulture, $"  {s.T, 6:0.00} {s.Said}")));
+        string.Join(
+            '\n',
+            Steps.Select(s => string.Create(CultureInfo.InvariantCulture, $"  {s.T, 6:0.00} {s.Summary}"))
+        );
 
     /// <summary>Returns a function that summarizes a /stat response as raft role, term, leader, transferee and
     /// peers.</summary>
     public static Func<RecordedAnswer, string> Raft(ulong firstTerm) =>
         answer =>
             Failure(answer)
-            ?? Said(
+            ?? Summary(
                 answer,
                 stat =>
                 {
@@ -78,7 +88,7 @@ internal sealed record AnswerTimeline(string What, IReadOnlyList<(double T, stri
 
     /// <summary>Summarizes the disk and volume counts of a successful /stat response.</summary>
     public static string Disks(RecordedAnswer answer) =>
-        Said(
+        Summary(
             answer,
             stat =>
             {
@@ -103,7 +113,7 @@ internal sealed record AnswerTimeline(string What, IReadOnlyList<(double T, stri
     /// <summary>Summarizes a /disk/list response as the ID, status and read-only flag of each disk.</summary>
     public static string DiskList(RecordedAnswer answer) =>
         Failure(answer)
-        ?? Said(
+        ?? Summary(
             answer,
             page =>
                 string.Join(
@@ -122,7 +132,7 @@ internal sealed record AnswerTimeline(string What, IReadOnlyList<(double T, stri
     /// <summary>Summarizes a /service/list response as the sorted service names.</summary>
     public static string Services(RecordedAnswer answer) =>
         Failure(answer)
-        ?? Said(
+        ?? Summary(
             answer,
             page =>
                 page.GetProperty("nodes") is { ValueKind: JsonValueKind.Array } nodes
@@ -142,10 +152,10 @@ internal sealed record AnswerTimeline(string What, IReadOnlyList<(double T, stri
             _ => "timeout",
         };
 
-    private static string Said(RecordedAnswer answer, Func<JsonElement, string> say)
+    private static string Summary(RecordedAnswer answer, Func<JsonElement, string> summarize)
     {
         using var json = JsonDocument.Parse(answer.Body!);
-        return say(json.RootElement);
+        return summarize(json.RootElement);
     }
 
     private static JsonElement Either(JsonElement json, string name, string other) =>

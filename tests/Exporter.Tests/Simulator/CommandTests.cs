@@ -12,7 +12,7 @@ public sealed class CommandTests
     [InlineData("frobnicate", "there is no command frobnicate; help lists all")]
     [InlineData("quit", "Ctrl-C ends it")]
     [InlineData("kill 3", "done: member 3")]
-    public void ALineIsAnsweredInWords(string line, string answer)
+    public void SimulatorCommandReturnsAConfirmationOrAHelpfulError(string line, string answer)
     {
         using var cluster = new SimulatedCluster(new SimulatorOptions(), new ManualClock());
         Assert.Equal(answer, SimulatorCommands.Execute(cluster, line));
@@ -22,7 +22,7 @@ public sealed class CommandTests
     [InlineData("kill 3")]
     [InlineData("hang 3")]
     [InlineData("transfer 3")]
-    public void WhatADeadMemberCannotDoIsSaid(string line)
+    public void SimulatorCommandOnAStoppedMemberIsRejected(string line)
     {
         using var cluster = new SimulatedCluster(new SimulatorOptions(), new ManualClock());
         SimulatorCommands.Execute(cluster, "kill 3");
@@ -30,7 +30,7 @@ public sealed class CommandTests
     }
 
     [Fact]
-    public void AScenarioThatNeedsFollowersIsNotPlayedWithoutThem()
+    public void ScenarioThatNeedsFollowersIsRejectedForASingleMember()
     {
         using var cluster = new SimulatedCluster(new SimulatorOptions { Members = 1 }, new ManualClock());
         Assert.Equal(

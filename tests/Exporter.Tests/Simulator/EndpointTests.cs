@@ -34,7 +34,7 @@ public sealed class EndpointTests : IDisposable
     [InlineData("/disk/list?marker=999", 400, "{\"error\":\"Illegal Arguments\"}")]
     [InlineData("/v2/volume/list?status=1", 931, "{\"error\":\"not support idle status\"}")]
     [InlineData("/volume/list?count=10&marker=100", 200, "")]
-    public async Task AGetAnswers(string path, int status, string body) =>
+    public async Task GetRequestsReturnTheExpectedStatusAndBody(string path, int status, string body) =>
         Assert.Equal((status, body), await GetAsync(2, path));
 
     [Theory]
@@ -47,11 +47,11 @@ public sealed class EndpointTests : IDisposable
     [InlineData("/leadership/transfer", "{\"peer_id\":9}", 400)]
     [InlineData("/leadership/transfer", "no json", 400)]
     [InlineData("/config/set", "{\"key\":\"balance\"}", 400)]
-    public async Task APostThroughAFollowerAnswers(string path, string body, int status) =>
+    public async Task PostRequestsToAFollowerReturnTheExpectedStatus(string path, string body, int status) =>
         Assert.Equal(status, (await SendAsync(HttpMethod.Post, 2, path, body)).Status);
 
     [Fact]
-    public async Task DisksComeInPagesOfTenWhoseLastHasStillAMarker()
+    public async Task DiskListDefaultsToPagesOfTenAndTheLastPageHasAMarker()
     {
         var (_, first) = await GetAsync(1, "/disk/list");
         Assert.EndsWith("\"marker\":10}", first, StringComparison.Ordinal);
@@ -61,7 +61,7 @@ public sealed class EndpointTests : IDisposable
     }
 
     [Fact]
-    public async Task ABrokenDiskIsFoundByItsStatusAndADroppingOneInItsOwnList()
+    public async Task BrokenDiskIsListedByStatusAndDroppingDiskInTheDroppingList()
     {
         _cluster.SetDisk(5, SimulatedDiskStatus.Broken);
         _cluster.DropDisk(9);
@@ -70,7 +70,7 @@ public sealed class EndpointTests : IDisposable
     }
 
     [Fact]
-    public async Task AServiceThatIsOfflineIsListedAndNotGot()
+    public async Task OfflineServiceIsInServiceListButNotInServiceGet()
     {
         Assert.Equal(2, _cluster.SetService("SCHEDULER", online: false));
         Assert.Contains("SCHEDULER", (await GetAsync(1, "/service/list")).Body, StringComparison.Ordinal);
@@ -78,7 +78,7 @@ public sealed class EndpointTests : IDisposable
     }
 
     [Fact]
-    public async Task WithoutAQuorumAReadHangsTenSecondsAndAWriteBrings906()
+    public async Task ReadsFailWith908AndWritesWith906AfterTenSecondsWithoutAQuorum()
     {
         _cluster.Kill(2);
         _cluster.Kill(3);
@@ -92,7 +92,7 @@ public sealed class EndpointTests : IDisposable
     }
 
     [Fact]
-    public async Task ARefusedConnectionIsWhatAnHttpClientThrows()
+    public async Task RequestToAKilledMemberThrowsConnectionRefused()
     {
         _cluster.Kill(3);
         var refused = await Assert.ThrowsAsync<HttpRequestException>(() => GetAsync(3, "/stat"));
@@ -104,7 +104,7 @@ public sealed class EndpointTests : IDisposable
     }
 
     [Fact]
-    public async Task AHungMemberAnswersInlineWhenItGoesOn()
+    public async Task HungMemberRespondsSynchronouslyWhenResumed()
     {
         _cluster.Hang(2);
         var waiting = GetAsync(2, "/stat");
@@ -116,14 +116,14 @@ public sealed class EndpointTests : IDisposable
     }
 
     [Fact]
-    public async Task ASickMemberAnswersWithTheLeadersBody()
+    public async Task ForwardingMemberReturnsTheLeadersStat()
     {
         _cluster.SetFaults(2, new MemberFaults { ForwardAsSick = true });
         Assert.Contains("\"node_id\":1,", (await GetAsync(2, "/stat")).Body, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task ATrickleTakesASecondAByteOfTheClock()
+    public async Task TrickleFaultSendsOneBytePerSecond()
     {
         _cluster.SetFaults(2, new MemberFaults { Body = BodyFault.Trickle });
         var reading = GetAsync(2, "/config/get?key=balance");
@@ -136,7 +136,7 @@ public sealed class EndpointTests : IDisposable
     [Theory]
     [InlineData("/stat", "", "APFTZQAAAACHT8VHY5ieS7Py-0BWC1tt")]
     [InlineData("/config/get", "key=disk_repair", "APFTZQAAAACoFdo1E5ShRhgX5qGiUd1q")]
-    public void TheTokenIsThatOfTheServer(string path, string query, string token)
+    public void SimulatorComputesTheSameAuthTokenAsARealServer(string path, string query, string token)
     {
         Assert.Equal(token, Authentication.Token(path, query, 1700000000, "testsecret"));
         Assert.True(

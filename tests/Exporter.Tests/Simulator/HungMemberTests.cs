@@ -12,7 +12,7 @@ public sealed class HungMemberTests
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(3)]
-    public async Task LiveHostsFallOutOneAfterTheOtherAndAreBackWhenItsProcessEnds(ulong seed)
+    public async Task BlobnodesExpireGraduallyWhileAMemberIsHungAndRecoverWhenItIsKilled(ulong seed)
     {
         using var cluster = new SimulatedCluster(
             new()

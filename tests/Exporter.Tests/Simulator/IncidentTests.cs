@@ -32,7 +32,7 @@ public sealed class IncidentTests
     };
 
     [Fact]
-    public void AHealthyClusterOfMasterAnswersAsRecorded() =>
+    public void SimulatedHealthyMasterClusterMatchesTheRecording() =>
         new SimulatorIncident("healthy")
         {
             FirstLeader = 3,
@@ -41,7 +41,7 @@ public sealed class IncidentTests
         }.MustHappenAlike();
 
     [Fact]
-    public void AHealthyClusterOfV35AnswersAsRecorded() =>
+    public void SimulatedHealthyV35ClusterMatchesTheRecording() =>
         new SimulatorIncident("v3.5-healthy")
         {
             Version = ServerVersion.V35,
@@ -58,7 +58,7 @@ public sealed class IncidentTests
         }.MustHappenAlike();
 
     [Fact]
-    public void AKilledLeaderIsBelievedUntilTheElectionAndComesBackAsAFollower() =>
+    public void SimulatedLeaderKillAndRestartMatchesTheRecording() =>
         new SimulatorIncident("leader-killed")
         {
             FirstLeader = 3,
@@ -75,7 +75,7 @@ public sealed class IncidentTests
         }.MustHappenAlike();
 
     [Fact]
-    public void AHungLeaderIsReplacedAndTheNewOneBlocksItsFirstAnswers() =>
+    public void SimulatedHungLeaderMatchesTheRecording() =>
         new SimulatorIncident("leader-hung")
         {
             Seed = 4,
@@ -93,7 +93,7 @@ public sealed class IncidentTests
         }.MustHappenAlike();
 
     [Fact]
-    public void AHungFollowerStaysReplicatingAndInactiveUntilItGoesOn() =>
+    public void SimulatedHungFollowerMatchesTheRecording() =>
         new SimulatorIncident("follower-hung")
         {
             FirstLeader = 2,
@@ -104,7 +104,7 @@ public sealed class IncidentTests
         }.MustHappenAlike();
 
     [Fact]
-    public void ALeaderWithoutAQuorumClaimsToLeadThenFollowsNobodyThenAsksInVain() =>
+    public void SimulatedQuorumLossMatchesTheRecording() =>
         new SimulatorIncident("quorum-lost")
         {
             FirstLeader = 2,
@@ -134,7 +134,7 @@ public sealed class IncidentTests
     /// <summary>The tolerance is wider because the recorded leader ran its first quorum check after 8.4 s instead of 10
     /// s.</summary>
     [Fact]
-    public void ATransferMovesLeadershipWithinASecondAndATerm() =>
+    public void SimulatedLeadershipTransferMatchesTheRecording() =>
         new SimulatorIncident("leadership-transfer")
         {
             Tolerance = 2.1,
@@ -146,7 +146,7 @@ public sealed class IncidentTests
         }.MustHappenAlike();
 
     [Fact]
-    public void DisksAndSwitchesChangeAsRecordedEachMemberInItsOwnTime() =>
+    public void SimulatedDiskAndSwitchChangesMatchTheRecording() =>
         new SimulatorIncident("disks-and-switches")
         {
             FirstLeader = 3,
@@ -169,7 +169,7 @@ public sealed class IncidentTests
         }.MustHappenAlike();
 
     [Fact]
-    public void SilentDisksExpireAndStayAvailable() =>
+    public void SimulatedDiskExpiryMatchesTheRecording() =>
         new SimulatorIncident("disks-expired")
         {
             FirstLeader = 1,
@@ -180,7 +180,7 @@ public sealed class IncidentTests
         }.MustHappenAlike();
 
     [Fact]
-    public void AV33LeaderKilledUnderAuthenticationIsFollowedByTenSecondsOfSilenceAnd908() =>
+    public void SimulatedV33LeaderKillWithAuthenticationMatchesTheRecording() =>
         new SimulatorIncident("v3.3-auth-leader-killed")
         {
             Seed = 4,
@@ -202,7 +202,7 @@ public sealed class IncidentTests
         }.MustHappenAlike();
 
     [Fact]
-    public void AWrongSecretBrings403WithAnEmptyBodyEverywhere() =>
+    public void SimulatedWrongSecretMatchesTheRecording() =>
         new SimulatorIncident("v3.3-auth-wrong-secret")
         {
             Version = ServerVersion.V33,

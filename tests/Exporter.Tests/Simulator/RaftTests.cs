@@ -25,7 +25,7 @@ public sealed class RaftTests : IDisposable
     public void Dispose() => _cluster.Dispose();
 
     [Fact]
-    public async Task HealthyFollowersLookInactiveForAMomentAfterEachCheck()
+    public async Task HealthyFollowersAreBrieflyInactiveAfterEachQuorumCheck()
     {
         Pass(8.9);
         Assert.True(await ActiveAsync(1, peer: 2));
@@ -37,7 +37,7 @@ public sealed class RaftTests : IDisposable
     }
 
     [Fact]
-    public async Task AnIsolatedLeaderClaimsToLeadBesideTheNewOneThenFollowsNobodyUntilTheCutHeals()
+    public async Task PartitionedLeaderBrieflyClaimsToLeadThenStepsDownAndRejoinsAsFollower()
     {
         _cluster.Isolate(1);
         Pass(18);
@@ -55,7 +55,7 @@ public sealed class RaftTests : IDisposable
     }
 
     [Fact]
-    public async Task AnIsolatedFollowersCommitStandsStillWhileTheClusterWorksOn()
+    public async Task CommitIndexOfAPartitionedFollowerStallsUntilItRejoins()
     {
         _cluster.Isolate(3);
         var before = await NumberAsync(3, "commit");
@@ -88,7 +88,7 @@ public sealed class RaftTests : IDisposable
     }
 
     [Fact]
-    public async Task ARemovedMemberKeepsItsLeaderForEver()
+    public async Task RemovedMemberKeepsReportingItsOldLeader()
     {
         _cluster.RemoveMember(3);
         _cluster.TransferLeadership(2);
@@ -99,7 +99,7 @@ public sealed class RaftTests : IDisposable
     }
 
     [Fact]
-    public async Task ALearnerThatNeverRanLooksActiveAndPausedAtFirst()
+    public async Task LearnerThatNeverRanIsInitiallyReportedAsActiveAndPaused()
     {
         _cluster.AddMember(4, "10.0.0.4:9998", "10.0.0.4:10110", learner: true);
         var row = (await PeersAsync(1)).Single(p => p.GetProperty("id").GetUInt64() == 4);
@@ -112,7 +112,7 @@ public sealed class RaftTests : IDisposable
     }
 
     [Fact]
-    public async Task ALearnerInstallsASnapshotForwardsMeanwhileAndNeverVotes()
+    public async Task LearnerForwardsStatWhileInstallingASnapshotAndNeverVotes()
     {
         _cluster.AddMember(4, "10.0.0.4:9998", "10.0.0.4:10110", learner: true);
         _cluster.Start(4);
@@ -128,7 +128,7 @@ public sealed class RaftTests : IDisposable
     }
 
     [Fact]
-    public async Task ATransferToADeadMemberIsGivenUpAndOneToALearnerIgnored()
+    public async Task LeadershipTransferTimesOutForADeadMemberAndIsIgnoredForALearner()
     {
         _cluster.AddMember(4, "10.0.0.4:9998", "10.0.0.4:10110", learner: true);
         _cluster.TransferLeadership(4);

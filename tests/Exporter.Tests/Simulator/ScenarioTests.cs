@@ -6,7 +6,7 @@ public sealed class ScenarioTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    public async Task EveryScenarioPlaysForTenMinutesAndTheSameSeedGivesTheSameAnswers(string name)
+    public async Task ScenarioIsDeterministicForAGivenSeed(string name)
     {
         var once = await PlayAsync(name, 7);
         Assert.Equal(once, await PlayAsync(name, 7));
@@ -14,7 +14,7 @@ public sealed class ScenarioTests
     }
 
     [Fact]
-    public void EveryScenarioIsHealthyForTwentySecondsAndDescribesItself()
+    public void EveryScenarioStartsItsFaultsAfterTwentySecondsAndHasADescription()
     {
         foreach (var scenario in Scenario.All)
         {
@@ -34,7 +34,7 @@ public sealed class ScenarioTests
     }
 
     [Fact]
-    public void AnUnknownNameIsAnErrorThatNamesTheNearest()
+    public void UnknownScenarioNameIsRejectedWithTheClosestMatch()
     {
         var error = Assert.Throws<ArgumentException>(() => Scenario.Parse("quorum-loss"));
         Assert.StartsWith(
@@ -50,7 +50,7 @@ public sealed class ScenarioTests
     }
 
     [Fact]
-    public void LosingTheQuorumLeavesNoLeaderAndComesBack()
+    public void QuorumLostScenarioLosesTheLeaderAndRecovers()
     {
         var clock = new ManualClock();
         using var cluster = new SimulatedCluster(new SimulatorOptions { Members = 5 }, clock);
@@ -65,7 +65,7 @@ public sealed class ScenarioTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    public void EveryScenarioIsHarmlessToAClusterOfOneMember(string name)
+    public void EveryScenarioRunsOnASingleMemberClusterWithoutError(string name)
     {
         var clock = new ManualClock();
         var scenario = Scenario.Parse(name);
@@ -83,7 +83,7 @@ public sealed class ScenarioTests
         var scenario = Scenario.Parse(name);
         using var cluster = new SimulatedCluster(scenario.Configure(new SimulatorOptions { Seed = seed }), clock);
         scenario.Play(cluster);
-        var said = new StringBuilder();
+        var responses = new StringBuilder();
         for (var t = 0; t < 600; t += 5)
         {
             foreach (var member in cluster.Members)
@@ -94,10 +94,10 @@ public sealed class ScenarioTests
                 {
                     await timeout.CancelAsync();
                 }
-                said.AppendLine(answer.IsCanceled ? "none" : Encoding.UTF8.GetString((await answer).Body.Span));
+                responses.AppendLine(answer.IsCanceled ? "none" : Encoding.UTF8.GetString((await answer).Body.Span));
             }
             clock.Advance(TimeSpan.FromSeconds(5));
         }
-        return said.ToString();
+        return responses.ToString();
     }
 }

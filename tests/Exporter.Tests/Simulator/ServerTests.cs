@@ -33,7 +33,7 @@ public sealed class ServerTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task EveryMemberAnswersForItselfAndNamesTheLeadersAddress()
+    public async Task EveryMemberReportsItsOwnNodeIdAndTheLeadersAddress()
     {
         for (ulong id = 1; id <= 3; id++)
         {
@@ -44,7 +44,7 @@ public sealed class ServerTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task AnUnknownPathIs404InPlainTextAndTheConnectionLivesOn()
+    public async Task UnknownPathReturnsAPlainText404AndLaterRequestsSucceed()
     {
         using var unknown = await _client.GetAsync(new Uri(Url(2), "/nothing"), Ct);
         Assert.Equal(HttpStatusCode.NotFound, unknown.StatusCode);
@@ -67,7 +67,7 @@ public sealed class ServerTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task OfAMachineThatHasVanishedNoPacketComesBackUntilItStarts()
+    public async Task ConnectToAnUnreachableHostHangsUntilTheMemberStarts()
     {
         _cluster.Vanish(2);
         using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
@@ -80,7 +80,7 @@ public sealed class ServerTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task AMemberKilledWhileItHangsResetsWhoWaits()
+    public async Task KillingAHungMemberResetsPendingConnections()
     {
         _cluster.Hang(3);
         var waiting = _client.PostAsync(new Uri(Url(3), "/config/set"), null, Ct);
@@ -91,7 +91,7 @@ public sealed class ServerTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task AWriteThatIsCutOffIsDoneAndResetsTheConnection()
+    public async Task CutAfterFaultAppliesTheWriteAndResetsTheConnection()
     {
         _cluster.SetFaults(1, new MemberFaults { Writes = WriteFault.CutAfter });
         using var content = new StringContent("{\"key\":\"balance\",\"value\":\"Enable\"}");
@@ -103,7 +103,7 @@ public sealed class ServerTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task ABodyInChunksIsReadLikeAnyOther()
+    public async Task ChunkedRequestBodyIsAccepted()
     {
         using var request = new HttpRequestMessage(HttpMethod.Post, new Uri(Url(1), "/config/set"));
         request.Content = new StringContent("{\"key\":\"balance\",\"value\":\"Enable\"}");
@@ -114,7 +114,7 @@ public sealed class ServerTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task SeveralClustersAreServedSideBySideFromThePortsAskedFor()
+    public async Task SeveralClustersAreServedOnConsecutivePortsFromTheRequestedPort()
     {
         using var first = new SimulatedCluster(new SimulatorOptions { Seed = 1 }, TimeProvider.System);
         using var second = new SimulatedCluster(new SimulatorOptions { Seed = 2 }, TimeProvider.System);

@@ -7,7 +7,11 @@ public sealed class ShapeTests
     [InlineData("healthy", ServerVersion.Master, 3ul)]
     [InlineData("v3.5-healthy", ServerVersion.V35, 2ul)]
     [InlineData("v3.3-auth-leader-killed", ServerVersion.V33, 2ul)]
-    public async Task BodiesHaveTheRecordedShape(string name, ServerVersion version, ulong leader)
+    public async Task SimulatedResponsesHaveTheSameJsonStructureAsRecordedOnes(
+        string name,
+        ServerVersion version,
+        ulong leader
+    )
     {
         var recording = Recording.Of(name);
         var empty = version == ServerVersion.V33;
@@ -44,7 +48,7 @@ public sealed class ShapeTests
     }
 
     [Fact]
-    public async Task V32LacksTheFieldsThatCameLater()
+    public async Task SimulatedV32StatLacksTheFieldsOfLaterVersions()
     {
         using var cluster = new SimulatedCluster(
             new SimulatorOptions { Version = ServerVersion.V32, FirstLeader = 1 },
@@ -60,7 +64,7 @@ public sealed class ShapeTests
     }
 
     [Fact]
-    public async Task MasterLeavesOutWhatIs0AndHasNoRowsBeforeTheFirstDisk()
+    public async Task SimulatedMasterOmitsZeroCountsAndIdcRowsInAnEmptyCluster()
     {
         var options = Scenario.Parse("new-empty-cluster").Configure(new SimulatorOptions());
         using var cluster = new SimulatedCluster(options, new ManualClock());

@@ -87,13 +87,13 @@ internal sealed class SimulatorIncident(string recording)
             now = now.Where(a => a.T <= last).ToList();
             if (path != "/stat")
             {
-                Func<RecordedAnswer, string> say =
+                Func<RecordedAnswer, string> summarize =
                     path.StartsWith("/disk", StringComparison.Ordinal) ? AnswerTimeline.DiskList
                     : path.StartsWith("/service", StringComparison.Ordinal) ? AnswerTimeline.Services
                     : AnswerTimeline.Text;
                 AnswerTimeline
-                    .Of(member + path, then, say)
-                    .MustBe(AnswerTimeline.Of(member + path, now, say), Tolerance + 5);
+                    .Of(member + path, then, summarize)
+                    .MustBe(AnswerTimeline.Of(member + path, now, summarize), Tolerance + 5);
                 continue;
             }
             AnswerTimeline

@@ -9,7 +9,7 @@ public sealed class WriteIncidentTests
     private const int Tolerance = 25; // seconds for a heartbeat, a refresh and a poll
 
     [Fact]
-    public void OneSilentHostOfFourStopsAllWrites()
+    public void OneDeadHostOfFourInAnIdcStopsAllWrites()
     {
         var verdicts = Play(hosts: 4, 90, (0, cluster => cluster.KillBlobnode(cluster.GetBlobnodes("z1")[0])));
 
@@ -32,7 +32,7 @@ public sealed class WriteIncidentTests
 
     /// <summary>Writes recover within about half a minute after the partitioned member is stopped.</summary>
     [Fact]
-    public void AMemberThatIsCutOffStopsWritesUntilItsProcessIsStopped()
+    public void PartitionedMemberDisruptsWritesUntilItsProcessIsStopped()
     {
         const int Stopped = 400;
         var verdicts = Play(

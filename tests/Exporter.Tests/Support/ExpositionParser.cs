@@ -200,12 +200,13 @@ internal sealed partial class ExpositionParser
     private void CheckHistogram()
     {
         foreach (
-            var one in _samples.GroupBy(sample =>
+            var histogram in _samples.GroupBy(sample =>
                 string.Join('\u0001', sample.Pairs.Where(pair => !pair.StartsWith("le=", StringComparison.Ordinal)))
             )
         )
         {
-            var buckets = one.Where(sample => sample.Name == $"{_name}_bucket")
+            var buckets = histogram
+                .Where(sample => sample.Name == $"{_name}_bucket")
                 .Select(sample => (Bound: Bound(sample.Label("le")), sample.Value))
                 .ToList();
             Check(buckets.Count > 1 && buckets[^1].Bound == double.PositiveInfinity, $"{_name}: no last bucket +Inf");
@@ -216,10 +217,10 @@ internal sealed partial class ExpositionParser
                 $"{_name}: the buckets do not increase"
             );
             Check(
-                one.Single(sample => sample.Name == $"{_name}_count").Value == buckets[^1].Value,
+                histogram.Single(sample => sample.Name == $"{_name}_count").Value == buckets[^1].Value,
                 $"{_name}: the count differs from that of its buckets"
             );
-            Check(one.Count(sample => sample.Name == $"{_name}_sum") == 1, $"{_name} has no sum");
+            Check(histogram.Count(sample => sample.Name == $"{_name}_sum") == 1, $"{_name} has no sum");
         }
 
         static double Bound(string le) =>

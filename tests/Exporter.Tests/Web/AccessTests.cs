@@ -31,7 +31,7 @@ public sealed class AccessTests : IDisposable
     }
 
     [Fact]
-    public async Task WithoutTheRightPasswordNothingIsShownButHealthWhereItIsOpen()
+    public async Task EveryPathRequiresThePasswordExceptExemptHealthChecks()
     {
         await using var site = await SiteAsync($"basic_auth_users: {{ alice: {PasswordHash} }}", openHealth: true);
         string[] pages = ["/", "/prom/metrics", "/api/v1/clusters", "/runbooks", "/assets/status.js", "/nothing"];
@@ -68,7 +68,7 @@ public sealed class AccessTests : IDisposable
     /// <summary>Handshakes fail, for example, when a browser uses http:// on the HTTPS port, or a scraper lacks its
     /// certificate.</summary>
     [Fact]
-    public async Task AtDebugLevelAHandshakeThatFailsIsLoggedWithItsClient()
+    public async Task FailedHandshakeIsLoggedWithTheClientAddressAtDebugLevel()
     {
         Write("server", "localhost");
         var lines = new FormattedLines();
@@ -100,7 +100,7 @@ public sealed class AccessTests : IDisposable
     }
 
     [Fact]
-    public async Task HealthIsClosedTooUnlessItIsOpened()
+    public async Task HealthChecksRequireAuthenticationByDefault()
     {
         await using var site = await SiteAsync($"basic_auth_users: {{ alice: {PasswordHash} }}");
         using var health = await site.GetAsync("/-/ready");
@@ -108,7 +108,7 @@ public sealed class AccessTests : IDisposable
     }
 
     [Fact]
-    public async Task HeadersAreOnEveryAnswerAndReplaceThoseOfAPage()
+    public async Task ConfiguredHeadersAreOnEveryResponseAndOverrideTheDefaults()
     {
         await using var site = await SiteAsync(
             "http_server_config: { headers: { X-Frame-Options: deny, Content-Security-Policy: \"default-src 'self'\" "
@@ -123,7 +123,7 @@ public sealed class AccessTests : IDisposable
     }
 
     [Fact]
-    public async Task APageMayBeFramedByItsOwnOriginIfTheHeaderSaysSo()
+    public async Task SameOriginFrameOptionAlsoSetsFrameAncestorsInTheCsp()
     {
         await using var site = await SiteAsync("http_server_config: { headers: { X-Frame-Options: sameorigin } }");
         using var answer = await site.GetAsync("/");
@@ -135,7 +135,7 @@ public sealed class AccessTests : IDisposable
     }
 
     [Fact]
-    public async Task BeyondTheRateThereIs429WithTheTimeToComeAgain()
+    public async Task RequestsOverTheRateLimitGet429WithRetryAfter()
     {
         await using var site = await SiteAsync("rate_limit: { interval: 1h, burst: 3 }");
         var codes = new List<HttpStatusCode>();
@@ -151,35 +151,38 @@ public sealed class AccessTests : IDisposable
     }
 
     [Fact]
-    public async Task ARightPasswordIsCheckedOnceAndAgainOnlyWhenItIsAnother()
+    public async Task CorrectPasswordIsCachedUntilItsHashChanges()
     {
         var users = WebConfig.None.Users.Add("alice", PasswordHash);
         var check = new PasswordCheck();
         for (var i = 0; i < 10; i++)
         {
-            Assert.Equal(Accepted, await AskAsync(check, users, "alice", "secret"));
+            Assert.Equal(Accepted, await LogInAsync(check, users, "alice", "secret"));
         }
         Assert.Equal(1, check.Checks);
-        Assert.Equal(Refused, await AskAsync(check, users, "alice", "Secret"));
-        Assert.Equal(Refused, await AskAsync(check, users, "alice", "Secret")); // a wrong password is not cached
+        Assert.Equal(Refused, await LogInAsync(check, users, "alice", "Secret"));
+        Assert.Equal(Refused, await LogInAsync(check, users, "alice", "Secret")); // a wrong password is not cached
         Assert.Equal(3, check.Checks);
         var other = users.SetItem("alice", BCrypt.Net.BCrypt.HashPassword("new", 4));
-        Assert.Equal(Refused, await AskAsync(check, other, "alice", "secret")); // a new hash invalidates the cache
-        Assert.Equal(Refused, await AskAsync(check, users.Remove("alice").Add("bob", PasswordHash), "alice", "secret"));
+        Assert.Equal(Refused, await LogInAsync(check, other, "alice", "secret")); // a new hash invalidates the cache
+        Assert.Equal(
+            Refused,
+            await LogInAsync(check, users.Remove("alice").Add("bob", PasswordHash), "alice", "secret")
+        );
     }
 
     [Fact]
-    public async Task AnUnknownUserCostsWhatAKnownOneCosts()
+    public async Task LoginTakesAsLongForAnUnknownUserAsForAKnownUser()
     {
         var users = WebConfig.None.Users.Add("alice", BCrypt.Net.BCrypt.HashPassword("secret", 9));
         var check = new PasswordCheck();
-        await AskAsync(check, users, "alice", "warm");
+        await LogInAsync(check, users, "alice", "warm");
         var known = new List<double>();
         var unknown = new List<double>();
         for (var i = 0; i < 7; i++)
         {
-            known.Add(await TimeAsync(() => AskAsync(check, users, "alice", $"wrong {i}")));
-            unknown.Add(await TimeAsync(() => AskAsync(check, users, $"user {i}", $"wrong {i}")));
+            known.Add(await TimeAsync(() => LogInAsync(check, users, "alice", $"wrong {i}")));
+            unknown.Add(await TimeAsync(() => LogInAsync(check, users, $"user {i}", $"wrong {i}")));
         }
         // Compare the medians. Without a hash check, an unknown user would take a thousandth of the time.
         Assert.InRange(unknown.Order().ElementAt(3) / known.Order().ElementAt(3), 0.4, 2.5);
@@ -187,17 +190,17 @@ public sealed class AccessTests : IDisposable
     }
 
     [Fact]
-    public async Task AFloodOfWrongPasswordsHarmsNoLoginThatIsKnown()
+    public async Task FloodOfWrongPasswordsDoesNotDelayACachedLogin()
     {
         var users = WebConfig.None.Users.Add("alice", BCrypt.Net.BCrypt.HashPassword("secret", 8));
         var check = new PasswordCheck();
-        Assert.Equal(Accepted, await AskAsync(check, users, "alice", "secret"));
+        Assert.Equal(Accepted, await LogInAsync(check, users, "alice", "secret"));
         var flood = Enumerable
             .Range(0, 200)
-            .Select(i => Task.Run(() => AskAsync(check, users, "alice", $"wrong {i}")))
+            .Select(i => Task.Run(() => LogInAsync(check, users, "alice", $"wrong {i}")))
             .ToList();
 
-        var scraper = AskAsync(check, users, "alice", "secret");
+        var scraper = LogInAsync(check, users, "alice", "secret");
 
         Assert.True(scraper.IsCompleted);
         Assert.Equal(Accepted, await scraper);
@@ -208,7 +211,7 @@ public sealed class AccessTests : IDisposable
 
     /// <summary>As in Go, every certificate in the CA file is trusted, even an intermediate CA.</summary>
     [Fact]
-    public async Task AnIssuingAuthorityAloneIsEnough()
+    public async Task IntermediateCaAloneIsEnoughToVerifyClientCertificates()
     {
         Write("server", "localhost", "127.0.0.1");
         using var issuer = _authority.Issue("CN=An issuing authority");
@@ -233,7 +236,7 @@ public sealed class AccessTests : IDisposable
     [InlineData("RequireAnyClientCert", "")]
     [InlineData("RequireAndVerifyClientCert", ", client_ca_file: ca.crt")]
     [InlineData("RequireAndVerifyClientCert", "")]
-    public async Task WhatAClientsCertificateNamesIsNotFetched(string type, string ca)
+    public async Task IssuerUrlInAClientCertificateIsNotFetched(string type, string ca)
     {
         using var trap = new TcpListener(IPAddress.Loopback, 0);
         trap.Start();
@@ -250,7 +253,7 @@ public sealed class AccessTests : IDisposable
     }
 
     [Fact]
-    public async Task HealthThatIsOpenIsNotCountedAndNamesNoCluster()
+    public async Task ExemptHealthChecksAreNotRateLimitedAndRevealNoClusterName()
     {
         await using var site = await SiteAsync(
             $"basic_auth_users: {{ alice: {PasswordHash} }}\nrate_limit: {{ interval: 1h, burst: 1 }}",
@@ -267,7 +270,7 @@ public sealed class AccessTests : IDisposable
     }
 
     [Fact]
-    public async Task ThroughTlsWithHttp2AndWithout()
+    public async Task MetricsAreServedOverTlsWithHttp2EnabledOrDisabled()
     {
         Write("server", "localhost", "127.0.0.1");
         foreach (var http2 in (bool[])[true, false])
@@ -297,7 +300,7 @@ public sealed class AccessTests : IDisposable
     [InlineData("RequireAnyClientCert", false, true, true)]
     [InlineData("VerifyClientCertIfGiven", true, false, true)]
     [InlineData("RequireAndVerifyClientCert", false, false, true)]
-    public async Task WhichClientsAreLetInIsAsGoHasIt(string type, bool without, bool stranger, bool ours)
+    public async Task ClientAuthTypesAcceptTheSameClientsAsInGo(string type, bool without, bool stranger, bool ours)
     {
         Write("server", "localhost", "127.0.0.1");
         File.WriteAllText(Path.Combine(_folder.Path, "ca.crt"), _authority.AuthorityPem);
@@ -321,7 +324,7 @@ public sealed class AccessTests : IDisposable
     [InlineData("spiffe://example.org/prometheus", true)]
     [InlineData("other.example", false)]
     [InlineData("CLIENT.example", false)]
-    public async Task OnlyAClientOfAnAllowedNameIsLetIn(string allowed, bool expected)
+    public async Task ClientCertificateMustHaveAnAllowedSan(string allowed, bool expected)
     {
         Write("server", "localhost", "127.0.0.1");
         File.WriteAllText(Path.Combine(_folder.Path, "ca.crt"), _authority.AuthorityPem);
@@ -351,7 +354,11 @@ public sealed class AccessTests : IDisposable
     [InlineData("cipher_suites: [TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384]", SslProtocols.Tls13, true)]
     [InlineData("cipher_suites: [TLS_AES_128_GCM_SHA256]", SslProtocols.Tls12, false)]
     [InlineData("cipher_suites: [TLS_AES_128_GCM_SHA256]", SslProtocols.Tls13, true)]
-    public async Task VersionsAndSuitesAreThoseThatWereChosen(string chosen, SslProtocols offered, bool expected)
+    public async Task OnlyConfiguredTlsVersionsAndCipherSuitesAreAccepted(
+        string chosen,
+        SslProtocols offered,
+        bool expected
+    )
     {
         Write("server", "localhost", "127.0.0.1");
         await using var site = await SiteAsync(
@@ -361,7 +368,7 @@ public sealed class AccessTests : IDisposable
     }
 
     [Fact]
-    public async Task ACertificateIsExchangedUnderLoadAndNoScrapeFails()
+    public async Task CertificateRotationUnderLoadFailsNoScrape()
     {
         Write("server", "localhost", "127.0.0.1");
         const string Yaml = "tls_server_config: { cert_file: server.crt, key_file: server.key }";
@@ -387,7 +394,7 @@ public sealed class AccessTests : IDisposable
             .ToList();
         for (var seen = 1; seen <= 6; seen++)
         {
-            await Wait.UntilAsync(() => serials.Count == seen || load.Exists(one => one.IsFaulted));
+            await Wait.UntilAsync(() => serials.Count == seen || load.Exists(scraper => scraper.IsFaulted));
             Write("server", "localhost", "127.0.0.1");
             access.Apply(Config(Yaml));
         }
@@ -398,7 +405,7 @@ public sealed class AccessTests : IDisposable
     }
 
     [Fact]
-    public void TlsIsNeitherBegunNorEndedWhileAllRuns()
+    public void ReloadCannotToggleTlsOrDisablePasswords()
     {
         Write("server", "localhost");
         var plain = WebConfig.None;
@@ -422,7 +429,7 @@ public sealed class AccessTests : IDisposable
 
     /// <summary>A file that is read while it is being written may lack its last keys.</summary>
     [Fact]
-    public void NothingThatRestrictsWhoIsLetInIsLiftedByAFileThatLacksIt()
+    public void TruncatedWebConfigCannotLiftAccessRestrictions()
     {
         Write("server", "localhost");
         Write("ca", "localhost");
@@ -462,7 +469,7 @@ public sealed class AccessTests : IDisposable
     private const LoginResult Accepted = ClustermgrExporter.Web.Access.LoginResult.Accepted,
         Refused = ClustermgrExporter.Web.Access.LoginResult.Refused;
 
-    private static async Task<LoginResult> AskAsync(
+    private static async Task<LoginResult> LogInAsync(
         PasswordCheck check,
         System.Collections.Immutable.ImmutableDictionary<string, string> users,
         string user,

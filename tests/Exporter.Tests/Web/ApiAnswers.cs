@@ -23,21 +23,21 @@ internal sealed record ApiAnswers(ClusterPage Page, ImmutableDictionary<string, 
         return new(
             page,
             ImmutableDictionary<string, string>
-                .Empty.Add(ApiEndpoints.Alerts, Ask(api.AlertsAsync))
-                .Add(ApiEndpoints.Clusters, Ask(api.ListAsync))
-                .Add(Cluster, Ask(api.ClusterAsync))
-                .Add(ApiEndpoints.Events, Ask(api.EventsAsync, ""))
+                .Empty.Add(ApiEndpoints.Alerts, GetBody(api.AlertsAsync))
+                .Add(ApiEndpoints.Clusters, GetBody(api.ListAsync))
+                .Add(Cluster, GetBody(api.ClusterAsync))
+                .Add(ApiEndpoints.Events, GetBody(api.EventsAsync, ""))
         );
     }
 
     public static string AskCluster(ClusterRegistry registry, string path) =>
-        Ask(
+        GetBody(
             new ApiEndpoints(registry, "/metrics", new()).ClusterAsync,
             new Uri(new("http://exporter"), path).Query,
             path
         );
 
-    private static string Ask(
+    private static string GetBody(
         RequestDelegate endpoint,
         string query = $"?{ApiEndpoints.Report}",
         string path = $"{ApiEndpoints.Clusters}/prod"

@@ -47,7 +47,7 @@ public sealed class ApiTests
     [InlineData("line\nbreak")]
     [InlineData("…\U0001F600 ")]
     [InlineData("+")]
-    public async Task AnyNameIsFoundAndComesBackAsItIs(string name)
+    public async Task ClusterNameWithSpecialCharactersRoundTripsThroughTheApi(string name)
     {
         await using var site = await StatusSite.StartAsync("other", name);
         var detail = await site.JsonAsync($"{Clusters}/{Uri.EscapeDataString(name)}");
@@ -62,14 +62,14 @@ public sealed class ApiTests
     }
 
     [Fact]
-    public async Task TextThatIsNoUnicodeIsAnAnswerAllTheSame()
+    public async Task UnpairedSurrogateInAClusterNameIsReplacedInJson()
     {
         await using var site = await StatusSite.StartAsync("half \ud800");
         Assert.Equal(["half \ufffd"], Names(await site.JsonAsync(Clusters)));
     }
 
     [Fact]
-    public async Task IndexesKeepAllTheirDigits()
+    public async Task RaftIndexesAreReturnedAsStringsWithFullPrecision()
     {
         const ulong Index = (1UL << 60) + 1;
         await using var site = await StatusSite.StartAsync(clock => new SimulatedCluster(
@@ -101,7 +101,7 @@ public sealed class ApiTests
     }
 
     [Fact]
-    public async Task WhatIsNotKnownIsThereAndNull()
+    public async Task UnknownValuesAreReturnedAsExplicitNulls()
     {
         var polled = new PollingFixture();
         polled.Members.Instead = (_, _, _) => throw ScriptedMembers.Refused;
@@ -145,7 +145,7 @@ public sealed class ApiTests
     }
 
     [Fact]
-    public async Task BeforeEveryMemberWasPolledNothingIsJudged()
+    public async Task VerdictIsUnknownUntilEveryMemberWasPolled()
     {
         var polled = new PollingFixture();
         polled.Members.Instead = (member, _, ct) =>
@@ -179,7 +179,7 @@ public sealed class ApiTests
     [InlineData(Clusters)]
     [InlineData(Clusters + "/prod")]
     [InlineData(Events)]
-    public async Task EqualDataIsEqualBytesAndNewDataIsNot(string path)
+    public async Task ETagYields304UntilTheDataChanges(string path)
     {
         await using var site = await StatusSite.StartAsync("prod");
         foreach (var coding in (string[])["identity", "gzip"])
@@ -206,7 +206,7 @@ public sealed class ApiTests
     }
 
     [Fact]
-    public async Task GzipHoldsTheSameAndIsSmallerAndHeadHasNoBody()
+    public async Task GzipResponseMatchesThePlainOneAndHeadHasNoBody()
     {
         await using var site = await StatusSite.StartAsync("prod");
         var plain = await site.TextAsync($"{Clusters}/prod");
@@ -266,7 +266,7 @@ public sealed class ApiTests
         "cluster is given more than once; leave it out for all clusters"
     )]
     [InlineData("GET", Events + "?afer=1", 400, """no parameter is called "afer"; did you mean "after"?""")]
-    public async Task WhatIsWrongIsToldWithTheNextStep(string method, string path, int status, string error)
+    public async Task InvalidApiRequestReturnsAJsonErrorWithAHint(string method, string path, int status, string error)
     {
         await using var site = await StatusSite.StartAsync("prod");
         using var answer = await site.SendAsync(new HttpMethod(method), path);
@@ -281,7 +281,7 @@ public sealed class ApiTests
     }
 
     [Fact]
-    public async Task EventsAreNewestFirstAndThoseAfterOneAreJustTheNewerOnes()
+    public async Task EventsAreNewestFirstAndCanBeFilteredByAfterLimitAndCluster()
     {
         await using var site = await StatusSite.StartAsync("prod", "other");
         var all = Ids(await site.JsonAsync(Events));
@@ -295,7 +295,7 @@ public sealed class ApiTests
     }
 
     [Fact]
-    public async Task AMemberOfAnotherClusterIsNeverInACluster()
+    public async Task ClusterResponseContainsNoDataOfOtherClusters()
     {
         var polled = new PollingFixture
         {
@@ -317,7 +317,7 @@ public sealed class ApiTests
 
     [Fact]
     [Trait("Run", "release")]
-    public async Task AThousandClustersAreOneAnswerOfBoundedSize()
+    public async Task ListOfAThousandClustersHasABoundedSize()
     {
         await using var site = await StatusSite.StartAsync([
             .. Enumerable.Range(0, 1000).Select(i => $"cluster-{i:0000}"),

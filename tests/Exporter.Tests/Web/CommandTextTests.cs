@@ -14,11 +14,11 @@ public sealed class CommandTextTests
     [InlineData("$HOME", "'$HOME'")]
     [InlineData("it's", "'it'\\''s'")]
     [InlineData("", "''")]
-    public void AnArgumentReachesTheProgramAsItIs(string argument, string quoted) =>
+    public void ShellArgumentIsQuotedWhenNeeded(string argument, string quoted) =>
         Assert.Equal(quoted, ShellText.Quote(argument));
 
     [Fact]
-    public void TheCommandNamesTheConfigurationThatIsInForce()
+    public void SuggestedCommandIncludesTheActiveConfigurationFlags()
     {
         var analysis = ClusterDiagram.Cluster("1L 2 3");
         var finding = new Alert("TaskSwitchOff", Severity.Ticket, "", "")
@@ -39,7 +39,7 @@ public sealed class CommandTextTests
     }
 
     [Fact]
-    public void InAPodTheProgramIsReachedByKubectl()
+    public void SuggestedCommandUsesKubectlExecInAPod()
     {
         var environment = new Dictionary<string, string> { ["KUBERNETES_SERVICE_HOST"] = "10.0.0.1" };
         Assert.Equal(

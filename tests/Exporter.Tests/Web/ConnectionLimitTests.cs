@@ -9,7 +9,7 @@ public sealed class ConnectionLimitTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task IdleConnectionsGiveWayToScrapes()
+    public async Task IdleConnectionsAreClosedForScrapesAtTheConnectionLimit()
     {
         await using var site = await StatusSite.StartAsync(
             new PollingFixture(),

@@ -5,7 +5,7 @@ namespace ClustermgrExporter.Tests.Web;
 public sealed class DocumentPageTests
 {
     [Fact]
-    public async Task EveryAlertHasItsAnchorAndNoLinkIsDead()
+    public async Task RunbookPageHasAnAnchorForEveryAlertAndNoDeadLinks()
     {
         await using var site = await StatusSite.StartAsync("prod");
         var page = await site.TextAsync("/runbooks");
@@ -47,7 +47,7 @@ public sealed class DocumentPageTests
     }
 
     [Fact]
-    public async Task SeriesAndAlertsAreReadBesideTheRunbooks()
+    public async Task ServedDocumentsRenderTablesAndHaveNoDeadLinks()
     {
         await using var site = await StatusSite.StartAsync("prod");
         var pages = new Dictionary<string, string>();
@@ -76,7 +76,7 @@ public sealed class DocumentPageTests
     }
 
     [Fact]
-    public async Task CommandsNameTheClusterAndItsLeaderWhereTheyAreAskedForOne()
+    public async Task RunbookCommandsAreFilledInWithTheSelectedClusterAndItsLeader()
     {
         await using var site = await StatusSite.StartAsync(clock => new SimulatedCluster(
             new SimulatorOptions { FirstLeader = 1 },
@@ -97,7 +97,7 @@ public sealed class DocumentPageTests
     [Theory]
     [InlineData("http://a:7777", "http://a:7777/member/remove", "Its leader was a:7777")]
     [InlineData("https://a:7777", "http://LEADER/member/remove", "Replace LEADER yourself")]
-    public async Task TheLeaderIsNamedByItsAddressAndNotByItsLabel(string url, string command, string said)
+    public async Task RunbookCommandsUseTheLeadersAddressAndNotItsName(string url, string command, string said)
     {
         var polled = new PollingFixture
         {
@@ -147,7 +147,7 @@ public sealed class DocumentPageTests
     }
 
     [Fact]
-    public async Task OtherDocumentsHoldNoCommandsToFillIn()
+    public async Task DocumentsOtherThanRunbooksHaveNoFilledInCommands()
     {
         await using var site = await StatusSite.StartAsync("prod");
         Assert.DoesNotContain("Commands name", await site.TextAsync("/alerting.md?cluster=prod"));
@@ -158,7 +158,7 @@ public sealed class DocumentPageTests
     [InlineData("$(reboot)")]
     [InlineData("x; rm -rf /")]
     [InlineData("-rf")]
-    public async Task ANameThatAShellReadsOtherwiseIsNotFilledIn(string name)
+    public async Task ClusterNameThatIsUnsafeInAShellIsNotFilledIn(string name)
     {
         await using var site = await StatusSite.StartAsync("prod", name);
         var page = await site.TextAsync($"/runbooks?cluster={Uri.EscapeDataString(name)}");
@@ -167,7 +167,7 @@ public sealed class DocumentPageTests
     }
 
     [Fact]
-    public async Task AClusterThatNobodyKnowsIsSaid()
+    public async Task RunbookPageReportsAnUnknownCluster()
     {
         await using var site = await StatusSite.StartAsync("prod");
         var page = await site.TextAsync("/runbooks?cluster=%3Cb%3E");
@@ -176,7 +176,7 @@ public sealed class DocumentPageTests
     }
 
     [Fact]
-    public void RawHtmlAndScriptAddressesStayText()
+    public void MarkdownRenderingEscapesRawHtmlAndDropsUnsafeUrls()
     {
         const string Markdown = """
             # One

@@ -3,7 +3,7 @@ namespace ClustermgrExporter.Tests.Web;
 public sealed partial class LanguageTests
 {
     [Fact]
-    public async Task TheSwitchKeepsThePageAndItsChoiceHoldsForOtherLinks()
+    public async Task LanguageLinkKeepsTheCurrentPageAndTheChoicePersists()
     {
         await using var site = await StatusSite.StartAsync("prod", "test");
         const string ToChinese = "?cluster=prod&lang=zh";
@@ -40,7 +40,7 @@ public sealed partial class LanguageTests
         site.Polled.Run(130);
         site.Polled.Registry.Evaluate();
 
-        var text = NotOurs().Replace(await site.TextAsync("/?lang=zh"), " ");
+        var text = Untranslated().Replace(await site.TextAsync("/?lang=zh"), " ");
 
         Assert.Empty(EnglishWord().Matches(text).Select(word => word.Value));
     }
@@ -48,7 +48,7 @@ public sealed partial class LanguageTests
     /// <summary>Matches the parts of a page that are not translated: markup, commands, original alert texts and network
     /// errors.</summary>
     [GeneratedRegex("""<code>.*?</code>|<p lang="en">.*?</p>|no answer within|<[^>]*>""", RegexOptions.Singleline)]
-    private static partial Regex NotOurs();
+    private static partial Regex Untranslated();
 
     [GeneratedRegex(@".{0,30}\b(the|of|is|are|and|in|no|not|for|since|with|to)\b.{0,30}", RegexOptions.IgnoreCase)]
     private static partial Regex EnglishWord();

@@ -22,7 +22,7 @@ public sealed class MetricsEndpointTests : IAsyncLifetime
     [Theory]
     [InlineData(null, "text/plain; version=0.0.4; charset=utf-8")]
     [InlineData(OpenMetrics, "application/openmetrics-text; version=1.0.0; charset=utf-8; escaping=underscores")]
-    public async Task AScrapeIsACompletePageOfTheFormatItNames(string? accept, string contentType)
+    public async Task ScrapeReturnsACompleteBodyInTheNegotiatedFormat(string? accept, string contentType)
     {
         using var response = await _server.SendAsync(HttpMethod.Get, Ct, accept);
 
@@ -44,7 +44,7 @@ public sealed class MetricsEndpointTests : IAsyncLifetime
     [Theory]
     [InlineData(null)]
     [InlineData(OpenMetrics)]
-    public async Task GzipHoldsThePlainBytesAndIsMuchSmaller(string? accept)
+    public async Task GzipResponseMatchesThePlainOneAndIsMuchSmaller(string? accept)
     {
         using var plain = await _server.SendAsync(HttpMethod.Get, Ct, accept);
         using var gzip = await _server.SendAsync(HttpMethod.Get, Ct, accept, "gzip");
@@ -88,7 +88,7 @@ public sealed class MetricsEndpointTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task TheNextScrapeSeesTheNextPagePlainAndCompressed()
+    public async Task ScrapeSeesNewlyPublishedDataWithAndWithoutGzip()
     {
         using var before = await _server.SendAsync(HttpMethod.Get, Ct, acceptEncoding: "gzip");
         _server.Publish();
@@ -105,7 +105,7 @@ public sealed class MetricsEndpointTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task WhoAsksWhileAPageIsRenderedSharesIt()
+    public async Task ConcurrentScrapesShareOneRendering()
     {
         var rendered = 0;
         using var mayRender = new ManualResetEventSlim();
@@ -131,7 +131,7 @@ public sealed class MetricsEndpointTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task PlainScrapesSeeTheNewestPageInTheirFormatWhateverWasSentBefore()
+    public async Task UncompressedScrapeIsNotAffectedByTheSizeOrFormatOfEarlierScrapes()
     {
         var full = new ClusterPage(Samples.Full());
         const int MembersUp = 2; // members with a clustermgr_up sample, whether 0 or 1
@@ -151,7 +151,7 @@ public sealed class MetricsEndpointTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task AReaderThatLeavesInTheMiddleHarmsNobody()
+    public async Task ClientThatDisconnectsMidResponseDoesNotAffectLaterScrapes()
     {
         // Publish far more than the sockets can buffer, so that the server is still writing when the client
         // disconnects.

@@ -77,7 +77,7 @@ public sealed class MetricsNegotiationTests
             + "application/openmetrics-text;version=1.0.0;q=0.1,text/plain;q=0.5",
         OpenMetrics
     )]
-    public void TheFormatIsTheOneThatTheScraperPrefers(string accept, string format) =>
+    public void ExpositionFormatFollowsTheAcceptHeader(string accept, string format) =>
         Assert.Equal(Enum.Parse<MetricsFormat>(format), ContentNegotiation.ChooseFormat(Request("Accept", accept)));
 
     [Fact]
@@ -96,7 +96,7 @@ public sealed class MetricsNegotiationTests
     [InlineData("deflate, br", false)]
     [InlineData("identity", false)]
     [InlineData("gzip;q=0", false)]
-    public void APageIsCompressedForAScraperThatTakesGzip(string acceptEncoding, bool gzip) =>
+    public void ResponseIsCompressedOnlyIfTheScraperAcceptsGzip(string acceptEncoding, bool gzip) =>
         Assert.Equal(gzip, ContentNegotiation.AcceptsGzip(Request("Accept-Encoding", acceptEncoding)));
 
     private static HttpRequest Request(string header, params string[] values)

@@ -8,7 +8,7 @@ public sealed class MetricsTearingTests
     private const int Scrapes = 1000;
 
     [Fact]
-    public async Task AThousandScrapesAtOnceNeverSeeAPageTornWhilePagesAreSwapped()
+    public async Task ConcurrentScrapesNeverMixDataFromDifferentPolls()
     {
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
         deadline.CancelAfter(TimeSpan.FromMinutes(2));

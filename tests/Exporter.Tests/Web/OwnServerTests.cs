@@ -10,7 +10,7 @@ public sealed class OwnServerTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task RequestsAreMeasuredByCodeAndByThePageThatTheyAskFor()
+    public async Task HttpRequestsAreCountedByStatusCodeAndEndpoint()
     {
         await using var site = await StatusSite.StartAsync("prod-z0");
         foreach (
@@ -60,7 +60,7 @@ public sealed class OwnServerTests
     }
 
     [Fact]
-    public async Task StrangeMethodsAndPathsWithoutNumberAddNoSeries()
+    public async Task ArbitraryMethodsAndPathsAddNoSeries()
     {
         await using var site = await StatusSite.StartAsync("prod-z0");
         (await site.GetAsync("/nothing")).Dispose();
@@ -97,7 +97,7 @@ public sealed class OwnServerTests
     [Theory]
     [InlineData(LogEventLevel.Debug)]
     [InlineData(LogEventLevel.Information)]
-    public async Task ARequestIsOneLineAtDebugLevelAndNoneAbove(LogEventLevel level)
+    public async Task HttpRequestIsLoggedOnlyAtDebugLevel(LogEventLevel level)
     {
         var output = new StringWriter();
         await using (var log = WrittenLog.Create(level, LogFormat.Logfmt, output))

@@ -10,7 +10,7 @@ public sealed class RunbookFillerTests
     [InlineData("disk show DISK --cluster=x", "disk show 7 --cluster=x")]
     [InlineData("""-d '{"disk_id":DISK}'""", """-d '{"disk_id":DISK}'""")]
     [InlineData("""-d '{"key":"KEY"}'""", """-d '{"key":"KEY"}'""")]
-    public void ADiskIsFilledInWhereItIsReadAndNotWhereItIsWritten(string command, string expected)
+    public void DiskIdIsFilledIntoReadCommandsButNotIntoWriteCommands(string command, string expected)
     {
         var disk = new DiskReading(7, "http://10.1.0.1:8889", "/d7", "z0", "r1", false);
         var snapshot = Samples.Snapshot("prod") with

@@ -7,7 +7,7 @@ namespace ClustermgrExporter.Tests.Web;
 public sealed class SameFiguresTests
 {
     [Fact]
-    public async Task PageApiMetricsAndStatusSayTheSame()
+    public async Task StatusPageApiMetricsAndStatusCommandShowTheSameRepairStatistics()
     {
         await using var site = await StatusSite.StartAsync(
             clock =>

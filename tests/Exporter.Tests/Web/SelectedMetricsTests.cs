@@ -7,7 +7,7 @@ public sealed class SelectedMetricsTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task AClusterIsSelectedByItsNameAndSeveralInAnyOrder()
+    public async Task ClusterParameterSelectsClustersInTheRequestedOrder()
     {
         await using var site = await StatusSite.StartAsync("a", "b", "c");
         var one = await site.TextAsync("/prom/metrics?cluster=b");
@@ -21,7 +21,7 @@ public sealed class SelectedMetricsTests
     }
 
     [Fact]
-    public async Task AHundredLongNamesFitInOneRequest()
+    public async Task HundredLongClusterNamesFitInOneScrapeRequest()
     {
         string[] names = [.. Enumerable.Range(0, 100).Select(i => $"{new string('n', 120)}-{i:D3}")];
         await using var site = await StatusSite.StartAsync(names);
@@ -38,14 +38,14 @@ public sealed class SelectedMetricsTests
         400,
         "name one cluster; /metrics?cluster=A&cluster=B takes several\n"
     )]
-    public async Task WhatIsNotThereIsAnErrorWithTheNextStep(string path, int status, string expected)
+    public async Task UnknownOrMissingClusterParameterReturnsAnErrorWithAHint(string path, int status, string expected)
     {
         await using var site = await StatusSite.StartAsync("prod", "test");
         Assert.Equal(expected, await site.TextAsync(path, (HttpStatusCode)status));
     }
 
     [Fact]
-    public async Task AProbeIsOneClusterAndWhetherAnybodyAnswers()
+    public async Task ProbeReturnsOneClusterAndSucceedsIfAnyMemberResponds()
     {
         await using var site = await StatusSite.StartAsync("prod", "test");
         var page = await site.TextAsync("/probe?cluster=prod");
@@ -68,7 +68,7 @@ public sealed class SelectedMetricsTests
     }
 
     [Fact]
-    public async Task TheProbeOfASidecarIsAboutItsOwnMember()
+    public async Task ProbeSuccessOfASidecarReflectsItsOwnMember()
     {
         var cluster = PollingFixture.Cluster("prod", "abc");
         var polled = new PollingFixture
@@ -87,7 +87,7 @@ public sealed class SelectedMetricsTests
 
     /// <summary>/probe waits for the first poll, but no longer than the scrape timeout.</summary>
     [Fact]
-    public async Task AClusterThatWasNotPolledYetIsWaitedFor()
+    public async Task ProbeWaitsForTheFirstPollUntilTheScrapeTimeout()
     {
         var polled = new PollingFixture
         {
@@ -110,7 +110,7 @@ public sealed class SelectedMetricsTests
     }
 
     [Fact]
-    public async Task EachClusterIsATargetAtTheAddressThatWasAsked()
+    public async Task ServiceDiscoveryListsEachClusterAtTheRequestsHost()
     {
         var polled = new PollingFixture
         {
@@ -158,7 +158,7 @@ public sealed class SelectedMetricsTests
 
     /// <summary>A target label would override the series label of the same name, which the alert rules need.</summary>
     [Fact]
-    public void NoLabelOfASeriesCanBeGivenToACluster() =>
+    public void SeriesLabelNamesAreReservedOrDiscouragedAsClusterLabels() =>
         Assert.Empty(
             Catalogue
                 .Cluster.SelectMany(entry => entry.Family.Labels)
@@ -167,7 +167,7 @@ public sealed class SelectedMetricsTests
         );
 
     [Fact]
-    public async Task WhereNoClusterIsConfiguredYetThePageSaysSoAndIsNotAskedWithoutRest()
+    public async Task StatusPageWithoutClustersShowsANoticeAndRefreshesEveryFiveSeconds()
     {
         await using var site = await StatusSite.StartAsync(
             new PollingFixture { Config = new ExporterConfig { Clusters = [] } }
@@ -180,7 +180,7 @@ public sealed class SelectedMetricsTests
     }
 
     [Fact]
-    public async Task ASelectionIsCompressedLikeTheWholePage()
+    public async Task ScrapeOfSelectedClustersSupportsGzip()
     {
         await using var site = await StatusSite.StartAsync("a", "b");
         using var answer = await site.GetAsync("/prom/metrics?cluster=b", ("Accept-Encoding", "gzip"));

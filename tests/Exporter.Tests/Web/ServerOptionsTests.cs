@@ -8,7 +8,7 @@ public sealed class ServerOptionsTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task AReloadIsAskedForAsOfPrometheus()
+    public async Task ReloadEndpointAcceptsPostAndPutAsInPrometheus()
     {
         var asked = 0;
         var good = true;
@@ -46,7 +46,7 @@ public sealed class ServerOptionsTests
     }
 
     [Fact]
-    public async Task WhereItIsNotEnabledNothingIsReloaded()
+    public async Task ReloadEndpointIsForbiddenUnlessLifecycleIsEnabled()
     {
         var asked = 0;
         await using var site = await StartAsync(new([LoopbackAddress], "/metrics"), () => Task.FromResult(++asked > 0));
@@ -55,7 +55,7 @@ public sealed class ServerOptionsTests
     }
 
     [Fact]
-    public async Task AllPagesAreBelowThePrefix()
+    public async Task AllPathsAreServedUnderTheRoutePrefix()
     {
         await using var site = await StartAsync(new([LoopbackAddress], "/metrics") { RoutePrefix = "/cm/x" });
         foreach (var path in (string[])["/", "/metrics", "/-/healthy", "/runbooks", "/assets/status.js", "/sd"])
@@ -81,7 +81,7 @@ public sealed class ServerOptionsTests
     }
 
     [Fact]
-    public async Task TargetsAreAtTheExternalUrl()
+    public async Task ServiceDiscoveryTargetsUseTheRoutePrefixAndExternalUrl()
     {
         await using var prefixed = await StartAsync(new([LoopbackAddress], "/x") { RoutePrefix = "/cm" });
         var inside = await prefixed.TextAsync("/cm/sd?path=probe");
@@ -104,7 +104,7 @@ public sealed class ServerOptionsTests
     }
 
     [Fact]
-    public async Task SeveralAddressesAndASocketServeTheSame()
+    public async Task MetricsAreServedOnBothTcpAndAUnixSocket()
     {
         using var folder = new TempFolder();
         var path = Path.Combine(folder.Path, "exporter.sock");
@@ -138,7 +138,7 @@ public sealed class ServerOptionsTests
 
     /// <summary>A regular file refuses connections just as a stale socket does, but must not be deleted.</summary>
     [Fact]
-    public async Task AFileInTheWayOfASocketStays()
+    public async Task RegularFileAtTheUnixSocketPathIsKeptAndStartupFails()
     {
         using var folder = new TempFolder();
         var path = Path.Combine(folder.Path, "web.yaml");

@@ -15,7 +15,7 @@ public sealed class SignalTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task ASignalWhileTheServerStartsIsNotItsOwn()
+    public async Task WebServerIgnoresSigtermDuringStartup()
     {
         var options = new ServerOptions([ListenAddress.Parse("127.0.0.1:0", _ => [], out _)!], "/metrics");
         using var signalling = new SignallingSink();
@@ -43,7 +43,7 @@ public sealed class SignalTests
             log
         );
 
-        Assert.True(signalling.Heard, "no signal came while the server started, so nothing was tested");
+        Assert.True(signalling.WasDelivered, "no signal came while the server started, so nothing was tested");
         using var http = new HttpClient();
         Assert.Equal(
             "clustermgr-exporter is healthy.\n",
@@ -60,9 +60,9 @@ public sealed class SignalTests
         private readonly PosixSignalRegistration _before;
         private PosixSignalRegistration? _after;
 
-        public SignallingSink() => _before = Hear(_first);
+        public SignallingSink() => _before = RegisterHandler(_first);
 
-        public bool Heard { get; private set; }
+        public bool WasDelivered { get; private set; }
 
         public void Emit(LogEvent logEvent)
         {
@@ -73,9 +73,9 @@ public sealed class SignalTests
             }
             // Handlers run in registration order or in reverse. Once the first and the last have run, so have all
             // handlers between them.
-            _after = Hear(_last);
+            _after = RegisterHandler(_last);
             using var kill = Process.Start("/bin/sh", ["-c", $"kill -TERM {Environment.ProcessId}"]);
-            Heard = _first.Wait(TimeSpan.FromSeconds(60), Ct) && _last.Wait(TimeSpan.FromSeconds(60), Ct);
+            WasDelivered = _first.Wait(TimeSpan.FromSeconds(60), Ct) && _last.Wait(TimeSpan.FromSeconds(60), Ct);
         }
 
         public void Dispose()
@@ -86,13 +86,13 @@ public sealed class SignalTests
             _last.Dispose();
         }
 
-        private static PosixSignalRegistration Hear(ManualResetEventSlim heard) =>
+        private static PosixSignalRegistration RegisterHandler(ManualResetEventSlim received) =>
             PosixSignalRegistration.Create(
                 PosixSignal.SIGTERM,
                 signal =>
                 {
                     signal.Cancel = true; // otherwise the signal would terminate the test process
-                    heard.Set();
+                    received.Set();
                 }
             );
     }

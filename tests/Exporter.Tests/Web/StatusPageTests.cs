@@ -12,7 +12,7 @@ public sealed partial class StatusPageTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task SeveralClustersAreAListAndItsTitleIsTheState()
+    public async Task SeveralClustersAreShownAsAListWithTheirHealthInTheTitle()
     {
         await using var site = await StatusSite.StartAsync("prod", "test");
         var page = await site.TextAsync("/");
@@ -29,7 +29,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    public async Task AChineseBrowserGetsTheWordsInChineseAndTheNamesAsTheyAre()
+    public async Task ChinesePageTranslatesTextsButNotClusterNames()
     {
         await using var site = await StatusSite.StartAsync("Disks", "test");
 
@@ -48,7 +48,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    public void TicketsThatAreNotDueForHoursShareOneLine()
+    public void TicketAlertsThatFireInHoursAreSummarizedInOneLine()
     {
         var asked = new StatusCliFixture();
         using var cluster = asked.Simulated();
@@ -76,7 +76,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    public async Task LabelsOfAClusterAreShownAndFound()
+    public async Task ClusterLabelsAreShownAndSearchable()
     {
         var labelled = PollingFixture.Cluster("prod", "abc") with
         {
@@ -93,7 +93,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    public async Task ItSaysWhoTellsOfAlerts()
+    public async Task StatusPageShowsWhetherTheExporterSendsAlerts()
     {
         await using var none = await StatusSite.StartAsync("prod", "test");
         Assert.DoesNotContain("class=\"alerting\"", await none.TextAsync("/"), StringComparison.Ordinal);
@@ -124,7 +124,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    public async Task OneClusterIsItsDetail()
+    public async Task RootPageShowsTheDetailViewWhenThereIsOneCluster()
     {
         await using var site = await StatusSite.StartAsync(clock =>
         {
@@ -176,7 +176,7 @@ public sealed partial class StatusPageTests
 
     /// <summary>Compares the whole main content of both pages, so that every visible change is reviewed.</summary>
     [Fact]
-    public async Task AListAndADetailAreTheGoldenOnes()
+    public async Task ListAndDetailPagesMatchTheGoldenFiles()
     {
         await using var site = await StatusSite.StartAsync(clock =>
         {
@@ -207,7 +207,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    public async Task APageThatHasNotChangedIsNotSentAgain()
+    public async Task UnchangedPageReturns304()
     {
         await using var site = await StatusSite.StartAsync("prod", "test");
         foreach (var path in (string[])["/", "/?page=all", "/?cluster=prod", "/?q=x"])
@@ -219,7 +219,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    public async Task ADetailIsFoundByNameAndAnUnknownOneIsToldWithTheNearest()
+    public async Task DetailPageIsSelectedByNameAndAnUnknownNameSuggestsTheClosestMatch()
     {
         await using var site = await StatusSite.StartAsync("prod", Hostile);
         Assert.Contains(
@@ -248,7 +248,7 @@ public sealed partial class StatusPageTests
     [InlineData("/?cluster=hostile")]
     [InlineData("/?cluster=nobody")]
     [InlineData("/runbooks")]
-    public async Task EveryPageIsGoodHtmlWithoutScriptOrStyleOfItsOwnAndNamesNothingElsewhere(string path)
+    public async Task EveryPageIsWellFormedWithoutInlineCodeOrExternalResources(string path)
     {
         var polled = new PollingFixture
         {
@@ -289,7 +289,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    public async Task WhatMembersSayStaysText()
+    public async Task TextFromMembersIsHtmlEscaped()
     {
         var polled = new PollingFixture();
         polled.Members.Instead = (member, path, _) => Task.FromResult(HostileAnswer(member, path));
@@ -320,7 +320,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    public async Task ThePageComesAgainByItselfWhereNoScriptRunsAndOnlyThere()
+    public async Task MetaRefreshIsUsedOnlyWithoutJavaScript()
     {
         await using var site = await StatusSite.StartAsync("prod", "test");
         foreach (var path in (string[])["/", "/?cluster=prod"])
@@ -337,7 +337,7 @@ public sealed partial class StatusPageTests
 
     [Fact]
     [Trait("Run", "release")]
-    public async Task AThousandClustersAreTenPagesAndASearchFindsAmongAll()
+    public async Task ThousandClustersArePaginatedAndSearchCoversAllPages()
     {
         var names = Enumerable.Range(0, 1000).Select(i => $"cluster-{i:0000}").ToArray();
         await using var site = await StatusSite.StartAsync(names);
@@ -370,7 +370,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    public async Task OnlyThoseWithFindingsComeWorstFirst()
+    public async Task ListIsSortedWorstFirstAndCanBeFilteredToClustersWithAlerts()
     {
         var clock = new ManualClock();
         var polled = new PollingFixture(
@@ -411,7 +411,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    public async Task TheListIsSortedByAnyColumnAndSaysByWhich()
+    public async Task ListCanBeSortedByColumnAndMarksTheSortedColumn()
     {
         var clock = new ManualClock();
         var polled = new PollingFixture(
@@ -450,7 +450,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    public async Task ASearchSaysWhatItFoundARowByThatTheRowDoesNotShow()
+    public async Task SearchShowsTheMatchingTextIfItIsNotVisibleInTheRow()
     {
         await using var site = await StatusSite.StartAsync("prod");
         await using var two = await StatusSite.StartAsync("prod", "test");
@@ -461,7 +461,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    public async Task WhereAllAreHealthyThoseWithFindingsAreNoneAndThatIsSaid()
+    public async Task AlertFilterShowsAllHealthyWhenNoClusterHasAlerts()
     {
         var polled = Healthy("one", "two", "three");
         await using var site = await StatusSite.StartAsync(polled);
@@ -473,7 +473,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    public async Task TheOtherProgramsAreALinkAwayWhereTheyAreConfigured()
+    public async Task ConfiguredGrafanaAndAlertmanagerLinksAreShown()
     {
         const string Odd = "a\"b\n";
         var polled = new PollingFixture
@@ -501,7 +501,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    public async Task AShardsPageLeadsToTheOthersAndToTheirClusters()
+    public async Task StatusPageOfAShardLinksToTheOtherShards()
     {
         var polled = new PollingFixture
         {
@@ -522,7 +522,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    public async Task PlotsShowTenMinutesAnHourOrAllThatIsKept()
+    public async Task PlotRangeCanBeTenMinutesAnHourOrTheWholeHistory()
     {
         await using var site = await StatusSite.StartAsync(clock => new SimulatedCluster(
             new SimulatorOptions(),
@@ -538,7 +538,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    public async Task SwitchesThatNobodyTellsAreOneLine()
+    public async Task UnreadableSwitchesAreSummarizedInOneLine()
     {
         await using var site = await StatusSite.StartAsync(clock => new SimulatedCluster(
             new SimulatorOptions { FirstLeader = 1 },
@@ -580,7 +580,7 @@ public sealed partial class StatusPageTests
     [InlineData("/assets/status.js", "text/javascript; charset=utf-8")]
     [InlineData("/assets/status.css", "text/css; charset=utf-8")]
     [InlineData("/assets/icon.svg", "image/svg+xml")]
-    public async Task AnAssetIsTheFileWithItsTypeAndIsSentOnce(string path, string type)
+    public async Task AssetIsServedWithItsContentTypeAndAnETag(string path, string type)
     {
         await using var site = await StatusSite.StartAsync("prod");
         using var first = await site.GetAsync(path);

@@ -12,7 +12,7 @@ public sealed class TimeLeftTests
 
     /// <summary>A tenth of the writable space was filled in the last hour, so ten hours remain.</summary>
     [Fact]
-    public void ItIsThatOfTheLastHoursRate()
+    public void TimeUntilFullIsBasedOnTheFillRateOfTheLastHour()
     {
         var raw = Space.Writable!.Value / 10 * Space.Total!.Value / DiskFacts.GetCapacity(Cluster)!.Value;
 
@@ -24,7 +24,7 @@ public sealed class TimeLeftTests
     }
 
     [Fact]
-    public void ItIsNotKnownWithoutAnHourOfFiguresOrWhileNothingIsFilled()
+    public void TimeUntilFullIsUnknownWithoutAnHourOfSamplesOrWithoutGrowth()
     {
         Assert.Null(KeyFigures.GetTimeLeft(Cluster, [Before(TimeSpan.FromMinutes(59), 1_000_000)]));
         Assert.Null(KeyFigures.GetTimeLeft(Cluster, [Before(TimeSpan.FromHours(1), 0)]));
@@ -33,7 +33,7 @@ public sealed class TimeLeftTests
 
     /// <summary>Used space shrinks when disks fail, because their space is no longer counted.</summary>
     [Fact]
-    public void ItIsNotKnownWhileUsedSpaceShrinks() =>
+    public void TimeUntilFullIsUnknownWhileUsedSpaceShrinks() =>
         Assert.Null(KeyFigures.GetTimeLeft(Cluster, [Before(TimeSpan.FromHours(1), -1_000_000)]));
 
     private static Sample Before(TimeSpan ago, long filledSince) =>
