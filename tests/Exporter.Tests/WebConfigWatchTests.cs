@@ -17,7 +17,7 @@ public sealed class WebConfigWatchTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    public async Task AnotherPasswordIsInForceWithoutARestartAndABadFileChangesNothing()
+    public async Task NewPasswordAppliesWithoutARestartAndAnInvalidFileIsIgnored()
     {
         Write("first");
         await using var running = await StartAsync();
@@ -53,7 +53,7 @@ public sealed class WebConfigWatchTests : IDisposable
     }
 
     [Fact]
-    public async Task TheExporterTellsWhenItsOwnCertificateExpires()
+    public async Task ExporterExposesTheExpiryOfItsOwnCertificate()
     {
         using var authority = new Certificates();
         using var own = authority.Sign("CN=exporter", "localhost");
@@ -106,7 +106,7 @@ public sealed class WebConfigWatchTests : IDisposable
 
     private async Task<string> PageAsync(RunningExporter running, string password)
     {
-        _time.Advance(TimeSpan.FromSeconds(1)); // its own series are collected once a second
+        _time.Advance(TimeSpan.FromSeconds(1)); // the exporter caches its own metrics for one second
         return await (await GetAsync(running, password)).Content.ReadAsStringAsync(Ct);
     }
 

@@ -2,7 +2,7 @@ using static Clustermgr.Tests.Analysis.Cluster;
 
 namespace Clustermgr.Tests.Analysis;
 
-/// <summary>Whether a client that asks a member for /stat goes on to write.</summary>
+/// <summary>Whether clients can write. A client decides this from the /stat response of a member.</summary>
 public sealed class ClientWritesTests
 {
     private static readonly IdcReading Live = new()
@@ -18,26 +18,27 @@ public sealed class ClientWritesTests
 
     [Fact]
     public void ClientsWriteToAHealthyCluster() =>
-        Assert.Equal((ClientCan.Yes, "yes"), Judge(Leading(), Following(2), Following(3)));
+        Assert.Equal((ClientCan.Yes, "yes"), DescribeWrites(Leading(), Following(2), Following(3)));
 
     [Fact]
-    public void AMemberThatIsCutOffTurnsClientsAwayOnceItsDisksExpire()
+    public void WritesAreIntermittentOnceAPartitionedMemberReportsNoSpace()
     {
         var partitioned = Follower(3, 5, 0).WithSpace(Live);
 
-        Assert.Equal((ClientCan.Yes, "yes"), Judge(Leading(), Following(2), partitioned));
+        Assert.Equal((ClientCan.Yes, "yes"), DescribeWrites(Leading(), Following(2), partitioned));
         Assert.Equal(
             (ClientCan.Sometimes, "intermittently: c is partitioned from the other members"),
-            Judge(Leading(), Following(2), Full(partitioned))
+            DescribeWrites(Leading(), Following(2), Full(partitioned))
         );
     }
 
-    /// <summary>Blobnodes send it heartbeats that are lost.</summary>
+    /// <summary>Hosts expire on all members, because heartbeats that are sent to the partitioned member are
+    /// lost.</summary>
     [Fact]
-    public void ItIsToBlameForTheHostsThatExpireOnTheOthers() =>
+    public void PartitionedMemberIsBlamedForHostsThatExpireOnAllMembers() =>
         Assert.Equal(
             (ClientCan.Sometimes, "intermittently: c is partitioned from the other members"),
-            Judge(
+            DescribeWrites(
                 Full(Leading().WithSpace(Silent)),
                 Full(Following(2).WithSpace(Silent)),
                 Full(Follower(3, 5, 0).WithSpace(Silent))
@@ -45,23 +46,23 @@ public sealed class ClientWritesTests
         );
 
     [Fact]
-    public void TooFewLiveHostsAreNoLackOfSpace() =>
+    public void ExpiredDisksAreReportedAsTooFewLiveHostsNotAsFullDisks() =>
         Assert.Equal(
             (ClientCan.No, "no: too few live hosts in z1"),
-            Judge(
+            DescribeWrites(
                 Full(Leading().WithSpace(Live, Silent)),
                 Full(Following(2).WithSpace(Live, Silent)),
                 Full(Following(3).WithSpace(Live, Silent))
             )
         );
 
-    /// <summary>One disk of a full IDC was replaced: all hosts are live, and a stripe needs more of them with free
+    /// <summary>One disk of a full IDC was replaced: all hosts are live, but a stripe needs more hosts with free
     /// chunks.</summary>
     [Fact]
-    public void WhereNothingIsSilentHostsLackFreeChunks() =>
+    public void NoSpaceWithoutExpiredDisksIsReportedAsTooFewHostsWithFreeChunks() =>
         Assert.Equal(
             (ClientCan.No, "no: too few hosts have free chunks"),
-            Judge(
+            DescribeWrites(
                 Full(Leading().WithSpace(Live with { ChunksFree = 60 })),
                 Full(Following(2).WithSpace(Live with { ChunksFree = 60 })),
                 Full(Following(3).WithSpace(Live with { ChunksFree = 60 }))
@@ -69,13 +70,13 @@ public sealed class ClientWritesTests
         );
 
     [Fact]
-    public void FullDisksAreNoLackOfHosts()
+    public void FullDisksAreNotReportedAsTooFewHosts()
     {
         var full = Silent with { ChunksFree = 3 };
 
         Assert.Equal(
             (ClientCan.No, "no: the disks are full"),
-            Judge(
+            DescribeWrites(
                 Full(Leading().WithSpace(full)),
                 Full(Following(2).WithSpace(full)),
                 Full(Following(3).WithSpace(full))
@@ -83,29 +84,29 @@ public sealed class ClientWritesTests
         );
     }
 
-    /// <summary>Master subtracts a reserve from writable_space.</summary>
+    /// <summary>CubeFS master subtracts reserved space from writable_space.</summary>
     [Fact]
-    public void AReserveThatIsReachedIsNoLackOfHosts()
+    public void ReachingTheReservedSpaceIsReportedAsFullDisks()
     {
         var full = Full(Leading());
 
         Assert.Equal(
             (ClientCan.No, "no: the disks are full"),
-            Judge(full with { Blobnodes = full.Blobnodes! with { Reserved = 1 << 30 } })
+            DescribeWrites(full with { Blobnodes = full.Blobnodes! with { Reserved = 1 << 30 } })
         );
     }
 
-    /// <summary>Such disks are not available.</summary>
+    /// <summary>clustermgr does not count read-only disks as available.</summary>
     [Fact]
-    public void NobodyWritesWhenEveryDiskIsReadOnly() =>
+    public void ClientsCannotWriteWhenEveryDiskIsReadOnly() =>
         Assert.Equal(
             (ClientCan.No, "no: every disk is read-only"),
-            Judge(Full(Leading().WithSpace(Live with { Available = 0, Readonly = 8 })))
+            DescribeWrites(Full(Leading().WithSpace(Live with { Available = 0, Readonly = 8 })))
         );
 
-    /// <summary>A member may leave out writable_space.</summary>
+    /// <summary>A member may omit writable_space from /stat.</summary>
     [Fact]
-    public void OneReadOnlyDiskSaysNothingOfTheOthers()
+    public void WriteStatusIsUnknownWithOneReadOnlyDiskAndNoWritableSpaceField()
     {
         var leader = Leading().WithSpace(Live with { Readonly = 1 });
 
@@ -114,12 +115,12 @@ public sealed class ClientWritesTests
 
     [Theory]
     [InlineData(0, 0, "no: there is no volume that can be written")] // a new cluster
-    [InlineData(6, 0, "no: there is no volume that can be written")] // all are locked
-    [InlineData(6, 2, "yes")] // the proxies hold two
-    public void NobodyWritesWithoutAVolume(long total, long active, string text) =>
+    [InlineData(6, 0, "no: there is no volume that can be written")] // all volumes are locked
+    [InlineData(6, 2, "yes")] // the proxies hold two volumes
+    public void ClientsCannotWriteWithoutAnAllocatableOrActiveVolume(long total, long active, string text) =>
         Assert.Equal(
             text,
-            Judge(
+            DescribeWrites(
                 Leading() with
                 {
                     Volumes = new()
@@ -132,18 +133,18 @@ public sealed class ClientWritesTests
             ).Text
         );
 
-    /// <summary>writable_space even rises when a whole IDC dies.</summary>
+    /// <summary>writable_space does not reveal a dead IDC: it even rises when a whole IDC fails.</summary>
     [Theory]
     [InlineData(0, 8, "no: no volume can be allocated without the expired disks in z1")]
-    [InlineData(0, 0, "yes")] // the proxies go on with the volumes that they hold
+    [InlineData(0, 0, "yes")] // the proxies keep using the volumes that they hold
     [InlineData(5, 8, "yes")]
-    public void ADeadIdcShowsInTheVolumesOfTheLeader(long allocatable, long expired, string text)
+    public void DeadIdcIsDetectedWhenTheLeaderHasNoAllocatableVolumes(long allocatable, long expired, string text)
     {
         IdcReading[] idcs = [Live, Live with { Idc = "z1", Expired = expired }];
 
         Assert.Equal(
             text,
-            Judge(
+            DescribeWrites(
                 Leading().WithSpace(idcs) with
                 {
                     Volumes = new() { Total = 6, Allocatable = allocatable },
@@ -155,17 +156,17 @@ public sealed class ClientWritesTests
     }
 
     [Fact]
-    public void AReadOnlyMemberTurnsClientsAway() =>
+    public void WritesAreIntermittentWhenOneMemberIsReadOnly() =>
         Assert.Equal(
             (ClientCan.Sometimes, "intermittently: b is read-only"),
-            Judge(Leading(), Following(2) with { ReadOnly = true }, Following(3))
+            DescribeWrites(Leading(), Following(2) with { ReadOnly = true }, Following(3))
         );
 
     [Theory]
     [InlineData("z0 z1", "yes")]
     [InlineData("z0", "not in z1: an IDC has no working proxy")]
     [InlineData("", "no: an IDC has no working proxy")]
-    public void NobodyWritesInAnIdcWithoutALiveProxy(string live, string text)
+    public void ClientsCannotWriteInAnIdcWithoutALiveProxy(string live, string text)
     {
         ServiceInstance[] proxies = [new("PROXY", "http://10.3.0.1", "z0"), new("PROXY", "http://10.3.1.1", "z1")];
         var snapshot = Of("a", "b", "c")
@@ -176,12 +177,12 @@ public sealed class ClientWritesTests
         Assert.Equal(text, ClusterAnalysis.FromSnapshot(snapshot).Writes!.Describe());
     }
 
-    /// <summary>It may be a firewall that refuses. clustermgr calls a dead proxy live for up to three
-    /// minutes.</summary>
+    /// <summary>clustermgr lists a dead proxy as live for up to three minutes. If the proxy is still listed after that,
+    /// a firewall is probably refusing the probes.</summary>
     [Theory]
     [InlineData(3, "not in z0: an IDC has no working proxy")]
     [InlineData(4, "yes")]
-    public void AProxyThatRefusesOnlyUsStaysListed(int minutes, string text)
+    public void ProxyThatRefusesProbesCountsAsLiveIfStillListedAfterFourMinutes(int minutes, string text)
     {
         ServiceInstance[] proxies = [new("PROXY", "http://10.3.0.1", "z0"), new("PROXY", "http://10.3.1.1", "z1")];
         var analysis = ClusterAnalysis.FromSnapshot(
@@ -198,14 +199,15 @@ public sealed class ClientWritesTests
         Assert.Equal(text, analysis.Writes!.Describe());
     }
 
-    /// <summary>clustermgr calls a dead proxy live for up to three minutes.</summary>
+    /// <summary>Proxies are probed directly, because clustermgr lists a dead proxy as live for up to three
+    /// minutes.</summary>
     [Theory]
     [InlineData("Refused", "Answers", "not in z0: an IDC has no working proxy")]
-    [InlineData("Refused", "Refused", "yes")] // by a firewall
-    [InlineData("Unreachable", "Answers", "yes")] // the same
+    [InlineData("Refused", "Refused", "yes")] // probably a firewall
+    [InlineData("Unreachable", "Answers", "yes")] // probably a firewall
     [InlineData("Answers Unreachable", "Unreachable", "not in z0: an IDC has no working proxy")]
     [InlineData("Refused Answers", "Answers", "yes")]
-    public void AProxyIsAskedItself(string outcomes, string other, string text)
+    public void FailedProbesMarkAProxyAsDownUnlessAFirewallIsLikely(string outcomes, string other, string text)
     {
         ServiceInstance[] proxies = [new("PROXY", "http://10.3.0.1", "z0"), new("PROXY", "http://10.3.1.1", "z1")];
         var snapshot = Of("a", "b", "c").Says(0, Leading()).Reaching("z0").WithProxies(proxies, _ => true);
@@ -221,9 +223,9 @@ public sealed class ClientWritesTests
         Assert.Equal(text, ClusterAnalysis.FromSnapshot(snapshot).Writes!.Describe());
     }
 
-    /// <summary>Such an IDC has no live blobnode either.</summary>
+    /// <summary>A decommissioned IDC is recognized by having no live blobnode either.</summary>
     [Fact]
-    public void ProxiesThatWereRetiredLongAgoAreNotMissed()
+    public void ProxiesOfADecommissionedIdcAreIgnored()
     {
         ServiceInstance[] proxies = [new("PROXY", "http://10.3.0.1", "z0"), new("PROXY", "http://10.3.9.1", "old")];
         var snapshot = Of("a", "b", "c").Says(0, Leading()).WithProxies(proxies, proxy => proxy.Idc == "z0");
@@ -231,31 +233,32 @@ public sealed class ClientWritesTests
         Assert.Equal("yes", ClusterAnalysis.FromSnapshot(snapshot).Writes!.Describe());
     }
 
-    /// <summary>Clients go on asking it, since their list of members is static.</summary>
+    /// <summary>Clients keep querying a removed member, because their member list is static.</summary>
     [Fact]
-    public void AMemberThatWasRemovedAndStillRunsTurnsClientsAway()
+    public void WritesAreIntermittentOnceARemovedButRunningMemberReportsNoSpace()
     {
         var removed = Follower(4, 5, 1).WithSpace(Live);
 
-        Assert.Equal((ClientCan.Yes, "yes"), Judge(Leading(), Following(2), removed));
+        Assert.Equal((ClientCan.Yes, "yes"), DescribeWrites(Leading(), Following(2), removed));
         Assert.Equal(
             (ClientCan.Sometimes, "intermittently: c was removed, and its process still runs"),
-            Judge(Leading(), Following(2), Full(removed))
+            DescribeWrites(Leading(), Following(2), Full(removed))
         );
     }
 
-    /// <summary>The proxies keep their volumes. Heartbeats of disks are lost, until no member reports space.</summary>
+    /// <summary>Without a leader, proxies keep the volumes that they hold. Disk heartbeats are lost, so eventually no
+    /// member reports writable space.</summary>
     [Theory]
     [InlineData(0, "at risk: no leader reaches a quorum")]
     [InlineData(1, "intermittently: no leader reaches a quorum")]
     [InlineData(3, "no: no leader reaches a quorum")]
-    public void ClientsWriteForAWhileWithoutALeader(int withoutSpace, string text) =>
-        Assert.Equal(text, Judge(WithoutSpace(withoutSpace, leader: 0)).Text);
+    public void WritesWithoutALeaderAreAtRiskAndFailAsMembersReportNoSpace(int withoutSpace, string text) =>
+        Assert.Equal(text, DescribeWrites(WithoutSpace(withoutSpace, leader: 0)).Text);
 
     [Theory]
     [InlineData(0, "at risk: no leader reaches a quorum")]
     [InlineData(3, "no: no leader reaches a quorum")]
-    public void ALeaderWithoutAQuorumMayGoOnAnswering(int withoutSpace, string text) =>
+    public void WritesAreAtRiskOrFailWhenTheLeaderRespondsButHasNoQuorum(int withoutSpace, string text) =>
         Assert.Equal(
             text,
             ClusterAnalysis
@@ -263,30 +266,38 @@ public sealed class ClientWritesTests
                 .Writes!.Describe()
         );
 
-    /// <summary>A new cluster; and a member that was just fed by a snapshot.</summary>
+    /// <summary>Members report no disks in a new cluster, and right after they have installed a raft
+    /// snapshot.</summary>
     [Fact]
-    public void AMemberThatReportsNoDiskSaysNothing()
+    public void MemberThatReportsNoDisksIsIgnoredForTheWriteStatus()
     {
         Assert.Null(Analyse(Leader(1, 5, [1, 2, 3]), Follower(2, 5, 1), Follower(3, 5, 1)).Writes);
-        Assert.Equal((ClientCan.Yes, "yes"), Judge(Leading(), Following(2), Full(Follower(3, 5, 1).WithSpace())));
+        Assert.Equal(
+            (ClientCan.Yes, "yes"),
+            DescribeWrites(Leading(), Following(2), Full(Follower(3, 5, 1).WithSpace()))
+        );
     }
 
-    /// <summary>Without silent disks, those that are out of use are missing.</summary>
+    /// <summary>If no disk has expired, the shortage is attributed to read-only, broken and repairing disks.</summary>
     [Theory]
     [InlineData(1, 0, 0)]
     [InlineData(0, 1, 0)]
     [InlineData(0, 0, 1)]
-    public void AnIdcWhoseDisksAreOutOfUseLacksHosts(int readOnly, int broken, int repairing)
+    public void ReadOnlyOrBrokenDisksAreReportedAsTooFewLiveHostsInTheirIdc(int readOnly, int broken, int repairing)
     {
         var used = Live with { Readonly = 0, Broken = 0, Repairing = 0 };
         var unused = used with { Idc = "z1", Readonly = readOnly, Broken = broken, Repairing = repairing };
 
-        Assert.Equal((ClientCan.No, "no: too few live hosts in z1"), Judge(Full(Leading().WithSpace(used, unused))));
+        Assert.Equal(
+            (ClientCan.No, "no: too few live hosts in z1"),
+            DescribeWrites(Full(Leading().WithSpace(used, unused)))
+        );
     }
 
-    /// <summary>A member that was hung reports no space until it has read the disks again.</summary>
+    /// <summary>A member that was hung reports no writable space until its next refresh of the disk
+    /// statistics.</summary>
     [Fact]
-    public void WhetherAMemberTurnsClientsAwayForLongIsKnownInTime()
+    public void MemberWithoutSpaceCountsAsALastingFaultAfterTheRefreshInterval()
     {
         var away = Full(Following(2));
         var within = Thresholds.RefreshesWithin.TotalSeconds;
@@ -299,7 +310,7 @@ public sealed class ClientWritesTests
         Assert.True(Lasts(hung.Says(1, away, at: 5 + within)));
         Assert.True(Lasts(fresh.Says(1, Full(Leader(2, 5, [1, 2, 3]).WithSpace(Live)))));
         Assert.False(Lasts(hung.Says(1, Following(2) with { ReadOnly = true }, at: 5 + within)));
-        // The leader no longer lists it.
+        // The leader no longer lists member b.
         Assert.True(Lasts(hung.Says(0, Leader(1, 5, [1, 3]).WithSpace(Live), at: 6)));
 
         static bool? Lasts(ClusterSnapshot snapshot) =>
@@ -310,7 +321,7 @@ public sealed class ClientWritesTests
 
     private static StatReading Following(ulong node) => Follower(node, 5, 1).WithSpace(Live);
 
-    /// <param name="count">How many of three members report no space.</param>
+    /// <param name="count">How many of the three members report no writable space.</param>
     private static StatReading[] WithoutSpace(int count, ulong leader) =>
         [
             .. new[] { leader == 1 ? Leading() : Follower(1, 5, 0), Follower(2, 5, leader), Follower(3, 5, leader) }
@@ -324,7 +335,7 @@ public sealed class ClientWritesTests
             Blobnodes = reading.Blobnodes! with { Writable = 0 },
         };
 
-    private static (ClientCan Answer, string Text) Judge(params StatReading[] members) =>
+    private static (ClientCan Answer, string Text) DescribeWrites(params StatReading[] members) =>
         Analyse(members).Writes is { } writes ? (writes.Answer, writes.Describe()) : default;
 
     private static ClusterAnalysis Analyse(params StatReading[] members) =>

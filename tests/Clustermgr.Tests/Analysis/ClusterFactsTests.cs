@@ -2,7 +2,7 @@ using static Clustermgr.Tests.Analysis.Cluster;
 
 namespace Clustermgr.Tests.Analysis;
 
-/// <summary>What pages, API and command line say of a cluster.</summary>
+/// <summary>The cluster facts that the status page, the API and the command line share.</summary>
 public sealed class ClusterFactsTests
 {
     [Fact]
@@ -13,14 +13,14 @@ public sealed class ClusterFactsTests
         Assert.Equal((2, 2), analysis.CountMembers());
         Assert.Equal([false, false, true], analysis.Members.Select(member => member.Raft == RaftStanding.Removed));
         Assert.Equal((2, 3), Count(snapshot.Fails(2, Outcome.Refused)));
-        // It may have been added since the leader last answered.
+        // The leader's member list is stale, so member c may have been added in the meantime.
         Assert.Equal((2, 3), Count(analysis.Snapshot.Fails(0, Outcome.Refused, at: 60, times: 3)));
 
         static (int, int) Count(ClusterSnapshot snapshot) => ClusterAnalysis.FromSnapshot(snapshot).CountMembers();
     }
 
     [Fact]
-    public void TheLeaderIsWhoAnswersElseWhomTheOthersName()
+    public void LeaderIsTakenFromTheFollowersWhenItIsDownOrNotConfigured()
     {
         var healthy = ClusterAnalysis.FromSnapshot(Healthy());
         Assert.Equal(new LeaderFacts("a", 1, 5, true), healthy.DescribeLeader());
@@ -38,7 +38,7 @@ public sealed class ClusterFactsTests
     }
 
     [Fact]
-    public void DisksAreCountedOnlyIfEachIdcIsKnown()
+    public void DiskTotalIsUnknownUnlessEveryIdcReportsItsCount()
     {
         IdcReading z0 = new()
         {
@@ -63,7 +63,7 @@ public sealed class ClusterFactsTests
     }
 
     [Fact]
-    public void AMembersLagIsWhatTheLeaderSees()
+    public void MemberLagIsTakenFromTheLeadersPeerList()
     {
         var leader = Leader(1, 5, [Peer(1), Peer(2, match: 70), Peer(3)]);
         var analysis = ClusterAnalysis.FromSnapshot(Healthy().Says(0, leader));
@@ -78,6 +78,6 @@ public sealed class ClusterFactsTests
     [InlineData(59.5, "about 60m")]
     [InlineData(80, "about 1h20m")]
     [InlineData(2880, "about 2 days")]
-    public void ATimeThatIsLeftIsRounded(double minutes, string text) =>
+    public void RemainingTimeIsFormattedAsAnApproximation(double minutes, string text) =>
         Assert.Equal(text, ProgressFacts.FormatApproximate(TimeSpan.FromMinutes(minutes)).ToString());
 }

@@ -2,26 +2,26 @@ using static Clustermgr.Tests.Analysis.Cluster;
 
 namespace Clustermgr.Tests.Analysis;
 
-/// <summary>What is wrong, in the sentences that people read.</summary>
+/// <summary>The conditions about members and the quorum, and the texts that operators read for them.</summary>
 public sealed class ConditionsTests
 {
     private const string Lost =
         "Reads work while the blobnodes keep running; writes stop within six minutes of the loss.";
 
     [Fact]
-    public void NothingIsWrongWithAHealthyCluster() => AssertHolds(Healthy());
+    public void HealthyClusterHasNoConditions() => AssertHolds(Healthy());
 
     [Fact]
-    public void WithoutOneOfThreeTheMajorityIsBare() =>
+    public void OneOfThreeMembersDownLeavesNoQuorumMargin() =>
         AssertHolds(
             Down(2),
             "no_quorum_margin: 2 of 3 voters are in the quorum: no fault tolerance. c is not responding.",
             "member_down: c does not answer: as seen."
         );
 
-    /// <summary>Starting it again would make clients' writes fail.</summary>
+    /// <summary>The text must not name the removed member c: starting it again would make client writes fail.</summary>
     [Fact]
-    public void AMemberThatWasRemovedIsNotMissed()
+    public void QuorumMarginTextDoesNotNameARemovedMember()
     {
         var replaced = Down(2);
         foreach (var at in (double[])[90, 100, 110])
@@ -32,12 +32,12 @@ public sealed class ConditionsTests
 
         Assert.Equal(
             "2 of 3 voters are in the quorum: no fault tolerance. Node 4 (d:10110) is not responding.",
-            Find(replaced).Single(one => one.Kind == ConditionKind.NoQuorumMargin).Text
+            Find(replaced).Single(condition => condition.Kind == ConditionKind.NoQuorumMargin).Text
         );
     }
 
     [Fact]
-    public void WithoutTwoOfThreeTheQuorumIsLost() =>
+    public void QuorumIsLostWhenTwoOfThreeMembersAreDown() =>
         AssertHolds(
             Down(1, 2),
             $"quorum_lost: Only 1 of 3 voters answers; 2 are needed. b is not responding. c is not responding. {Lost}",
@@ -46,7 +46,7 @@ public sealed class ConditionsTests
         );
 
     [Fact]
-    public void WhereNobodyAnswersNothingElseIsKnown()
+    public void ClusterIsBlindAndQuorumConditionsAreUnknownWhenNoMemberResponds()
     {
         var blind = Down(0, 1, 2);
 
@@ -60,8 +60,8 @@ public sealed class ConditionsTests
         Assert.Equal(
             ["quorum_lost", "no_leader", "no_quorum_margin", "two_leaders_in_one_term", "voter_mismatch", "risk_high"],
             Find(blind)
-                .Where(one => one.State == ConditionState.Unknown)
-                .Select(one => one.Kind.Name)
+                .Where(condition => condition.State == ConditionState.Unknown)
+                .Select(condition => condition.Kind.Name)
                 .Intersect(
                     ConditionKind
                         .All.Where(kind => kind.IsAlwaysExported)
@@ -72,7 +72,7 @@ public sealed class ConditionsTests
     }
 
     [Fact]
-    public void WhereEveryMemberRefusesTheSecretThatIsSaid()
+    public void ClusterBlindTextMentionsTheSecretWhenEveryMemberRejectsIt()
     {
         var refused = Of("a", "b").Fails(0, Outcome.Auth);
 
@@ -83,13 +83,13 @@ public sealed class ConditionsTests
         );
 
         static string GetText(ClusterSnapshot snapshot) =>
-            Find(snapshot).Single(one => one.Kind == ConditionKind.ClusterBlind).Text;
+            Find(snapshot).Single(condition => condition.Kind == ConditionKind.ClusterBlind).Text;
     }
 
     [Theory]
-    [InlineData("cut short after 512 bytes", "invalid")] // another number at each try
+    [InlineData("cut short after 512 bytes", "invalid")] // the byte count differs on each attempt
     [InlineData(null, null)]
-    public void AWebPageInPlaceOfAMemberIsToldAsThat(string? detail, string? told)
+    public void MemberDownTextMentionsAnHtmlResponseButNoVaryingDetails(string? detail, string? told)
     {
         var page = ErrorResponse.DescribeMarkupPage(200);
         var answer = new Answer<StatReading>(Outcome.Invalid, null, detail ?? page, Start, TimeSpan.Zero);
@@ -97,14 +97,14 @@ public sealed class ConditionsTests
         Assert.Equal(
             $"b does not answer: {told ?? page}.",
             Find(Healthy().Apply(1, answer))
-                .Single(one => one.Kind == ConditionKind.MemberDown && one.Subject.Member == "b")
+                .Single(condition => condition.Kind == ConditionKind.MemberDown && condition.Subject.Member == "b")
                 .Text
         );
     }
 
-    /// <summary>Only the single voter is the whole cluster.</summary>
+    /// <summary>A sidecar polls one member, which stands for the whole cluster only if it is the only voter.</summary>
     [Fact]
-    public void BesideASilentMemberTheClusterIsUnknown()
+    public void SidecarReportsClusterBlindOnlyIfItsMemberIsTheOnlyVoter()
     {
         var beside = Of(Rules with { Sidecar = true }, "a");
 
@@ -116,7 +116,7 @@ public sealed class ConditionsTests
     }
 
     [Fact]
-    public void BesideAFollowerOnlyReadsProveThatItsLeaderLives()
+    public void FollowerSidecarNeedsAQuorumReadToConfirmALeader()
     {
         var beside = Of(Rules with { Sidecar = true }, "b").Says(0, Follower(2, 5, 1));
 
@@ -126,7 +126,7 @@ public sealed class ConditionsTests
     }
 
     [Fact]
-    public void ALeaderThatIsNotWatchedMayBeWell()
+    public void NoLeaderIsNotRaisedWhenAnUnpolledVoterLeads()
     {
         var watched = After(1, 2);
 
@@ -134,7 +134,7 @@ public sealed class ConditionsTests
         Assert.Equal(ConditionState.Yes, GetState(watched, "no_leader"));
         Assert.Equal(ConditionState.No, GetState(watched.ApplyQuorum(true), "no_leader"));
 
-        // Node 3 leads since the last one that is watched did.
+        // Leadership has moved from node 1 to node 3, which is not polled.
         static ClusterSnapshot After(params ulong[] voters) =>
             Of("a", "b")
                 .Says(0, Leader(1, 4, voters))
@@ -144,7 +144,7 @@ public sealed class ConditionsTests
     }
 
     [Fact]
-    public void AfterARestartWithoutALeaderNobodyKnowsWhoVotes() =>
+    public void QuorumLostIsUnknownUntilALeaderHasListedTheVoters() =>
         Assert.Equal(
             ConditionState.Unknown,
             GetState(
@@ -154,7 +154,7 @@ public sealed class ConditionsTests
         );
 
     [Fact]
-    public void SeveralOfFiveMayBeTooFew()
+    public void QuorumIsLostWhenThreeOfFiveMembersAreDown()
     {
         var five = Of("a", "b", "c", "d", "e").Says(0, Leader(1, 5, [1, 2, 3, 4, 5]));
         for (var i = 1; i < 5; i++)
@@ -169,13 +169,13 @@ public sealed class ConditionsTests
 
         Assert.StartsWith(
             "Only 2 of 5 voters answer; 3 are needed. c is not responding.",
-            Find(five).Single(one => one.Kind == ConditionKind.QuorumLost).Text,
+            Find(five).Single(condition => condition.Kind == ConditionKind.QuorumLost).Text,
             StringComparison.Ordinal
         );
     }
 
     [Fact]
-    public void ALeaderThatIsNamedAndSilentIsNone() =>
+    public void NoLeaderHoldsWhenTheReportedLeaderIsDown() =>
         AssertHolds(
             Down(0),
             $"no_leader: a is not responding. b names a leader that does not answer. "
@@ -183,9 +183,9 @@ public sealed class ConditionsTests
             "member_down: a does not answer: as seen."
         );
 
-    /// <summary>It may only be cut off from the exporter.</summary>
+    /// <summary>The leader may be unreachable only from the exporter.</summary>
     [Fact]
-    public void WhileReadsReachAQuorumASilentLeaderWorks() =>
+    public void NoLeaderTextMentionsWorkingQuorumReadsWhenTheLeaderIsUnreachable() =>
         AssertHolds(
             Down(0).ApplyQuorum(true),
             "no_leader: a is not responding. b names a leader that does not answer. "
@@ -195,15 +195,16 @@ public sealed class ConditionsTests
         );
 
     [Fact]
-    public void WithoutAnElectionNobodyLeads() =>
+    public void NoLeaderHoldsWhenNoMemberReportsALeader() =>
         AssertHolds(
             Healthy().Says(0, Follower(1, 6, 0)).Says(1, Follower(2, 6, 0)).Says(2, Follower(3, 6, 0)),
             $"no_leader: a knows no leader. b knows no leader. c knows no leader. {Lost}"
         );
 
-    /// <summary>In a normal failover.</summary>
+    /// <summary>The leader is down and an election is due. Member b still votes, although it rejects the exporter's
+    /// secret.</summary>
     [Fact]
-    public void AMemberThatRefusesTheSecretIsNotMissingForAQuorum() =>
+    public void MemberThatRejectsTheSecretStillCountsForTheQuorum() =>
         Assert.Equal(
             ConditionState.No,
             ClusterAnalysis
@@ -218,15 +219,16 @@ public sealed class ConditionsTests
         );
 
     [Fact]
-    public void ALeaderWhoseReadsFailHasNoQuorum() =>
+    public void QuorumIsLostWhenTheLeadersQuorumReadsFail() =>
         AssertHolds(
             Healthy().Says(0, Leader(1, 5, [1, 2, 3]), at: 60).ApplyQuorum(false),
             $"quorum_lost: a leads, and reads that need a quorum fail. {Lost}"
         );
 
-    /// <summary>It leads for some seconds more: the words of the page do not depend on them.</summary>
+    /// <summary>A leader without followers keeps leading for some seconds. The alert text must not depend on that
+    /// timing.</summary>
     [Fact]
-    public void ALeaderWhoseFollowersAreDeadNamesThem() =>
+    public void QuorumLostTextNamesTheDeadFollowersWhileTheLeaderStillLeads() =>
         Assert.Equal(
             $"Only 1 of 3 voters answers; 2 are needed. b is not responding. c is not responding. {Lost}",
             ClusterAnalysis
@@ -242,7 +244,7 @@ public sealed class ConditionsTests
         );
 
     [Fact]
-    public void WhereClientsCannotReadALostQuorumDoesNotSayThatTheyCan()
+    public void QuorumLostTextDoesNotClaimThatReadsWorkWhenTheyFail()
     {
         ServiceInstance[] proxies = [new("PROXY", "http://10.3.0.1", "z0")];
         var before = Healthy().WithProxies(proxies, _ => true).WithProxies(proxies, _ => false);
@@ -261,12 +263,13 @@ public sealed class ConditionsTests
         );
     }
 
-    /// <summary>One that answers nonsense takes heartbeats all the same; one that has ended takes none.</summary>
+    /// <summary>A member that returns errors still receives heartbeats, so they block once its host is unreachable. A
+    /// member that has exited receives none.</summary>
     [Theory]
     [InlineData(Outcome.Invalid, true)]
     [InlineData(Outcome.Auth, true)]
     [InlineData(Outcome.Refused, false)]
-    public void HeartbeatsWaitForAMachineThatVanishesLongAfterItsMemberBeganToFail(Outcome before, bool doWait)
+    public void UnreachableMemberBlocksHeartbeatsUnlessItHadExitedEarlier(Outcome before, bool doWait)
     {
         var vanished = new Answer<StatReading>(Outcome.Timeout, null, "", Start.AddSeconds(1205), TimeSpan.Zero)
         {
@@ -280,13 +283,15 @@ public sealed class ConditionsTests
 
         Assert.Equal(
             doWait,
-            ClusterAnalysis.FromSnapshot(snapshot).Conditions.Any(one => one.Kind == ConditionKind.HeartbeatsWait)
+            ClusterAnalysis
+                .FromSnapshot(snapshot)
+                .Conditions.Any(condition => condition.Kind == ConditionKind.HeartbeatsWait)
         );
     }
 
-    /// <summary>The third voter is none of the configured members.</summary>
+    /// <summary>The third voter is not among the configured members.</summary>
     [Fact]
-    public void WhereNotEveryVoterIsWatchedTheLeaderKnowsTheMargin()
+    public void QuorumMarginComesFromTheLeaderWhenAVoterIsNotPolled()
     {
         PeerReading[] peers = [Peer(1), Peer(2), Peer(3, active: false)];
         var snapshot = Of("a", "b").Says(0, Leader(1, 5, [1, 2, 3])).Says(1, Follower(2, 5, 1));
@@ -304,22 +309,22 @@ public sealed class ConditionsTests
         );
     }
 
-    /// <summary>Rules add up what such exporters say.</summary>
+    /// <summary>The alert rules combine the views of all sidecars.</summary>
     [Theory]
     [InlineData(0, $"no_leader: b knows no leader. {Lost}", "member_isolated: b answers but knows no leader.")]
     [InlineData(1)]
-    public void BesideAFollowerOnlyItsOwnViewIsKnown(int leader, params string[] expected) =>
+    public void FollowerSidecarReportsOnlyTheViewOfItsOwnMember(int leader, params string[] expected) =>
         AssertHolds(Of(Rules with { Sidecar = true }, "b").Says(0, Follower(2, 5, (ulong)leader)), expected);
 
     [Fact]
-    public void AFollowerWithoutALeaderIsIsolated() =>
+    public void FollowerWithoutALeaderIsIsolatedWhileAnotherMemberLeads() =>
         AssertHolds(
             Healthy().Says(2, Follower(3, 5, 0)),
             "member_isolated: c is partitioned from a, which leads. Clients that ask it do not write."
         );
 
     [Fact]
-    public void TwoLeadersInOneTermAreAContradiction() =>
+    public void TwoLeadersInOneTermAlsoRaiseLeaderDisagreement() =>
         AssertHolds(
             Healthy().Says(1, Leader(2, 5, [1, 2, 3])),
             "two_leaders_in_one_term: a and b lead in term 5. Raft allows one leader a term: their metadata may diverge.",
@@ -327,7 +332,7 @@ public sealed class ConditionsTests
         );
 
     [Fact]
-    public void AMemberThatTheLeaderDoesNotListIsAStranger() =>
+    public void MemberMissingFromTheLeadersListIsAVoterMismatch() =>
         AssertHolds(
             Healthy().Says(0, Leader(1, 5, [1, 2])),
             "no_quorum_margin: Only two of 3 members vote, and both are needed. Add a voter.",
@@ -335,7 +340,7 @@ public sealed class ConditionsTests
         );
 
     [Fact]
-    public void WhatTheLeaderSaysOfItsFollowersIsToldOfThem() =>
+    public void PeersInProbeOrSnapshotStateRaiseConditions() =>
         AssertHolds(
             Healthy()
                 .Says(0, Leader(1, 5, [Peer(1), Peer(2, state: PeerState.Probe), Peer(3, state: PeerState.Snapshot)])),
@@ -345,7 +350,7 @@ public sealed class ConditionsTests
         );
 
     [Fact]
-    public void BrokenAndSilentDisksAreCountedByIdc() =>
+    public void BrokenAndExpiredDisksAreCountedByIdc() =>
         AssertHolds(
             Healthy()
                 .Says(
@@ -365,12 +370,13 @@ public sealed class ConditionsTests
             "disks_silent: 1 blobnode disk in z0 sends no heartbeat."
         );
 
-    /// <summary>A page would be false where a disk does not tell its free chunks.</summary>
+    /// <summary>If a disk does not report its free chunks, the condition must not hold: it could page
+    /// falsely.</summary>
     [Theory]
     [InlineData(2L, true)]
     [InlineData(5L, false)]
     [InlineData(null, false)]
-    public void ARepairLacksChunksOnlyWhereTheyAreKnown(long? free, bool lacks)
+    public void RepairHasNoTargetOnlyIfFreeChunksAreKnownToBeTooFew(long? free, bool lacks)
     {
         DiskReading broken = new(7, "http://a:8889", "/data", "z0", "", Readonly: false),
             other = new DiskReading(8, "http://b:8889", "/data", "z0", "", Readonly: false)
@@ -390,25 +396,29 @@ public sealed class ConditionsTests
 
         Assert.Equal(
             lacks,
-            Find(snapshot).Any(one => one is { Kind.Name: "repair_has_no_target", State: ConditionState.Yes })
+            Find(snapshot)
+                .Any(condition => condition is { Kind.Name: "repair_has_no_target", State: ConditionState.Yes })
         );
     }
 
-    /// <summary>Each text is a series, and a member may name the request in its answer.</summary>
+    /// <summary>Each distinct text creates a series, and a member's error message may differ for every
+    /// request.</summary>
     [Theory]
     [InlineData("HTTP 500: request 17 failed", "HTTP 500", "HTTP 500")]
     [InlineData("HTTP 502, an HTML page: a proxy answers", "", "HTTP 502, an HTML page: a proxy answers")]
-    public void AMembersOwnWordsAreInNoText(string detail, string reason, string told)
+    public void ConditionTextOmitsTheMembersErrorMessage(string detail, string reason, string told)
     {
         var down = Down(2);
         var member = down.Members[2] with { Outcome = Outcome.HttpError, Detail = detail, Reason = reason };
         Assert.Contains(
             Find(down with { Members = down.Members.SetItem(2, member) }),
-            one => one is { Kind.Name: "member_down", Text: var text } && text == $"c does not answer: {told}."
+            condition =>
+                condition is { Kind.Name: "member_down", Text: var text } && text == $"c does not answer: {told}."
         );
     }
 
-    /// <summary>For long enough that the leader, if it answers, no longer hears them.</summary>
+    /// <summary>Fails the given members for long enough that the leader, if it is up, reports them as
+    /// inactive.</summary>
     private static ClusterSnapshot Down(params int[] members) => Without(members, Healthy());
 
     private static ClusterSnapshot Without(int[] members, ClusterSnapshot before)
@@ -431,7 +441,7 @@ public sealed class ConditionsTests
         ClusterAnalysis.FromSnapshot(snapshot).Conditions;
 
     internal static ConditionState GetState(ClusterSnapshot snapshot, string condition) =>
-        ClusterAnalysis.FromSnapshot(snapshot).Conditions.First(one => one.Kind.Name == condition).State;
+        ClusterAnalysis.FromSnapshot(snapshot).Conditions.First(candidate => candidate.Kind.Name == condition).State;
 
     internal static void AssertHolds(ClusterSnapshot snapshot, params string[] expected) =>
         Assert.Equal(
@@ -439,8 +449,8 @@ public sealed class ConditionsTests
             string.Join(
                 '\n',
                 Find(snapshot)
-                    .Where(one => one is { State: ConditionState.Yes, Text.Length: > 0 })
-                    .Select(one => $"{one.Kind.Name}: {one.Text.Trim()}")
+                    .Where(condition => condition is { State: ConditionState.Yes, Text.Length: > 0 })
+                    .Select(condition => $"{condition.Kind.Name}: {condition.Text.Trim()}")
             )
         );
 }

@@ -6,25 +6,26 @@ public sealed class MemberIdentityTests
 {
     private static readonly StatReading LeaderBody = Leader(1, 5, [1, 2, 3]);
 
-    /// <summary>No configured member has the address in leader_host, as with DNS names or NAT.</summary>
+    /// <summary>A leader's response whose leader_host matches no configured address, as happens with DNS names or
+    /// NAT.</summary>
     private static readonly StatReading Elsewhere = LeaderBody with { LeaderHost = "10.0.0.1:9998" };
 
     [Fact]
-    public void ASickMembersAnswerWithTheLeadersBodyIsNotItsOwn()
+    public void FollowerThatReturnsTheLeadersStatIsMarkedAsForwarded()
     {
         var sick = Healthy().Says(2, LeaderBody);
         Assert.Equal(Outcome.Forwarded, sick.Members[2].Outcome);
         Assert.Equal("answered with the body of a (node_id 1)", sick.Members[2].Detail);
-        Assert.Equal(3UL, sick.Members[2].Reading!.Raft.NodeId); // its last own answer is kept until it is stale
+        Assert.Equal(3UL, sick.Members[2].Reading!.Raft.NodeId); // kept until it is stale
         Assert.Equal(1, sick.Members[2].Tallies[(int)Endpoint.Stat].Polls[(int)Outcome.Forwarded]);
     }
 
     [Fact]
-    public void AfterThreeForwardedAnswersTheMembersOwnSeriesGo() =>
+    public void MemberDataIsDroppedAfterThreeForwardedResponses() =>
         Assert.Null(Healthy().Says(2, LeaderBody).Says(2, LeaderBody).Says(2, LeaderBody).Members[2].Reading);
 
     [Fact]
-    public void TheLeadersAddressTellsEvenAtFirstContact()
+    public void ForwardedResponseIsDetectedByLeaderHostInTheFirstPoll()
     {
         var first = Of("a", "b", "c").Says(2, LeaderBody);
         Assert.Equal(Outcome.Forwarded, first.Members[2].Outcome);
@@ -32,14 +33,14 @@ public sealed class MemberIdentityTests
     }
 
     [Fact]
-    public void ALeaderWhoseOwnAddressIsNamedIsBelievedWhateverItWasBefore()
+    public void FormerFollowerIsAcceptedAsLeaderWhenLeaderHostIsItsAddress()
     {
         var elected = Healthy().Says(1, Leader(2, 6, [1, 2, 3]));
         Assert.Equal(Outcome.Ok, elected.Members[1].Outcome);
     }
 
     [Fact]
-    public void BehindNamesThatLeaderHostDoesNotUseMemoryTells()
+    public void ForwardedResponseIsDetectedByKnownNodeIdWhenLeaderHostDoesNotMatch()
     {
         var body = Leader(1, 5, [1, 2, 3]) with { LeaderHost = "10.0.0.1:9998" };
         var known = Of("a", "b").Says(0, body).Says(1, Follower(2, 5, 1)).Says(1, body);
@@ -47,7 +48,7 @@ public sealed class MemberIdentityTests
     }
 
     [Fact]
-    public void ALeadersBodyFromAMemberKnownUnderAnotherIdIsForwardedEvenIfNobodyHoldsThatId()
+    public void SidecarDetectsAForwardedResponseByTheChangedNodeId()
     {
         var body = Leader(1, 5, [1, 2, 3]) with { LeaderHost = "10.0.0.1:9998" };
         var sidecar = Of(Rules with { Sidecar = true }, "b").Says(0, Follower(2, 5, 1)).Says(0, body);
@@ -58,7 +59,7 @@ public sealed class MemberIdentityTests
     [Theory]
     [InlineData(0, 1)] // the leader answers first
     [InlineData(1, 0)] // the forwarding member answers first
-    public void TwoThatAnswerAsOneLeaderAtFirstContactAreBothBelievedUntilOneSpeaksForItself(int first, int second)
+    public void TwoMembersReturningOneLeadersStatAreAcceptedUntilOneReportsItsOwnId(int first, int second)
     {
         var body = Leader(1, 5, [Peer(1), Peer(2, state: PeerState.Snapshot), Peer(3)]) with
         {
@@ -68,7 +69,7 @@ public sealed class MemberIdentityTests
         Assert.Equal([Outcome.Ok, Outcome.Ok, Outcome.Ok], mistaken.Members.Select(member => member.Outcome!.Value));
         var analysis = ClusterAnalysis.FromSnapshot(mistaken);
         Assert.Equal(1UL, analysis.Leader?.NodeId);
-        // one voter cannot be identified
+        // One voter cannot be identified, so the quorum margin is unknown.
         Assert.Equal((1, 3, null), (analysis.Leaders, analysis.Voters, analysis.QuorumMargin));
         Assert.Equal([null, null, false], analysis.SafeToRestart);
 
@@ -77,11 +78,11 @@ public sealed class MemberIdentityTests
         Assert.Equal([1UL, 2UL, 3UL], healed.Members.Select(member => member.NodeId!.Value));
         Assert.Equal(1, ClusterAnalysis.FromSnapshot(healed).QuorumMargin);
         Assert.Equal([0, 0, 0], healed.Members.Select(member => member.LeaderChanges));
-        Assert.Equal(Outcome.Forwarded, healed.Says(1, Elsewhere).Members[1].Outcome); // now it is known by its id
+        Assert.Equal(Outcome.Forwarded, healed.Says(1, Elsewhere).Members[1].Outcome); // b's ID is known now
     }
 
     [Fact]
-    public void WhoSpokeAsAFollowerKeepsItsIdWhenItLeadsThoughAnotherAnswersAsItAtFirstContact()
+    public void FormerFollowerKeepsItsNodeIdAsLeaderWhenAnotherMemberForwardsToIt()
     {
         var away = Of("a", "b", "c").Says(0, Follower(1, 4, 0)).Fails(0, Outcome.Refused, times: 3);
         var elected = away.Says(1, Elsewhere).Says(0, Elsewhere);
@@ -90,7 +91,7 @@ public sealed class MemberIdentityTests
     }
 
     [Fact]
-    public void AFollowerIsBelievedAgainstWhoOnlyAnsweredAsALeaderUnderItsId()
+    public void FollowerResponseWinsANodeIdOverAMemberSeenOnlyAsLeader()
     {
         var changed = Of("a", "b", "c").Says(1, Elsewhere).Says(0, Elsewhere).Says(0, Follower(1, 6, 3));
         Assert.Equal(Outcome.Ok, changed.Members[0].Outcome);
@@ -101,7 +102,7 @@ public sealed class MemberIdentityTests
     }
 
     [Fact]
-    public void AFollowerThatAnswersUnderAnIdThatAnotherMemberHoldsIsNotCountedTwice()
+    public void FollowerWithAnotherMembersNodeIdIsNotCountedTwice()
     {
         var twice = Healthy().Says(2, Follower(2, 5, 1));
         Assert.Equal(Outcome.Forwarded, twice.Members[2].Outcome);
@@ -123,11 +124,12 @@ public sealed class MemberIdentityTests
         );
     }
 
-    /// <summary>The third member is not configured, and could be the one that forwards.</summary>
+    /// <summary>Node 3 is not configured. If it is installing a snapshot, "alias" could be node 3 forwarding /stat to
+    /// the leader.</summary>
     [Theory]
     [InlineData(PeerState.Replicate, true)]
     [InlineData(PeerState.Snapshot, false)]
-    public void ASecondAddressOfTheLeaderIsToldFromAMemberThatForwards(PeerState third, bool isListedTwice)
+    public void SecondAddressOfTheLeaderIsDistinguishedFromAForwardingMember(PeerState third, bool isListedTwice)
     {
         var body = Leader(1, 5, [Peer(1), Peer(2), Peer(3, state: third)]);
         var cluster = Of("a", "b", "alias").Says(0, body).Says(1, Follower(2, 5, 1)).Says(2, body);
@@ -139,15 +141,15 @@ public sealed class MemberIdentityTests
     }
 
     [Fact]
-    public void ASecondAddressIsNoSilentVoter()
+    public void DuplicateAddressIsNotCountedAsAVoterThatIsDown()
     {
         var body = Follower(2, 5, 1);
         var cluster = Of("a", "b", "alias").Says(0, LeaderBody).Says(1, body).Says(2, body);
-        Assert.Null(ClusterAnalysis.FromSnapshot(cluster).QuorumMargin); // node 3 is not watched
+        Assert.Null(ClusterAnalysis.FromSnapshot(cluster).QuorumMargin); // node 3 is not polled
     }
 
     [Fact]
-    public void AMemberThatForwardsIsNotListedTwice()
+    public void ForwardingMemberIsNotReportedAsADuplicate()
     {
         var body = Leader(1, 5, [1, 2, 3]);
         var cluster = Of("a", "b", "c").Says(0, body).Says(1, Follower(2, 5, 1)).Says(2, body);
@@ -156,7 +158,7 @@ public sealed class MemberIdentityTests
     }
 
     [Fact]
-    public void AMemberRebuiltUnderANewIdIsBelievedAsAFollower()
+    public void FollowerRebuiltWithANewNodeIdIsAccepted()
     {
         var rebuilt = Healthy().Fails(2, Outcome.Refused, times: 3).Says(2, Follower(4, 5, 1));
         Assert.Equal((Outcome.Ok, 4UL), (rebuilt.Members[2].Outcome!.Value, rebuilt.Members[2].NodeId!.Value));

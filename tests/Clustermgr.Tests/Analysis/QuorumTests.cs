@@ -5,7 +5,7 @@ namespace Clustermgr.Tests.Analysis;
 public sealed class QuorumTests
 {
     [Fact]
-    public void AHealthyClusterOfThreeMayLoseOne()
+    public void HealthyClusterOfThreeHasAQuorumMarginOfOne()
     {
         var analysis = ClusterAnalysis.FromSnapshot(Healthy());
         Assert.Equal((3, 3, 2, 1), (analysis.MemberCount, analysis.Voters, analysis.Quorum, analysis.QuorumMargin));
@@ -13,27 +13,28 @@ public sealed class QuorumTests
     }
 
     [Fact]
-    public void WithOneDownNoMarginIsLeftAndOnlyTheDeadOneIsSafeToRestart()
+    public void OnlyTheDeadMemberIsSafeToRestartWhenOneOfThreeIsDown()
     {
         var analysis = ClusterAnalysis.FromSnapshot(Healthy().Fails(2, Outcome.Refused, times: 3));
         Assert.Equal(0, analysis.QuorumMargin);
         Assert.Equal([false, false, true], analysis.SafeToRestart);
     }
 
-    /// <summary>The leader calls a dead member active for up to 20 s, and nobody said yet which node it is.</summary>
+    /// <summary>The leader reports a dead member as active for up to 20 s, and the node ID of member c is still
+    /// unknown.</summary>
     [Theory]
     [InlineData(Outcome.Refused, null)]
-    [InlineData(Outcome.Auth, true)] // it answers, and votes
-    public void BesideAMemberThatNeverAnsweredNoneIsSafeToRestart(Outcome outcome, bool? isSafe)
+    [InlineData(Outcome.Auth, true)] // the member runs, so it votes
+    public void RestartSafetyIsUnknownWhileAMemberHasNeverResponded(Outcome outcome, bool? isSafe)
     {
         var snapshot = Of("a", "b", "c").Says(0, Leader(1, 5, [1, 2, 3])).Says(1, Follower(2, 5, 1)).Fails(2, outcome);
 
         Assert.Equal([isSafe, isSafe], ClusterAnalysis.FromSnapshot(snapshot).SafeToRestart[..2]);
     }
 
-    /// <summary>The first address of node 3 is dead, the second one answers.</summary>
+    /// <summary>Node 3 is configured twice: its first address is down, and its second address responds.</summary>
     [Fact]
-    public void AMemberThatIsListedTwiceIsHealthyWhenOneOfItsAddressesAnswers()
+    public void MemberConfiguredTwiceIsHealthyIfOneAddressResponds()
     {
         var snapshot = Of("a", "b", "c", "d")
             .Says(0, Leader(1, 5, [1, 2, 3]))
@@ -46,7 +47,7 @@ public sealed class QuorumTests
     }
 
     [Fact]
-    public void WithoutAMajorityTheMarginIsNegativeAndNothingIsSafe()
+    public void QuorumMarginIsNegativeAndNoRestartIsSafeWithoutAMajority()
     {
         var lost = Healthy()
             .Fails(1, Outcome.Refused, times: 3)
@@ -57,9 +58,9 @@ public sealed class QuorumTests
         Assert.Equal([false, false, false], analysis.SafeToRestart);
     }
 
-    /// <summary>It may refuse our secret, or be behind a firewall.</summary>
+    /// <summary>A working voter may reject the exporter's secret, or be behind a firewall.</summary>
     [Fact]
-    public void AVoterThatOnlyTheLeaderHearsCountsWhereReadsReachAQuorum()
+    public void VoterThatOnlyTheLeaderReachesCountsWhenQuorumReadsSucceed()
     {
         PeerReading[] peers = [Peer(1), Peer(2), Peer(3, active: false)];
         var snapshot = Healthy().Fails(1, Outcome.Auth).Fails(2, Outcome.Refused);
@@ -96,7 +97,7 @@ public sealed class QuorumTests
     [InlineData(1, 1, 0)]
     [InlineData(2, 2, 0)]
     [InlineData(5, 3, 2)]
-    public void SmallAndLargeClustersHaveTheirMajorities(int members, int quorum, int margin)
+    public void QuorumAndMarginFollowTheClusterSize(int members, int quorum, int margin)
     {
         var ids = Enumerable.Range(1, members).Select(id => (ulong)id).ToArray();
         var snapshot = Of([.. ids.Select(id => ((char)('a' + (int)id - 1)).ToString())]).Says(0, Leader(1, 5, ids));
@@ -109,7 +110,7 @@ public sealed class QuorumTests
     }
 
     [Fact]
-    public void ALaggingFollowerIsNoneToLeanOn()
+    public void LaggingFollowerMakesRestartingTheOthersUnsafe()
     {
         var reading = Leader(1, 5, [Peer(1, match: 5000), Peer(2, match: 5000), Peer(3, match: 100)], commit: 5000);
         var analysis = ClusterAnalysis.FromSnapshot(Healthy().Says(0, reading));
@@ -117,9 +118,9 @@ public sealed class QuorumTests
         Assert.Equal(4900UL, analysis.Peers[2].LagEntries);
     }
 
-    /// <summary>Where the old leader has died, the new one begins with a match of 0 for it.</summary>
+    /// <summary>A new leader starts with match index 0 for each peer, and it stays 0 for a dead peer.</summary>
     [Fact]
-    public void HowFarAPeerIsThatTheNewLeaderNeverHeardIsNotKnown()
+    public void LagIsUnknownForAPeerThatTheNewLeaderNeverReached()
     {
         var reading = Leader(
             1,
@@ -132,14 +133,14 @@ public sealed class QuorumTests
     }
 
     [Fact]
-    public void AFollowerCutOffFromTheOthersIsNoneToLeanOnThoughItAnswersUs() =>
+    public void PartitionedFollowerMakesRestartingTheOthersUnsafe() =>
         Assert.Equal(
             [false, false, true],
             ClusterAnalysis.FromSnapshot(Healthy().Says(2, Follower(3, 5, 0))).SafeToRestart
         );
 
     [Fact]
-    public void BeforeTheFirstLeaderWhoVotesIsNotKnown()
+    public void VotersAreUnknownUntilALeaderHasResponded()
     {
         var analysis = ClusterAnalysis.FromSnapshot(
             Of("a", "b", "c").Says(0, Follower(1, 5, 0)).Fails(1, Outcome.Refused).Fails(2, Outcome.Refused)
@@ -149,7 +150,7 @@ public sealed class QuorumTests
     }
 
     [Fact]
-    public void BeforeEveryMemberWasAskedNothingIsSaidOfTheQuorum()
+    public void QuorumMarginIsUnknownUntilEveryMemberWasPolled()
     {
         var first = ClusterAnalysis.FromSnapshot(Of("a", "b", "c").Says(0, Leader(1, 5, [1, 2, 3])));
         Assert.Null(first.QuorumMargin);
@@ -157,7 +158,7 @@ public sealed class QuorumTests
     }
 
     [Fact]
-    public void AVoterThatIsCutOffAnswersUsAndCountsForNothing()
+    public void PartitionedVoterDoesNotCountForTheQuorumMargin()
     {
         var cut = Healthy().Says(2, Follower(3, 5, 0));
         Assert.Equal(0, ClusterAnalysis.FromSnapshot(cut).QuorumMargin);
@@ -165,25 +166,25 @@ public sealed class QuorumTests
     }
 
     [Fact]
-    public void WhoWaitsForAnElectionIsNotCutOff()
+    public void MemberWaitingForAnElectionIsNotPartitioned()
     {
-        var leaderGone = Healthy().Fails(0, Outcome.Refused).Says(2, Follower(3, 5, 0)); // the other still names it
+        var leaderGone = Healthy().Fails(0, Outcome.Refused).Says(2, Follower(3, 5, 0)); // b still reports a as leader
         Assert.Equal(0, ClusterAnalysis.FromSnapshot(leaderGone).QuorumMargin);
     }
 
     [Fact]
-    public void WhoAnsweredBeforeTheElectionIsNotCutOffFromItsLeader()
+    public void MemberPolledBeforeTheElectionIsNotPartitioned()
     {
         var elected = Healthy().Says(2, Leader(3, 6, [1, 2, 3]), at: 5);
         Assert.Equal(1, ClusterAnalysis.FromSnapshot(elected).QuorumMargin);
         Assert.Equal([true, true, true], ClusterAnalysis.FromSnapshot(elected).SafeToRestart);
-        // Asked in the same tick or an earlier one: it may not know of the election yet.
+        // A member that was polled in the same tick or earlier may not know of the election yet.
         Assert.Equal(1, ClusterAnalysis.FromSnapshot(elected.Says(0, Leader(1, 5, [1, 2, 3]), at: 5.004)).QuorumMargin);
         Assert.Equal(1, ClusterAnalysis.FromSnapshot(elected.Says(1, Follower(2, 5, 0), at: 7, took: 3)).QuorumMargin);
     }
 
     [Fact]
-    public void WhoIsAskedAfterTheElectionAndIsInTheOldTermIsCutOff()
+    public void MemberStillInTheOldTermAfterTheElectionIsPartitioned()
     {
         var elected = Healthy().Says(1, Leader(2, 6, [1, 2, 3]), at: 5).Says(2, Follower(3, 6, 2), at: 5);
         var deposed = ClusterAnalysis.FromSnapshot(elected.Says(0, Leader(1, 5, [1, 2, 3]), at: 10));
@@ -192,7 +193,7 @@ public sealed class QuorumTests
     }
 
     [Fact]
-    public void WhoWasCutOffBeforeTheElectionIsSoUntilItSaysOtherwise()
+    public void PartitionedMemberStaysPartitionedAcrossElectionsUntilItReportsTheLeader()
     {
         var cut = Healthy().Says(2, Follower(3, 5, 0), at: 5);
         var elected = cut.Says(1, Leader(2, 6, [1, 2, 3]), at: 10);
@@ -202,7 +203,7 @@ public sealed class QuorumTests
     }
 
     [Fact]
-    public void WhoKnewNoLeaderWhenNobodyDidIsNotCutOffFromTheOneThatIsElectedThen()
+    public void MemberOfALeaderlessClusterIsNotPartitionedWhenALeaderIsElected()
     {
         var leaderless = Healthy()
             .Fails(0, Outcome.Refused)
@@ -213,7 +214,7 @@ public sealed class QuorumTests
     }
 
     [Fact]
-    public void TermsThatDifferWhenEveryMemberIsAskedForTheFirstTimeAreNoElection()
+    public void DifferentTermsInTheFirstPollAreNotMistakenForAnElection()
     {
         var first = Of("a", "b", "c")
             .Says(2, Follower(3, 5, 0))
@@ -223,7 +224,7 @@ public sealed class QuorumTests
     }
 
     [Fact]
-    public void WhenNobodyAnswersItMayBeUsWhoAreCutOff()
+    public void QuorumMarginIsUnknownWhenNoMemberResponds()
     {
         var blind = ClusterAnalysis.FromSnapshot(
             Healthy().Fails(0, Outcome.Timeout).Fails(1, Outcome.Timeout).Fails(2, Outcome.Timeout)
@@ -242,7 +243,7 @@ public sealed class QuorumTests
     }
 
     [Fact]
-    public void BesideAFollowerAloneNothingOfTheClusterIsKnown()
+    public void FollowerSidecarWithoutPeersKnowsNeitherVotersNorQuorum()
     {
         var analysis = ClusterAnalysis.FromSnapshot(Of(Rules with { Sidecar = true }, "b").Says(0, Follower(2, 5, 1)));
         Assert.Equal(
@@ -254,7 +255,7 @@ public sealed class QuorumTests
     }
 
     [Fact]
-    public void BesideTheLeaderAloneItsListTellsVotersAndWhetherItMayRestartButNotWhoAnswersUs()
+    public void LeaderSidecarKnowsVotersAndRestartSafetyButNotTheQuorumMargin()
     {
         var analysis = ClusterAnalysis.FromSnapshot(
             Of(Rules with { Sidecar = true }, "a").Says(0, Leader(1, 5, [1, 2, 3]))
@@ -264,17 +265,18 @@ public sealed class QuorumTests
     }
 
     [Fact]
-    public void ARemovedMemberThatStillNamesALeaderIsNoVoter()
+    public void RemovedMemberThatStillReportsALeaderIsNotAVoter()
     {
         var analysis = ClusterAnalysis.FromSnapshot(Healthy().Says(0, Leader(1, 5, [1, 2])));
         Assert.Equal((2, 2, 0), (analysis.Voters, analysis.Quorum, analysis.QuorumMargin));
     }
 
-    /// <summary>A leader calls a new voter active at first, and keeps the row of one that has crashed.</summary>
+    /// <summary>A leader initially reports a new voter as active, and keeps the peer entry of a crashed
+    /// voter.</summary>
     [Theory]
     [InlineData(0, false)]
     [InlineData(90, null)]
-    public void NoRestartIsSafeThatDependsOnAVoterThatNeverAnswered(ulong match, bool? expected)
+    public void RestartIsNotSafeIfTheQuorumWouldDependOnAnUnpolledVoter(ulong match, bool? expected)
     {
         var snapshot = Of("a", "b")
             .Says(0, Leader(1, 5, [Peer(1), Peer(2), Peer(4, match: match)]))

@@ -2,7 +2,8 @@ using static Clustermgr.Tests.Analysis.Cluster;
 
 namespace Clustermgr.Tests.Analysis;
 
-/// <summary>Whether clients could write to real clusters that were broken in different ways.</summary>
+/// <summary>Replays recorded faults of real clusters. Each expected value is a time in seconds and the write status
+/// from then on.</summary>
 public sealed class RecordedWritesTests
 {
     [Theory]
@@ -20,7 +21,7 @@ public sealed class RecordedWritesTests
         "52 no: too few live hosts in z0, z1, z2"
     )]
     [InlineData("idc-dead", "0 yes", "90 no: no volume can be allocated without the expired disks in z1")]
-    public void TheVerdictFollowsTheMembersAnswers(string recording, params string[] expected) =>
+    public void WriteStatusFollowsTheRecordedMemberResponses(string recording, params string[] expected) =>
         Assert.Equal(expected, Replay(recording));
 
     private static List<string> Replay(string recording)

@@ -2,8 +2,8 @@ using static Clustermgr.Tests.Analysis.Cluster;
 
 namespace Clustermgr.Tests.Analysis;
 
-/// <summary>A member that just started takes every disk for live; the list of live blobnodes is right at
-/// once.</summary>
+/// <summary>A member that has just started counts every disk as live, but its list of live blobnodes is correct
+/// immediately.</summary>
 public sealed class SilentHostsTests
 {
     private const string Silent = "http://10.1.0.1:8889";
@@ -16,7 +16,7 @@ public sealed class SilentHostsTests
     };
 
     [Fact]
-    public void TheDisksOfSilentHostsAreSilentWhateverTheMemberSays()
+    public void DisksOfAnExpiredHostCountAsSilentEvenIfStatReportsNoneExpired()
     {
         var snapshot = Healthy()
             .Says(0, Leader(1, 5, [1, 2, 3]).WithSpace(Started))
@@ -37,7 +37,7 @@ public sealed class SilentHostsTests
     }
 
     [Fact]
-    public void AUnitIsMissingOnceIfItsHostIsSilentAndItsDiskBroken()
+    public void UnitOnABrokenDiskOfAnExpiredHostIsCountedAsMissingOnce()
     {
         var volume = new VolumeRow(1, 2, Missing: 0)
         {

@@ -5,7 +5,7 @@ namespace Clustermgr.Tests.Analysis;
 public sealed class StalenessTests
 {
     [Fact]
-    public void AMembersAnswerStaysForTwoFailedPollsAndGoesWithTheThird()
+    public void MemberDataBecomesStaleAfterThreeFailedPolls()
     {
         var twice = Healthy().Fails(0, Outcome.Timeout, times: 2);
         Assert.NotNull(twice.Members[0].Reading);
@@ -14,7 +14,7 @@ public sealed class StalenessTests
     }
 
     [Fact]
-    public void OneGoodAnswerStartsTheCountAnew()
+    public void SuccessfulPollResetsTheFailureCount()
     {
         var after = Healthy()
             .Fails(1, Outcome.Timeout, times: 2)
@@ -36,7 +36,7 @@ public sealed class StalenessTests
     }
 
     [Fact]
-    public void TheLastSuccessIsTheLastOwnAnswerNotTheLastPoll()
+    public void LastSuccessTimeIgnoresFailedPolls()
     {
         var tally = Healthy().Says(1, Follower(2, 5, 1), at: 5).Fails(1, Outcome.Timeout, at: 10).Members[1].Tallies[
             (int)Endpoint.Stat
@@ -46,7 +46,7 @@ public sealed class StalenessTests
     }
 
     [Fact]
-    public void ASwitchThatCouldNotBeReadForThreeIntervalsIsUnknown()
+    public void TaskSwitchIsUnknownAfterThreeIntervalsWithoutARead()
     {
         var read = Healthy().Apply("disk_repair", new SwitchReading("true"), Start);
         Assert.Equal(SwitchState.Enabled, State(read.Says(0, Leader(1, 5, [1, 2, 3]), at: 90)));
@@ -57,7 +57,7 @@ public sealed class StalenessTests
     }
 
     [Fact]
-    public void DisksAndServicesThatCouldNotBeReadForThreeIntervalsGo()
+    public void DisksAndServicesAreDroppedAfterThreeIntervalsWithoutARead()
     {
         var disk = new DiskReading(5, "http://h", "/d", "z0", "r", false);
         var read = Healthy()
@@ -76,7 +76,7 @@ public sealed class StalenessTests
     }
 
     [Fact]
-    public void AFlickerOfActiveIsNoSilence()
+    public void PeerCountsAsInactiveOnlyAfterFifteenSecondsOfInactiveReadings()
     {
         var silent = Leader(1, 5, [Peer(1), Peer(2, active: false), Peer(3)]);
         var snapshot = Healthy();
@@ -84,7 +84,7 @@ public sealed class StalenessTests
         {
             snapshot = snapshot.Says(0, silent, at);
         }
-        Assert.True(ClusterAnalysis.FromSnapshot(snapshot).Peers[1].Active); // 10 s so far
+        Assert.True(ClusterAnalysis.FromSnapshot(snapshot).Peers[1].Active); // inactive for only 10 s
         snapshot = snapshot.Says(0, silent, 20);
         Assert.False(ClusterAnalysis.FromSnapshot(snapshot).Peers[1].Active);
         snapshot = snapshot.Says(0, Leader(1, 5, [1, 2, 3]), 25).Says(0, silent, 30);
@@ -92,7 +92,7 @@ public sealed class StalenessTests
     }
 
     [Fact]
-    public void TwoFlickersInARowOfSlowPollsAreNoSilence()
+    public void PeerCountsAsInactiveOnlyAfterThreeReadingsWhenPollsAreSlow()
     {
         var silent = Leader(1, 5, [Peer(1), Peer(2, active: false), Peer(3)]);
         var snapshot = Healthy().Says(0, silent, 15).Says(0, silent, 30);
@@ -101,7 +101,7 @@ public sealed class StalenessTests
     }
 
     [Fact]
-    public void WhatOneLeaderCountedIsVoidUnderTheNext()
+    public void UnconfirmedPeerInactivityIsResetByALeaderChange()
     {
         var silent = new[] { Peer(1), Peer(2), Peer(3, active: false) };
         var snapshot = Healthy().Says(0, Leader(1, 5, silent), 5).Says(0, Leader(1, 5, silent), 12);
@@ -110,7 +110,7 @@ public sealed class StalenessTests
     }
 
     [Fact]
-    public void APeerThatWasSilentIsSilentUnderTheNextLeaderToo()
+    public void InactivePeerStaysInactiveAfterALeaderChange()
     {
         var silent = new[] { Peer(1), Peer(2), Peer(3, active: false) };
         var snapshot = Healthy();
@@ -122,14 +122,15 @@ public sealed class StalenessTests
         Assert.False(ClusterAnalysis.FromSnapshot(snapshot).Peers[2].Active);
     }
 
-    /// <summary>After a restart of this program it may be a flicker, or the silence of a week.</summary>
+    /// <summary>Right after the exporter starts, active=false could be a momentary flicker or a week-long
+    /// outage.</summary>
     [Fact]
-    public void WhetherAPeerIsSilentIsUnknownAtFirst()
+    public void InactivePeerInTheFirstPollIsUnknownUnlessItIsDownOrPartitioned()
     {
         var silent = Leader(1, 5, [Peer(1), Peer(2), Peer(3, active: false)]);
         var snapshot = Of("a", "b", "c").Says(0, silent).Says(1, Follower(2, 5, 1)).Says(2, Follower(3, 5, 1));
         Assert.Null(ClusterAnalysis.FromSnapshot(snapshot).Peers[2].Active);
-        Assert.Equal([true, true, true], ClusterAnalysis.FromSnapshot(snapshot).SafeToRestart); // it follows
+        Assert.Equal([true, true, true], ClusterAnalysis.FromSnapshot(snapshot).SafeToRestart); // c reports the leader
 
         var dead = Of("a", "b", "c").Says(0, silent).Says(1, Follower(2, 5, 1)).Fails(2, Outcome.Refused);
         Assert.False(ClusterAnalysis.FromSnapshot(dead).Peers[2].Active);
@@ -138,7 +139,7 @@ public sealed class StalenessTests
     }
 
     [Fact]
-    public void TheLeadersOwnRowIsActiveByDefinition()
+    public void LeadersOwnPeerEntryAlwaysCountsAsActive()
     {
         var own = Leader(1, 5, [Peer(1, active: false, state: PeerState.Probe), Peer(2), Peer(3)]);
         var snapshot = Healthy();

@@ -3,11 +3,12 @@ using static Clustermgr.Tests.Analysis.ConditionsTests;
 
 namespace Clustermgr.Tests.Analysis;
 
-/// <summary>What is wrong with services, switches, disks and volumes, in the sentences that people read.</summary>
+/// <summary>The conditions about services, task switches, disks and volumes, and the texts that operators read for
+/// them.</summary>
 public sealed class StorageConditionsTests
 {
     [Fact]
-    public void AnIdcWithoutALiveProxyIsCutOffFromItsData()
+    public void ProxiesDownHoldsForAnIdcWithoutALiveProxy()
     {
         ServiceInstance[] proxies = [new("PROXY", "http://10.3.0.1", "z0"), new("PROXY", "http://10.3.1.1", "z1")];
 
@@ -23,7 +24,7 @@ public sealed class StorageConditionsTests
     [InlineData("z0", "No client in z0 can write or read: all proxies in z0 are down")]
     [InlineData("region-one-zone-a", "No client in region-one-zone-a can write or read: all proxies in…")]
     [InlineData("a-name-that-is-longer-than-any-title-can-be-and-nobody-would-choose-it-for-an-idc", "No client in…")]
-    public void ATitleNamesTheIdcInAtMost80Characters(string idc, string title)
+    public void IncidentTitleWithALongIdcNameIsTruncatedTo80Characters(string idc, string title)
     {
         ServiceInstance[] proxies = [new("PROXY", "http://10.3.0.1", idc), new("PROXY", "http://10.3.1.1", "z1")];
         var snapshot = Healthy().WithProxies(proxies, _ => true).WithProxies(proxies, proxy => proxy.Idc == "z1");
@@ -40,7 +41,7 @@ public sealed class StorageConditionsTests
     }
 
     [Fact]
-    public void ProxiesThatAreNotAskedAnyMoreLiveIfClustermgrSaysSo()
+    public void ProxyStateFollowsClustermgrOnceProbesAreDisabled()
     {
         ServiceInstance[] proxies = [new("PROXY", "http://10.3.0.1", "z0")];
         var asked = Of(Rules with { SchedulerInterval = TimeSpan.FromSeconds(30) }, "a", "b", "c")
@@ -56,10 +57,10 @@ public sealed class StorageConditionsTests
         );
     }
 
-    /// <summary>A follower that was fed by a snapshot reports no space at first: it may also have had none for
-    /// hours.</summary>
+    /// <summary>A follower reports no space right after installing a snapshot. A freshly started exporter cannot
+    /// distinguish that from a fault that has lasted for hours.</summary>
     [Fact]
-    public void AfterARestartItIsUnknownWhetherAFollowerTurnsClientsAway()
+    public void ClientsCannotWriteIsUnknownIfAFollowerHasNoSpaceAtStartup()
     {
         var idc = new IdcReading
         {
@@ -75,9 +76,9 @@ public sealed class StorageConditionsTests
         Assert.Equal(ConditionState.No, GetState(snapshot.Says(1, full, at: 5), "clients_cannot_write"));
     }
 
-    /// <summary>The leader may compute its figures five minutes later.</summary>
+    /// <summary>The leader may refresh its statistics up to five minutes after the follower does.</summary>
     [Fact]
-    public void AFollowerThatLacksAHostWhichIsDownTurnsClientsAwayForLong()
+    public void ClientsCannotWriteHoldsIfAFollowerHasNoSpaceAndABlobnodeExpired()
     {
         var idc = new IdcReading
         {
@@ -98,12 +99,12 @@ public sealed class StorageConditionsTests
     }
 
     [Fact]
-    public void BeforeTheDisksAreListedTheRiskIsUnknown() =>
+    public void VolumeRiskIsUnknownUntilTheDisksAreListed() =>
         Assert.Equal(ConditionState.Unknown, GetState(Healthy(), "volume_at_risk"));
 
     [Theory]
     [InlineData("balance", "true", null)]
-    [InlineData("balance", "false", null)] // somebody's choice
+    [InlineData("balance", "false", null)] // disabled on purpose
     [InlineData(
         "balance",
         "Enable",
@@ -121,11 +122,14 @@ public sealed class StorageConditionsTests
         "task_switch_off: volume_inspect is unset. If it stays off, damaged data is not found. If it should be off, set it to "
             + "disabled under tasks in the exporter's configuration."
     )]
-    public void ASwitchThatIsOffIsToldWhereNobodyWouldNotice(string key, string? value, string? expected) =>
-        AssertHolds(Healthy().Apply(key, new SwitchReading(value), Start), expected is null ? [] : [expected]);
+    public void IneffectiveSwitchesAndDisabledProtectiveTasksRaiseConditions(
+        string key,
+        string? value,
+        string? expected
+    ) => AssertHolds(Healthy().Apply(key, new SwitchReading(value), Start), expected is null ? [] : [expected]);
 
     [Fact]
-    public void BrokenDisksAreNotRepairedWhileTheSwitchIsOff()
+    public void BrokenDisksRaiseAnExtraConditionWhileDiskRepairIsDisabled()
     {
         var disks = new IdcReading
         {
@@ -147,7 +151,7 @@ public sealed class StorageConditionsTests
     }
 
     [Fact]
-    public void ADiskIsNotPulledBeforeItIsKnownToBeEmpty()
+    public void DiskNotReplacedWarnsAgainstPullingADiskNotKnownToBeEmpty()
     {
         var repaired = new DiskList(Start, [new DiskReading(5, "http://h", "/d5", "z0", "r", false)], false);
 
@@ -160,7 +164,7 @@ public sealed class StorageConditionsTests
 
     /// <summary>EC6P6 survives the loss of six units.</summary>
     [Fact]
-    public void WhileTheRiskIsUnknownAScanTellsWhatVolumesCanStillLose()
+    public void VolumeScanSuppliesTheRiskWhileDiskListsAreUnknown()
     {
         const string WorstCase = "Units on unavailable or corrupt disks count as lost.";
         var counts = new Dictionary<(int CodeMode, int Missing), long>

@@ -9,7 +9,8 @@ public sealed class LoginHandlerTests
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    /// <summary>A redirect that would turn a POST into a GET is an answer, and a login stays with its host.</summary>
+    /// <summary>A redirect that would turn a POST into a GET is not followed. Credentials are sent only to the original
+    /// host.</summary>
     [Theory]
     [InlineData("POST", 307, "/prefix/api", "http://am:9093/prefix/api", true)]
     [InlineData("POST", 308, "http://other:9093/api", "http://other:9093/api", false)]
@@ -17,7 +18,13 @@ public sealed class LoginHandlerTests
     [InlineData("POST", 302, "/prefix/api", Start, true)]
     [InlineData("GET", 302, "/prefix/api", "http://am:9093/prefix/api", true)]
     [InlineData("GET", 307, "file:///etc/passwd", Start, true)]
-    public async Task ARedirectIsFollowed(string method, int status, string location, string last, bool hasLogin)
+    public async Task RedirectKeepsMethodAndBodyAndSendsCredentialsOnlyToTheSameHost(
+        string method,
+        int status,
+        string location,
+        string last,
+        bool hasLogin
+    )
     {
         using var server = new RedirectingHandler(status, location);
         using var client = new HttpMessageInvoker(new LoginHandler(new(null, new Secret("t0ken")), server));
@@ -32,7 +39,7 @@ public sealed class LoginHandlerTests
     }
 
     [Fact]
-    public async Task AnEncryptedLoginIsNeverSentInPlainText()
+    public async Task CredentialsAreDroppedOnARedirectFromHttpsToHttp()
     {
         using var server = new RedirectingHandler(307, "http://am/api");
         using var client = new HttpMessageInvoker(new LoginHandler(new(null, new Secret("t0ken")), server));
@@ -43,7 +50,7 @@ public sealed class LoginHandlerTests
     }
 
     [Fact]
-    public async Task ACircleEnds()
+    public async Task RedirectLoopStopsAfterFiveRedirects()
     {
         using var server = new RedirectingHandler(307, "/api", always: true);
         using var client = new HttpMessageInvoker(new LoginHandler(null, server));
@@ -54,7 +61,8 @@ public sealed class LoginHandlerTests
         Assert.Equal(6, server.Received.Count);
     }
 
-    /// <summary>Redirects the first request, or all, and accepts the others.</summary>
+    /// <summary>Redirects the first request, or all requests if <paramref name="always"/> is set. Returns 200
+    /// otherwise.</summary>
     private sealed class RedirectingHandler(int status, string location, bool always = false) : HttpMessageHandler
     {
         public List<(string Url, AuthenticationHeaderValue? Login, string Body)> Received { get; } = [];

@@ -1,6 +1,6 @@
 namespace Clustermgr.Tests.Client;
 
-/// <summary>Only reads leave for a member, and none delays another.</summary>
+/// <summary>The transport sends only GET requests to members, and a hung request delays no other.</summary>
 public sealed class MemberTransportTests : AskingTests
 {
     private static readonly string Stat = RawServer.Response(200, SmallStat);
@@ -11,7 +11,7 @@ public sealed class MemberTransportTests : AskingTests
     [InlineData("PUT")]
     [InlineData("DELETE")]
     [InlineData("HEAD")]
-    public async Task NothingButAGetEverLeavesForAMember(string method)
+    public async Task MemberTransportRejectsEveryMethodExceptGet(string method)
     {
         await using var server = RawServer.Always(Stat);
         using var http = new HttpMessageInvoker(MemberTransport.Create(null, new NameResolver()));
@@ -23,7 +23,7 @@ public sealed class MemberTransportTests : AskingTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task BehindOneProxyAMemberThatHangsHoldsUpNoOther(bool byProxyUrl)
+    public async Task HungMemberDoesNotDelayOtherMembersBehindTheSameProxy(bool byProxyUrl)
     {
         await using var proxy = new RawServer(async connection =>
         {

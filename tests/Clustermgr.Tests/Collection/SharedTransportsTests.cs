@@ -8,17 +8,17 @@ public sealed class SharedTransportsTests : AskingTests
 {
     private static readonly TlsConfig Unverified = new(null, null, null, null, InsecureSkipVerify: true);
 
-    /// <summary>The shortest for which the runtime looks: it does so every second.</summary>
+    /// <summary>The shortest useful idle timeout: the runtime checks for idle connections once a second.</summary>
     private static readonly TimeSpan ShortIdle = TimeSpan.FromSeconds(1);
 
     private readonly SharedTransports _all = new(new NameResolver(), ShortIdle);
 
-    /// <summary>The number of this test's requests on each connection. Requests of other tests may arrive too, if the
-    /// port of their closed server was reused here.</summary>
+    /// <summary>The number of this test's requests on each connection. Requests from other tests are not counted; they
+    /// can arrive if this server reuses the port of a closed server.</summary>
     private readonly List<int> _served = [];
 
     [Fact]
-    public void ClustersThatAreAskedAlikeShareOneSetAndOthersHaveTheirOwn()
+    public void ClustersWithTheSameConnectionSettingsShareATransport()
     {
         List<HttpMessageHandler> leases =
         [
@@ -44,7 +44,7 @@ public sealed class SharedTransportsTests : AskingTests
     }
 
     [Fact]
-    public async Task AClusterThatGoesTakesNoConnectionFromThoseThatStay()
+    public async Task RemovingAClusterKeepsSharedConnectionsOpen()
     {
         await using var server = Serve();
         var gone = Of(server, 5);
@@ -64,7 +64,7 @@ public sealed class SharedTransportsTests : AskingTests
     }
 
     [Fact]
-    public async Task OfALongIntervalAPlainConnectionIsNotKeptButForOneRound()
+    public async Task PlainConnectionIsClosedBetweenPollsWhenTheIntervalIsLong()
     {
         var ended = new TaskCompletionSource();
         await using var server = Serve(ended: ended);
@@ -79,7 +79,7 @@ public sealed class SharedTransportsTests : AskingTests
     }
 
     [Fact]
-    public async Task OfAShortIntervalAndWithTlsItIsKept()
+    public async Task ConnectionIsKeptBetweenPollsWithAShortIntervalOrTls()
     {
         using var certificates = new Certificates();
         using var certificate = certificates.Sign("CN=a member", "127.0.0.1");

@@ -7,37 +7,38 @@ using Outcome = Clustermgr.Client.Outcome;
 
 namespace Clustermgr.Tests.Parsing;
 
-/// <summary>Properties that hold for every body, especially for damaged valid ones.</summary>
+/// <summary>Property-based tests of the parsers, with random bodies and with mutations of valid bodies.</summary>
 public sealed partial class ParserProperties : AskingTests
 {
     private static readonly Gen<byte> AnyByte = Gen.Choose(0, 255).Select(i => (byte)i);
 
-    /// <summary>JSON's own characters cause deeper damage than random bytes.</summary>
+    /// <summary>Prefers JSON syntax characters, which get further into the parser than uniformly random
+    /// bytes.</summary>
     private static readonly Gen<byte> JsonByte = Gen.Frequency(
         (3, Gen.Elements("{}[]\",:-0123456789.eEtfnul\\ \n"u8.ToArray())),
         (1, AnyByte)
     );
 
-    /// <summary>A state is a word, not a number.</summary>
+    /// <summary>Serializes enums as names, so that they are not mistaken for numbers from the body.</summary>
     private static readonly JsonSerializerOptions Words = new() { Converters = { new JsonStringEnumConverter() } };
 
     [Fact]
-    public void AnyBytesAreAReadingOrAReasonAndNeverAnException() =>
+    public void ParsersReturnAValueOrAnErrorForRandomBytesAndNeverThrow() =>
         Prop.ForAll(
                 JsonByte.ArrayOf().ToArbitrary(),
                 bytes =>
                 {
-                    ReadsOrSaysWhy(StatParser.Parse, bytes);
-                    ReadsOrSaysWhy(SwitchParser.Parse, bytes);
-                    ReadsOrSaysWhy(DiskBatchParser.Parse, bytes);
-                    ReadsOrSaysWhy(ServiceListParser.Parse, bytes);
+                    AssertValueOrReason(StatParser.Parse, bytes);
+                    AssertValueOrReason(SwitchParser.Parse, bytes);
+                    AssertValueOrReason(DiskBatchParser.Parse, bytes);
+                    AssertValueOrReason(ServiceListParser.Parse, bytes);
                     Assert.NotNull(ErrorBody.Parse(bytes).Text);
                 }
             )
             .Check(FsConfig.QuickThrowOnFailure.WithReplay(1, 1).WithMaxTest(3000));
 
     [Fact]
-    public void ARecordedBodyThatWasDamagedShowsNoNumberThatIsNotInIt()
+    public void MutatedStatBodyNeverYieldsANumberThatIsNotInTheBody()
     {
         string[] bodies = [Recorded.MasterStat, Recorded.ReleasedStat, Recorded.Documented];
         var read = 0;
@@ -45,7 +46,7 @@ public sealed partial class ParserProperties : AskingTests
                 Damaged(bodies).ToArbitrary(),
                 bytes =>
                 {
-                    var reading = ReadsOrSaysWhy(StatParser.Parse, bytes);
+                    var reading = AssertValueOrReason(StatParser.Parse, bytes);
                     if (reading is null)
                     {
                         return;
@@ -55,7 +56,7 @@ public sealed partial class ParserProperties : AskingTests
                         .Matches(Encoding.UTF8.GetString(bytes))
                         .Select(match => match.Value)
                         .ToHashSet();
-                    // Master omits some counts when they are 0; -0 counts as 0 too.
+                    // CubeFS master omits some counts when they are 0, and -0 is parsed as 0.
                     inBody.Add("0");
                     Assert.All(Numbers(reading), number => Assert.Contains(number, inBody));
                 }
@@ -65,7 +66,7 @@ public sealed partial class ParserProperties : AskingTests
     }
 
     [Fact]
-    public void ADamagedListIsAPageOrAReason()
+    public void MutatedListBodyYieldsAPageOrAnError()
     {
         var disks = Recorded.Answers("/disk/list", "healthy.jsonl").Select(a => a.Body).First();
         var services = Recorded.Answers("/service/list", "healthy.jsonl").Select(a => a.Body).First();
@@ -73,7 +74,7 @@ public sealed partial class ParserProperties : AskingTests
                 Damaged([disks]).ToArbitrary(),
                 bytes =>
                 {
-                    var page = ReadsOrSaysWhy(DiskBatchParser.Parse, bytes);
+                    var page = AssertValueOrReason(DiskBatchParser.Parse, bytes);
                     var text = Encoding.UTF8.GetString(bytes);
                     Assert.All(
                         page?.Disks ?? [],
@@ -91,14 +92,14 @@ public sealed partial class ParserProperties : AskingTests
                 Damaged([services]).ToArbitrary(),
                 bytes =>
                 {
-                    ReadsOrSaysWhy(ServiceListParser.Parse, bytes);
+                    AssertValueOrReason(ServiceListParser.Parse, bytes);
                 }
             )
             .Check(FsConfig.QuickThrowOnFailure.WithReplay(1, 1).WithMaxTest(1000));
     }
 
     [Fact]
-    public void CleanTextIsOneShortPrintableLine() =>
+    public void SanitizedTextIsOneShortPrintableLine() =>
         Prop.ForAll(
                 ArbMap.Default.ArbFor<string>(),
                 text =>
@@ -113,9 +114,9 @@ public sealed partial class ParserProperties : AskingTests
             .Check(FsConfig.QuickThrowOnFailure.WithReplay(1, 1));
 
     [Fact]
-    public async Task AnyBytesOnTheWireAreAnAnswer()
+    public async Task ClientReturnsAnOutcomeForRandomBytesOnTheWire()
     {
-        var said = Gen.Elements(
+        var prefixes = Gen.Elements(
             "",
             "HTTP/1.1 ",
             "HTTP/1.1 200 OK\r\n",
@@ -127,7 +128,7 @@ public sealed partial class ParserProperties : AskingTests
             "HTTP/1.1 302 X\r\nLocation: "
         );
         var wire =
-            from head in said
+            from head in prefixes
             from tail in Gen.OneOf(AnyByte, JsonByte, Gen.Elements("\r\n: 5;"u8.ToArray())).ArrayOf()
             select (byte[])[.. Encoding.Latin1.GetBytes(head), .. tail];
         foreach (var bytes in wire.Sample(40, 400))
@@ -141,7 +142,7 @@ public sealed partial class ParserProperties : AskingTests
         }
     }
 
-    private static T? ReadsOrSaysWhy<T>(BodyParser<T> parse, byte[] bytes)
+    private static T? AssertValueOrReason<T>(BodyParser<T> parse, byte[] bytes)
         where T : class
     {
         var value = parse(bytes, out var reason);
@@ -173,7 +174,7 @@ public sealed partial class ParserProperties : AskingTests
             1 or 2 => [.. bytes[..at], .. bytes[(at + 1)..]],
             3 or 4 => [.. bytes[..at], value, .. bytes[at..]],
             5 => [.. bytes[..at], (byte)(bytes[at] ^ 1), .. bytes[(at + 1)..]],
-            // Replacing digits by digits keeps it valid JSON, so the number itself is tested.
+            // Replacing a digit with a digit keeps the JSON valid, which exercises number parsing.
             _ when char.IsAsciiDigit((char)bytes[at]) =>
             [
                 .. bytes[..at],

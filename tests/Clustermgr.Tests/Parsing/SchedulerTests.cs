@@ -4,8 +4,7 @@ using WireMock.Server;
 
 namespace Clustermgr.Tests.Parsing;
 
-/// <summary>Reading a scheduler's answers with the client: recorded ones, those of older releases, and wrong
-/// ones.</summary>
+/// <summary>The scheduler client with recorded responses, responses of older releases, and invalid responses.</summary>
 public sealed class SchedulerTests : AskingTests
 {
     private static JsonArray Recorded =>
@@ -13,9 +12,9 @@ public sealed class SchedulerTests : AskingTests
             .Parse(File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Recordings/scheduler/scheduler.json")))!
             .AsArray();
 
-    /// <summary>v3.2 answers by another path.</summary>
+    /// <summary>CubeFS v3.2 serves the leader's statistics at /leader/stats.</summary>
     [Fact]
-    public async Task TheLeaderOfAnOldReleaseIsFound()
+    public async Task LeaderStatsAreReadFromTheV32Path()
     {
         using var server = WireMockServer.Start();
         server
@@ -26,7 +25,7 @@ public sealed class SchedulerTests : AskingTests
     }
 
     [Fact]
-    public async Task AnIdleSchedulerHasAllItsTasksAndNoJobs()
+    public async Task IdleSchedulerReportsAllTasksWithoutJobs()
     {
         var answer = await StatsOfAsync(BodyOf("leader, idle, asked of the leader"));
         Assert.Equal(Outcome.Ok, answer.Outcome);
@@ -47,19 +46,19 @@ public sealed class SchedulerTests : AskingTests
         Assert.Equal(answer.Value.Tasks, forwarded.Value!.Tasks);
     }
 
-    /// <summary>502 comes from one that forwards to a dead leader.</summary>
+    /// <summary>A scheduler returns 502 when it forwards the request to a dead leader.</summary>
     [Fact]
-    public async Task ARefusalIsAFailure() => Is(Outcome.HttpError, await StatsOfAsync("", 502));
+    public async Task Status502IsAnHttpError() => Is(Outcome.HttpError, await StatsOfAsync("", 502));
 
-    /// <summary>Older releases have the tasks at the top level, and a follower has only few of them.</summary>
+    /// <summary>Older releases list the tasks at the top level, and a follower lists only some of the tasks.</summary>
     [Fact]
-    public async Task BothShapesAreRead()
+    public async Task OldReleaseAndFollowerResponsesAreParsed()
     {
         var old = await StatsOfAsync(
             """{"disk_repair":{"enable":true,"repairing_disks":[7,3],"total_tasks_cnt":9,"repaired_tasks_cnt":-1}}"""
         );
         var repair = Assert.Single(old.Value!.Tasks);
-        Assert.Equal((9, 0), (repair.Total, repair.Done)); // a moment after its start
+        Assert.Equal((9, 0), (repair.Total, repair.Done)); // the scheduler reports -1 just after a repair starts
         var follower = await StatsOfAsync(BodyOf("a follower's own"));
         Assert.Equal(["shard_repair", "blob_delete"], follower.Value!.Tasks.Select(task => task.Task));
         Assert.False(follower.Value.IsLeaders);
@@ -70,16 +69,16 @@ public sealed class SchedulerTests : AskingTests
     [InlineData("""{"raft_status":{}}""", "no task of a scheduler is in it")]
     [InlineData("""[]""", "the body is not an object")]
     [InlineData("""{"blobnode":{"blobnode":{"disk_repair":{}}}}""", "no task of a scheduler is in it")]
-    public async Task LiesAndStrangersAreRefused(string body, string reason)
+    public async Task DuplicateTasksAndNonSchedulerBodiesAreInvalid(string body, string reason)
     {
         var answer = await StatsOfAsync(body);
         Assert.Equal(Outcome.Invalid, answer.Outcome);
         Assert.StartsWith(reason, answer.Detail, StringComparison.Ordinal);
     }
 
-    /// <summary>A scheduler needs no token, and might belong to someone else.</summary>
+    /// <summary>A scheduler needs no token, and its address might belong to a third party.</summary>
     [Fact]
-    public async Task NoTokenIsEverSent()
+    public async Task AuthTokenIsNeverSentToAScheduler()
     {
         using var server = WireMockServer.Start();
         server.Given(Request.Create()).RespondWith(Response.Create().WithStatusCode(403));

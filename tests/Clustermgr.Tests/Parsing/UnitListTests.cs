@@ -1,6 +1,6 @@
 namespace Clustermgr.Tests.Parsing;
 
-/// <summary>A disk with 0 units may be pulled, so 0 must never stand for an answer that cannot be read.</summary>
+/// <summary>An operator may pull a disk that has 0 units, so an unreadable response must never count as 0.</summary>
 public sealed class UnitListTests
 {
     [Theory]
@@ -9,6 +9,6 @@ public sealed class UnitListTests
     [InlineData("{}", null)]
     [InlineData("""{"volume_unit_infos":7}""", null)]
     [InlineData("""{"volume_unit_infos":[{"vuid":1}""", null)]
-    public void OnlyAWholeListIsCounted(string body, int? expected) =>
+    public void UnitsAreCountedOnlyInACompleteList(string body, int? expected) =>
         Assert.Equal(expected, UnitList.Parse(Encoding.UTF8.GetBytes(body), out _)?.Units.Length);
 }

@@ -8,7 +8,7 @@ public sealed class ExporterMetricsTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public void ItIsCollectedAtMostOnceASecondHoweverOftenItIsAsked()
+    public void ExporterMetricsAreCollectedAtMostOnceASecond()
     {
         var page = Page();
 
@@ -22,9 +22,9 @@ public sealed class ExporterMetricsTests
         Assert.Equal(2 * reads, _reads);
     }
 
-    /// <summary>Requests may end at any time, even while the library reads its buckets one after the other.</summary>
+    /// <summary>A request may be recorded while prometheus-net is reading the buckets one by one.</summary>
     [Fact]
-    public async Task AHistogramsCountIsAlwaysThatOfItsBuckets()
+    public async Task HistogramCountMatchesItsBucketsUnderConcurrentUpdates()
     {
         var telemetry = new ExporterTelemetry(() => new ConfigState(true, DateTimeOffset.UnixEpoch, 1), () => null);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(Ct);
@@ -52,7 +52,7 @@ public sealed class ExporterMetricsTests
         );
         for (var i = 0; i < 100; i++)
         {
-            // The parser checks it.
+            // The parser throws if the count differs from the +Inf bucket.
             ExpositionParser.Parse(telemetry.Collect().GetText(MetricsFormat.OpenMetrics1), MetricsFormat.OpenMetrics1);
         }
         await stop.CancelAsync();
@@ -70,7 +70,7 @@ public sealed class ExporterMetricsTests
     }
 
     [Fact]
-    public void AScrapeIsToldInTheLinesThatComeAfterIt()
+    public void LastScrapeTimestampAppearsFromTheNextScrapeOn()
     {
         var page = Page();
         Assert.Empty(Parse(page.GetCurrent()).All("clustermgr_exporter_last_scrape_timestamp_seconds"));
@@ -84,7 +84,7 @@ public sealed class ExporterMetricsTests
     }
 
     [Fact]
-    public void AFailedReloadShowsWithTheTimeOfTheLastGoodOne()
+    public void FailedReloadIsExposedWithTheTimeOfTheLastSuccessfulReload()
     {
         var page = Parse(new ExporterTelemetry(() => new ConfigState(false, Samples.Now, 2), () => null).Collect());
 
@@ -96,7 +96,7 @@ public sealed class ExporterMetricsTests
     }
 
     [Fact]
-    public void AClusterThatWentWithFindingsIsToldForADayOrUntilItIsBack()
+    public void ClusterRemovedWithAlertsIsExposedForADayOrUntilItReturns()
     {
         const string metric = "clustermgr_exporter_cluster_unwatched_timestamp_seconds";
         var at = Samples.Now;
@@ -150,7 +150,7 @@ public sealed class ExporterMetricsTests
     }
 
     [Fact]
-    public void ThisProcessIsMeasured()
+    public void ProcessMetricsHavePlausibleValues()
     {
         var page = Parse(
             new ExporterMetrics(
@@ -170,7 +170,7 @@ public sealed class ExporterMetricsTests
         Assert.InRange(page.One("process_cpu_seconds_total").Value, 0.01, 1e6);
         using var process = System.Diagnostics.Process.GetCurrentProcess();
         var started = new DateTimeOffset(process.StartTime).ToUnixTimeMilliseconds() / 1000.0;
-        // The kernel counts in hundredths of a second from a boot time that it rounds to the second.
+        // Allow 2 s: the kernel counts from a boot time that it rounds to the second.
         Assert.InRange(page.One("process_start_time_seconds").Value - started, -2, 2);
         Assert.Equal(
             ["0", "1", "2"],
@@ -179,7 +179,7 @@ public sealed class ExporterMetricsTests
     }
 
     [Fact]
-    public void WhatCannotBeReadOfTheProcessIsAbsent()
+    public void UnreadableProcessMetricsAreAbsent()
     {
         ProcessReading? reading = Samples.Process;
         var telemetry = new ExporterTelemetry(() => new ConfigState(true, Samples.Now, 1), () => reading);
@@ -205,7 +205,7 @@ public sealed class ExporterMetricsTests
     [InlineData("Max open files            unlimited            unlimited            files", null)]
     [InlineData("Max open files", null)]
     [InlineData("Max processes             1024                 524288               processes", null)]
-    public void TheLimitOfDescriptorsIsTheSoftOne(string line, long? expected) =>
+    public void MaxFileDescriptorsIsTheSoftLimit(string line, long? expected) =>
         Assert.Equal(expected, ProcessReading.ParseMaxFds(["Limit   Soft Limit   Hard Limit   Units", line]));
 
     [Theory]
@@ -213,7 +213,7 @@ public sealed class ExporterMetricsTests
     [InlineData("0.1.0", "0.1.0", "unknown")]
     [InlineData("0.1.0+", "0.1.0", "unknown")]
     [InlineData("", "unknown", "unknown")]
-    public void TheVersionIsSplitFromItsRevision(string informational, string version, string revision) =>
+    public void BuildVersionIsParsedIntoVersionAndRevision(string informational, string version, string revision) =>
         Assert.Equal((version, revision), BuildVersion.Parse(informational));
 
     private ExporterMetrics Page() =>
@@ -233,7 +233,7 @@ public sealed class ExporterMetricsTests
         ExpositionParser.Parse(Samples.Bytes(new MetricsBody([], own), format), format);
 
     [Fact]
-    public void WhoScrapesSomeClustersHasNotScrapedAll()
+    public void ScrapeOfSelectedClustersDoesNotResetTheTimeSinceTheLastScrape()
     {
         var clock = new Microsoft.Extensions.Time.Testing.FakeTimeProvider();
         var page = new ExporterMetrics(Samples.Telemetry(), clock);

@@ -34,7 +34,8 @@ public sealed class HistoryFilesTests : IDisposable
         new HistoryFiles(storage, archive, new ManualClock(), log).Start();
     }
 
-    /// <summary>Copies files of format version 1, which every later version must open.</summary>
+    /// <summary>Copies sample history files of format version 1, which every later release must be able to
+    /// read.</summary>
     private static void WriteSample(TempFolder state, Func<string, string>? edit = null)
     {
         foreach (var name in Files)
@@ -45,7 +46,7 @@ public sealed class HistoryFilesTests : IDisposable
     }
 
     [Fact]
-    public void VersionOneOpensWholeAndIsWrittenBackUnchanged()
+    public void VersionOneHistoryFilesAreLoadedAndWrittenBackUnchanged()
     {
         WriteSample(_state);
         Start();
@@ -59,7 +60,7 @@ public sealed class HistoryFilesTests : IDisposable
     }
 
     [Fact]
-    public void AFileThatIsCutOffLosesOnlyItsNewestEntry()
+    public void TruncatedHistoryFileLosesOnlyItsNewestEntry()
     {
         WriteSample(_state, text => $"{text[..^40]}\0\0\0");
         Start();
@@ -75,7 +76,7 @@ public sealed class HistoryFilesTests : IDisposable
     [InlineData("\"version\":1", "\"version\":2")]
     [InlineData("\"impact\":\"", "\"impact\":\"newer_")]
     [InlineData("\"omitted\":", "\"newer\":true,\"omitted\":")]
-    public void LinesOfALaterReleaseAreKeptAsTheyAre(string known, string newer)
+    public void HistoryLinesFromALaterReleaseArePreserved(string known, string newer)
     {
         WriteSample(_state);
         var outage = HistoryLine.Parse(Encoding.UTF8.GetBytes(File.ReadLines(FinishedPath).First())).Incident!;
@@ -104,12 +105,12 @@ public sealed class HistoryFilesTests : IDisposable
     }
 
     [Fact]
-    public void AFileThatCannotBeReadIsKeptReportedAndMergedOnceItCanBe()
+    public void UnreadableHistoryFileIsKeptReportedAndMergedOnceReadable()
     {
         WriteSample(_state);
         var before = File.ReadAllLines(FinishedPath);
         var outage = HistoryLine.Parse(Encoding.UTF8.GetBytes(before[0])).Incident!;
-        // Permissions do not stop root; an exclusive lock makes the same read fail.
+        // File permissions do not stop root, so use an exclusive lock to make the read fail.
         using (File.Open(FinishedPath, FileMode.Open, FileAccess.Read, FileShare.None))
         {
             Start();
@@ -127,7 +128,7 @@ public sealed class HistoryFilesTests : IDisposable
     }
 
     [Fact]
-    public void AFileAboveTheLimitIsSetAsideUnread()
+    public void OversizedHistoryFileIsRenamedWithoutBeingRead()
     {
         using (var file = File.Create(FinishedPath))
         {
@@ -140,7 +141,7 @@ public sealed class HistoryFilesTests : IDisposable
     }
 
     [Fact]
-    public void ANewExporterSavesOnceThePreviousOneHasReleasedTheLock()
+    public void HistoryIsSavedOnceThePreviousExporterReleasesTheStorageLock()
     {
         using (var previous = new StorageDirectory(_state.Path, _log.Logger))
         {
@@ -158,7 +159,7 @@ public sealed class HistoryFilesTests : IDisposable
     }
 
     [Fact]
-    public void AWriteThatFailsKeepsTheFileIsLoggedOnceAndIsRepeated()
+    public void FailedWriteKeepsTheOldFileIsLoggedOnceAndIsRetried()
     {
         WriteSample(_state);
         Start();
@@ -175,7 +176,7 @@ public sealed class HistoryFilesTests : IDisposable
     }
 
     [Fact]
-    public void ClustersThatFlapStayWithinTheBoundsAndPushOutNoOutage()
+    public void FlappingClustersStayWithinTheArchiveLimitsAndEvictNoOutage()
     {
         WriteSample(_state);
         Start();

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Tests.House;
 
-/// <summary>Every link from one file of the repository to another has a target, by GitHub's rules.</summary>
+/// <summary>Checks that relative links in the Markdown files resolve as they would on GitHub.</summary>
 public sealed partial class DocumentLinkTests
 {
     private static readonly string RepositoryRoot = GoldenFile.GetRepositoryRoot();
@@ -15,7 +15,7 @@ public sealed partial class DocumentLinkTests
 
     [Theory]
     [MemberData(nameof(Documents))]
-    public void EveryLinkLeadsToAFileAndToAHeadingOfIt(string document)
+    public void EveryRelativeLinkPointsToAnExistingFileAndHeading(string document)
     {
         var text = File.ReadAllText(Path.Combine(RepositoryRoot, document));
         var folder = Path.GetDirectoryName(Path.Combine(RepositoryRoot, document))!;
@@ -29,7 +29,7 @@ public sealed partial class DocumentLinkTests
     }
 
     [Fact]
-    public void ThereAreDocuments() => Assert.InRange(Documents.Count, 12, 60);
+    public void LinkCheckFindsTheMarkdownDocuments() => Assert.InRange(Documents.Count, 12, 60);
 
     private static bool Leads(string folder, string document, string target)
     {

@@ -5,7 +5,7 @@ using Serilog.Extensions.Logging;
 
 namespace ClustermgrExporter.Tests.Logging;
 
-/// <summary>Runs alone: it replaces the console, to which other tests write.</summary>
+/// <summary>These tests do not run in parallel, because they replace the console to which other tests write.</summary>
 [Collection(nameof(LoggingSetupTests))]
 [CollectionDefinition(nameof(LoggingSetupTests), DisableParallelization = true)]
 public sealed class LoggingSetupTests
@@ -37,23 +37,23 @@ public sealed class LoggingSetupTests
     [InlineData(LogEventLevel.Information, "info warn error")]
     [InlineData(LogEventLevel.Warning, "warn error")]
     [InlineData(LogEventLevel.Error, "error")]
-    public void TheLevelHoldsForOurOwnCode(LogEventLevel level, string shown) =>
+    public void LogLevelAppliesToTheExportersOwnLoggers(LogEventLevel level, string shown) =>
         Assert.Equal(shown, string.Join(' ', LevelsThatShow(level, "ClustermgrExporter.Polling.ClusterPoller")));
 
     [Theory]
     [InlineData(LogEventLevel.Debug, "warn error")]
     [InlineData(LogEventLevel.Information, "warn error")]
     [InlineData(LogEventLevel.Error, "error")]
-    public void TheFrameworksAreHeardFromWarningOn(LogEventLevel level, string shown) =>
+    public void FrameworkLogsBelowWarningAreSuppressed(LogEventLevel level, string shown) =>
         Assert.Equal(shown, string.Join(' ', LevelsThatShow(level, "Microsoft.AspNetCore.Server.Kestrel")));
 
-    /// <summary>ASP.NET Core traces each request where anybody listens to this log.</summary>
+    /// <summary>If this log category is enabled, ASP.NET Core creates a trace for every request.</summary>
     [Fact]
-    public void TheLogThatCostsATraceOfEachRequestIsSilent() =>
+    public void HostingDiagnosticsLogIsDisabled() =>
         Assert.Empty(LevelsThatShow(LogEventLevel.Debug, "Microsoft.AspNetCore.Hosting.Diagnostics"));
 
     [Fact]
-    public void JsonIsWrittenWhereItIsAskedFor()
+    public void LogIsWrittenAsJsonWhenThatFormatIsSelected()
     {
         var output = new StringWriter();
         using (var logger = WrittenLog.Create(LogEventLevel.Information, LogFormat.Json, output))

@@ -3,12 +3,12 @@ namespace ClustermgrExporter.Tests.Polling;
 public sealed class ClusterRegistryTests
 {
     [Fact]
-    public async Task EverythingThatHangsStopsAtOnce()
+    public async Task StopCancelsHungRequestsImmediately()
     {
         var polled = new PollingFixture();
         polled.Members.Instead = (_, _, ct) => polled.Members.HangAsync(ct);
         polled.Start().Run(1);
-        // the clock of the polls does not advance
+        // The test clock does not advance here, so stopping must not wait for a timeout.
         await polled.Registry.StopAsync().WaitAsync(TimeSpan.FromSeconds(20), TestContext.Current.CancellationToken);
         var asked = polled.Members.Asked.Count;
         polled.Run(30);
@@ -18,7 +18,7 @@ public sealed class ClusterRegistryTests
 
     [Fact]
     [Trait("Run", "release")]
-    public void TheListsOfManyClustersAreReadOverTheWholeInterval()
+    public void ListReadsOfManyClustersAreSpreadOverTheInterval()
     {
         const int clusters = 1_000;
         var clock = new ManualClock();
@@ -42,15 +42,15 @@ public sealed class ClusterRegistryTests
         {
             clock.Advance(TimeSpan.FromSeconds(1));
         }
-        var start = members.Min(one => one.Asked[0].At);
+        var start = members.Min(transport => transport.Asked[0].At);
         var reads = members
-            .SelectMany(one => one.Asked)
+            .SelectMany(transport => transport.Asked)
             .Where(asked => asked.Path == "/service/list")
             .Select(asked => (asked.At - start).TotalSeconds)
             .ToList();
-        Assert.All(members, one => Assert.InRange(one.Paths("a", "/service/list").Count(), 2, 4));
-        // The first reads follow the first answers. In the second minute, each ten seconds have about a sixth of the
-        // reads, not half of them.
+        Assert.All(members, transport => Assert.InRange(transport.Paths("a", "/service/list").Count(), 2, 4));
+        // The first reads follow the first /stat responses. In the second minute, reads are spread evenly: about a
+        // sixth in each ten seconds.
         Assert.Equal(clusters, reads.Count(at => at < 6));
         for (var from = 60; from < 120; from += 10)
         {
@@ -58,11 +58,12 @@ public sealed class ClusterRegistryTests
         }
     }
 
-    /// <summary>Twelve incidents of one minute are one: the exporter's own network.</summary>
+    /// <summary>If most clusters stop responding at the same time, the likely cause is the exporter's own
+    /// network.</summary>
     [Theory]
     [InlineData(3, "exporter_cut_off The exporter is blind: most clusters stopped responding at once")]
     [InlineData(2, "cluster_silent Writes may be at risk: no member answers")]
-    public void MostClustersThatFallSilentTogetherAreNotWhatIsBroken(int silent, string expected)
+    public void ExporterIsBlamedWhenMostClustersStopRespondingAtOnce(int silent, string expected)
     {
         var clock = new ManualClock();
         var isDown = false;
@@ -95,7 +96,7 @@ public sealed class ClusterRegistryTests
     }
 
     [Fact]
-    public async Task ANewConfigurationLeavesAloneWhatStayedTheSame()
+    public async Task ReloadKeepsThePollersOfUnchangedClusters()
     {
         var members = new Dictionary<string, ScriptedMembers>();
         var clock = new PollingFixture();
@@ -120,7 +121,7 @@ public sealed class ClusterRegistryTests
     }
 
     [Fact]
-    public async Task ANewTimingIsANewPollerForEveryCluster()
+    public async Task ReloadReplacesPollersForANewTimeoutButNotForAlertSettings()
     {
         var polled = new PollingFixture().Start();
         var before = polled.Registry.Clusters.Single();
@@ -133,7 +134,7 @@ public sealed class ClusterRegistryTests
                 }
             )
             .WaitAsync(TimeSpan.FromSeconds(20), TestContext.Current.CancellationToken);
-        Assert.Same(before, polled.Registry.Clusters.Single()); // alerts do not change the polls
+        Assert.Same(before, polled.Registry.Clusters.Single()); // alert settings do not affect polling
         await polled
             .Registry.ApplyAsync(polled.Config with { Timeout = TimeSpan.FromSeconds(2) })
             .WaitAsync(TimeSpan.FromSeconds(20), TestContext.Current.CancellationToken);
@@ -141,7 +142,7 @@ public sealed class ClusterRegistryTests
     }
 
     [Fact]
-    public async Task ATransportThatCannotBeMadeLeavesAllAsItWas()
+    public async Task ReloadChangesNothingIfATransportCannotBeCreated()
     {
         var made = new List<ScriptedMembers>();
         var clock = new ManualClock();
@@ -159,18 +160,18 @@ public sealed class ClusterRegistryTests
         await Assert.ThrowsAsync<InvalidDataException>(() => polled.Registry.ApplyAsync(Config("good abc", "bad abc")));
         Assert.Same(before, polled.Registry.Clusters.Single());
         Assert.False(made[0].Disposed);
-        Assert.True(made[1].Disposed); // the transport of good, created first, is closed
+        Assert.True(made[1].Disposed); // the transport already created for "good" is disposed
     }
 
     [Fact]
-    public void AChangeNamesFiveClustersOfEachKindAtMost()
+    public void ReloadSummaryListsAtMostFiveClusterNamesPerCategory()
     {
         var change = RegistryChange.Between([], ["a", "b", "c", "d", "e", "f"], new HashSet<string>());
         Assert.Equal("6 added (a, b, c, d, e, …), 0 removed, 0 changed, 0 unchanged", change.ToString());
     }
 
     [Fact]
-    public void ACertificateThatWasRenewedInItsPlaceIsAChange()
+    public void CertificateFileWithNewContentIsAConfigurationChange()
     {
         using var folder = new Config.ConfigFolder();
         var before = Parse(folder);
@@ -200,12 +201,12 @@ public sealed class ClusterRegistryTests
     }
 
     [Fact]
-    public void EqualSecretsAndMembersAreNoChange()
+    public void ClusterConfigsMatchOnlyWithEqualSecretsAndMembers()
     {
-        var one = PollingFixture.Cluster("a", "abc") with { Secret = new Secret("s") };
-        Assert.True(one.Matches(PollingFixture.Cluster("a", "abc") with { Secret = new Secret("s") }));
-        Assert.False(one.Matches(PollingFixture.Cluster("a", "abc") with { Secret = new Secret("t") }));
-        Assert.False(one.Matches(PollingFixture.Cluster("a", "abd") with { Secret = new Secret("s") }));
+        var config = PollingFixture.Cluster("a", "abc") with { Secret = new Secret("s") };
+        Assert.True(config.Matches(PollingFixture.Cluster("a", "abc") with { Secret = new Secret("s") }));
+        Assert.False(config.Matches(PollingFixture.Cluster("a", "abc") with { Secret = new Secret("t") }));
+        Assert.False(config.Matches(PollingFixture.Cluster("a", "abd") with { Secret = new Secret("s") }));
     }
 
     private static ExporterConfig Config(params string[] clusters) =>

@@ -2,53 +2,54 @@ using static Clustermgr.Tests.Analysis.Cluster;
 
 namespace ClustermgrExporter.Tests.Polling;
 
-/// <summary>What pages, API and command line say of a cluster.</summary>
+/// <summary>The overall health verdict that the status page, the API and the command line show for a cluster.</summary>
 public sealed class ClusterVerdictTests
 {
     private static readonly Alert Page = new("NoLeader", Severity.Page, "", "No leader."),
         Ticket = new("MemberDown", Severity.Ticket, "c", "It is down.");
 
     [Fact]
-    public void TheVerdictCountsPagesAndTickets()
+    public void VerdictTextCountsAlertsBySeverity()
     {
-        Assert.Equal((VerdictKind.Healthy, "healthy"), Verdict(Judged()));
-        Assert.Equal((VerdictKind.Findings, "not healthy, 1 page"), Verdict(Judged(Page)));
-        Assert.Equal((VerdictKind.Findings, "not healthy, 2 tickets"), Verdict(Judged(Ticket, Ticket)));
+        Assert.Equal((VerdictKind.Healthy, "healthy"), Verdict(PageWithAlerts()));
+        Assert.Equal((VerdictKind.Findings, "not healthy, 1 page"), Verdict(PageWithAlerts(Page)));
+        Assert.Equal((VerdictKind.Findings, "not healthy, 2 tickets"), Verdict(PageWithAlerts(Ticket, Ticket)));
         Assert.Equal(
             (VerdictKind.Findings, "not healthy, 1 page and 2 tickets"),
-            Verdict(Judged(Page, Ticket, Ticket))
+            Verdict(PageWithAlerts(Page, Ticket, Ticket))
         );
         var soon = Page with { FiresAt = Start };
         Assert.Equal(
             (VerdictKind.Findings, "not healthy, 1 ticket, 2 alerts pending"),
-            Verdict(Judged(Ticket, soon, soon))
+            Verdict(PageWithAlerts(Ticket, soon, soon))
         );
-        Assert.Equal((VerdictKind.Findings, "not healthy, 1 alert pending"), Verdict(Judged(soon)));
+        Assert.Equal((VerdictKind.Findings, "not healthy, 1 alert pending"), Verdict(PageWithAlerts(soon)));
         var distant = Ticket with { FiresAt = Start.AddHours(72) };
-        Assert.Equal((VerdictKind.Healthy, "nothing wrong now, 1 alert pending"), Verdict(Judged(distant)));
-        // As after a restart of the exporter.
-        Assert.Equal(VerdictKind.Healthy, Verdict(Judged(distant with { MayBeOlder = true })).Item1);
-        var once = Judged(distant);
+        Assert.Equal((VerdictKind.Healthy, "nothing wrong now, 1 alert pending"), Verdict(PageWithAlerts(distant)));
+        // After an exporter restart, a condition may be older than it appears.
+        Assert.Equal(VerdictKind.Healthy, Verdict(PageWithAlerts(distant with { MayBeOlder = true })).Item1);
+        var once = PageWithAlerts(distant);
         Assert.Equal(
             VerdictKind.Findings,
             Verdict(once with { Evaluated = once.Evaluated! with { IsOneOffCheck = true } }).Item1
         );
     }
 
-    /// <summary>An alert goes on for some minutes. What only a rule decides may still be so.</summary>
+    /// <summary>An alert keeps firing for some minutes after recovery. A condition that only a PromQL rule decides may
+    /// still hold.</summary>
     [Fact]
-    public void WhatIsOverIsNotCalledBroken()
+    public void VerdictIsRecoveredOnlyIfAllFiringAlertsHaveClearedConditions()
     {
         var ended = Page with { Kind = ConditionKind.NoLeader, FiredAt = Start };
-        Assert.Equal((VerdictKind.Findings, "recovered, 2 pages still firing"), Verdict(Judged(ended, ended)));
+        Assert.Equal((VerdictKind.Findings, "recovered, 2 pages still firing"), Verdict(PageWithAlerts(ended, ended)));
         var ofRule = ended with { Kind = ConditionKind.LeaderFlapping };
-        Assert.Equal((VerdictKind.Findings, "not healthy, 2 pages"), Verdict(Judged(ended, ofRule)));
+        Assert.Equal((VerdictKind.Findings, "not healthy, 2 pages"), Verdict(PageWithAlerts(ended, ofRule)));
         var unread = ended with { Kind = ConditionKind.ProxiesDown };
-        Assert.Equal((VerdictKind.Findings, "not healthy, 1 page"), Verdict(Judged(unread)));
+        Assert.Equal((VerdictKind.Findings, "not healthy, 1 page"), Verdict(PageWithAlerts(unread)));
     }
 
     [Fact]
-    public void WithoutAVoterTheClusterCannotBeCalledHealthy()
+    public void VerdictIsUnknownWhenAVoterIsNotPolled()
     {
         var some = Of("a", "b").Says(0, Leader(1, 5, [1, 2, 3])).Says(1, Follower(2, 5, 1));
         Assert.Equal(
@@ -58,7 +59,7 @@ public sealed class ClusterVerdictTests
     }
 
     [Fact]
-    public void WhatCannotBeJudgedIsUnknownWhateverTheRulesSay()
+    public void VerdictIsUnknownWhenPollsOrRuleEvaluationAreIncomplete()
     {
         var healthy = AlertList.None;
         var none = Of("a", "b").Fails(0, Outcome.Refused).Fails(1, Outcome.Timeout);
@@ -81,26 +82,26 @@ public sealed class ClusterVerdictTests
     }
 
     [Fact]
-    public void BesideOneMemberTheOthersAreUnknown()
+    public void SidecarVerdictStatesThatTheOtherMembersAreUnknown()
     {
-        var beside = Of(Clustermgr.Tests.Analysis.Cluster.Rules with { Sidecar = true }, "a")
+        var sidecar = Of(Clustermgr.Tests.Analysis.Cluster.Rules with { Sidecar = true }, "a")
             .Says(0, Follower(1, 5, 2));
         Assert.Equal(
             (VerdictKind.Healthy, "nothing wrong at the 1 member polled; the others are unknown"),
-            Verdict(PageOf(beside, AlertList.None))
+            Verdict(PageOf(sidecar, AlertList.None))
         );
         Assert.Equal(
             (VerdictKind.Unknown, "cannot tell, reads reach no quorum, and not every member was polled"),
-            Verdict(PageOf(beside with { LinearizableReadUp = false }, AlertList.None))
+            Verdict(PageOf(sidecar with { LinearizableReadUp = false }, AlertList.None))
         );
     }
 
     [Fact]
-    public void TheMostUrgentClusterIsFirst()
+    public void ClustersAreRankedByUrgency()
     {
         var blind = PageOf(Of("a").Fails(0, Outcome.Refused), AlertList.None);
         var unknown = PageOf(Healthy(), null);
-        var unread = Judged(Page);
+        var unread = PageWithAlerts(Page);
         var leaderless = PageOf(
             Of("a", "b").Says(0, Follower(1, 5, 0)).Says(1, Follower(2, 5, 0)),
             new AlertList([Page with { FiresAt = Start }], "")
@@ -111,14 +112,14 @@ public sealed class ClusterVerdictTests
             {
                 Analysis = new() { Snapshot = unread.Snapshot, Reads = new(ClientCan.No, WriteObstacle.Proxies, []) },
             },
-            // It may be hurt.
+            // An unreachable cluster ranks high, because its clients may be affected.
             blind,
             unknown,
-            Judged(Page, Page),
-            Judged(Page, Ticket),
-            Judged(Page),
-            Judged(Page with { FiresAt = Start }, Ticket, Ticket),
-            // An election hurts nobody, and ends by itself.
+            PageWithAlerts(Page, Page),
+            PageWithAlerts(Page, Ticket),
+            PageWithAlerts(Page),
+            PageWithAlerts(Page with { FiresAt = Start }, Ticket, Ticket),
+            // An election has no client impact, and ends on its own.
             leaderless with
             {
                 Analysis = new()
@@ -127,9 +128,9 @@ public sealed class ClusterVerdictTests
                     Writes = new(ClientCan.Yes, WriteObstacle.NoQuorum, []),
                 },
             },
-            Judged(Ticket, Ticket),
-            Judged(Ticket),
-            Judged(),
+            PageWithAlerts(Ticket, Ticket),
+            PageWithAlerts(Ticket),
+            PageWithAlerts(),
         ];
 
         var urgencies = order.Select(page => page.Urgency).ToList();
@@ -138,7 +139,8 @@ public sealed class ClusterVerdictTests
         Assert.Equal(0, urgencies[^1]);
     }
 
-    private static ClusterPage Judged(params Alert[] alerts) => PageOf(Healthy(), new AlertList([.. alerts], ""));
+    private static ClusterPage PageWithAlerts(params Alert[] alerts) =>
+        PageOf(Healthy(), new AlertList([.. alerts], ""));
 
     private static ClusterPage PageOf(ClusterSnapshot snapshot, AlertList? alerts) =>
         new(ClusterAnalysis.FromSnapshot(snapshot)) { Evaluated = alerts };

@@ -2,7 +2,7 @@ using ClustermgrSimulator.Storage;
 
 namespace ClustermgrExporter.Tests.Polling;
 
-/// <summary>Devices fail in a simulated cluster, while an exporter polls it.</summary>
+/// <summary>Disk devices fail in a simulated cluster while an exporter polls it.</summary>
 public sealed class DiskFaultTests : SimulatedPolling
 {
     private static readonly SimulatorOptions Repairing = new() { SchedulersRun = true };
@@ -24,7 +24,7 @@ public sealed class DiskFaultTests : SimulatedPolling
     }
 
     [Fact]
-    public void DiskBrokenEndsAfter15MinutesOfProgressAndTheIncidentWithTheRepair()
+    public void DiskBrokenClearsAfter15MinutesOfRepairProgressButTheIncidentStaysOpen()
     {
         Start(Repairing with { Timings = new() { RepairJob = TimeSpan.FromMinutes(1) } });
 
@@ -39,7 +39,7 @@ public sealed class DiskFaultTests : SimulatedPolling
     }
 
     [Fact]
-    public void ARepairThatBeganBeforeTheExporterStartsNoPage()
+    public void DiskBrokenIsUnknownForARepairThatBeganBeforeStartup()
     {
         Start(new(), prepare: cluster => cluster.SetDisk(5, SimulatedDiskStatus.Repairing));
 
@@ -136,7 +136,7 @@ public sealed class DiskFaultTests : SimulatedPolling
     }
 
     [Fact]
-    public void DisksOfAVersionWithoutTheseMetricsAreUnmeasured()
+    public void DisksAreUnmeasuredOnACubeFsVersionWithoutIoMetrics()
     {
         Start(new() { Version = ServerVersion.V33 });
 

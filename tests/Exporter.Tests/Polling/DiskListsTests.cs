@@ -1,12 +1,12 @@
 namespace ClustermgrExporter.Tests.Polling;
 
-/// <summary>When the lists of disks are read, and how far.</summary>
+/// <summary>When the disk lists are read, and how their pagination ends.</summary>
 public sealed class DiskListsTests
 {
-    /// <summary>The lists need a quorum and are read once a minute; the counts in /stat show when that is too
-    /// late.</summary>
+    /// <summary>The disk lists need a quorum read and are polled once a minute. A changed count in /stat triggers an
+    /// earlier read.</summary>
     [Fact]
-    public void TheListsAreReadAnewAtTheNextTickOnceTheLeaderCountsOtherDisks()
+    public void DiskListsAreReadEarlyWhenTheLeadersDiskCountsChange()
     {
         var polled = new PollingFixture();
         var broken = 0;
@@ -42,7 +42,7 @@ public sealed class DiskListsTests
     }
 
     [Fact]
-    public void AListWhoseMarkerStandsStillMayLackRowsAndSaysSo()
+    public void DiskListWhoseMarkerDoesNotAdvanceIsMarkedTruncated()
     {
         var polled = new PollingFixture();
         polled.Members.Instead = (_, path, _) =>
@@ -53,7 +53,7 @@ public sealed class DiskListsTests
     }
 
     [Fact]
-    public void OneListThatHangsHidesNoOther()
+    public void HungDiskListDoesNotBlockTheOtherLists()
     {
         var polled = new PollingFixture();
         polled.Members.Instead = (_, path, ct) =>
@@ -84,7 +84,7 @@ public sealed class DiskListsTests
     }
 
     [Fact]
-    public void AListThatNeverEndsIsReadUpToTheBoundAndOneWhoseMarkerStandsStillOnce()
+    public void PaginationStopsAtTheDiskLimitOrWhenTheMarkerDoesNotAdvance()
     {
         var polled = new PollingFixture();
         var next = 1;

@@ -3,7 +3,7 @@ namespace ClustermgrExporter.Tests.Polling;
 public sealed class PollingTests
 {
     [Fact]
-    public void SlowReadsRunTwoAtATime()
+    public void SlowReadsAreLimitedToTwoConcurrentRequestsPerGroup()
     {
         var polled = new PollingFixture();
         var open = 0;
@@ -20,9 +20,9 @@ public sealed class PollingTests
             return null;
         };
         polled.Start().Run(25);
-        Assert.Equal(2 * MemberSelector.ParallelReads, most); // switches; disks and services
+        Assert.Equal(2 * MemberSelector.ParallelReads, most); // two groups: switches; disks and services
         var member = polled.Analysis.Snapshot.Members[0];
-        // The switches, and the code modes.
+        // One read for each task switch, and one for the code modes.
         Assert.Equal(TaskSwitches.Keys.Length + 1, member.Tallies[(int)Endpoint.Config].Polls[(int)Outcome.Ok]);
         Assert.All(member.Tallies, tally => Assert.Equal(0, tally.Polls[(int)Outcome.Timeout]));
         Assert.NotNull(polled.Analysis.Snapshot.Disks.ReadAt);
@@ -30,7 +30,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void AMemberThatHangsEndsItsPartOfARoundAndTheNextReadsAllKeys()
+    public void SwitchReadsFailOverToTheNextMemberWhenOneHangs()
     {
         var polled = new PollingFixture();
         polled.Members.Instead = (member, path, ct) =>
@@ -42,7 +42,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void AMemberThatAnswersAtOnceIsAskedForOneKeyAtATime()
+    public void SwitchesAreReadOneAtATimeFromAFastMember()
     {
         var polled = new PollingFixture();
         var open = 0;
@@ -68,7 +68,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void TwoKeysThatHangHoldBackNoOther()
+    public void TwoHungSwitchReadsDoNotBlockTheOtherSwitches()
     {
         var polled = new PollingFixture();
         polled.Members.Instead = (_, path, ct) =>
@@ -84,7 +84,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void WithoutAQuorumARoundAsksEveryMemberForTwoKeysAtMost()
+    public void EachMemberGetsAtMostTwoSwitchReadsPerRoundWithoutAQuorum()
     {
         var polled = new PollingFixture();
         polled.Members.Instead = (_, path, ct) => path == "/stat" ? Healthy : polled.Members.HangAsync(ct);
@@ -97,7 +97,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void AClusterIsKnownWithinTheFirstMoment()
+    public void LeaderQuorumServicesAndDisksAreKnownRightAfterStartup()
     {
         var polled = new PollingFixture().Start();
         polled.Run(0.1);
@@ -108,7 +108,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void AHungSwitchHoldsBackNeitherStatNorTheOtherSwitchesNorDisks()
+    public void HungSwitchReadDoesNotDelayStatOtherSwitchesOrDisks()
     {
         var polled = new PollingFixture();
         polled.Members.Instead = (_, path, ct) =>
@@ -120,12 +120,12 @@ public sealed class PollingTests
             entry => TaskSwitches.GetState(entry.Key, entry.Reading)
         );
         Assert.Equal((SwitchState.Unknown, SwitchState.Enabled), (states["balance"], states["disk_repair"]));
-        Assert.True(polled.Analysis.Snapshot.LinearizableReadUp); // nine others reached a quorum
+        Assert.True(polled.Analysis.Snapshot.LinearizableReadUp); // the other switches could be read
         Assert.True(polled.Analysis.Snapshot.Disks.ReadAt > polled.Clock.GetUtcNow().AddSeconds(-2));
     }
 
     [Fact]
-    public void AMemberThatHangsIsAskedNoSecondTimeMeanwhileAndDelaysNobody()
+    public void HungMemberGetsNoOverlappingPollsAndDoesNotDelayOthers()
     {
         var polled = new PollingFixture { Config = Slow() };
         polled.Members.Instead = (member, path, ct) =>
@@ -133,7 +133,7 @@ public sealed class PollingTests
         polled.Start().Run(60.5);
         Assert.Equal(1, polled.Members.MostOpen);
         Assert.Equal(13, polled.Members.Paths("a", "/stat").Count()); // every 5 s
-        // a wait of 12 s skips two ticks, and the schedule is kept
+        // A timeout of 12 s skips two ticks, so the hung member is polled every 15 s.
         Assert.Equal(5, polled.Members.Paths("b", "/stat").Count());
         Assert.Equal(Outcome.Timeout, polled.Analysis.Snapshot.Members[1].Outcome);
         var asked = polled.Members.Asked.Where(a => a is { Member: "b", Path: "/stat" }).Select(a => a.At).ToList();
@@ -141,7 +141,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void AMemberThatStopsAnsweringShowsOneIntervalAndOneTimeoutLaterAtMost()
+    public void HungMemberIsDownWithinOneIntervalPlusOneTimeout()
     {
         var polled = new PollingFixture().Start();
         polled.Run(7);
@@ -151,7 +151,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void ACalmClustersSwitchesAreAskedOfTheLeaderAloneOnceAnInterval()
+    public void SwitchesOfAStableClusterAreReadOnlyFromTheLeaderOncePerInterval()
     {
         var polled = new PollingFixture().Start();
         polled.Run(120);
@@ -161,7 +161,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void AReadThatTheLeaderDoesNotAnswerIsAskedOfTheNext()
+    public void ReadFailsOverToTheNextMemberWhenTheLeaderRefusesIt()
     {
         var polled = new PollingFixture();
         polled.Members.Instead = (member, path, _) =>
@@ -173,7 +173,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void AMemberThatDeniesTheQuorumIsTheLastThatIsAskedAndItIsAskedAgainAtTheNextTick()
+    public void ReadIndexErrorStopsFailoverAndIsRetriedAtTheNextTick()
     {
         var polled = new PollingFixture();
         polled.Members.Instead = (_, path, _) =>
@@ -187,11 +187,11 @@ public sealed class PollingTests
         polled.Members.Instead = (_, _, _) => Healthy;
         polled.Run(10);
         Assert.True(polled.Analysis.Snapshot.LinearizableReadUp);
-        Assert.NotNull(polled.Analysis.Snapshot.Disks.ReadAt); // it does not wait for the rest of its minute
+        Assert.NotNull(polled.Analysis.Snapshot.Disks.ReadAt); // read without waiting for the next minute
     }
 
     [Fact]
-    public void AnAnswerThatSaysNothingOfTheQuorumLeavesItUnknown()
+    public void AuthErrorLeavesTheQuorumStateUnknown()
     {
         var polled = new PollingFixture();
         polled.Members.Instead = (_, path, _) => path == "/stat" ? Healthy : Task.FromResult<(int, string)?>((403, ""));
@@ -200,7 +200,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void WithEveryMemberDownNothingElseIsAskedAndAllIsReadAtOnceWhenOneComesBack()
+    public void OnlyStatIsPolledWhileAllMembersAreDownAndReadsResumeOnRecovery()
     {
         var polled = new PollingFixture();
         polled.Members.Instead = (_, _, _) => throw ScriptedMembers.Refused;
@@ -214,7 +214,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void AFaultOfOursIsLoggedAndThePollingGoesOn()
+    public void UnexpectedExceptionIsLoggedAndPollingContinues()
     {
         var polled = new PollingFixture();
         var broken = true;
@@ -231,7 +231,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void AFaultOfOursLeavesNoMembersLastGoodValuesStanding()
+    public void UnexpectedExceptionMarksTheMemberDownAndDropsItsStaleSeries()
     {
         var polled = new PollingFixture().Start();
         polled.Run(1);
@@ -248,11 +248,11 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void AMemberThatIsCutOffSpeaksForItselfAloneWhenItDeniesTheQuorum()
+    public void PartitionedMemberIsSkippedForQuorumReads()
     {
         var polled = new PollingFixture();
-        // b leads, and only the exporter cannot reach it; a is cut off from both; c follows b and would answer any
-        // read.
+        // b is the leader, unreachable only from the exporter. a is partitioned from b and c. c follows b and can serve
+        // reads.
         polled.Members.Instead = (member, path, _) =>
             (member, path) switch
             {
@@ -271,12 +271,12 @@ public sealed class PollingTests
             };
         polled.Start().Run(60);
         Assert.True(polled.Analysis.Snapshot.LinearizableReadUp);
-        Assert.Empty(polled.Members.Paths("a", "/config/")); // members that follow a leader are asked first
+        Assert.Empty(polled.Members.Paths("a", "/config/")); // c is tried first, as it has a leader
         Assert.NotNull(polled.Analysis.Snapshot.Disks.ReadAt);
     }
 
     [Fact]
-    public void AReadThatAlwaysFailsIsNotAskedMoreOftenThanTwiceAnInterval()
+    public void FailingReadIsAttemptedAtMostTwicePerInterval()
     {
         var polled = new PollingFixture();
         polled.Members.Instead = (_, path, _) =>
@@ -289,7 +289,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void ARefusedTokenIsNoReasonToAskForSwitchesAtEveryTick()
+    public void RejectedTokenDoesNotCauseSwitchRetriesAtEveryTick()
     {
         var polled = new PollingFixture();
         polled.Members.Instead = (_, path, _) =>
@@ -302,7 +302,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void TheFirstAnswerOfThreeSaysNothingOfTheQuorum()
+    public void QuorumSeriesAreAbsentWhileOnlyOneOfThreeMembersHasResponded()
     {
         var polled = new PollingFixture();
         polled.Members.Instead = (member, _, ct) =>
@@ -315,7 +315,7 @@ public sealed class PollingTests
     }
 
     [Fact]
-    public void AThousandClustersDoNotFireTogether()
+    public void PollsOfAThousandClustersAreSpreadOverTheInterval()
     {
         var polled = new PollingFixture
         {
@@ -332,12 +332,12 @@ public sealed class PollingTests
             .GroupBy(asked => (long)((asked.At - polled.Clock.GetUtcNow()).TotalSeconds * 10))
             .Select(tenth => tenth.Count())
             .ToList();
-        Assert.InRange(perTenth.Max(), 1, 60); // 3,000 polls in 150 tenths are 20 each; all at once would be 3,000
+        Assert.InRange(perTenth.Max(), 1, 60); // an even spread is 20 polls per tenth of a second
         Assert.InRange(polled.Members.Asked.Count(asked => asked.Path == "/stat"), 3000, 3100);
     }
 
     [Fact]
-    public void BesideOneMemberWhatOnlyTheOthersKnowIsAbsent()
+    public void FollowerSidecarOmitsSeriesThatNeedTheOtherMembers()
     {
         var polled = new PollingFixture
         {

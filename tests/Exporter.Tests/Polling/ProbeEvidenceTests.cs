@@ -3,8 +3,8 @@ using ClustermgrExporter.Tests.Cli;
 
 namespace ClustermgrExporter.Tests.Polling;
 
-/// <summary>A probe proves something only if the blobnode itself answered, and a failed probe only if the exporter is
-/// healthy.</summary>
+/// <summary>A successful probe counts only if the blobnode itself responded. A failed probe counts only if the fault is
+/// not on the exporter's side.</summary>
 public sealed class ProbeEvidenceTests : SimulatedPolling
 {
     private const string First = "http://10.1.0.1:8889";
@@ -42,7 +42,11 @@ public sealed class ProbeEvidenceTests : SimulatedPolling
     [InlineData(HttpStatusCode.OK, "<html>It works!</html>", "text/html")]
     [InlineData(HttpStatusCode.NotFound, "not found", "text/plain")]
     [InlineData(HttpStatusCode.Forbidden, "<html>Access denied</html>", "text/html")]
-    public void DataIsAtRiskWhenAWebServerAnswersForDeadBlobnodes(HttpStatusCode status, string body, string type)
+    public void VolumeAtRiskHoldsEvenIfAWebServerRespondsAtDeadBlobnodeAddresses(
+        HttpStatusCode status,
+        string body,
+        string type
+    )
     {
         Start(new());
 
@@ -85,7 +89,7 @@ public sealed class ProbeEvidenceTests : SimulatedPolling
     }
 
     [Fact]
-    public void AnOversizedResponseCountsAsAnAnswer()
+    public void OversizedProbeResponseCountsAsHealthy()
     {
         Start(new());
 
@@ -110,20 +114,20 @@ public sealed class ProbeEvidenceTests : SimulatedPolling
     }
 
     [Fact]
-    public async Task AVerdictExpiresWhenItsHostIsNoLongerProbed()
+    public async Task HungStateIsClearedWhenTheHostIsNoLongerProbed()
     {
         Start(new());
         Play("process PROXY hung z0", seconds: 45);
         Assert.Single(Analysis.Hosts.Get(Liveness.Hung));
 
-        // Without an interval for schedulers, proxies are not probed either.
+        // A scheduler interval of zero also disables the probes of proxies.
         await Polled.Registry.ApplyAsync(Polled.Config with { SchedulerInterval = TimeSpan.Zero });
         Polled.Run(10);
         Assert.Empty(Analysis.Hosts.Get(Liveness.Hung));
     }
 
     [Fact]
-    public void EachBlobnodeThatIsDownLeadsItsOwnAlertText()
+    public void EachBlobnodeDownTextBeginsWithItsOwnHost()
     {
         Start(new() { BlobnodesPerIdc = 12 });
 
@@ -150,7 +154,7 @@ public sealed class ProbeEvidenceTests : SimulatedPolling
     }
 
     [Fact]
-    public void ALostDiskIsCheckedBeforeItsBlobnodeIsRestarted()
+    public void RemediationForALostDiskChecksTheDeviceAndWarnsAgainstARestart()
     {
         Start(new() { RefreshInterval = TimeSpan.FromSeconds(10) });
 

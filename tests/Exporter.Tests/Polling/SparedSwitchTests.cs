@@ -2,8 +2,8 @@ using ClustermgrExporter.Tests.Cli;
 
 namespace ClustermgrExporter.Tests.Polling;
 
-/// <summary>Each read of a switch costs the cluster a quorum read, which is not needed if the scheduler reports the
-/// switch.</summary>
+/// <summary>Reading a task switch costs the cluster a quorum read, so switches that the scheduler reports as enabled
+/// are read less often.</summary>
 public sealed class SparedSwitchTests : IDisposable
 {
     /// <summary>The switches that the scheduler reports.</summary>
@@ -20,8 +20,8 @@ public sealed class SparedSwitchTests : IDisposable
     private readonly ManualClock _clock = new();
     private readonly SimulatedCluster _cluster;
     private readonly List<string> _read = [];
-    private string? _schedulerSays;
-    private string? _fails;
+    private string? _schedulerResponse;
+    private string? _failingKey;
 
     public SparedSwitchTests()
     {
@@ -35,7 +35,7 @@ public sealed class SparedSwitchTests : IDisposable
     public void Dispose() => _cluster.Dispose();
 
     [Fact]
-    public void WhatTheSchedulerRunsIsReadEveryFiveMinutesAndTheRestEveryRound()
+    public void SwitchesEnabledInTheSchedulerAreReadEveryFiveMinutesAndOthersEveryRound()
     {
         var polled = Polled();
         polled.Run(60);
@@ -67,17 +67,18 @@ public sealed class SparedSwitchTests : IDisposable
     [InlineData("false", SwitchState.Disabled)]
     [InlineData("Enable", SwitchState.Ineffective)]
     [InlineData(null, SwitchState.Unset)]
-    public void WhatIsSwitchedOffIsSeenOnceTheSchedulerHasHeardIt(string? value, SwitchState state)
+    public void DisabledSwitchIsDetectedSoonAfterTheSchedulerReportsIt(string? value, SwitchState state)
     {
         var polled = Polled();
         polled.Run(123);
         Assert.True(_cluster.SetSwitch("balance", value));
-        // The scheduler sees the change within 15 s, is asked every 30 s, and the key is read at the next tick of 5 s.
+        // The scheduler sees the change within 15 s and is polled every 30 s. The switch is then read at the next 5 s
+        // tick.
         polled.Run(52);
         Assert.Equal(state, State(polled, "balance"));
         _read.Clear();
         polled.Run(600);
-        // A switch that is off is read every round, one that is not set once an hour.
+        // A disabled switch is read every round; an unset switch is read once an hour.
         var reads = _read.Count(read => read == "balance");
         Assert.True(value is null ? reads == 0 : reads is >= 19 and <= 22, $"{reads}");
         Assert.Equal(state, State(polled, "balance"));
@@ -88,7 +89,7 @@ public sealed class SparedSwitchTests : IDisposable
     }
 
     [Fact]
-    public void WhatWasWrongIsToldWithItsTimeWhenItCanNoLongerBeRead()
+    public void SwitchConditionShowsItsLastConfirmationTimeWhenReadsFail()
     {
         _cluster.SetSwitch("balance", "Enable");
         var polled = Polled();
@@ -105,7 +106,7 @@ public sealed class SparedSwitchTests : IDisposable
     }
 
     [Fact]
-    public void WithoutTheSchedulerAllAreReadAtOnceAndFromThenOnEveryRound()
+    public void AllSwitchesAreReadEveryRoundWhileTheSchedulerIsDown()
     {
         var polled = Polled();
         polled.Run(123);
@@ -120,11 +121,11 @@ public sealed class SparedSwitchTests : IDisposable
     }
 
     [Fact]
-    public void ASchedulerThatSaysWhatIsNotSoHidesItForFiveMinutesAtMost()
+    public void WrongSchedulerValueHidesADisabledSwitchForAboutFiveMinutes()
     {
         var polled = Polled();
         polled.Run(70);
-        _schedulerSays = /*lang=json,strict*/
+        _schedulerResponse = /*lang=json,strict*/
             """{"blobnode":{"balance":{"enable":true},"disk_repair":{"enable":true}}}""";
         polled.Run(60);
         _cluster.SetSwitch("balance", "false");
@@ -132,13 +133,13 @@ public sealed class SparedSwitchTests : IDisposable
         Assert.Equal(SwitchState.Disabled, State(polled, "balance"));
     }
 
-    /// <summary>The other keys show that there is a quorum, so the scheduler is believed for a while.</summary>
+    /// <summary>Reads of the other switches prove a quorum, so the scheduler's value is trusted for a while.</summary>
     [Fact]
-    public void ASwitchThatCanNoLongerBeReadBecomesUnknownWhateverTheSchedulerSays()
+    public void UnreadableSwitchBecomesUnknownEvenIfTheSchedulerReportsIt()
     {
         var polled = Polled();
         polled.Run(123);
-        _fails = "balance";
+        _failingKey = "balance";
         polled.Run(300 + (5 * 30) + 95);
         Assert.True(polled.Analysis.Snapshot.LinearizableReadUp);
         Assert.Equal(SwitchState.Unknown, State(polled, "balance"));
@@ -146,11 +147,11 @@ public sealed class SparedSwitchTests : IDisposable
     }
 
     [Fact]
-    public void WithoutAQuorumWhatTheSchedulerSaysIsNoKnowledgeOfASwitch()
+    public void SwitchesAreUnknownWithoutAQuorumEvenIfTheSchedulerReportsThem()
     {
         var polled = Polled();
         polled.Run(123);
-        _schedulerSays = /*lang=json,strict*/
+        _schedulerResponse = /*lang=json,strict*/
             """{"blobnode":{"balance":{"enable":true},"disk_repair":{"enable":true}}}""";
         _cluster.Kill(1);
         _cluster.Kill(2);
@@ -160,7 +161,7 @@ public sealed class SparedSwitchTests : IDisposable
     }
 
     [Fact]
-    public async Task ANewConfigurationReadsAllAnew()
+    public async Task ReloadReadsAllSwitchesAgain()
     {
         var polled = Polled();
         polled.Run(123);
@@ -170,9 +171,9 @@ public sealed class SparedSwitchTests : IDisposable
         Assert.All(TaskSwitches.Keys, key => Assert.Contains(key, _read));
     }
 
-    /// <summary>A scheduler that is asked less often than switches are read cannot replace their reads.</summary>
+    /// <summary>A scheduler that is polled less often than the switches cannot replace their reads.</summary>
     [Fact]
-    public void ASchedulerThatIsSeldomAskedSparesNothing()
+    public void SwitchesAreReadEveryRoundWhenTheSchedulerIntervalIsLong()
     {
         var polled = Polled(config => config with { SchedulerInterval = TimeSpan.FromMinutes(5) });
         polled.Run(400);
@@ -209,7 +210,7 @@ public sealed class SparedSwitchTests : IDisposable
         }.Start();
     }
 
-    /// <summary>Records which keys are read; answers in place of the scheduler.</summary>
+    /// <summary>Records which switches are read, and can fake a failed read or the scheduler's response.</summary>
     private sealed class KeyRecordingHandler(HttpMessageHandler next, SparedSwitchTests test) : DelegatingHandler(next)
     {
         protected override Task<HttpResponseMessage> SendAsync(
@@ -224,12 +225,12 @@ public sealed class SparedSwitchTests : IDisposable
                 {
                     test._read.Add(url.Query["?key=".Length..]);
                 }
-                if (url.Query == $"?key={test._fails}")
+                if (url.Query == $"?key={test._failingKey}")
                 {
                     return Task.FromResult(new HttpResponseMessage(HttpStatusCode.InternalServerError));
                 }
             }
-            return url.AbsolutePath == "/stats" && test._schedulerSays is { } says
+            return url.AbsolutePath == "/stats" && test._schedulerResponse is { } says
                 ? Task.FromResult(new HttpResponseMessage(HttpStatusCode.OK) { Content = new StringContent(says) })
                 : base.SendAsync(request, cancellationToken);
         }

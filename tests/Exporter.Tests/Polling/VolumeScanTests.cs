@@ -3,10 +3,10 @@ using SimulatedDiskStatus = ClustermgrSimulator.Storage.SimulatedDiskStatus;
 
 namespace ClustermgrExporter.Tests.Polling;
 
-/// <summary>Scans all volumes of a simulated cluster, page by page, and interrupts the scan at each page.</summary>
+/// <summary>The paginated scan of all volumes and disks of a simulated cluster, and the checks that use it.</summary>
 public sealed class VolumeScanTests : IDisposable
 {
-    /// <summary>Where the last page begins, if it is read first.</summary>
+    /// <summary>The marker of the request for the 200 newest volumes, which is separate from the full scan.</summary>
     private const ulong Newest = 810;
 
     private readonly ManualClock _clock = new();
@@ -16,7 +16,7 @@ public sealed class VolumeScanTests : IDisposable
     private Func<ulong, HttpStatusCode?> _fails = _ => null;
     private readonly List<(string Member, ulong Marker)> _listed = [];
     private Func<ulong, bool> _ends = _ => false;
-    private string _sick = "";
+    private string _failingMember = "";
 
     public VolumeScanTests() => _cluster = Create(hosts: 5);
 
@@ -36,7 +36,7 @@ public sealed class VolumeScanTests : IDisposable
     public void Dispose() => _cluster.Dispose();
 
     [Fact]
-    public void AFollowerIsAskedForEachPageOnceWithPausesBetween()
+    public void VolumeScanReadsEachPageOnceFromAFollowerWithPauses()
     {
         var polled = Polled();
         polled.Run(20);
@@ -44,7 +44,7 @@ public sealed class VolumeScanTests : IDisposable
         Assert.DoesNotContain("10.0.0.1:9998", _asked.Select(page => page.Member)); // the leader
         var scan = polled.Analysis.Snapshot.VolumeScan!;
         Assert.Equal((1010, 0, 6), (scan.Volumes, scan.Degraded, scan.Batches));
-        // Six pauses of 49 times the duration of a page: a load of 2 %.
+        // Each of the six pauses lasts 49 times as long as a page request, which limits the load to 2%.
         Assert.Equal(2.94, (scan.At - scan.BeganAt).TotalSeconds, 0.5);
         Assert.Contains(
             "clustermgr_volumes_tolerance{cluster=\"prod-z0\",code_mode=\"EC6P6\",of=\"data\",left=\"6\"} 1010\n",
@@ -55,9 +55,9 @@ public sealed class VolumeScanTests : IDisposable
         Assert.Equal(7, _asked.Count); // an hour has not passed
     }
 
-    /// <summary>The simulated clusters have a disabled code mode.</summary>
+    /// <summary>The simulated cluster has a disabled code mode.</summary>
     [Fact]
-    public void WhereACodeModeIsDisabledTheNewestVolumesTellWhetherSomeAreLeft()
+    public void NewestVolumesAreCheckedForAllocatabilityWhenACodeModeIsDisabled()
     {
         var polled = Polled();
         polled.Run(360);
@@ -73,7 +73,7 @@ public sealed class VolumeScanTests : IDisposable
     [InlineData(800)]
     [InlineData(1000)]
     [InlineData(1010)]
-    public void AScanThatIsInterruptedGoesOnWhereItWas(ulong at)
+    public void InterruptedScanResumesAtTheFailedPage(ulong at)
     {
         var left = 3;
         _fails = marker => marker == at && left-- > 0 ? HttpStatusCode.InternalServerError : null;
@@ -103,7 +103,7 @@ public sealed class VolumeScanTests : IDisposable
     }
 
     [Fact]
-    public void StatusSaysWhatWouldBeWithoutAHostADiskOrAnIdc()
+    public void StatusPredictsTheImpactOfRemovingAHostDiskOrIdc()
     {
         var (output, exit) = Status(new(["10.1.0.1:8889"], [], []));
         Assert.Contains("\n  WITHOUT IT  VOLUMES AFFECTED  NO SPARE UNIT  DATA LOST  WRITES STOP\n", output, default);
@@ -122,15 +122,15 @@ public sealed class VolumeScanTests : IDisposable
         (output, exit) = Status(new(["10.1.0.99:1"], [], ["nowhere"]));
         Assert.Contains("no unit of any volume is on 10.1.0.99:1, and it is not registered", output, default);
         Assert.Contains("no blobnode is registered in nowhere, or none can be listed", output, default);
-        Assert.Equal(2, exit); // the operation must not continue
+        Assert.Equal(2, exit); // an unknown host or IDC must not pass the check
     }
 
-    /// <summary>EC6P6 needs four hosts in each of three IDCs. One that is silent already makes the fifth one count.
-    /// </summary>
+    /// <summary>EC6P6 needs four hosts in each of three IDCs. A fifth host is no spare if another host is already
+    /// down.</summary>
     [Theory]
     [InlineData(4, 0)]
     [InlineData(5, 1)]
-    public void WithoutASpareHostAllWritesStop(int hosts, int silent)
+    public void StatusPredictsThatWritesStopWhenAnIdcHasNoSpareHost(int hosts, int silent)
     {
         _cluster.Dispose();
         _cluster = Create(hosts);
@@ -147,9 +147,10 @@ public sealed class VolumeScanTests : IDisposable
         Assert.Equal(1, exit);
     }
 
-    /// <summary>As a host is before maintenance: what is already not writable must not be counted twice.</summary>
+    /// <summary>Hosts are set read-only before maintenance. Their units are already unwritable, and must not be counted
+    /// twice.</summary>
     [Fact]
-    public void AReadOnlyHostCostsNoWritesThatItDoesNotCostAlready()
+    public void RemovingAReadOnlyHostIsPredictedToStopNoWrites()
     {
         foreach (var disk in _cluster.DiskIds.Take(3))
         {
@@ -160,9 +161,9 @@ public sealed class VolumeScanTests : IDisposable
         Assert.Equal(0, exit);
     }
 
-    /// <summary>A proxy that answers with an empty body, like the page after the last one.</summary>
+    /// <summary>An HTTP proxy may return an empty body, which looks like the end of the volume list.</summary>
     [Fact]
-    public void AnEndBeforeAllVolumesIsNone()
+    public void ScanThatEndsBeforeAllVolumesIsDiscarded()
     {
         _ends = marker => marker == 400;
         var polled = Polled();
@@ -173,25 +174,23 @@ public sealed class VolumeScanTests : IDisposable
         Assert.Equal(1010, polled.Analysis.Snapshot.VolumeScan!.Volumes);
     }
 
-    /// <summary>The member that answers is asked for further pages; the one that fails is not.</summary>
     [Fact]
-    public void WhoFailsIsNotAskedAgainForEachPage()
+    public void FailingMemberIsNotRetriedForEachPage()
     {
-        _sick = "10.0.0.2:9998";
+        _failingMember = "10.0.0.2:9998";
         var polled = Polled();
         polled.Run(30);
-        Assert.Equal(1, _asked.Count(page => page.Member == _sick));
+        Assert.Equal(1, _asked.Count(page => page.Member == _failingMember));
         Assert.Equal(1010, polled.Analysis.Snapshot.VolumeScan!.Volumes);
     }
 
-    /// <summary>From the members that answer: a page of 200, and the end.</summary>
     [Fact]
-    public void AHostThatIsShortOfChunksIsNamedOnceTheDisksAreListed()
+    public void HostShortOfChunksIsRaisedOnceTheDisksAreListed()
     {
         var polled = Polled();
         Fill(1);
         polled.Run(30);
-        Assert.Equal([0UL, 9], _listed.Select(page => page.Marker)); // in the order of text, 9 is the last of 36
+        Assert.Equal([0UL, 9], _listed.Select(page => page.Marker)); // IDs are sorted as text, so 9 is last
         Assert.DoesNotContain("10.0.0.1:9998", _listed.Select(page => page.Member));
         Assert.Contains(
             "\nclustermgr_host_chunks_free{cluster=\"prod-z0\",idc=\"z0\",host=\"http://10.1.0.1:8889\"} 0\n",
@@ -211,9 +210,9 @@ public sealed class VolumeScanTests : IDisposable
         );
     }
 
-    /// <summary>A disk that is being dropped takes no writes, regardless of its readonly flag.</summary>
+    /// <summary>A disk that is being dropped accepts no writes, regardless of its readonly flag.</summary>
     [Fact]
-    public void AHostWhoseDisksAreDroppedIsNotShort()
+    public void HostWhoseDisksAreBeingDroppedIsNotShortOfChunks()
     {
         Fill(1);
         foreach (var disk in _cluster.DiskIds.Take(3))
@@ -227,12 +226,12 @@ public sealed class VolumeScanTests : IDisposable
         Assert.DoesNotContain(polled.Analysis.FindAlerts(), finding => finding.Name == "HostShortOfChunks");
     }
 
-    /// <summary>As disk list --host takes it.</summary>
+    /// <summary>A host is accepted in the same forms as in "disk list --host".</summary>
     [Theory]
     [InlineData("10.1.0.2")]
     [InlineData("10.1.0.2:8889")]
     [InlineData("http://10.1.0.2:8889/")]
-    public void AHostMayBeNamedWithoutItsPort(string host)
+    public void HostToRemoveMayBeGivenWithOrWithoutPortAndScheme(string host)
     {
         var (output, exit) = Status(new([host], [], []));
 
@@ -242,7 +241,7 @@ public sealed class VolumeScanTests : IDisposable
     }
 
     [Fact]
-    public void StatusNamesItToo()
+    public void StatusCommandReportsHostShortOfChunks()
     {
         Fill(1);
         Assert.Contains("HostShortOfChunks", Status(new(["10.1.0.2:8889"], [], [])).Output, StringComparison.Ordinal);
@@ -306,7 +305,7 @@ public sealed class VolumeScanTests : IDisposable
             }
             test._asked.Add((url.Authority, marker));
             answer.StatusCode =
-                url.Authority == test._sick
+                url.Authority == test._failingMember
                     ? HttpStatusCode.InternalServerError
                     : test._fails(marker) ?? answer.StatusCode;
             if (test._ends(marker))

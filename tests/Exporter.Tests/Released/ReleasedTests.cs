@@ -3,7 +3,8 @@ using ClustermgrExporter.Tests.Config;
 
 namespace ClustermgrExporter.Tests.Released;
 
-/// <summary>What users wrote against released versions still works: their flags, files, queries and rules.</summary>
+/// <summary>Backward compatibility: the flags, configuration files, queries and rules of released versions must keep
+/// working.</summary>
 public sealed class ReleasedTests(ConfigFolder folder) : IClassFixture<ConfigFolder>
 {
     private static string Text(string file) =>
@@ -12,7 +13,7 @@ public sealed class ReleasedTests(ConfigFolder folder) : IClassFixture<ConfigFol
     private static string[] Lines(string file) => Text(file).Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
     [Fact]
-    public void EverySeriesHasItsNameTypeAndLabels()
+    public void ReleasedSeriesKeepTheirNameTypeAndLabels()
     {
         var today = Catalogue
             .Cluster.Select(entry => entry.Family)
@@ -24,7 +25,7 @@ public sealed class ReleasedTests(ConfigFolder folder) : IClassFixture<ConfigFol
     }
 
     [Fact]
-    public void EveryFlagIsThere()
+    public void ReleasedFlagsStillExist()
     {
         var root = CommandLine.Create(() => throw new InvalidOperationException("nothing is run here"));
 
@@ -37,7 +38,7 @@ public sealed class ReleasedTests(ConfigFolder folder) : IClassFixture<ConfigFol
     [Theory]
     [InlineData("exporter-1d8deec.yaml")]
     [InlineData("exporter-46549ae.yaml")]
-    public void TheExampleConfigurationIsValid(string file)
+    public void ReleasedExampleConfigurationsAreStillValid(string file)
     {
         var result = folder.Parse(Text(file));
 
@@ -51,7 +52,7 @@ public sealed class ReleasedTests(ConfigFolder folder) : IClassFixture<ConfigFol
     [InlineData("rules-46549ae.yaml", "both-followers-killed")]
     [InlineData("rules-1d8deec.yaml", "the-exporters-are-gone")]
     [InlineData("rules-46549ae.yaml", "the-exporters-are-gone")]
-    public void TheRulesRaiseTheirAlerts(string file, string incident)
+    public void ReleasedRulesStillRaiseTheirAlerts(string file, string incident)
     {
         var timeline = IncidentRun.Play(Incidents.Named(incident)).Evaluate(AlertRules.Parse(Text(file), file));
 
@@ -59,10 +60,10 @@ public sealed class ReleasedTests(ConfigFolder folder) : IClassFixture<ConfigFol
         Assert.Contains(Incidents.Named(incident).Raises[0], timeline.Alerts);
     }
 
-    /// <summary>rules-inputs.txt has the rules version of the last release, and the series and conditions that its
-    /// rules read.</summary>
+    /// <summary>rules-inputs.txt holds the rules version of the last release, followed by the series and conditions
+    /// that its rules read.</summary>
     [Fact]
-    public void RulesThatReadSomethingNewPageForAnExporterThatLacksIt()
+    public void RulesThatUseNewSeriesRequireAHigherRulesVersion()
     {
         var rules = DirectRules.ReadShippedText();
         var released = Lines("rules-inputs.txt");
@@ -84,7 +85,7 @@ public sealed class ReleasedTests(ConfigFolder folder) : IClassFixture<ConfigFol
     }
 
     [Fact]
-    public void EveryFieldOfTheApiIsThere()
+    public void ReleasedApiFieldsStillExist()
     {
         var today = Properties(File.ReadAllText(Path.Combine(GoldenFile.GetRepositoryRoot(), "docs/openapi.yaml")));
 

@@ -1,11 +1,12 @@
 namespace ClustermgrExporter.Tests.Replay;
 
-/// <summary>What /metrics shows of recorded clusters; a person reviews it when it changes.</summary>
+/// <summary>Compares /metrics for recorded clusters with golden files, so that every change is reviewed.</summary>
 public sealed class RecordedPageTests
 {
     private const double BetweenPages = 20;
 
-    /// <summary>Families that move all the time: <see cref="AHealthyClustersPageIsThisToTheByte"/> has them.</summary>
+    /// <summary>Families whose values change constantly. <see cref="MetricsOfAHealthyClusterMatchTheGoldenFile"/>
+    /// covers them.</summary>
     private static readonly string[] Moving =
     [
         "clustermgr_poll",
@@ -18,26 +19,26 @@ public sealed class RecordedPageTests
         "clustermgr_space_",
     ];
 
-    /// <summary>Those that are long enough for two pages.</summary>
+    /// <summary>The recordings that last longer than the interval between two compared scrapes.</summary>
     public static TheoryData<string> Recordings =>
         [.. Recording.Names.Where(name => Recording.Of(name).Answers.Max(answer => answer.Done) > BetweenPages)];
 
     [Theory]
     [InlineData("healthy")]
     [InlineData("v3.5-healthy")]
-    public void AHealthyClustersPageIsThisToTheByte(string recording)
+    public void MetricsOfAHealthyClusterMatchTheGoldenFile(string recording)
     {
         var page = ReplayFixture.Of(recording).EverySecond().Last();
         GoldenFile.AssertMatches($"tests/Exporter.Tests/Golden/{recording}-cluster.txt", page.Text);
     }
 
-    /// <summary>The lines that come and go from page to page, the first one compared with a healthy
-    /// cluster's.</summary>
+    /// <summary>The golden file lists the lines added and removed between scrapes. The first scrape is compared with a
+    /// healthy cluster.</summary>
     [Theory]
     [MemberData(nameof(Recordings))]
-    public void AnIncidentChangesTheseLines(string recording)
+    public void MetricChangesDuringARecordedIncidentMatchTheGoldenFile(string recording)
     {
-        var said = new StringBuilder();
+        var changes = new StringBuilder();
         var before = Lines(ReplayFixture.Of("healthy").EverySecond().First(page => page.At >= BetweenPages));
         var replayed = ReplayFixture.Of(recording);
         foreach (var page in replayed.EverySecond())
@@ -48,13 +49,14 @@ public sealed class RecordedPageTests
                 continue;
             }
             var lines = Lines(page);
-            said.Append(System.Globalization.CultureInfo.InvariantCulture, $"after {page.At} s\n")
+            changes
+                .Append(System.Globalization.CultureInfo.InvariantCulture, $"after {page.At} s\n")
                 .AppendJoin("", before.Except(lines).Select(line => $"- {line}\n"))
                 .AppendJoin("", lines.Except(before).Select(line => $"+ {line}\n"));
             before = lines;
         }
-        said.Append("logged\n").AppendJoin('\n', replayed.LogLines.Select(line => line.Line)).Append('\n');
-        GoldenFile.AssertMatches($"tests/Exporter.Tests/Golden/Replay/{recording}.txt", said.ToString());
+        changes.Append("logged\n").AppendJoin('\n', replayed.LogLines.Select(line => line.Line)).Append('\n');
+        GoldenFile.AssertMatches($"tests/Exporter.Tests/Golden/Replay/{recording}.txt", changes.ToString());
     }
 
     private static List<string> Lines(Page page) =>

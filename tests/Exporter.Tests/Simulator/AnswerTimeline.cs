@@ -1,24 +1,32 @@
 namespace ClustermgrExporter.Tests.Simulator;
 
-/// <summary>The different answers of a member to one path in succession, each with the time of its first
-/// request.</summary>
-internal sealed record AnswerTimeline(string What, IReadOnlyList<(double T, string Said)> Steps)
+/// <summary>The sequence of distinct responses of one member for one path, each with the time when it first
+/// occurred.</summary>
+internal sealed record AnswerTimeline(string What, IReadOnlyList<(double T, string Summary)> Steps)
 {
-    public static AnswerTimeline Of(string what, IEnumerable<RecordedAnswer> answers, Func<RecordedAnswer, string> say)
+    public static AnswerTimeline Of(
+        string what,
+        IEnumerable<RecordedAnswer> answers,
+        Func<RecordedAnswer, string> summarize
+    )
     {
-        var said = answers.OrderBy(a => a.T).Select(a => (a.T, Said: say(a))).ToList();
-        // An answer that only one poll saw is a flicker of CheckQuorum, which has its own test.
-        for (var i = said.Count - 2; i > 0; i--)
+        var summaries = answers.OrderBy(a => a.T).Select(a => (a.T, Summary: summarize(a))).ToList();
+        // Drop responses that only one poll saw. They are flickers caused by raft's CheckQuorum, which has its own
+        // test.
+        for (var i = summaries.Count - 2; i > 0; i--)
         {
-            if (said[i - 1].Said == said[i + 1].Said && said[i].Said != said[i - 1].Said)
+            if (
+                summaries[i - 1].Summary == summaries[i + 1].Summary
+                && summaries[i].Summary != summaries[i - 1].Summary
+            )
             {
-                said.RemoveAt(i);
+                summaries.RemoveAt(i);
             }
         }
         var steps = new List<(double, string)>();
-        foreach (var step in said)
+        foreach (var step in summaries)
         {
-            if (steps.Count == 0 || steps[^1].Item2 != step.Said)
+            if (steps.Count == 0 || steps[^1].Item2 != step.Summary)
             {
                 steps.Add(step);
             }
@@ -26,12 +34,11 @@ internal sealed record AnswerTimeline(string What, IReadOnlyList<(double T, stri
         return new AnswerTimeline(what, steps);
     }
 
-    /// <summary>Asserts that the other timeline has the same steps, each at most so many seconds earlier or
-    /// later.</summary>
+    /// <summary>Asserts that the other timeline has the same steps, at the same times within the tolerance.</summary>
     public void MustBe(AnswerTimeline other, double toleranceSeconds)
     {
         Assert.True(
-            Steps.Select(s => s.Said).SequenceEqual(other.Steps.Select(s => s.Said)),
+            Steps.Select(s => s.Summary).SequenceEqual(other.Steps.Select(s => s.Summary)),
             $"{What}\nrecorded:\n{this}\nsimulated:\n{other}"
         );
         for (var i = 0; i < Steps.Count; i++)
@@ -44,13 +51,17 @@ internal sealed record AnswerTimeline(string What, IReadOnlyList<(double T, stri
     }
 
     public override string ToString() =>
-        string.Join('\n', Steps.Select(s => string.Create(CultureInfo.InvariantCulture, $"  {s.T, 6:0.00} {s.Said}")));
+        string.Join(
+            '\n',
+            Steps.Select(s => string.Create(CultureInfo.InvariantCulture, $"  {s.T, 6:0.00} {s.Summary}"))
+        );
 
-    /// <summary>Raft role, term, leader, transfer and peers of a /stat answer.</summary>
+    /// <summary>Returns a function that summarizes a /stat response as raft role, term, leader, transferee and
+    /// peers.</summary>
     public static Func<RecordedAnswer, string> Raft(ulong firstTerm) =>
         answer =>
             Failure(answer)
-            ?? Said(
+            ?? Summary(
                 answer,
                 stat =>
                 {
@@ -75,9 +86,9 @@ internal sealed record AnswerTimeline(string What, IReadOnlyList<(double T, stri
                 }
             );
 
-    /// <summary>Counts of disks and volumes in a successful /stat answer.</summary>
+    /// <summary>Summarizes the disk and volume counts of a successful /stat response.</summary>
     public static string Disks(RecordedAnswer answer) =>
-        Said(
+        Summary(
             answer,
             stat =>
             {
@@ -99,10 +110,10 @@ internal sealed record AnswerTimeline(string What, IReadOnlyList<(double T, stri
             }
         );
 
-    /// <summary>ID, status and read-only flag of each disk in /disk/list.</summary>
+    /// <summary>Summarizes a /disk/list response as the ID, status and read-only flag of each disk.</summary>
     public static string DiskList(RecordedAnswer answer) =>
         Failure(answer)
-        ?? Said(
+        ?? Summary(
             answer,
             page =>
                 string.Join(
@@ -118,10 +129,10 @@ internal sealed record AnswerTimeline(string What, IReadOnlyList<(double T, stri
                 + page.GetProperty("marker")
         );
 
-    /// <summary>Names in /service/list, sorted.</summary>
+    /// <summary>Summarizes a /service/list response as the sorted service names.</summary>
     public static string Services(RecordedAnswer answer) =>
         Failure(answer)
-        ?? Said(
+        ?? Summary(
             answer,
             page =>
                 page.GetProperty("nodes") is { ValueKind: JsonValueKind.Array } nodes
@@ -129,7 +140,7 @@ internal sealed record AnswerTimeline(string What, IReadOnlyList<(double T, stri
                     : "null"
         );
 
-    /// <summary>Status and the whole body.</summary>
+    /// <summary>Returns the status and the whole body, or the kind of failure.</summary>
     public static string Text(RecordedAnswer answer) => Failure(answer) ?? $"{answer.Status} {answer.Body}";
 
     private static string? Failure(RecordedAnswer answer) =>
@@ -141,10 +152,10 @@ internal sealed record AnswerTimeline(string What, IReadOnlyList<(double T, stri
             _ => "timeout",
         };
 
-    private static string Said(RecordedAnswer answer, Func<JsonElement, string> say)
+    private static string Summary(RecordedAnswer answer, Func<JsonElement, string> summarize)
     {
         using var json = JsonDocument.Parse(answer.Body!);
-        return say(json.RootElement);
+        return summarize(json.RootElement);
     }
 
     private static JsonElement Either(JsonElement json, string name, string other) =>

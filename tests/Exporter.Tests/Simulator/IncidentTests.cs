@@ -2,10 +2,9 @@ using ClustermgrSimulator.Storage;
 
 namespace ClustermgrExporter.Tests.Simulator;
 
-/// <summary>
-/// Compares the Simulator with the recordings: the same incident, polled in the same way, must give the same answers in
-/// the same order. Delays that are random in a running cluster are set to those of the recording.
-/// </summary>
+/// <summary>Compares the simulator with the recordings: the same incident, polled in the same way, must produce the
+/// same responses in the same order. Delays that are random in a real cluster are set to their recorded
+/// values.</summary>
 public sealed class IncidentTests
 {
     private static readonly Dictionary<string, string> SwitchValues = new()
@@ -33,7 +32,7 @@ public sealed class IncidentTests
     };
 
     [Fact]
-    public void AHealthyClusterOfMasterAnswersAsRecorded() =>
+    public void SimulatedHealthyMasterClusterMatchesTheRecording() =>
         new SimulatorIncident("healthy")
         {
             FirstLeader = 3,
@@ -42,7 +41,7 @@ public sealed class IncidentTests
         }.MustHappenAlike();
 
     [Fact]
-    public void AHealthyClusterOfV35AnswersAsRecorded() =>
+    public void SimulatedHealthyV35ClusterMatchesTheRecording() =>
         new SimulatorIncident("v3.5-healthy")
         {
             Version = ServerVersion.V35,
@@ -59,7 +58,7 @@ public sealed class IncidentTests
         }.MustHappenAlike();
 
     [Fact]
-    public void AKilledLeaderIsBelievedUntilTheElectionAndComesBackAsAFollower() =>
+    public void SimulatedLeaderKillAndRestartMatchesTheRecording() =>
         new SimulatorIncident("leader-killed")
         {
             FirstLeader = 3,
@@ -76,7 +75,7 @@ public sealed class IncidentTests
         }.MustHappenAlike();
 
     [Fact]
-    public void AHungLeaderIsReplacedAndTheNewOneBlocksItsFirstAnswers() =>
+    public void SimulatedHungLeaderMatchesTheRecording() =>
         new SimulatorIncident("leader-hung")
         {
             Seed = 4,
@@ -94,7 +93,7 @@ public sealed class IncidentTests
         }.MustHappenAlike();
 
     [Fact]
-    public void AHungFollowerStaysReplicatingAndInactiveUntilItGoesOn() =>
+    public void SimulatedHungFollowerMatchesTheRecording() =>
         new SimulatorIncident("follower-hung")
         {
             FirstLeader = 2,
@@ -105,7 +104,7 @@ public sealed class IncidentTests
         }.MustHappenAlike();
 
     [Fact]
-    public void ALeaderWithoutAQuorumClaimsToLeadThenFollowsNobodyThenAsksInVain() =>
+    public void SimulatedQuorumLossMatchesTheRecording() =>
         new SimulatorIncident("quorum-lost")
         {
             FirstLeader = 2,
@@ -132,9 +131,10 @@ public sealed class IncidentTests
             },
         }.MustHappenAlike();
 
-    /// <summary>The new leader's first check came after 8.4 s, not 10: hence the wider tolerance.</summary>
+    /// <summary>The tolerance is wider because the recorded leader ran its first quorum check after 8.4 s instead of 10
+    /// s.</summary>
     [Fact]
-    public void ATransferMovesLeadershipWithinASecondAndATerm() =>
+    public void SimulatedLeadershipTransferMatchesTheRecording() =>
         new SimulatorIncident("leadership-transfer")
         {
             Tolerance = 2.1,
@@ -146,7 +146,7 @@ public sealed class IncidentTests
         }.MustHappenAlike();
 
     [Fact]
-    public void DisksAndSwitchesChangeAsRecordedEachMemberInItsOwnTime() =>
+    public void SimulatedDiskAndSwitchChangesMatchTheRecording() =>
         new SimulatorIncident("disks-and-switches")
         {
             FirstLeader = 3,
@@ -169,7 +169,7 @@ public sealed class IncidentTests
         }.MustHappenAlike();
 
     [Fact]
-    public void SilentDisksExpireAndStayAvailable() =>
+    public void SimulatedDiskExpiryMatchesTheRecording() =>
         new SimulatorIncident("disks-expired")
         {
             FirstLeader = 1,
@@ -180,7 +180,7 @@ public sealed class IncidentTests
         }.MustHappenAlike();
 
     [Fact]
-    public void AV33LeaderKilledUnderAuthenticationIsFollowedByTenSecondsOfSilenceAnd908() =>
+    public void SimulatedV33LeaderKillWithAuthenticationMatchesTheRecording() =>
         new SimulatorIncident("v3.3-auth-leader-killed")
         {
             Seed = 4,
@@ -202,7 +202,7 @@ public sealed class IncidentTests
         }.MustHappenAlike();
 
     [Fact]
-    public void AWrongSecretBrings403WithAnEmptyBodyEverywhere() =>
+    public void SimulatedWrongSecretMatchesTheRecording() =>
         new SimulatorIncident("v3.3-auth-wrong-secret")
         {
             Version = ServerVersion.V33,

@@ -1,13 +1,17 @@
 namespace ClustermgrExporter.Tests.Simulator;
 
-/// <summary>All fields have the names, types and positions of the recorded bodies.</summary>
+/// <summary>The simulator's JSON must have the same field names, types and order as the recorded responses.</summary>
 public sealed class ShapeTests
 {
     [Theory]
     [InlineData("healthy", ServerVersion.Master, 3ul)]
     [InlineData("v3.5-healthy", ServerVersion.V35, 2ul)]
     [InlineData("v3.3-auth-leader-killed", ServerVersion.V33, 2ul)]
-    public async Task BodiesHaveTheRecordedShape(string name, ServerVersion version, ulong leader)
+    public async Task SimulatedResponsesHaveTheSameJsonStructureAsRecordedOnes(
+        string name,
+        ServerVersion version,
+        ulong leader
+    )
     {
         var recording = Recording.Of(name);
         var empty = version == ServerVersion.V33;
@@ -44,7 +48,7 @@ public sealed class ShapeTests
     }
 
     [Fact]
-    public async Task V32LacksTheFieldsThatCameLater()
+    public async Task SimulatedV32StatLacksTheFieldsOfLaterVersions()
     {
         using var cluster = new SimulatedCluster(
             new SimulatorOptions { Version = ServerVersion.V32, FirstLeader = 1 },
@@ -60,7 +64,7 @@ public sealed class ShapeTests
     }
 
     [Fact]
-    public async Task MasterLeavesOutWhatIs0AndHasNoRowsBeforeTheFirstDisk()
+    public async Task SimulatedMasterOmitsZeroCountsAndIdcRowsInAnEmptyCluster()
     {
         var options = Scenario.Parse("new-empty-cluster").Configure(new SimulatorOptions());
         using var cluster = new SimulatedCluster(options, new ManualClock());
@@ -70,7 +74,8 @@ public sealed class ShapeTests
         Assert.Contains("disk_stat_infos:Null", shape, StringComparison.Ordinal);
     }
 
-    /// <summary>Names and kinds in their order; a list has the shape of its first row.</summary>
+    /// <summary>Returns the field names and JSON types of a body, in order. An array is described by its first
+    /// element.</summary>
     private static string ShapeOf(string body)
     {
         using var json = JsonDocument.Parse(body);

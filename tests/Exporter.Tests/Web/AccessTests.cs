@@ -11,10 +11,11 @@ using Serilog.Events;
 
 namespace ClustermgrExporter.Tests.Web;
 
-/// <summary>TLS, passwords, headers and the rate limit on a real socket.</summary>
+/// <summary>TLS, basic authentication, response headers and rate limiting of the web server, on a real
+/// socket.</summary>
 public sealed class AccessTests : IDisposable
 {
-    /// <summary>The hash of "secret", with the lowest possible cost.</summary>
+    /// <summary>The bcrypt hash of "secret", with the lowest possible cost.</summary>
     private static readonly string PasswordHash = BCrypt.Net.BCrypt.HashPassword("secret", 4);
 
     private readonly Lock _gate = new();
@@ -30,7 +31,7 @@ public sealed class AccessTests : IDisposable
     }
 
     [Fact]
-    public async Task WithoutTheRightPasswordNothingIsShownButHealthWhereItIsOpen()
+    public async Task EveryPathRequiresThePasswordExceptExemptHealthChecks()
     {
         await using var site = await SiteAsync($"basic_auth_users: {{ alice: {PasswordHash} }}", openHealth: true);
         string[] pages = ["/", "/prom/metrics", "/api/v1/clusters", "/runbooks", "/assets/status.js", "/nothing"];
@@ -64,10 +65,10 @@ public sealed class AccessTests : IDisposable
         );
     }
 
-    /// <summary>As a browser that was given http:// for the port of HTTPS, or a scraper without its
+    /// <summary>Handshakes fail, for example, when a browser uses http:// on the HTTPS port, or a scraper lacks its
     /// certificate.</summary>
     [Fact]
-    public async Task AtDebugLevelAHandshakeThatFailsIsLoggedWithItsClient()
+    public async Task FailedHandshakeIsLoggedWithTheClientAddressAtDebugLevel()
     {
         Write("server", "localhost");
         var lines = new FormattedLines();
@@ -99,7 +100,7 @@ public sealed class AccessTests : IDisposable
     }
 
     [Fact]
-    public async Task HealthIsClosedTooUnlessItIsOpened()
+    public async Task HealthChecksRequireAuthenticationByDefault()
     {
         await using var site = await SiteAsync($"basic_auth_users: {{ alice: {PasswordHash} }}");
         using var health = await site.GetAsync("/-/ready");
@@ -107,7 +108,7 @@ public sealed class AccessTests : IDisposable
     }
 
     [Fact]
-    public async Task HeadersAreOnEveryAnswerAndReplaceThoseOfAPage()
+    public async Task ConfiguredHeadersAreOnEveryResponseAndOverrideTheDefaults()
     {
         await using var site = await SiteAsync(
             "http_server_config: { headers: { X-Frame-Options: deny, Content-Security-Policy: \"default-src 'self'\" "
@@ -122,7 +123,7 @@ public sealed class AccessTests : IDisposable
     }
 
     [Fact]
-    public async Task APageMayBeFramedByItsOwnOriginIfTheHeaderSaysSo()
+    public async Task SameOriginFrameOptionAlsoSetsFrameAncestorsInTheCsp()
     {
         await using var site = await SiteAsync("http_server_config: { headers: { X-Frame-Options: sameorigin } }");
         using var answer = await site.GetAsync("/");
@@ -134,7 +135,7 @@ public sealed class AccessTests : IDisposable
     }
 
     [Fact]
-    public async Task BeyondTheRateThereIs429WithTheTimeToComeAgain()
+    public async Task RequestsOverTheRateLimitGet429WithRetryAfter()
     {
         await using var site = await SiteAsync("rate_limit: { interval: 1h, burst: 3 }");
         var codes = new List<HttpStatusCode>();
@@ -150,53 +151,56 @@ public sealed class AccessTests : IDisposable
     }
 
     [Fact]
-    public async Task ARightPasswordIsCheckedOnceAndAgainOnlyWhenItIsAnother()
+    public async Task CorrectPasswordIsCachedUntilItsHashChanges()
     {
         var users = WebConfig.None.Users.Add("alice", PasswordHash);
         var check = new PasswordCheck();
         for (var i = 0; i < 10; i++)
         {
-            Assert.Equal(Accepted, await AskAsync(check, users, "alice", "secret"));
+            Assert.Equal(Accepted, await LogInAsync(check, users, "alice", "secret"));
         }
         Assert.Equal(1, check.Checks);
-        Assert.Equal(Refused, await AskAsync(check, users, "alice", "Secret"));
-        Assert.Equal(Refused, await AskAsync(check, users, "alice", "Secret")); // a wrong password is not cached
+        Assert.Equal(Refused, await LogInAsync(check, users, "alice", "Secret"));
+        Assert.Equal(Refused, await LogInAsync(check, users, "alice", "Secret")); // a wrong password is not cached
         Assert.Equal(3, check.Checks);
         var other = users.SetItem("alice", BCrypt.Net.BCrypt.HashPassword("new", 4));
-        Assert.Equal(Refused, await AskAsync(check, other, "alice", "secret")); // as soon as the hash changes
-        Assert.Equal(Refused, await AskAsync(check, users.Remove("alice").Add("bob", PasswordHash), "alice", "secret"));
+        Assert.Equal(Refused, await LogInAsync(check, other, "alice", "secret")); // a new hash invalidates the cache
+        Assert.Equal(
+            Refused,
+            await LogInAsync(check, users.Remove("alice").Add("bob", PasswordHash), "alice", "secret")
+        );
     }
 
     [Fact]
-    public async Task AnUnknownUserCostsWhatAKnownOneCosts()
+    public async Task LoginTakesAsLongForAnUnknownUserAsForAKnownUser()
     {
         var users = WebConfig.None.Users.Add("alice", BCrypt.Net.BCrypt.HashPassword("secret", 9));
         var check = new PasswordCheck();
-        await AskAsync(check, users, "alice", "warm");
+        await LogInAsync(check, users, "alice", "warm");
         var known = new List<double>();
         var unknown = new List<double>();
         for (var i = 0; i < 7; i++)
         {
-            known.Add(await TimeAsync(() => AskAsync(check, users, "alice", $"wrong {i}")));
-            unknown.Add(await TimeAsync(() => AskAsync(check, users, $"user {i}", $"wrong {i}")));
+            known.Add(await TimeAsync(() => LogInAsync(check, users, "alice", $"wrong {i}")));
+            unknown.Add(await TimeAsync(() => LogInAsync(check, users, $"user {i}", $"wrong {i}")));
         }
-        // Without a hash to check, an unknown user would take a thousandth of the time.
+        // Compare the medians. Without a hash check, an unknown user would take a thousandth of the time.
         Assert.InRange(unknown.Order().ElementAt(3) / known.Order().ElementAt(3), 0.4, 2.5);
         Assert.Equal(15, check.Checks);
     }
 
     [Fact]
-    public async Task AFloodOfWrongPasswordsHarmsNoLoginThatIsKnown()
+    public async Task FloodOfWrongPasswordsDoesNotDelayACachedLogin()
     {
         var users = WebConfig.None.Users.Add("alice", BCrypt.Net.BCrypt.HashPassword("secret", 8));
         var check = new PasswordCheck();
-        Assert.Equal(Accepted, await AskAsync(check, users, "alice", "secret"));
+        Assert.Equal(Accepted, await LogInAsync(check, users, "alice", "secret"));
         var flood = Enumerable
             .Range(0, 200)
-            .Select(i => Task.Run(() => AskAsync(check, users, "alice", $"wrong {i}")))
+            .Select(i => Task.Run(() => LogInAsync(check, users, "alice", $"wrong {i}")))
             .ToList();
 
-        var scraper = AskAsync(check, users, "alice", "secret");
+        var scraper = LogInAsync(check, users, "alice", "secret");
 
         Assert.True(scraper.IsCompleted);
         Assert.Equal(Accepted, await scraper);
@@ -205,9 +209,9 @@ public sealed class AccessTests : IDisposable
         Assert.DoesNotContain(Accepted, all);
     }
 
-    /// <summary>As in Go: each certificate in the file is an authority, even if another one has signed it.</summary>
+    /// <summary>As in Go, every certificate in the CA file is trusted, even an intermediate CA.</summary>
     [Fact]
-    public async Task AnIssuingAuthorityAloneIsEnough()
+    public async Task IntermediateCaAloneIsEnoughToVerifyClientCertificates()
     {
         Write("server", "localhost", "127.0.0.1");
         using var issuer = _authority.Issue("CN=An issuing authority");
@@ -218,7 +222,7 @@ public sealed class AccessTests : IDisposable
         );
         using var issued = issuer.Sign("CN=client");
         using var ofTheRoot = _authority.Sign("CN=client");
-        using var others = new Certificates("CN=An issuing authority"); // with the same name
+        using var others = new Certificates("CN=An issuing authority"); // same name, another key
         using var forged = others.Sign("CN=client");
         Assert.Equal(
             (true, false, false),
@@ -226,12 +230,13 @@ public sealed class AccessTests : IDisposable
         );
     }
 
-    /// <summary>Otherwise any client could make this machine request any address of the internal network.</summary>
+    /// <summary>Otherwise any client could make the exporter send requests to any address in the internal
+    /// network.</summary>
     [Theory]
     [InlineData("RequireAnyClientCert", "")]
     [InlineData("RequireAndVerifyClientCert", ", client_ca_file: ca.crt")]
     [InlineData("RequireAndVerifyClientCert", "")]
-    public async Task WhatAClientsCertificateNamesIsNotFetched(string type, string ca)
+    public async Task IssuerUrlInAClientCertificateIsNotFetched(string type, string ca)
     {
         using var trap = new TcpListener(IPAddress.Loopback, 0);
         trap.Start();
@@ -248,7 +253,7 @@ public sealed class AccessTests : IDisposable
     }
 
     [Fact]
-    public async Task HealthThatIsOpenIsNotCountedAndNamesNoCluster()
+    public async Task ExemptHealthChecksAreNotRateLimitedAndRevealNoClusterName()
     {
         await using var site = await SiteAsync(
             $"basic_auth_users: {{ alice: {PasswordHash} }}\nrate_limit: {{ interval: 1h, burst: 1 }}",
@@ -265,7 +270,7 @@ public sealed class AccessTests : IDisposable
     }
 
     [Fact]
-    public async Task ThroughTlsWithHttp2AndWithout()
+    public async Task MetricsAreServedOverTlsWithHttp2EnabledOrDisabled()
     {
         Write("server", "localhost", "127.0.0.1");
         foreach (var http2 in (bool[])[true, false])
@@ -289,13 +294,13 @@ public sealed class AccessTests : IDisposable
     }
 
     [Theory]
-    // the clients that are accepted: without a certificate, with one of another authority, with one of ours
+    // The flags say whether a client is accepted with no certificate, an untrusted one, and a trusted one.
     [InlineData("NoClientCert", true, true, true)]
     [InlineData("RequestClientCert", true, true, true)]
     [InlineData("RequireAnyClientCert", false, true, true)]
     [InlineData("VerifyClientCertIfGiven", true, false, true)]
     [InlineData("RequireAndVerifyClientCert", false, false, true)]
-    public async Task WhichClientsAreLetInIsAsGoHasIt(string type, bool without, bool stranger, bool ours)
+    public async Task ClientAuthTypesAcceptTheSameClientsAsInGo(string type, bool without, bool stranger, bool ours)
     {
         Write("server", "localhost", "127.0.0.1");
         File.WriteAllText(Path.Combine(_folder.Path, "ca.crt"), _authority.AuthorityPem);
@@ -319,7 +324,7 @@ public sealed class AccessTests : IDisposable
     [InlineData("spiffe://example.org/prometheus", true)]
     [InlineData("other.example", false)]
     [InlineData("CLIENT.example", false)]
-    public async Task OnlyAClientOfAnAllowedNameIsLetIn(string allowed, bool expected)
+    public async Task ClientCertificateMustHaveAnAllowedSan(string allowed, bool expected)
     {
         Write("server", "localhost", "127.0.0.1");
         File.WriteAllText(Path.Combine(_folder.Path, "ca.crt"), _authority.AuthorityPem);
@@ -344,12 +349,16 @@ public sealed class AccessTests : IDisposable
     [InlineData("min_version: TLS13", SslProtocols.Tls13, true)]
     [InlineData("max_version: TLS12", SslProtocols.Tls13, false)]
     [InlineData("cipher_suites: [TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384]", SslProtocols.Tls12, true)]
-    // the key is not an RSA key
+    // The server has an ECDSA key, so an RSA suite cannot be negotiated in TLS 1.2.
     [InlineData("cipher_suites: [TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384]", SslProtocols.Tls12, false)]
     [InlineData("cipher_suites: [TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384]", SslProtocols.Tls13, true)]
     [InlineData("cipher_suites: [TLS_AES_128_GCM_SHA256]", SslProtocols.Tls12, false)]
     [InlineData("cipher_suites: [TLS_AES_128_GCM_SHA256]", SslProtocols.Tls13, true)]
-    public async Task VersionsAndSuitesAreThoseThatWereChosen(string chosen, SslProtocols offered, bool expected)
+    public async Task OnlyConfiguredTlsVersionsAndCipherSuitesAreAccepted(
+        string chosen,
+        SslProtocols offered,
+        bool expected
+    )
     {
         Write("server", "localhost", "127.0.0.1");
         await using var site = await SiteAsync(
@@ -359,7 +368,7 @@ public sealed class AccessTests : IDisposable
     }
 
     [Fact]
-    public async Task ACertificateIsExchangedUnderLoadAndNoScrapeFails()
+    public async Task CertificateRotationUnderLoadFailsNoScrape()
     {
         Write("server", "localhost", "127.0.0.1");
         const string Yaml = "tls_server_config: { cert_file: server.crt, key_file: server.key }";
@@ -385,18 +394,18 @@ public sealed class AccessTests : IDisposable
             .ToList();
         for (var seen = 1; seen <= 6; seen++)
         {
-            await Wait.UntilAsync(() => serials.Count == seen || load.Exists(one => one.IsFaulted));
+            await Wait.UntilAsync(() => serials.Count == seen || load.Exists(scraper => scraper.IsFaulted));
             Write("server", "localhost", "127.0.0.1");
             access.Apply(Config(Yaml));
         }
         await done.CancelAsync();
         await Task.WhenAll(load);
         Assert.Equal(0, failed);
-        Assert.InRange(serials.Count, 6, 7); // the last one may not have been seen
+        Assert.InRange(serials.Count, 6, 7); // the last certificate may not have been served yet
     }
 
     [Fact]
-    public void TlsIsNeitherBegunNorEndedWhileAllRuns()
+    public void ReloadCannotToggleTlsOrDisablePasswords()
     {
         Write("server", "localhost");
         var plain = WebConfig.None;
@@ -418,9 +427,9 @@ public sealed class AccessTests : IDisposable
         Assert.Equal("", new AccessGate(plain, false).Validate(users));
     }
 
-    /// <summary>A file that was cut while it was written lacks its last keys.</summary>
+    /// <summary>A file that is read while it is being written may lack its last keys.</summary>
     [Fact]
-    public void NothingThatRestrictsWhoIsLetInIsLiftedByAFileThatLacksIt()
+    public void TruncatedWebConfigCannotLiftAccessRestrictions()
     {
         Write("server", "localhost");
         Write("ca", "localhost");
@@ -460,7 +469,7 @@ public sealed class AccessTests : IDisposable
     private const LoginResult Accepted = ClustermgrExporter.Web.Access.LoginResult.Accepted,
         Refused = ClustermgrExporter.Web.Access.LoginResult.Refused;
 
-    private static async Task<LoginResult> AskAsync(
+    private static async Task<LoginResult> LogInAsync(
         PasswordCheck check,
         System.Collections.Immutable.ImmutableDictionary<string, string> users,
         string user,
@@ -507,7 +516,7 @@ public sealed class AccessTests : IDisposable
             SslOptions = new SslClientAuthenticationOptions
             {
                 EnabledSslProtocols = protocols,
-                // Offline, because this client would also fetch what its certificate names.
+                // Use offline mode, or the test client itself would fetch the issuer URL in its certificate.
                 ClientCertificateContext = certificate is null
                     ? null
                     : SslStreamCertificateContext.Create(certificate, null, offline: true),
@@ -551,7 +560,7 @@ public sealed class AccessTests : IDisposable
             }
             catch (HttpRequestException) when (tries < 5)
             {
-                // On a busy machine the server ends a handshake that takes too long. That is no refusal.
+                // Retry: on a busy machine the server times out a slow handshake, which is not a rejection.
             }
         }
     }

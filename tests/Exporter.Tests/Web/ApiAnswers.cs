@@ -4,13 +4,13 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace ClustermgrExporter.Tests.Web;
 
-/// <summary>What the API answers at one moment.</summary>
-/// <param name="Bodies">By path, with reports.</param>
+/// <summary>The responses of the API at one point in time.</summary>
+/// <param name="Bodies">The response bodies by API path, including the optional reports.</param>
 internal sealed record ApiAnswers(ClusterPage Page, ImmutableDictionary<string, string> Bodies)
 {
     private const string Cluster = ApiEndpoints.Clusters + "/{name}";
 
-    /// <param name="registry">With one cluster, prod.</param>
+    /// <param name="registry">A registry with a single cluster, named "prod".</param>
     public static ApiAnswers Take(ClusterRegistry registry)
     {
         registry.Evaluate();
@@ -23,21 +23,21 @@ internal sealed record ApiAnswers(ClusterPage Page, ImmutableDictionary<string, 
         return new(
             page,
             ImmutableDictionary<string, string>
-                .Empty.Add(ApiEndpoints.Alerts, Ask(api.AlertsAsync))
-                .Add(ApiEndpoints.Clusters, Ask(api.ListAsync))
-                .Add(Cluster, Ask(api.ClusterAsync))
-                .Add(ApiEndpoints.Events, Ask(api.EventsAsync, ""))
+                .Empty.Add(ApiEndpoints.Alerts, GetBody(api.AlertsAsync))
+                .Add(ApiEndpoints.Clusters, GetBody(api.ListAsync))
+                .Add(Cluster, GetBody(api.ClusterAsync))
+                .Add(ApiEndpoints.Events, GetBody(api.EventsAsync, ""))
         );
     }
 
     public static string AskCluster(ClusterRegistry registry, string path) =>
-        Ask(
+        GetBody(
             new ApiEndpoints(registry, "/metrics", new()).ClusterAsync,
             new Uri(new("http://exporter"), path).Query,
             path
         );
 
-    private static string Ask(
+    private static string GetBody(
         RequestDelegate endpoint,
         string query = $"?{ApiEndpoints.Report}",
         string path = $"{ApiEndpoints.Clusters}/prod"

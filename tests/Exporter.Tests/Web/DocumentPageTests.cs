@@ -5,7 +5,7 @@ namespace ClustermgrExporter.Tests.Web;
 public sealed class DocumentPageTests
 {
     [Fact]
-    public async Task EveryAlertHasItsAnchorAndNoLinkIsDead()
+    public async Task RunbookPageHasAnAnchorForEveryAlertAndNoDeadLinks()
     {
         await using var site = await StatusSite.StartAsync("prod");
         var page = await site.TextAsync("/runbooks");
@@ -42,13 +42,12 @@ public sealed class DocumentPageTests
                     target
                 )
         );
-        // The contents lead to every entry.
+        // The table of contents links to every alert.
         Assert.All(alerts, alert => Assert.Contains($"#{alert.ToLowerInvariant()}", targets));
     }
 
-    /// <summary>Links between the documents, and inside them, have targets; tables are rendered as tables.</summary>
     [Fact]
-    public async Task SeriesAndAlertsAreReadBesideTheRunbooks()
+    public async Task ServedDocumentsRenderTablesAndHaveNoDeadLinks()
     {
         await using var site = await StatusSite.StartAsync("prod");
         var pages = new Dictionary<string, string>();
@@ -77,7 +76,7 @@ public sealed class DocumentPageTests
     }
 
     [Fact]
-    public async Task CommandsNameTheClusterAndItsLeaderWhereTheyAreAskedForOne()
+    public async Task RunbookCommandsAreFilledInWithTheSelectedClusterAndItsLeader()
     {
         await using var site = await StatusSite.StartAsync(clock => new SimulatedCluster(
             new SimulatorOptions { FirstLeader = 1 },
@@ -89,16 +88,16 @@ public sealed class DocumentPageTests
         Assert.Contains("http://10.0.0.1:9998/member/remove", await site.TextAsync("/operations.md?cluster=prod-z0"));
         Assert.Contains("<a href=\"./?cluster=prod-z0\">prod-z0</a>", page);
         Assert.DoesNotMatch(@"<pre[^>]*>[^<]*\bNAME\b", page);
-        Assert.Contains("<code>NAME</code> (the cluster)", page); // the sentence that explains it
+        Assert.Contains("<code>NAME</code> (the cluster)", page); // the explanation of the placeholder stays
         Assert.Matches(@"<pre[^>]*><code[^>]*>[^<]*\bPEER\b", page); // a placeholder that cannot be known stays
     }
 
-    /// <summary>A configured name is not an address. If the members are not reached by plain http, the commands would
-    /// not work.</summary>
+    /// <summary>Commands need the leader's address, not its configured name. They work only with members that use plain
+    /// HTTP.</summary>
     [Theory]
     [InlineData("http://a:7777", "http://a:7777/member/remove", "Its leader was a:7777")]
     [InlineData("https://a:7777", "http://LEADER/member/remove", "Replace LEADER yourself")]
-    public async Task TheLeaderIsNamedByItsAddressAndNotByItsLabel(string url, string command, string said)
+    public async Task RunbookCommandsUseTheLeadersAddressAndNotItsName(string url, string command, string said)
     {
         var polled = new PollingFixture
         {
@@ -125,7 +124,8 @@ public sealed class DocumentPageTests
         Assert.Contains(said, page);
     }
 
-    /// <summary>Tickets stay in English, with the same anchors.</summary>
+    /// <summary>On the Chinese page, the runbooks of ticket alerts stay in English. The anchors are the same in both
+    /// languages.</summary>
     [Theory]
     [InlineData("zh-CN,zh;q=0.9,en;q=0.8", "", "zh")]
     [InlineData("de, en-GB;q=0.7, zh;q=0.3", "", "en")]
@@ -147,7 +147,7 @@ public sealed class DocumentPageTests
     }
 
     [Fact]
-    public async Task OtherDocumentsHoldNoCommandsToFillIn()
+    public async Task DocumentsOtherThanRunbooksHaveNoFilledInCommands()
     {
         await using var site = await StatusSite.StartAsync("prod");
         Assert.DoesNotContain("Commands name", await site.TextAsync("/alerting.md?cluster=prod"));
@@ -158,7 +158,7 @@ public sealed class DocumentPageTests
     [InlineData("$(reboot)")]
     [InlineData("x; rm -rf /")]
     [InlineData("-rf")]
-    public async Task ANameThatAShellReadsOtherwiseIsNotFilledIn(string name)
+    public async Task ClusterNameThatIsUnsafeInAShellIsNotFilledIn(string name)
     {
         await using var site = await StatusSite.StartAsync("prod", name);
         var page = await site.TextAsync($"/runbooks?cluster={Uri.EscapeDataString(name)}");
@@ -167,7 +167,7 @@ public sealed class DocumentPageTests
     }
 
     [Fact]
-    public async Task AClusterThatNobodyKnowsIsSaid()
+    public async Task RunbookPageReportsAnUnknownCluster()
     {
         await using var site = await StatusSite.StartAsync("prod");
         var page = await site.TextAsync("/runbooks?cluster=%3Cb%3E");
@@ -176,7 +176,7 @@ public sealed class DocumentPageTests
     }
 
     [Fact]
-    public void RawHtmlAndScriptAddressesStayText()
+    public void MarkdownRenderingEscapesRawHtmlAndDropsUnsafeUrls()
     {
         const string Markdown = """
             # One
@@ -193,7 +193,7 @@ public sealed class DocumentPageTests
         Assert.DoesNotMatch("<script|<b |<img|javascript:|elsewhere", html);
         Assert.Contains("&lt;script&gt;alert(1)&lt;/script&gt;", html, StringComparison.Ordinal);
         Assert.Contains("a link", html, StringComparison.Ordinal);
-        Assert.Contains("<h2 id=\"three\">Three</h2>", html, StringComparison.Ordinal); // no level is skipped
+        Assert.Contains("<h2 id=\"three\">Three</h2>", html, StringComparison.Ordinal); // h3 becomes h2
         Assert.Matches("<pre[^>]* tabindex=\"0\"", html);
     }
 }

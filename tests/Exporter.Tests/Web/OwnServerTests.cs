@@ -4,13 +4,13 @@ using Serilog.Events;
 
 namespace ClustermgrExporter.Tests.Web;
 
-/// <summary>What the exporter measures and logs about its own server, for any request.</summary>
+/// <summary>The metrics and log lines about requests to the exporter's own web server.</summary>
 public sealed class OwnServerTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task RequestsAreMeasuredByCodeAndByThePageThatTheyAskFor()
+    public async Task HttpRequestsAreCountedByStatusCodeAndEndpoint()
     {
         await using var site = await StatusSite.StartAsync("prod-z0");
         foreach (
@@ -60,7 +60,7 @@ public sealed class OwnServerTests
     }
 
     [Fact]
-    public async Task StrangeMethodsAndPathsWithoutNumberAddNoSeries()
+    public async Task ArbitraryMethodsAndPathsAddNoSeries()
     {
         await using var site = await StatusSite.StartAsync("prod-z0");
         (await site.GetAsync("/nothing")).Dispose();
@@ -97,7 +97,7 @@ public sealed class OwnServerTests
     [Theory]
     [InlineData(LogEventLevel.Debug)]
     [InlineData(LogEventLevel.Information)]
-    public async Task ARequestIsOneLineAtDebugLevelAndNoneAbove(LogEventLevel level)
+    public async Task HttpRequestIsLoggedOnlyAtDebugLevel(LogEventLevel level)
     {
         var output = new StringWriter();
         await using (var log = WrittenLog.Create(level, LogFormat.Logfmt, output))
@@ -136,18 +136,18 @@ public sealed class OwnServerTests
         var buffer = new byte[4096];
         while (await socket.ReceiveAsync(buffer, Ct) > 0)
         {
-            // until the end
+            // Discard the response until the server closes the connection.
         }
     }
 
     private static async Task<ScrapedPage> ScrapeAsync(StatusSite site)
     {
-        // The shown metrics are at most a second old by the site's clock, which a test must advance.
+        // The exporter caches its own metrics for one second, so advance the clock to refresh them.
         site.Polled.Clock.Advance(TimeSpan.FromSeconds(1));
         return ExpositionParser.Parse(await site.TextAsync("/prom/metrics"), MetricsFormat.Text004);
     }
 
-    /// <summary>The exporter's own series, without values.</summary>
+    /// <summary>Returns the exporter's own series, without their values.</summary>
     private static async Task<List<string>> SeriesAsync(StatusSite site) =>
         [
             .. (await ScrapeAsync(site))

@@ -1,12 +1,13 @@
 namespace ClustermgrExporter.Tests.Web;
 
-/// <summary>Pages of selected clusters, and the targets that lead to them.</summary>
+/// <summary>Scraping selected clusters through /metrics?cluster= and /probe, and discovering them through
+/// /sd.</summary>
 public sealed class SelectedMetricsTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task AClusterIsSelectedByItsNameAndSeveralInAnyOrder()
+    public async Task ClusterParameterSelectsClustersInTheRequestedOrder()
     {
         await using var site = await StatusSite.StartAsync("a", "b", "c");
         var one = await site.TextAsync("/prom/metrics?cluster=b");
@@ -20,7 +21,7 @@ public sealed class SelectedMetricsTests
     }
 
     [Fact]
-    public async Task AHundredLongNamesFitInOneRequest()
+    public async Task HundredLongClusterNamesFitInOneScrapeRequest()
     {
         string[] names = [.. Enumerable.Range(0, 100).Select(i => $"{new string('n', 120)}-{i:D3}")];
         await using var site = await StatusSite.StartAsync(names);
@@ -37,14 +38,14 @@ public sealed class SelectedMetricsTests
         400,
         "name one cluster; /metrics?cluster=A&cluster=B takes several\n"
     )]
-    public async Task WhatIsNotThereIsAnErrorWithTheNextStep(string path, int status, string expected)
+    public async Task UnknownOrMissingClusterParameterReturnsAnErrorWithAHint(string path, int status, string expected)
     {
         await using var site = await StatusSite.StartAsync("prod", "test");
         Assert.Equal(expected, await site.TextAsync(path, (HttpStatusCode)status));
     }
 
     [Fact]
-    public async Task AProbeIsOneClusterAndWhetherAnybodyAnswers()
+    public async Task ProbeReturnsOneClusterAndSucceedsIfAnyMemberResponds()
     {
         await using var site = await StatusSite.StartAsync("prod", "test");
         var page = await site.TextAsync("/probe?cluster=prod");
@@ -67,7 +68,7 @@ public sealed class SelectedMetricsTests
     }
 
     [Fact]
-    public async Task TheProbeOfASidecarIsAboutItsOwnMember()
+    public async Task ProbeSuccessOfASidecarReflectsItsOwnMember()
     {
         var cluster = PollingFixture.Cluster("prod", "abc");
         var polled = new PollingFixture
@@ -84,9 +85,9 @@ public sealed class SelectedMetricsTests
         Assert.EndsWith("\nprobe_success 0\n", await site.TextAsync("/probe?cluster=prod"), StringComparison.Ordinal);
     }
 
-    /// <summary>The probe waits as long as the scrape timeout allows, and no longer.</summary>
+    /// <summary>/probe waits for the first poll, but no longer than the scrape timeout.</summary>
     [Fact]
-    public async Task AClusterThatWasNotPolledYetIsWaitedFor()
+    public async Task ProbeWaitsForTheFirstPollUntilTheScrapeTimeout()
     {
         var polled = new PollingFixture
         {
@@ -94,13 +95,13 @@ public sealed class SelectedMetricsTests
         };
         polled.Members.Instead = (_, _, ct) => polled.Members.HangAsync(ct);
         await using var site = await StatusSite.StartAsync(polled, seconds: 0.1);
-        // A probe that waits checks every 50 ms; no other timer is due so soon.
+        // A waiting /probe request checks every 50 ms, and no other timer is due that soon.
         bool IsProbeWaiting() => polled.Clock.NextDue - polled.Clock.GetUtcNow() <= TimeSpan.FromMilliseconds(50);
         Assert.False(IsProbeWaiting());
         var waiting = site.GetAsync("/probe?cluster=prod", ("X-Prometheus-Scrape-Timeout-Seconds", "2"));
         await Wait.UntilAsync(IsProbeWaiting);
         Assert.False(waiting.IsCompleted);
-        // The clock stops at the scrape's timeout, before that of the poll (3 s).
+        // Advance to the scrape timeout (2 s), which expires before the poll timeout (3 s).
         polled.Run(1.9);
         await Wait.UntilAsync(() => waiting.IsCompleted || IsProbeWaiting());
         polled.Run(0.1);
@@ -109,7 +110,7 @@ public sealed class SelectedMetricsTests
     }
 
     [Fact]
-    public async Task EachClusterIsATargetAtTheAddressThatWasAsked()
+    public async Task ServiceDiscoveryListsEachClusterAtTheRequestsHost()
     {
         var polled = new PollingFixture
         {
@@ -151,12 +152,13 @@ public sealed class SelectedMetricsTests
         );
     }
 
-    /// <summary>Labels of info series that a configuration may have used before those were there.</summary>
+    /// <summary>Labels of info series that stay allowed, because existing configurations may already use these
+    /// names.</summary>
     private static readonly string[] Tolerated = ["target_disk", "target_host", "volume", "cause", "harm", "title"];
 
-    /// <summary>As a label of the target it would replace the label of the series, which the rules need.</summary>
+    /// <summary>A target label would override the series label of the same name, which the alert rules need.</summary>
     [Fact]
-    public void NoLabelOfASeriesCanBeGivenToACluster() =>
+    public void SeriesLabelNamesAreReservedOrDiscouragedAsClusterLabels() =>
         Assert.Empty(
             Catalogue
                 .Cluster.SelectMany(entry => entry.Family.Labels)
@@ -165,7 +167,7 @@ public sealed class SelectedMetricsTests
         );
 
     [Fact]
-    public async Task WhereNoClusterIsConfiguredYetThePageSaysSoAndIsNotAskedWithoutRest()
+    public async Task StatusPageWithoutClustersShowsANoticeAndRefreshesEveryFiveSeconds()
     {
         await using var site = await StatusSite.StartAsync(
             new PollingFixture { Config = new ExporterConfig { Clusters = [] } }
@@ -178,7 +180,7 @@ public sealed class SelectedMetricsTests
     }
 
     [Fact]
-    public async Task ASelectionIsCompressedLikeTheWholePage()
+    public async Task ScrapeOfSelectedClustersSupportsGzip()
     {
         await using var site = await StatusSite.StartAsync("a", "b");
         using var answer = await site.GetAsync("/prom/metrics?cluster=b", ("Accept-Encoding", "gzip"));

@@ -4,7 +4,7 @@ using ClustermgrSimulator.Storage;
 
 namespace ClustermgrExporter.Tests.Web;
 
-/// <summary>The page without scripts.</summary>
+/// <summary>The status page as the server renders it, without JavaScript.</summary>
 public sealed partial class StatusPageTests
 {
     private const string Hostile = "<img src=x onerror=alert(1)>\"'\n&amp;";
@@ -12,7 +12,7 @@ public sealed partial class StatusPageTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task SeveralClustersAreAListAndItsTitleIsTheState()
+    public async Task SeveralClustersAreShownAsAListWithTheirHealthInTheTitle()
     {
         await using var site = await StatusSite.StartAsync("prod", "test");
         var page = await site.TextAsync("/");
@@ -29,7 +29,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    public async Task AChineseBrowserGetsTheWordsInChineseAndTheNamesAsTheyAre()
+    public async Task ChinesePageTranslatesTextsButNotClusterNames()
     {
         await using var site = await StatusSite.StartAsync("Disks", "test");
 
@@ -48,7 +48,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    public void TicketsThatAreNotDueForHoursShareOneLine()
+    public void TicketAlertsThatFireInHoursAreSummarizedInOneLine()
     {
         var asked = new StatusCliFixture();
         using var cluster = asked.Simulated();
@@ -76,7 +76,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    public async Task LabelsOfAClusterAreShownAndFound()
+    public async Task ClusterLabelsAreShownAndSearchable()
     {
         var labelled = PollingFixture.Cluster("prod", "abc") with
         {
@@ -93,7 +93,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    public async Task ItSaysWhoTellsOfAlerts()
+    public async Task StatusPageShowsWhetherTheExporterSendsAlerts()
     {
         await using var none = await StatusSite.StartAsync("prod", "test");
         Assert.DoesNotContain("class=\"alerting\"", await none.TextAsync("/"), StringComparison.Ordinal);
@@ -108,7 +108,7 @@ public sealed partial class StatusPageTests
             await sends.TextAsync("/"),
             StringComparison.Ordinal
         );
-        // Who scrapes need not send alerts.
+        // An exporter that is scraped may leave the sending of alerts to Prometheus.
         await using var scraped = await StatusSite.StartAsync(
             polled,
             alerting: Exposition.Samples.Alerting with
@@ -124,7 +124,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    public async Task OneClusterIsItsDetail()
+    public async Task RootPageShowsTheDetailViewWhenThereIsOneCluster()
     {
         await using var site = await StatusSite.StartAsync(clock =>
         {
@@ -150,7 +150,7 @@ public sealed partial class StatusPageTests
             StringComparison.Ordinal
         );
         Assert.Contains("<h1 tabindex=\"-1\">prod-z0</h1>", page, StringComparison.Ordinal);
-        Assert.DoesNotContain("All clusters", page, StringComparison.Ordinal); // there is no other
+        Assert.DoesNotContain("All clusters", page, StringComparison.Ordinal); // there is only one cluster
         Assert.Contains(
             "<b>DiskBroken</b>\n<span class=\"sentence\">Disk 5 has failed",
             page,
@@ -174,9 +174,9 @@ public sealed partial class StatusPageTests
         Assert.Contains("<ol class=\"timeline\"", page, StringComparison.Ordinal);
     }
 
-    /// <summary>The whole of both pages, so that every change of what people see is reviewed.</summary>
+    /// <summary>Compares the whole main content of both pages, so that every visible change is reviewed.</summary>
     [Fact]
-    public async Task AListAndADetailAreTheGoldenOnes()
+    public async Task ListAndDetailPagesMatchTheGoldenFiles()
     {
         await using var site = await StatusSite.StartAsync(clock =>
         {
@@ -207,7 +207,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    public async Task APageThatHasNotChangedIsNotSentAgain()
+    public async Task UnchangedPageReturns304()
     {
         await using var site = await StatusSite.StartAsync("prod", "test");
         foreach (var path in (string[])["/", "/?page=all", "/?cluster=prod", "/?q=x"])
@@ -219,7 +219,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    public async Task ADetailIsFoundByNameAndAnUnknownOneIsToldWithTheNearest()
+    public async Task DetailPageIsSelectedByNameAndAnUnknownNameSuggestsTheClosestMatch()
     {
         await using var site = await StatusSite.StartAsync("prod", Hostile);
         Assert.Contains(
@@ -248,7 +248,7 @@ public sealed partial class StatusPageTests
     [InlineData("/?cluster=hostile")]
     [InlineData("/?cluster=nobody")]
     [InlineData("/runbooks")]
-    public async Task EveryPageIsGoodHtmlWithoutScriptOrStyleOfItsOwnAndNamesNothingElsewhere(string path)
+    public async Task EveryPageIsWellFormedWithoutInlineCodeOrExternalResources(string path)
     {
         var polled = new PollingFixture
         {
@@ -289,7 +289,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    public async Task WhatMembersSayStaysText()
+    public async Task TextFromMembersIsHtmlEscaped()
     {
         var polled = new PollingFixture();
         polled.Members.Instead = (member, path, _) => Task.FromResult(HostileAnswer(member, path));
@@ -298,7 +298,7 @@ public sealed partial class StatusPageTests
         string[] texts =
         [
             "<img onerror=alert(1)>\"", // the path of a disk
-            "</table><script>", // its rack
+            "</table><script>", // the rack of a disk
             "n1'\"><img>:10110", // a peer
             "\"<img src=x>\"", // a switch
             "<svg onload=alert(2)>", // the IDC of a service
@@ -320,7 +320,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    public async Task ThePageComesAgainByItselfWhereNoScriptRunsAndOnlyThere()
+    public async Task MetaRefreshIsUsedOnlyWithoutJavaScript()
     {
         await using var site = await StatusSite.StartAsync("prod", "test");
         foreach (var path in (string[])["/", "/?cluster=prod"])
@@ -337,7 +337,7 @@ public sealed partial class StatusPageTests
 
     [Fact]
     [Trait("Run", "release")]
-    public async Task AThousandClustersAreTenPagesAndASearchFindsAmongAll()
+    public async Task ThousandClustersArePaginatedAndSearchCoversAllPages()
     {
         var names = Enumerable.Range(0, 1000).Select(i => $"cluster-{i:0000}").ToArray();
         await using var site = await StatusSite.StartAsync(names);
@@ -370,7 +370,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    public async Task OnlyThoseWithFindingsComeWorstFirst()
+    public async Task ListIsSortedWorstFirstAndCanBeFilteredToClustersWithAlerts()
     {
         var clock = new ManualClock();
         var polled = new PollingFixture(
@@ -411,7 +411,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    public async Task TheListIsSortedByAnyColumnAndSaysByWhich()
+    public async Task ListCanBeSortedByColumnAndMarksTheSortedColumn()
     {
         var clock = new ManualClock();
         var polled = new PollingFixture(
@@ -438,10 +438,10 @@ public sealed partial class StatusPageTests
         Assert.Equal(["B", "c10", "c9", "silent"], Rows(await site.TextAsync("/?sort=cluster")));
         Assert.Equal(["silent", "c9", "c10", "B"], Rows(await site.TextAsync("/?sort=-cluster")));
         Assert.Equal(["silent", "c10", "c9", "B"], Rows(await site.TextAsync("/?sort=members")));
-        // Unknown values are last in both directions.
+        // Unknown values sort last in both directions.
         Assert.Equal("silent", Rows(await site.TextAsync("/?sort=margin")).Last());
         Assert.Equal("silent", Rows(await site.TextAsync("/?sort=-margin")).Last());
-        Assert.Equal(["silent", "c10", "c9", "B"], Rows(await site.TextAsync("/?sort=<script>"))); // no error
+        Assert.Equal(["silent", "c10", "c9", "B"], Rows(await site.TextAsync("/?sort=<script>"))); // ignored
         var page = await site.TextAsync("/?sort=margin&q=c");
         Assert.Equal(1, Regex.Count(page, "aria-sort="));
         Assert.Contains("aria-sort=\"ascending\"><a href=\"?q=c&amp;sort=-margin\">Fault tolerance</a></th>", page);
@@ -450,7 +450,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    public async Task ASearchSaysWhatItFoundARowByThatTheRowDoesNotShow()
+    public async Task SearchShowsTheMatchingTextIfItIsNotVisibleInTheRow()
     {
         await using var site = await StatusSite.StartAsync("prod");
         await using var two = await StatusSite.StartAsync("prod", "test");
@@ -461,7 +461,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    public async Task WhereAllAreHealthyThoseWithFindingsAreNoneAndThatIsSaid()
+    public async Task AlertFilterShowsAllHealthyWhenNoClusterHasAlerts()
     {
         var polled = Healthy("one", "two", "three");
         await using var site = await StatusSite.StartAsync(polled);
@@ -473,7 +473,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    public async Task TheOtherProgramsAreALinkAwayWhereTheyAreConfigured()
+    public async Task ConfiguredGrafanaAndAlertmanagerLinksAreShown()
     {
         const string Odd = "a\"b\n";
         var polled = new PollingFixture
@@ -501,7 +501,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    public async Task AShardsPageLeadsToTheOthersAndToTheirClusters()
+    public async Task StatusPageOfAShardLinksToTheOtherShards()
     {
         var polled = new PollingFixture
         {
@@ -522,7 +522,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    public async Task PlotsShowTenMinutesAnHourOrAllThatIsKept()
+    public async Task PlotRangeCanBeTenMinutesAnHourOrTheWholeHistory()
     {
         await using var site = await StatusSite.StartAsync(clock => new SimulatedCluster(
             new SimulatorOptions(),
@@ -534,11 +534,11 @@ public sealed partial class StatusPageTests
         var short10 = await site.TextAsync("/?range=10m");
         Assert.Contains("Term over the last 10 min:", short10);
         Assert.Contains("<a href=\"?cluster=prod-z0&amp;range=10m\" aria-current=\"true\">10 min</a>", short10);
-        Assert.Contains("Term over the last 3 h", await site.TextAsync("/?range=9999y")); // no error
+        Assert.Contains("Term over the last 3 h", await site.TextAsync("/?range=9999y")); // ignored
     }
 
     [Fact]
-    public async Task SwitchesThatNobodyTellsAreOneLine()
+    public async Task UnreadableSwitchesAreSummarizedInOneLine()
     {
         await using var site = await StatusSite.StartAsync(clock => new SimulatedCluster(
             new SimulatorOptions { FirstLeader = 1 },
@@ -557,7 +557,7 @@ public sealed partial class StatusPageTests
         Assert.DoesNotContain("<th scope=\"row\" role=\"rowheader\"><code>balance</code></th>", page);
     }
 
-    /// <summary>Clusters without a finding.</summary>
+    /// <summary>Creates clusters that have no alerts.</summary>
     private static PollingFixture Healthy(params string[] names)
     {
         var clock = new ManualClock();
@@ -580,7 +580,7 @@ public sealed partial class StatusPageTests
     [InlineData("/assets/status.js", "text/javascript; charset=utf-8")]
     [InlineData("/assets/status.css", "text/css; charset=utf-8")]
     [InlineData("/assets/icon.svg", "image/svg+xml")]
-    public async Task AnAssetIsTheFileWithItsTypeAndIsSentOnce(string path, string type)
+    public async Task AssetIsServedWithItsContentTypeAndAnETag(string path, string type)
     {
         await using var site = await StatusSite.StartAsync("prod");
         using var first = await site.GetAsync(path);
@@ -608,7 +608,8 @@ public sealed partial class StatusPageTests
         "disk_id":18446744073709551615,"used":1,"free":1,"size":2,"max_chunk_cnt":1,"free_chunk_cnt":1,"used_chunk_cnt":0}],"marker":0}
         """;
 
-    /// <summary>Answers with markup wherever they may contain text; null for the usual answer.</summary>
+    /// <summary>Returns a response with HTML injected into its text fields, or null to use the healthy
+    /// response.</summary>
     private static (int, string)? HostileAnswer(string member, string path) =>
         path switch
         {
@@ -636,7 +637,7 @@ public sealed partial class StatusPageTests
             .Matches(page, @"<a href=""\?cluster=[^""]*"">([^<]*)</a></th>")
             .Select(row => WebUtility.HtmlDecode(row.Groups[1].Value));
 
-    /// <summary>Elements that are not closed in the right order.</summary>
+    /// <summary>Returns the tags that are unclosed or wrongly nested.</summary>
     private static Stack<string> Unclosed(string page)
     {
         string[] empty = ["meta", "link", "input", "br", "hr", "wbr"];

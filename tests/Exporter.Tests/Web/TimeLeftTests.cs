@@ -4,15 +4,15 @@ using ClustermgrExporter.Web.Html;
 
 namespace ClustermgrExporter.Tests.Web;
 
-/// <summary>How long the space of a cluster lasts.</summary>
+/// <summary>The estimate of the time until a cluster is full.</summary>
 public sealed class TimeLeftTests
 {
     private static readonly ClusterAnalysis Cluster = Samples.Full();
     private static readonly SpaceReading Space = Cluster.Leader!.Reading!.Blobnodes!;
 
-    /// <summary>A tenth of what is writable was filled in an hour.</summary>
+    /// <summary>A tenth of the writable space was filled in the last hour, so ten hours remain.</summary>
     [Fact]
-    public void ItIsThatOfTheLastHoursRate()
+    public void TimeUntilFullIsBasedOnTheFillRateOfTheLastHour()
     {
         var raw = Space.Writable!.Value / 10 * Space.Total!.Value / DiskFacts.GetCapacity(Cluster)!.Value;
 
@@ -24,16 +24,16 @@ public sealed class TimeLeftTests
     }
 
     [Fact]
-    public void ItIsNotKnownWithoutAnHourOfFiguresOrWhileNothingIsFilled()
+    public void TimeUntilFullIsUnknownWithoutAnHourOfSamplesOrWithoutGrowth()
     {
         Assert.Null(KeyFigures.GetTimeLeft(Cluster, [Before(TimeSpan.FromMinutes(59), 1_000_000)]));
         Assert.Null(KeyFigures.GetTimeLeft(Cluster, [Before(TimeSpan.FromHours(1), 0)]));
         Assert.Null(KeyFigures.GetTimeLeft(Cluster, []));
     }
 
-    /// <summary>Disks that fall out take free and used space with them.</summary>
+    /// <summary>Used space shrinks when disks fail, because their space is no longer counted.</summary>
     [Fact]
-    public void ItIsNotKnownWhileUsedSpaceShrinks() =>
+    public void TimeUntilFullIsUnknownWhileUsedSpaceShrinks() =>
         Assert.Null(KeyFigures.GetTimeLeft(Cluster, [Before(TimeSpan.FromHours(1), -1_000_000)]));
 
     private static Sample Before(TimeSpan ago, long filledSince) =>
