@@ -1,7 +1,7 @@
 using System.CommandLine.Invocation;
 using ClustermgrExporter.Commands;
 
-StandardWriter.Install(); // before anything else is opened
+StandardWriter.Install(); // must run before any file is opened and takes descriptor 0, 1 or 2
 using var hangups = new HangupSignals();
 try
 {
@@ -23,7 +23,7 @@ try
         UsageErrors.Print(parse);
         return Fail(ExitCodes.Usage);
     }
-    // Scrapes in flight finish first, and polls are cancelled: 5 s limit the whole.
+    // On SIGTERM, scrapes in flight finish and polls are cancelled. The whole shutdown is limited to 5 s.
     return await parse.InvokeAsync(
         new InvocationConfiguration
         {

@@ -1,15 +1,15 @@
 namespace ClustermgrSimulator;
 
-/// <summary>Changes of disks, switches, services and space. Without a majority nothing is committed.</summary>
+/// <summary>Changes the disks, switches, services and space of a simulated cluster. Changes that go through raft need a
+/// quorum.</summary>
 public static class ContentActions
 {
-    /// <summary>The disks that hold the units of a volume.</summary>
     public static IReadOnlyList<uint> GetDisksOfVolume(this SimulatedCluster cluster, uint volume) =>
         cluster.Update(() =>
             cluster.State.Volumes.All.Find(one => one.Id == volume)?.Units.Select(disk => disk.Id).ToList() ?? []
         );
 
-    /// <summary>Sets a disk's status. False: not committed, there is no leader with a majority.</summary>
+    /// <summary>Sets a disk's status. Returns false if there is no quorum to commit the change.</summary>
     public static bool SetDisk(this SimulatedCluster cluster, uint disk, SimulatedDiskStatus status) =>
         cluster.Commit(
             disk,
@@ -23,16 +23,17 @@ public static class ContentActions
             }
         );
 
-    /// <summary>A unit of a volume that was being created comes to a disk, whatever its status is by now.</summary>
+    /// <summary>Places a volume unit on a disk regardless of its status, as a volume creation already in progress
+    /// would.</summary>
     public static void PlaceUnit(this SimulatedCluster cluster, uint disk) =>
         cluster.Update(() => cluster.State.Volumes.PlaceUnit(cluster.State.Inventory.Find(disk)));
 
-    /// <summary>Breaks the disk of a shardnode; they are numbered from 1, IDC by IDC.</summary>
+    /// <summary>Marks a shardnode disk as broken. Shardnode disks are numbered from 1, in IDC order.</summary>
     public static void BreakShardnodeDisk(this SimulatedCluster cluster, int disk) =>
         cluster.Update(() => cluster.State.Inventory.ShardnodeDisks[disk - 1].Status = SimulatedDiskStatus.Broken);
 
-    /// <summary>A new disk at the place of another, which stays registered.</summary>
-    /// <returns>Its id.</returns>
+    /// <summary>Registers a new disk with the same host and path, and returns its id. The old disk stays
+    /// registered.</summary>
     public static uint ReplaceDisk(this SimulatedCluster cluster, uint disk) =>
         cluster.Update(() =>
         {
@@ -44,7 +45,7 @@ public static class ContentActions
             return id;
         });
 
-    /// <param name="share">Of its size, from 0 to 1.</param>
+    /// <param name="share">The used fraction of the disk, from 0 to 1.</param>
     public static void SetDiskUse(this SimulatedCluster cluster, uint disk, double share) =>
         cluster.Update(() =>
         {
@@ -53,11 +54,12 @@ public static class ContentActions
             found.Used = (long)(found.Size * share);
         });
 
-    /// <summary>A blobnode skips a path that is not mounted, and runs on.</summary>
+    /// <summary>Mounts or unmounts a disk. A blobnode keeps running without an unmounted disk.</summary>
     public static void SetDiskMounted(this SimulatedCluster cluster, uint disk, bool isMounted) =>
         cluster.Update(() => cluster.State.Inventory.Find(disk).UnmountedAt = isMounted ? null : cluster.State.Now);
 
-    /// <summary>clustermgr refuses to mark a disk broken while it is being dropped.</summary>
+    /// <summary>Sets a device fault. A failing disk is marked broken, unless it is being dropped: clustermgr rejects
+    /// that.</summary>
     public static void SetDiskFault(this SimulatedCluster cluster, uint id, DiskFault fault) =>
         cluster.Update(() =>
         {
@@ -72,29 +74,29 @@ public static class ContentActions
     public static bool SetDiskReadonly(this SimulatedCluster cluster, uint disk, bool value) =>
         cluster.Commit(disk, d => d.Readonly = value);
 
-    /// <summary>Puts it into the dropping list; as the server asks, it becomes read-only first.</summary>
+    /// <summary>Adds the disk to the dropping list and makes it read-only, which clustermgr requires for a
+    /// drop.</summary>
     public static bool DropDisk(this SimulatedCluster cluster, uint disk) =>
         cluster.Commit(disk, d => (d.Readonly, d.Dropping) = (true, true));
 
-    /// <summary>Stores a switch; null makes it unset.</summary>
+    /// <summary>Stores a task switch, or deletes it if the value is null. Returns false without a quorum.</summary>
     public static bool SetSwitch(this SimulatedCluster cluster, string key, string? value) =>
         cluster.Update(() => cluster.State.SetSwitch(key, value));
 
-    /// <summary>The process dies: its disks stop heartbeating and the services of its machine go offline.</summary>
+    /// <summary>Kills a blobnode: its service goes offline and its disks stop sending heartbeats.</summary>
     public static void KillBlobnode(this SimulatedCluster cluster, string url) =>
         cluster.SetBlobnode(url, online: false);
 
     public static void StartBlobnode(this SimulatedCluster cluster, string url) =>
         cluster.SetBlobnode(url, online: true);
 
-    /// <summary>Takes instances of a service offline or online.</summary>
+    /// <summary>Takes the instances of a service offline or online, and returns how many changed.</summary>
     /// <param name="name">SCHEDULER, PROXY, ACCESS, BLOBNODE, WORKER or SHARDNODE.</param>
     /// <param name="idc">Null for every IDC.</param>
-    /// <returns>How many instances changed.</returns>
     public static int SetService(this SimulatedCluster cluster, string name, bool online, string? idc = null) =>
         cluster.SetOnline(s => s.Name == name && (idc is null || s.Idc == idc), online);
 
-    /// <summary>Sets the bytes written per second, over all disks together; negative to free them.</summary>
+    /// <summary>Uses up the free space of every volume.</summary>
     public static void FillVolumes(this SimulatedCluster cluster) => cluster.Update(() => cluster.State.Volumes.Fill());
 
     public static void SetFillRate(this SimulatedCluster cluster, double bytesPerSecond) =>
@@ -114,7 +116,8 @@ public static class ContentActions
         bool IsIt(SimulatedService service) => service.Name == ProcessActions.BlobnodeService && service.Host == url;
     }
 
-    /// <summary>Starting a hung process does nothing; stopping it ends the hang.</summary>
+    /// <summary>Starts or stops the matching services. Starting a hung process does nothing; stopping it clears the
+    /// hang.</summary>
     internal static int SetOnline(this SimulatedCluster cluster, Predicate<SimulatedService> which, bool online) =>
         cluster.Update(() =>
         {

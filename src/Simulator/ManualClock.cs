@@ -1,9 +1,7 @@
 namespace ClustermgrSimulator;
 
-/// <summary>
-/// A clock that moves only when told to. Timers fire on the caller's thread in the order in which they are due, so code
-/// that awaits nothing but this clock runs to its next wait before <see cref="Advance"/> returns.
-/// </summary>
+/// <summary>A clock that advances only on request. Timers fire in due order on the caller's thread, so code that awaits
+/// only this clock runs to its next wait before <see cref="Advance"/> returns.</summary>
 public sealed class ManualClock(DateTimeOffset start) : TimeProvider
 {
     private readonly Lock _gate = new();
@@ -33,7 +31,7 @@ public sealed class ManualClock(DateTimeOffset start) : TimeProvider
         }
     }
 
-    /// <summary>Adjusts the wall clock, forward or back; timers and timestamps are not affected.</summary>
+    /// <summary>Shifts the wall clock forward or back. Timers and monotonic timestamps are not affected.</summary>
     public void Set(TimeSpan by)
     {
         lock (_gate)
@@ -59,7 +57,7 @@ public sealed class ManualClock(DateTimeOffset start) : TimeProvider
         }
     }
 
-    /// <summary>When the next timer is due; null when there is none.</summary>
+    /// <summary>When the next timer is due; null if no timer is pending.</summary>
     public DateTimeOffset? NextDue
     {
         get
@@ -72,14 +70,15 @@ public sealed class ManualClock(DateTimeOffset start) : TimeProvider
                     {
                         return new DateTimeOffset(key.Due, TimeSpan.Zero);
                     }
-                    _due.Dequeue(); // changed or disposed since
+                    _due.Dequeue(); // stale entry: the timer was changed or disposed
                 }
                 return null;
             }
         }
     }
 
-    /// <summary>Goes to the next timer that is due by then and fires it alone; false when there is none.</summary>
+    /// <summary>Advances to the next timer and fires it. Returns false if no timer is due by
+    /// <paramref name="until"/>.</summary>
     public bool Step(DateTimeOffset until)
     {
         ManualTimer timer;
@@ -97,11 +96,11 @@ public sealed class ManualClock(DateTimeOffset start) : TimeProvider
         return true;
     }
 
-    /// <summary>Runs an action once, unless the timer is disposed before.</summary>
+    /// <summary>Runs an action once after a delay, unless the returned timer is disposed first.</summary>
     internal ITimer Schedule(TimeSpan after, Action action) =>
         CreateTimer(_ => action(), null, after, Timeout.InfiniteTimeSpan);
 
-    /// <summary>Like Task.Delay, but a cancellation continues on the caller's thread too; Task.Delay uses the thread
+    /// <summary>Like Task.Delay, but a cancellation also resumes on the caller's thread instead of the thread
     /// pool.</summary>
     public async Task Delay(TimeSpan by, CancellationToken ct)
     {

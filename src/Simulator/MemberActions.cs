@@ -1,9 +1,9 @@
 namespace ClustermgrSimulator;
 
-/// <summary>What can happen to the members of a cluster.</summary>
+/// <summary>Injects failures and membership changes into a simulated cluster.</summary>
 public static class MemberActions
 {
-    /// <summary>kill −9: connections reset, then refused.</summary>
+    /// <summary>Simulates kill -9: open connections are reset and new ones are refused.</summary>
     public static void Kill(this SimulatedCluster cluster, ulong member) =>
         cluster.UpdateLinks(
             member,
@@ -14,7 +14,8 @@ public static class MemberActions
             }
         );
 
-    /// <summary>Its machine loses power: connections stay open, and no packet comes back.</summary>
+    /// <summary>Simulates a power loss of the member's host: connections stay open, and all packets are
+    /// dropped.</summary>
     public static void Vanish(this SimulatedCluster cluster, ulong member) =>
         cluster.UpdateLinks(
             member,
@@ -33,7 +34,7 @@ public static class MemberActions
         (member.Process, member.Hung, member.Role, member.Leader) = (Process.Stopped, false, Role.Follower, 0);
     }
 
-    /// <summary>Starts the process of a stopped member. It listens once it knows a leader.</summary>
+    /// <summary>Starts a stopped member. The member opens its HTTP port only once it knows a leader.</summary>
     public static void Start(this SimulatedCluster cluster, ulong member) =>
         cluster.UpdateLinks(
             member,
@@ -56,7 +57,8 @@ public static class MemberActions
             }
         );
 
-    /// <summary>SIGSTOP: connections open, nothing answers. Heartbeats that are sent to it wait.</summary>
+    /// <summary>Simulates SIGSTOP: the member accepts connections but never responds, which also blocks
+    /// heartbeats.</summary>
     public static void Hang(this SimulatedCluster cluster, ulong member) =>
         cluster.UpdateLinks(
             member,
@@ -67,7 +69,7 @@ public static class MemberActions
             }
         );
 
-    /// <summary>SIGCONT: what was asked meanwhile is answered.</summary>
+    /// <summary>Simulates SIGCONT: the member responds to the requests that arrived while it was hung.</summary>
     public static void Resume(this SimulatedCluster cluster, ulong member) =>
         cluster.UpdateLinks(
             member,
@@ -77,8 +79,7 @@ public static class MemberActions
                 {
                     return;
                 }
-                // Its refresh timer is overdue and fires before a heartbeat is taken in: until the next, disks look
-                // expired.
+                // The overdue refresh runs before any heartbeat is processed, so disks look expired until the next one.
                 if (m.RefreshDue)
                 {
                     cluster.State.Refresh(m);
@@ -89,21 +90,21 @@ public static class MemberActions
             }
         );
 
-    /// <summary>Cuts it off from the other members; it still answers us.</summary>
+    /// <summary>Partitions the member from the other members. The exporter can still reach it.</summary>
     public static void Isolate(this SimulatedCluster cluster, ulong member) =>
         cluster.UpdateLinks(member, m => m.IsolatedAt ??= cluster.State.Now);
 
     public static void Heal(this SimulatedCluster cluster, ulong member) =>
         cluster.UpdateLinks(member, m => m.IsolatedAt = null);
 
-    /// <summary>Whether packets of one member's machine reach another one's.</summary>
+    /// <summary>Whether the hosts of two members can reach each other.</summary>
     public static bool AreConnected(this SimulatedCluster cluster, ulong one, ulong other) =>
         one == other
         || cluster.Update(() =>
             !cluster.State.Raft.Members.Exists(m => (m.Id == one || m.Id == other) && m.IsolatedAt is not null)
         );
 
-    /// <summary>Sets the faults of its answers; <see cref="MemberFaults.None"/> to end them.</summary>
+    /// <summary>Sets the faults in the member's responses. <see cref="MemberFaults.None"/> clears them.</summary>
     public static void SetFaults(this SimulatedCluster cluster, ulong member, MemberFaults faults) =>
         cluster.UpdateMember(
             member,
@@ -125,23 +126,23 @@ public static class MemberActions
     public static void SetReadOnly(this SimulatedCluster cluster, ulong member, bool readOnly) =>
         cluster.UpdateMember(member, m => m.ReadOnly = readOnly);
 
-    /// <summary>Sets its clock ahead of the others', or behind, which changes its view of heartbeats.</summary>
+    /// <summary>Shifts the member's clock, which changes when the member considers heartbeats expired.</summary>
     public static void SkewClock(this SimulatedCluster cluster, ulong member, TimeSpan ahead) =>
         cluster.UpdateMember(member, m => m.ClockSkew = ahead);
 
-    /// <summary>Holds its log so many entries behind the leader's.</summary>
+    /// <summary>Keeps the member's raft log this many entries behind the leader's.</summary>
     public static void Lag(this SimulatedCluster cluster, ulong member, ulong entries) =>
         cluster.UpdateMember(member, m => m.LagEntries = entries);
 
-    /// <summary>Keeps so many committed entries from its state machine.</summary>
+    /// <summary>Keeps the member's applied index this many entries behind its commit index.</summary>
     public static void DelayApply(this SimulatedCluster cluster, ulong member, ulong entries) =>
         cluster.UpdateMember(member, m => m.ApplyBacklog = entries);
 
-    /// <summary>As POST /leadership/transfer: asked for, not done when this returns.</summary>
+    /// <summary>Starts a leadership transfer, like POST /leadership/transfer. The transfer completes later.</summary>
     public static void TransferLeadership(this SimulatedCluster cluster, ulong target) =>
         cluster.UpdateMember(target, cluster.State.Raft.Transfer);
 
-    /// <summary>Lists a member whose process does not run yet.</summary>
+    /// <summary>Adds a member to the raft configuration without starting its process.</summary>
     public static void AddMember(
         this SimulatedCluster cluster,
         ulong id,
@@ -150,8 +151,7 @@ public static class MemberActions
         bool learner
     ) => cluster.Update(() => cluster.State.Add(id, httpHost, raftHost, learner));
 
-    /// <summary>Lists a learner whose process does not run yet, under the next id.</summary>
-    /// <returns>Its id.</returns>
+    /// <summary>Adds a learner without starting its process, and returns its node id.</summary>
     public static ulong AddLearner(this SimulatedCluster cluster)
     {
         var id = cluster.Members.Max(member => member.Id) + 1;
@@ -160,11 +160,13 @@ public static class MemberActions
         return id;
     }
 
-    /// <summary>Gives it another host under the same id, as removing and adding it again does.</summary>
+    /// <summary>Moves the member to another host under the same node id, as removing and adding it again
+    /// would.</summary>
     public static void Move(this SimulatedCluster cluster, ulong member, string host) =>
         cluster.UpdateMember(member, moved => (moved.HttpHost, moved.RaftHost) = ($"{host}:9998", $"{host}:10110"));
 
-    /// <summary>Removes it from the list; its process goes on and keeps its last leader.</summary>
+    /// <summary>Removes the member from the raft configuration. Its process keeps running and reports its last
+    /// leader.</summary>
     public static void RemoveMember(this SimulatedCluster cluster, ulong member) =>
         cluster.UpdateMember(member, cluster.State.Raft.Remove);
 

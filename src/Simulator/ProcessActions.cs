@@ -3,25 +3,26 @@ using ClustermgrSimulator.Access;
 
 namespace ClustermgrSimulator;
 
-/// <summary>What can be wrong with the process of a service, besides being stopped.</summary>
+/// <summary>The faults of a service process, other than being stopped.</summary>
 public enum ProcessFault
 {
     None,
 
-    /// <summary>It accepts connections, answers none and sends no heartbeat. Only a restart helps.</summary>
+    /// <summary>The process accepts connections, but never responds and sends no heartbeats until it is
+    /// restarted.</summary>
     Hung,
 
-    /// <summary>Packets to it are dropped. While it runs, its heartbeats arrive.</summary>
+    /// <summary>Incoming packets are dropped, but the process's own heartbeats still reach clustermgr.</summary>
     Blocked,
 
-    /// <summary>Each answer takes two seconds.</summary>
+    /// <summary>Each response takes two seconds.</summary>
     Slow,
 
-    /// <summary>The process sends heartbeats and does not listen, as during a slow start or a crash loop.</summary>
+    /// <summary>The process sends heartbeats but does not listen, as during a slow start or a crash loop.</summary>
     Starting,
 }
 
-/// <summary>What a firewall does with the exporter's requests to blobnodes, proxies and schedulers.</summary>
+/// <summary>How a firewall treats the exporter's requests to blobnodes, proxies and schedulers.</summary>
 public enum Firewall
 {
     Off,
@@ -29,7 +30,8 @@ public enum Firewall
     Reject,
 }
 
-/// <summary>Faults that only a probe tells apart.</summary>
+/// <summary>Injects service faults that heartbeats alone cannot distinguish, so that the exporter must probe the
+/// service.</summary>
 public static class ProcessActions
 {
     internal const string BlobnodeService = "BLOBNODE";
@@ -41,7 +43,7 @@ public static class ProcessActions
             cluster.NotifyServices();
         });
 
-    /// <returns>How many instances it is about.</returns>
+    /// <summary>Sets the fault on all matching service instances, and returns their number.</summary>
     public static int SetProcessFault(
         this SimulatedCluster cluster,
         Predicate<SimulatedService> which,
@@ -51,7 +53,7 @@ public static class ProcessActions
         var meant = cluster.Update(() => cluster.State.Services.FindAll(which));
         foreach (var service in meant)
         {
-            // One that is stopped cannot hang.
+            // A stopped process cannot become hung.
             var isHung = fault == ProcessFault.Hung && (service.Online || service.Fault == ProcessFault.Hung);
             SetFault(cluster, service, ProcessFault.None);
             if (isHung || service.Fault == ProcessFault.Hung)
@@ -63,7 +65,7 @@ public static class ProcessActions
         return meant.Count;
     }
 
-    /// <summary>Whether packets from the exporter to it are dropped.</summary>
+    /// <summary>Whether packets from the exporter to the service are dropped.</summary>
     internal static bool Drops(this SimulationState state, SimulatedService service) =>
         service.Fault == ProcessFault.Blocked
         || (state.Firewall == Firewall.Drop && service.Name != SimulatedAccess.Service);
@@ -72,7 +74,7 @@ public static class ProcessActions
         service is { Online: false, Fault: not ProcessFault.Hung } or { Fault: ProcessFault.Starting }
         || (state.Firewall == Firewall.Reject && service.Name != SimulatedAccess.Service);
 
-    /// <summary>The answer of a blobnode to GET /stat: the disks that it has loaded.</summary>
+    /// <summary>Builds a blobnode's response to GET /stat, which lists the disks that it has loaded.</summary>
     internal static SimulatedAnswer ListLoadedDisks(this SimulationState state, SimulatedService blobnode) =>
         SimulatedAnswer.Json(
             new JsonArray([
@@ -94,7 +96,7 @@ public static class ProcessActions
             ])
         );
 
-    /// <summary>The answer of a blobnode to GET /metrics. The series of a repaired disk stay.</summary>
+    /// <summary>Builds a blobnode's response to GET /metrics. A repaired disk keeps its series.</summary>
     internal static SimulatedAnswer ListMetrics(this SimulationState state, SimulatedService blobnode)
     {
         var text = new StringBuilder();

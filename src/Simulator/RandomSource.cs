@@ -1,25 +1,24 @@
 namespace ClustermgrSimulator;
 
-/// <summary>
-/// A reproducible source of random numbers: the same seed gives the same numbers on every machine and runtime version,
-/// which neither System.Random nor HashCode promises.
-/// </summary>
+/// <summary>A reproducible random number generator. A seed gives the same numbers on every machine and runtime version,
+/// which neither System.Random nor HashCode guarantees.</summary>
 internal sealed class RandomSource(ulong seed)
 {
     private ulong _state = seed;
 
-    /// <summary>Creates a source for one purpose, so that numbers drawn for it do not shift those of another.</summary>
+    /// <summary>Creates an independent generator for one purpose, so that its draws do not affect other
+    /// purposes.</summary>
     public static RandomSource CreateFor(ulong seed, ulong purpose, ulong occasion) =>
         new(Mix(seed ^ Mix(purpose ^ Mix(occasion))));
 
     public ulong Next() => Mix(_state += 0x9E3779B97F4A7C15);
 
-    /// <summary>From 0 to below 1.</summary>
+    /// <summary>Returns a number in the range [0, 1).</summary>
     public double NextDouble() => (Next() >> 11) * (1.0 / (1UL << 53));
 
     public int NextInt(int limit) => (int)(NextDouble() * limit);
 
-    /// <summary>Draws a delay in whole milliseconds, the resolution of timers.</summary>
+    /// <summary>Draws a random delay in whole milliseconds, which is the resolution of timers.</summary>
     public TimeSpan NextDelay(Delay delay) =>
         delay.Min + TimeSpan.FromMilliseconds(Math.Floor((delay.Max - delay.Min).TotalMilliseconds * NextDouble()));
 

@@ -3,11 +3,11 @@ using ClustermgrSimulator.Scheduling;
 
 namespace ClustermgrSimulator;
 
-/// <summary>The services that are asked themselves, besides the members: blobnodes, schedulers, proxies and access
+/// <summary>Simulates the services that the exporter contacts directly: blobnodes, schedulers, proxies and access
 /// services.</summary>
 public static class ServiceActions
 {
-    /// <summary>The first of the ids under which services are asked.</summary>
+    /// <summary>Services share one id space with the members. Service ids start here, far above any node id.</summary>
     private const ulong FirstService = 1UL << 62;
 
     private static readonly TimeSpan SlowAnswer = TimeSpan.FromSeconds(2);
@@ -22,11 +22,11 @@ public static class ServiceActions
     public static void SetSchedulerFault(this SimulatedCluster cluster, SchedulerFault fault) =>
         cluster.Update(() => cluster.State.Scheduler.Fault = fault);
 
-    /// <summary>Stops the progress of repairs and drops, or lets it go on.</summary>
     public static void SetRepairStalled(this SimulatedCluster cluster, bool stalled) =>
         cluster.Update(() => cluster.State.Scheduler.Stalled = stalled);
 
-    /// <summary>Whether proxies keep their active volumes, whose units a drop cannot move.</summary>
+    /// <summary>Sets whether proxies hold on to their active volumes, whose units a disk drop then cannot
+    /// move.</summary>
     public static void SetVolumesHeld(this SimulatedCluster cluster, bool areHeld) =>
         cluster.Update(() => cluster.State.Volumes.AreHeld = areHeld);
 
@@ -47,7 +47,7 @@ public static class ServiceActions
             cluster.State.Volumes.SetLargeMode(mode);
         });
 
-    /// <summary>URL of each service that is asked itself, by the id under which it is.</summary>
+    /// <summary>Returns the URL of each service that handles HTTP requests, by service id.</summary>
     public static IReadOnlyDictionary<ulong, Uri> GetServices(this SimulatedCluster cluster) =>
         cluster.Update(() =>
             cluster
@@ -62,7 +62,6 @@ public static class ServiceActions
                 .ToDictionary(one => GetId(one.Index), one => new Uri(one.Item.Host))
         );
 
-    /// <summary>URLs of the access services, one in each IDC.</summary>
     public static IReadOnlyList<Uri> GetAccessServices(this SimulatedCluster cluster) =>
         cluster.Update(() =>
             cluster
@@ -71,7 +70,7 @@ public static class ServiceActions
                 .ToList()
         );
 
-    /// <summary>Sets the address at which a server answers for a member or a service.</summary>
+    /// <summary>Sets the address of a member or service to the real socket that serves it.</summary>
     internal static void SetHost(this SimulatedCluster cluster, ulong id, string hostAndPort)
     {
         if (!IsService(id))
@@ -109,7 +108,7 @@ public static class ServiceActions
         return answer!;
     }
 
-    /// <returns>Null if none ever comes.</returns>
+    /// <summary>Builds a service's response. Returns null if the service never responds.</summary>
     private static SimulatedAnswer? Answer(SimulationState state, SimulatedService service, SimulatedRequest request) =>
         service switch
         {

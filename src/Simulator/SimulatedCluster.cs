@@ -1,9 +1,7 @@
 namespace ClustermgrSimulator;
 
-/// <summary>
-/// One clustermgr cluster: answers requests as its members would, and can be broken at will. Its time is that of the
-/// provider alone, and the same seed, changes and requests give the same answers. Thread-safe.
-/// </summary>
+/// <summary>A simulated clustermgr cluster with fault injection. It uses only the given TimeProvider, and is
+/// deterministic: the same seed, changes and requests give the same responses. Thread-safe.</summary>
 public sealed class SimulatedCluster : IDisposable
 {
     private const ulong LatencyStream = 10;
@@ -31,24 +29,24 @@ public sealed class SimulatedCluster : IDisposable
         Update(() => { });
     }
 
-    /// <summary>Raised when a member or service begins or ceases to listen, outside of any lock.</summary>
+    /// <summary>Raised, outside the lock, when a member or service starts or stops listening.</summary>
     public event Action<SimulatedCluster, ulong, bool>? ListeningChanged;
 
     public SimulatorOptions Options { get; }
 
-    /// <summary>When the simulation began: scenarios count from here.</summary>
+    /// <summary>When the simulation started. Scenario times count from here.</summary>
     public DateTimeOffset StartedAt { get; }
 
-    /// <summary>Number of POST requests that members have received, whatever their result.</summary>
+    /// <summary>The number of POST requests that the members have received, including failed ones.</summary>
     public int WritesReceived => Update(() => _writesReceived);
 
-    /// <summary>Number of blobs that clients have written and not deleted.</summary>
+    /// <summary>The number of blobs that clients have written and not deleted.</summary>
     public int StoredBlobs => Update(() => State.Access.BlobCount);
 
-    /// <summary>Since <see cref="StartedAt"/>, by the cluster's clock.</summary>
     public TimeSpan Age => _clock.GetUtcNow() - StartedAt;
 
-    /// <summary>All members that were ever added and not replaced, in the order in which they were added.</summary>
+    /// <summary>All members in the order in which they were added, including removed members whose id was not
+    /// reused.</summary>
     public IReadOnlyList<MemberStatus> Members =>
         Update(() =>
             State.Raft.Members.ConvertAll(m => new MemberStatus(
@@ -62,10 +60,10 @@ public sealed class SimulatedCluster : IDisposable
             ))
         );
 
-    /// <summary>Node id of the leader that has a majority; null while there is none.</summary>
+    /// <summary>The node id of the leader that has a quorum; null if there is none.</summary>
     public ulong? Leader => Update(() => State.Raft.ServingLeader?.Id);
 
-    /// <summary>Ids of the running voters that do not lead, in order.</summary>
+    /// <summary>The node ids of the running voters other than the leader.</summary>
     public IReadOnlyList<ulong> Followers =>
         Update(() =>
         {
@@ -75,23 +73,24 @@ public sealed class SimulatedCluster : IDisposable
 
     public IReadOnlyList<uint> DiskIds => Update(() => State.Inventory.Disks.ConvertAll(d => d.Id));
 
-    /// <summary>URLs of the blobnodes.</summary>
+    /// <summary>The URLs of all blobnodes.</summary>
     public IReadOnlyList<string> Blobnodes => Update(() => State.Inventory.Blobnodes.ConvertAll(b => b.Url));
 
-    /// <summary>Those of one IDC.</summary>
+    /// <summary>Returns the URLs of the blobnodes in one IDC.</summary>
     public IReadOnlyList<string> GetBlobnodes(string idc) =>
         Update(() => State.Inventory.Blobnodes.FindAll(b => b.Idc == idc).ConvertAll(b => b.Url));
 
-    /// <summary>For changes, within <see cref="Update"/>.</summary>
+    /// <summary>The mutable cluster state. Access it only inside <see cref="Update"/>, which holds the lock.</summary>
     internal SimulationState State { get; }
 
     internal RandomSource Latency { get; }
 
     internal TimeProvider Clock => _clock;
 
-    /// <summary>Answers as that member would: at once, after a (virtual) delay, or never, until cancelled.</summary>
-    /// <param name="member">Node id, or the id of a service.</param>
-    /// <param name="token">The BLOB-STORE-AUTH-TOKEN header; null for none.</param>
+    /// <summary>Handles a request as the member would: at once, after a simulated delay, or never (until
+    /// cancelled).</summary>
+    /// <param name="member">A node id or a service id.</param>
+    /// <param name="token">The BLOB-STORE-AUTH-TOKEN header, if present.</param>
     public async Task<SimulatedAnswer> AnswerAsync(
         ulong member,
         string method,
@@ -134,7 +133,7 @@ public sealed class SimulatedCluster : IDisposable
     internal bool Listens(ulong member) =>
         ServiceActions.IsService(member) || Update(() => State.Raft.Find(member) is { Listening: true });
 
-    /// <summary>Whether no packet comes back from its machine.</summary>
+    /// <summary>Whether packets to the member or service are dropped, so that connections time out.</summary>
     internal bool HasVanished(ulong member) =>
         Update(() =>
             ServiceActions.IsService(member)
@@ -142,12 +141,12 @@ public sealed class SimulatedCluster : IDisposable
                 : State.Raft.Find(member) is { Vanished: true }
         );
 
-    /// <summary>Schedules an action at a time after <see cref="StartedAt"/>, independent of requests.</summary>
+    /// <summary>Schedules an action at a time relative to <see cref="StartedAt"/>.</summary>
     public void Schedule(TimeSpan afterStart, Action<SimulatedCluster> action) =>
         Update(() =>
         {
             var wait = StartedAt + afterStart - State.Now;
-            // Run outside of the gate, like all code of others.
+            // Queue the action as a callback, because external code must run outside the lock.
             return State.Clock.Schedule(
                 wait > TimeSpan.Zero ? wait : TimeSpan.Zero,
                 () => _callbacks.Add(() => action(this))
@@ -173,8 +172,8 @@ public sealed class SimulatedCluster : IDisposable
         inquiry.Answer.TrySetCanceled(ct);
     }
 
-    /// <summary>Advances the cluster to now, runs the action, answers the requests that can be answered, and calls the
-    /// callbacks outside of the gate.</summary>
+    /// <summary>Under the lock, advances the simulation to the current time, runs the action, and responds to pending
+    /// requests. Then runs the queued callbacks outside the lock.</summary>
     internal T Update<T>(Func<T> action)
     {
         T result;
@@ -233,7 +232,8 @@ public sealed class SimulatedCluster : IDisposable
         }
     }
 
-    /// <summary>Within <see cref="Update"/>: reports the services whose ports have changed.</summary>
+    /// <summary>Queues <see cref="ListeningChanged"/> for each service whose port state changed. Requires the
+    /// lock.</summary>
     internal void NotifyServices()
     {
         foreach (var (index, service) in State.Services.Index())
@@ -259,9 +259,9 @@ public sealed class SimulatedCluster : IDisposable
     }
 }
 
-/// <summary>What can be seen of a member from outside.</summary>
-/// <param name="Listed">False once removed.</param>
-/// <param name="Stopped">True when it has no process; a starting member has one, but does not listen yet.</param>
+/// <summary>The externally visible state of a simulated member.</summary>
+/// <param name="Listed">False once the member is removed from the raft configuration.</param>
+/// <param name="Stopped">True if no process runs. A starting member is neither stopped nor listening.</param>
 public sealed record MemberStatus(
     ulong Id,
     string HttpHost,

@@ -4,8 +4,8 @@ using ClustermgrSimulator.Scheduling;
 
 namespace ClustermgrSimulator;
 
-/// <summary>The state of a simulated cluster, and its periodic work. Not thread-safe: the cluster's gate guards
-/// it.</summary>
+/// <summary>The state and periodic work of a simulated cluster. Not thread-safe: guarded by the cluster's
+/// lock.</summary>
 internal sealed class SimulationState
 {
     private const ulong RaftStream = 1,
@@ -14,7 +14,8 @@ internal sealed class SimulationState
         RefreshStream = 4,
         ErrorStream = 5;
 
-    /// <summary>When more disks fall silent at once, health scores stay as they are.</summary>
+    /// <summary>If more disks than this stop sending heartbeats at once, expiry no longer lowers volume health
+    /// scores.</summary>
     private const int MaxSilentDisksCounted = 2000;
 
     private DateTimeOffset? _nothingAllocatableSince,
@@ -58,7 +59,8 @@ internal sealed class SimulationState
 
     public SimulatorOptions Options { get; }
 
-    /// <summary>The time of the cluster, which follows that of its provider from event to event.</summary>
+    /// <summary>The simulation's internal clock. It catches up with the external TimeProvider one timer at a
+    /// time.</summary>
     public ManualClock Clock { get; }
     public RaftGroup Raft { get; }
     public DiskInventory Inventory { get; }
@@ -77,7 +79,8 @@ internal sealed class SimulationState
     public RandomSource CreateRandom(ulong purpose, ulong occasion = 0) =>
         RandomSource.CreateFor(Options.Seed, purpose, occasion);
 
-    /// <summary>Lists a member whose process does not run yet. Replaces an earlier member with that id.</summary>
+    /// <summary>Adds a member to the raft configuration without starting its process. Replaces any member with the same
+    /// id.</summary>
     public void Add(ulong id, string httpHost, string raftHost, bool learner)
     {
         Raft.Propose();
@@ -95,8 +98,7 @@ internal sealed class SimulationState
         Raft.OnLinksChanged();
     }
 
-    /// <summary>Stores a switch; null makes it unset. False: not committed, there is no leader with a
-    /// majority.</summary>
+    /// <summary>Stores a task switch, or deletes it if the value is null. Returns false without a quorum.</summary>
     public bool SetSwitch(string key, string? value)
     {
         if (!Raft.Propose())
@@ -119,7 +121,7 @@ internal sealed class SimulationState
         Raft.AdvanceLog();
         Inventory.FillTo(Now);
         member.RefreshDue = false;
-        // Members undercount used chunks differently, and keep on doing so.
+        // Real members each undercount used chunks by a different, constant amount.
         var error = (long)(CreateRandom(ErrorStream, member.Id).NextDouble() * 4) * Inventory.Disks.Count / 12;
         member.Space = new JsonObject
         {
@@ -154,14 +156,14 @@ internal sealed class SimulationState
         Clock.Schedule(Options.RefreshInterval, () => RefreshForEver(member));
     }
 
-    /// <summary>Which disks a member takes for silent when it judges volumes.</summary>
+    /// <summary>Returns the test for expired disks that the member applies when it computes volume health.</summary>
     public Func<Disk, bool> GetSilence(Member member) =>
         Inventory.Disks.Count(disk => disk.Host.SilentSince is not null) <= MaxSilentDisksCounted
             ? disk => Heartbeats.IsExpired(disk, member)
             : _ => false;
 
-    /// <summary>The leader notices that nothing can be allocated when the proxies have tried it; the others never do.
-    /// </summary>
+    /// <summary>Computes can_alloc_volume for /stat. The leader's count drops to 0 only after the proxies have tried to
+    /// allocate; a follower's count never drops.</summary>
     public int CountAllocatable(Member member)
     {
         if (member.Role != Role.Leader)
@@ -176,7 +178,8 @@ internal sealed class SimulationState
         return Now - _nothingAllocatableSince >= Options.Timings.NextAllocation ? 0 : Volumes.AllocatableAsKnown;
     }
 
-    /// <summary>Call it after each step: no heartbeat is stored without a quorum.</summary>
+    /// <summary>Records when the quorum is lost and regained, because heartbeats are not stored without one. Call this
+    /// after each simulation step.</summary>
     public void TrackQuorum()
     {
         if (Raft.ServingLeader is null)
@@ -188,8 +191,8 @@ internal sealed class SimulationState
         _noQuorumSince = null;
     }
 
-    /// <summary>Whether a member heard a blobnode lately: live ones expire while another member hangs or is
-    /// partitioned, and after a lost quorum until their next heartbeat.</summary>
+    /// <summary>Whether the member has a recent heartbeat from the blobnode. Healthy blobnodes can expire while another
+    /// member is hung or partitioned, and after a lost quorum until their next heartbeat.</summary>
     public bool IsHeard(string blobnode, Member member) =>
         Inventory.Blobnodes.Find(host => host.Url == blobnode) is not { } host
         || (
@@ -200,7 +203,7 @@ internal sealed class SimulationState
             )
         );
 
-    /// <summary>Whether clustermgr calls an instance live.</summary>
+    /// <summary>Whether clustermgr lists the service instance as live in /service/get.</summary>
     public bool IsListedLive(SimulatedService service)
     {
         var expiry = service.Name == SimulatedAccess.Proxy ? Options.Timings.ProxyExpiry : TimeSpan.Zero;
@@ -209,7 +212,7 @@ internal sealed class SimulationState
             : Now - service.OfflineSince < expiry;
     }
 
-    /// <summary>The switches that a version knows.</summary>
+    /// <summary>Returns the task switches that exist in a clustermgr version.</summary>
     private static IEnumerable<string> GetSwitchKeys(ServerVersion version) =>
         [
             "disk_repair",
@@ -224,7 +227,7 @@ internal sealed class SimulationState
                 : Array.Empty<string>(),
         ];
 
-    /// <summary>The services that a cluster of this size runs.</summary>
+    /// <summary>Creates the default service instances for the configured IDCs and hosts.</summary>
     private IEnumerable<SimulatedService> CreateServices()
     {
         foreach (var (i, idc) in Options.Idcs.Index())
@@ -243,7 +246,7 @@ internal sealed class SimulationState
         foreach (var host in Inventory.Blobnodes)
         {
             yield return new SimulatedService("BLOBNODE", host.Url, host.Idc);
-            // In releases the workers run inside the blobnodes.
+            // Only on CubeFS master are workers separate services; in releases they run inside the blobnodes.
             if (Options.Version == ServerVersion.Master)
             {
                 yield return new SimulatedService("WORKER", host.Url.Replace(":8889", ":9910"), host.Idc);

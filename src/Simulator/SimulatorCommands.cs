@@ -130,8 +130,8 @@ public static class SimulatorCommands
         }
     }
 
-    /// <summary>Undoes the effects of any scenario, as far as possible: dropped disks and added members stay. Without a
-    /// leader nothing is committed, and it must be called again.</summary>
+    /// <summary>Undoes the effects of any scenario, except dropped disks and added members. Without a leader, disk and
+    /// switch changes are not committed, and the call must be repeated.</summary>
     public static void Restore(SimulatedCluster cluster)
     {
         foreach (
@@ -163,7 +163,7 @@ public static class SimulatorCommands
         }
     }
 
-    /// <param name="objection">Returns why it cannot happen to the member; null when it can.</param>
+    /// <param name="objection">Returns why the action does not apply to a member, or null if it does.</param>
     private static string RunOnMember(
         SimulatedCluster cluster,
         string[] args,

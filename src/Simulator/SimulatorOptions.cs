@@ -1,6 +1,6 @@
 namespace ClustermgrSimulator;
 
-/// <summary>Which clustermgr the members run: their spelling and their fields differ.</summary>
+/// <summary>The simulated clustermgr version. Versions differ in the names and presence of JSON fields.</summary>
 public enum ServerVersion
 {
     V32,
@@ -9,10 +9,10 @@ public enum ServerVersion
     Master,
 }
 
-/// <summary>A cluster as it is before anything happens to it. The defaults are a small production cluster.</summary>
+/// <summary>The initial state of a simulated cluster. The defaults describe a small production cluster.</summary>
 public sealed record SimulatorOptions
 {
-    /// <summary>Same seed, same answers.</summary>
+    /// <summary>The random seed. The same seed gives the same responses.</summary>
     public ulong Seed { get; init; } = 1;
 
     public ServerVersion Version { get; init; } = ServerVersion.Master;
@@ -21,68 +21,68 @@ public sealed record SimulatorOptions
 
     public int Members { get; init; } = 3;
 
-    /// <summary>host:port of each member's HTTP side; null for 10.0.0.1:9998 and so on. A server sets its
-    /// own.</summary>
+    /// <summary>The HTTP host:port of each member; null for 10.0.0.N:9998. SimulatorServer replaces them with real
+    /// ports.</summary>
     public IReadOnlyList<string>? MemberHosts { get; init; }
 
-    /// <summary>Node id of the first leader; null for a random one.</summary>
+    /// <summary>The node id of the first leader; null to choose it randomly.</summary>
     public ulong? FirstLeader { get; init; }
 
-    /// <summary>Null for a random one.</summary>
+    /// <summary>The initial raft term; null to choose it randomly.</summary>
     public ulong? FirstTerm { get; init; }
 
-    /// <summary>Commit index at the start.</summary>
+    /// <summary>The initial raft commit index.</summary>
     public ulong FirstIndex { get; init; } = 48_210;
 
-    /// <summary>Entries a second that the cluster commits by itself.</summary>
+    /// <summary>The background write load, in raft log entries per second.</summary>
     public double WritesPerSecond { get; init; } = 2;
 
     public IReadOnlyList<string> Idcs { get; init; } = ["z0", "z1", "z2"];
 
-    /// <summary>With as many as a stripe has units in an IDC (four), one failed host stops all writes.</summary>
+    /// <summary>A stripe has four units per IDC, so with only four blobnodes, one failed host stops all
+    /// writes.</summary>
     public int BlobnodesPerIdc { get; init; } = 5;
 
     public int DisksPerBlobnode { get; init; } = 3;
 
-    /// <summary>How full the disks are at the start, from 0 to 1.</summary>
+    /// <summary>The initial used fraction of each disk, from 0 to 1.</summary>
     public double Fill { get; init; } = 0.34;
 
-    /// <summary>Shardnodes in each IDC, one disk each; only master knows them.</summary>
+    /// <summary>The number of shardnodes in each IDC, with one disk each. Shardnodes exist only on CubeFS
+    /// master.</summary>
     public int ShardnodesPerIdc { get; init; }
 
     public int Volumes { get; init; } = 100;
 
-    /// <summary>Switches that are set at the start; null for every switch of the version set to true.</summary>
+    /// <summary>The initial task switches; null to set all switches of the version to "true".</summary>
     public IReadOnlyDictionary<string, string>? Switches { get; init; }
 
-    /// <summary>The services; null for two schedulers, a proxy and an access service an IDC, and a blobnode and a
-    /// worker a host.
-    /// </summary>
+    /// <summary>The service instances; null for two schedulers, a proxy and an access service per IDC, and a blobnode
+    /// (and on master a worker) per host.</summary>
     public IReadOnlyList<SimulatedService>? Services { get; init; }
 
-    /// <summary>True when the registered schedulers answer and work: they take up broken and dropped disks by
-    /// themselves. Otherwise nothing listens at their addresses.</summary>
+    /// <summary>True if the schedulers respond to requests and repair and drop disks. Otherwise they are registered,
+    /// but refuse connections.</summary>
     public bool SchedulersRun { get; init; }
 
-    /// <summary>refresh_interval_s: how often a member computes its space figures.</summary>
+    /// <summary>clustermgr's refresh_interval_s: how often a member recomputes its space statistics.</summary>
     public TimeSpan RefreshInterval { get; init; } = TimeSpan.FromSeconds(300);
 
-    /// <summary>The shared secret; null where authentication is off.</summary>
+    /// <summary>The shared authentication secret; null to disable authentication.</summary>
     public string? Secret { get; init; }
 
     public Timings Timings { get; init; } = new();
 }
 
-/// <summary>One registered instance.</summary>
+/// <summary>One instance of a CubeFS service.</summary>
 /// <param name="Name">SCHEDULER, PROXY, ACCESS, BLOBNODE, WORKER or SHARDNODE.</param>
-/// <param name="Host">URL with scheme.</param>
+/// <param name="Host">The instance's URL, including the scheme.</param>
 public sealed record SimulatedService(string Name, string Host, string Idc, bool Online = true)
 {
-    /// <summary>When it went offline; null if it always was.</summary>
+    /// <summary>When the instance went offline; null if it is online or was never online.</summary>
     public DateTimeOffset? OfflineSince { get; init; }
 
     public ProcessFault Fault { get; init; }
 
-    /// <summary>Whether clustermgr lists it.</summary>
     public bool IsRegistered { get; init; } = true;
 }

@@ -2,10 +2,10 @@ using ClustermgrExporter.Discovery;
 
 namespace ClustermgrExporter.Commands;
 
-/// <summary>The flags that select the clusters of a verb: a source, as serve has it, and one of its clusters.</summary>
-/// <param name="mustBeNamed">True for a verb that changes something: the default file alone does not name a
-/// cluster.</param>
-/// <param name="takesSeveral">True for a verb about several clusters: each --cluster counts, not only the last.</param>
+/// <summary>The flags that select a command's clusters: the configuration flags of serve, plus --cluster.</summary>
+/// <param name="mustBeNamed">True for write commands, which must not pick a cluster from the default file
+/// implicitly.</param>
+/// <param name="takesSeveral">True if --cluster may be repeated; otherwise the last value wins.</param>
 internal sealed class ClusterFlags(bool mustBeNamed = false, bool takesSeveral = false)
 {
     private const int MaxNames = 20;
@@ -25,7 +25,7 @@ internal sealed class ClusterFlags(bool mustBeNamed = false, bool takesSeveral =
 
     public bool AreGiven(FlagValues values) => All.Any(values.IsGiven);
 
-    /// <summary>Loads the configuration with the one cluster of a verb that takes no more.</summary>
+    /// <summary>Loads the configuration, and adds an error if more than one cluster is selected.</summary>
     public ConfigResult LoadOne(FlagValues values)
     {
         var loaded = Load(values);
@@ -36,8 +36,8 @@ internal sealed class ClusterFlags(bool mustBeNamed = false, bool takesSeveral =
         return loaded;
     }
 
-    /// <summary>Loads the configuration with the selected clusters only, after the errors and warnings about
-    /// it.</summary>
+    /// <summary>Loads the configuration, reduced to the selected clusters. Adds its errors and warnings to the flag
+    /// values.</summary>
     public ConfigResult Load(FlagValues all)
     {
         var values = new FlagValues(all.Parse, all.Environment, all.MachineName);
@@ -76,10 +76,10 @@ internal sealed class ClusterFlags(bool mustBeNamed = false, bool takesSeveral =
         };
     }
 
-    /// <summary>Resolves DNS names to members, and prints a warning for each name without an address.</summary>
-    /// <param name="strict">True when a member that also belongs to another cluster is an error, because the cluster
-    /// may be written to.</param>
-    /// <returns>Null after an error.</returns>
+    /// <summary>Resolves DNS names to members and warns about names without an address. Returns null after printing an
+    /// error.</summary>
+    /// <param name="strict">True to fail if a member also belongs to another cluster, as is required before a
+    /// write.</param>
     public static async Task<ExporterConfig?> ResolveAsync(
         ConfigResult loaded,
         AdminSession session,
@@ -129,7 +129,7 @@ internal sealed class ClusterFlags(bool mustBeNamed = false, bool takesSeveral =
             };
     }
 
-    /// <summary>The names of the first clusters, and how many more there are.</summary>
+    /// <summary>Formats cluster names for a message, truncating a long list with "and N more".</summary>
     public static string List(ImmutableArray<ClusterConfig> clusters, string prefix = "") =>
         string.Join(", ", clusters.Take(MaxNames).Select(cluster => prefix + cluster.Name))
         + (clusters.Length > MaxNames ? $" and {clusters.Length - MaxNames} more" : "");

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace ClustermgrExporter.Commands;
 
-/// <summary>The JSON that verbs print with -o json, in the style of the API (<see cref="ApiJsonContext"/>).</summary>
+/// <summary>Serializes the -o json output of commands, in the same style as the HTTP API.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Serialization,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
@@ -26,15 +26,14 @@ internal sealed partial class CommandJsonContext : JsonSerializerContext;
 
 internal static class CommandJson
 {
-    /// <summary>Version of the JSON of the verbs about one cluster; incremented when a field is removed or changes its
-    /// meaning, not when one is added.</summary>
+    /// <summary>The JSON schema version of the disk, task, member and leader commands. Incremented when a field is
+    /// removed or changes its meaning, not when one is added.</summary>
     public const int AdminVersion = 2;
 
     private static readonly CommandJsonContext IndentedContext = new(
         new JsonSerializerOptions(CommandJsonContext.Default.Options) { WriteIndented = true }
     );
 
-    /// <summary>Formats a document, with a final line feed.</summary>
     public static string Format<T>(T document, bool indented = true) =>
         JsonSerializer.Serialize(document, typeof(T), indented ? IndentedContext : CommandJsonContext.Default) + "\n";
 }

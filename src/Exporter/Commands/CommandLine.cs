@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Commands;
 
-/// <summary>All verbs with all their flags: the parser, the help, the completion and the manual page are made from
-/// them.</summary>
+/// <summary>Defines all commands and flags. The parser, help, shell completion and man page are derived from this
+/// tree.</summary>
 internal static class CommandLine
 {
     public const string ByEnvironment = """
@@ -9,8 +9,7 @@ internal static class CommandLine
         CLUSTERMGR_EXPORTER_WEB_LISTEN_ADDRESS. Flags take precedence. In a variable, separate several values by commas.
         """;
 
-    /// <param name="createSession">Creates the process as the verbs see it.</param>
-    /// <param name="hangups">The signals by which serve reloads; null where no signal is handled.</param>
+    /// <param name="hangups">The SIGHUP handler that lets serve reload; null to leave signals unhandled.</param>
     public static RootCommand Create(Func<AdminSession> createSession, HangupSignals? hangups = null)
     {
         var serve = new Command(
@@ -58,7 +57,7 @@ internal static class CommandLine
         return root;
     }
 
-    /// <summary>Parses a command line, in which a flag before a command means the same as one behind it.</summary>
+    /// <summary>Parses a command line. Flags may appear before or after the command name.</summary>
     public static ParseResult Parse(RootCommand root, IReadOnlyList<string> args) =>
         root.Parse(MoveFlagsBehindCommand(root, args), new ParserConfiguration { ResponseFileTokenReplacer = null });
 
@@ -92,7 +91,7 @@ internal static class CommandLine
         return arranged;
     }
 
-    /// <summary>"task enable"; "" for the program itself.</summary>
+    /// <summary>Returns the full name of a command, such as "task enable"; empty for the root command.</summary>
     public static string GetPath(Command command) =>
         command is RootCommand ? "" : $"{GetPath(command.Parents.OfType<Command>().First())} {command.Name}".Trim();
 

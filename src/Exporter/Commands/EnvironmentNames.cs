@@ -1,15 +1,15 @@
 namespace ClustermgrExporter.Commands;
 
-/// <summary>--config.file is also CLUSTERMGR_EXPORTER_CONFIG_FILE, and so is every flag.</summary>
+/// <summary>Maps flags to environment variables: --config.file becomes CLUSTERMGR_EXPORTER_CONFIG_FILE.</summary>
 internal static partial class EnvironmentNames
 {
     private const string Prefix = "CLUSTERMGR_EXPORTER_";
 
-    /// <param name="flag">With its dashes.</param>
     public static string GetName(string flag) =>
         Prefix + flag.TrimStart('-').Replace('.', '_').Replace('-', '_').ToUpperInvariant();
 
-    /// <summary>One warning for each variable with our prefix that is no flag of any verb, sorted.</summary>
+    /// <summary>Returns a warning for each CLUSTERMGR_EXPORTER_* variable that matches no flag of any
+    /// command.</summary>
     public static IEnumerable<string> FindUnknown(FlagValues values)
     {
         var known = CommandLine
@@ -27,7 +27,7 @@ internal static partial class EnvironmentNames
             );
     }
 
-    // Kubernetes sets these in every pod beside a Service that is called clustermgr-exporter.
+    // Kubernetes injects these variables into every pod in a namespace with a Service named clustermgr-exporter.
     [GeneratedRegex("^CLUSTERMGR_EXPORTER_(SERVICE_HOST|SERVICE_PORT(_.*)?|PORT(_.*)?)$")]
     private static partial Regex FromKubernetes { get; }
 }

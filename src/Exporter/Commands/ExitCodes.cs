@@ -1,35 +1,35 @@
 namespace ClustermgrExporter.Commands;
 
-/// <summary>Exit codes of all verbs, and the sentences about them in the help, the manual page and
+/// <summary>The exit codes of all commands, and their descriptions for the help, the man page and
 /// docs/cli.md.</summary>
 internal static class ExitCodes
 {
-    /// <summary>Success: served until stopped, valid, healthy, changed and observed, or printed.</summary>
+    /// <summary>Success. For status: the cluster is healthy. For a write: the effect was verified.</summary>
     public const int Done = Clustermgr.Admin.AdminResult.Done;
 
-    /// <summary>Serving did not begin, or a file is not valid.</summary>
+    /// <summary>The server could not start, or a file is invalid.</summary>
     public const int Failed = 1;
 
-    /// <summary>status: something is wrong with a cluster.</summary>
+    /// <summary>The status command found a problem in a cluster.</summary>
     public const int Findings = 1;
 
-    /// <summary>A change was refused or not sent.</summary>
     public const int Refused = Clustermgr.Admin.AdminResult.Refused;
 
-    /// <summary>An invalid command line, of every verb; nothing was started.</summary>
+    /// <summary>The command line is invalid; nothing was started.</summary>
     public const int Usage = 2;
 
-    /// <summary>No answer, or an invalid file, of a verb whose 1 reports the state of a cluster.</summary>
+    /// <summary>The cluster did not respond, or a file is invalid. Used by commands whose exit code 1 describes the
+    /// cluster.</summary>
     public const int CannotTell = Clustermgr.Admin.AdminResult.CannotTell;
 
-    /// <summary>A change was sent, but not observed to take effect.</summary>
+    /// <summary>A write was sent, but its effect was not observed.</summary>
     public const int Unseen = Clustermgr.Admin.AdminResult.Unseen;
 
     public const string ChangeHelp =
         "Exit code: 0 took effect, 1 refused or not sent, 2 unknown state (nothing was sent), 3 sent, but no effect "
         + "seen.";
 
-    /// <param name="reason">Why nothing can be shown.</param>
+    /// <summary>Returns the help line on the exit codes of a read command, with its reason for exit code 2.</summary>
     public static string DescribeList(string reason) =>
         $"Exit code: 0 success, 2 unknown ({reason}, or the command line or the file is invalid).";
 }

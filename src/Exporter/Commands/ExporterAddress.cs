@@ -1,16 +1,15 @@
 namespace ClustermgrExporter.Commands;
 
-/// <summary>The address of a running exporter: http, https, or unix:/path of its socket.</summary>
-/// <param name="Url">Ends with a slash; its API is below.</param>
-/// <param name="Socket">Path of a Unix socket; null for none.</param>
-/// <param name="Tls">Its authority, and a client certificate; null for the system's authorities and none.</param>
+/// <summary>The address of a running exporter: an HTTP or HTTPS URL, or a Unix socket.</summary>
+/// <param name="Url">The base URL of the API, with a trailing slash.</param>
+/// <param name="Socket">The path of the Unix socket; null for TCP.</param>
+/// <param name="Tls">The CA and client certificate; null to use the system's CAs and no client certificate.</param>
 internal sealed record ExporterAddress(Uri Url, string? Socket, Login? Login = null, TlsOptions? Tls = null)
 {
     public const string DefaultUrl = "http://127.0.0.1:19998";
 
     private const string Unix = "unix:";
 
-    /// <summary>Returns null with an error when it is not such an address.</summary>
     public static ExporterAddress? Parse(string text, out string error)
     {
         var socket = text.StartsWith(Unix, StringComparison.Ordinal) ? text[Unix.Length..] : null;
@@ -43,7 +42,7 @@ internal sealed record ExporterAddress(Uri Url, string? Socket, Login? Login = n
         }
     }
 
-    /// <param name="transport">Null to connect to this address.</param>
+    /// <param name="transport">Replaces the network connection in tests.</param>
     public HttpClient Connect(TimeSpan timeout, int maxBytes, HttpMessageHandler? transport = null)
     {
         var client = new HttpClient(transport ?? CreateTransport())
@@ -59,8 +58,8 @@ internal sealed record ExporterAddress(Uri Url, string? Socket, Login? Login = n
 
     private SocketsHttpHandler CreateTransport()
     {
-        // On loopback every certificate is accepted, unless an authority is named: without TLS another process of this
-        // machine could answer just as well.
+        // On loopback, accept any certificate unless a CA is given. This is no weaker than plain HTTP, where any local
+        // process could respond too.
         var tls =
             Url.IsLoopback && Tls?.Roots is null
                 ? (Tls ?? new TlsOptions(null, null, null, false)) with
@@ -81,8 +80,8 @@ internal sealed record ExporterAddress(Uri Url, string? Socket, Login? Login = n
         return handler;
     }
 
-    /// <summary>Returns why there is no answer; null for other exceptions.</summary>
-    /// <param name="authorityFlag">The flag that names the authority of its certificate.</param>
+    /// <summary>Describes a connection failure or timeout. Returns null for any other exception.</summary>
+    /// <param name="authorityFlag">The CA file flag to suggest if the certificate is not trusted.</param>
     public string? DescribeFailure(Exception e, TimeSpan timeout, string authorityFlag) =>
         e switch
         {

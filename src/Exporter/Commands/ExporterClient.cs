@@ -24,7 +24,8 @@ internal sealed class ExporterClient(ExporterAddress address, TimeSpan timeout, 
             ct
         );
 
-    /// <param name="extra">A parameter of <see cref="ApiEndpoints"/> that adds a part to the response.</param>
+    /// <param name="extra">A query parameter from <see cref="ApiEndpoints"/> that adds a section to the
+    /// response.</param>
     public Task<ApiClusterPage> GetClusterAsync(string name, string extra, CancellationToken ct) =>
         GetAsync(
             $"{ApiEndpoints.Clusters}/{Uri.EscapeDataString(name)}?{extra}",
@@ -69,7 +70,7 @@ internal sealed class ExporterClient(ExporterAddress address, TimeSpan timeout, 
         };
 }
 
-/// <param name="status">Null if no exporter responded.</param>
+/// <param name="status">The HTTP status; null if no exporter responded.</param>
 internal sealed class ExporterException(string message, HttpStatusCode? status = null) : Exception(message)
 {
     public HttpStatusCode? Status => status;
@@ -77,12 +78,12 @@ internal sealed class ExporterException(string message, HttpStatusCode? status =
 
 internal sealed record ApiError(string Error);
 
-/// <param name="Reports">Null unless requested, and from exporters before 1.2.0.</param>
+/// <param name="Reports">Null if reports were not requested, or if the exporter is older than 1.2.0.</param>
 internal sealed record ApiClusterList(ApiName[] Clusters, ApiClusterPage[]? Reports = null);
 
 internal sealed record ApiName(string Name, string? Address = null);
 
-/// <param name="Cluster">Kept as JSON, because <c>status -o json</c> passes on fields that it does not know.</param>
+/// <param name="Cluster">Kept as raw JSON, so that <c>status -o json</c> can pass unknown fields through.</param>
 internal sealed record ApiClusterPage(
     JsonObject Cluster,
     ReportDocument? Report = null,

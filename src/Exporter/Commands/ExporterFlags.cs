@@ -3,7 +3,7 @@ using Clustermgr.Client;
 
 namespace ClustermgrExporter.Commands;
 
-/// <summary>The flags that name a running exporter, and the login to it.</summary>
+/// <summary>The flags for the address, CA and credentials of a running exporter.</summary>
 internal sealed class ExporterFlags(string purpose = ExporterFlags.ForCommands)
 {
     public const string Name = "--exporter";
@@ -26,8 +26,8 @@ internal sealed class ExporterFlags(string purpose = ExporterFlags.ForCommands)
 
     public ImmutableArray<Option> All => [_url, _authority, .. _login.All];
 
-    /// <param name="fallback">Used if no flag names one; null for none.</param>
-    /// <returns>Null for none, or after an error.</returns>
+    /// <summary>Returns the exporter's address, or null if there is none or the flag is "none".</summary>
+    /// <param name="fallback">The URL to use if --exporter is not given.</param>
     public ExporterAddress? Read(FlagValues values, Uri? fallback)
     {
         var login = _login.Read(values);

@@ -3,13 +3,13 @@ using Clustermgr.Configuration;
 
 namespace ClustermgrExporter.Commands;
 
-/// <summary>Asks a running exporter for what takes continuous polling to know.</summary>
-/// <param name="exporter">Null for none.</param>
+/// <summary>Queries a running exporter, if there is one, for facts that only continuous polling reveals.</summary>
 internal sealed class ExporterQuery(ExporterAddress? exporter, AdminSession session)
 {
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(3);
 
-    /// <returns>Null unless it answers, and polls a configured member under the same name.</returns>
+    /// <summary>Returns null unless the exporter responds and polls at least one of the cluster's configured
+    /// members.</summary>
     public async Task<ExporterKnowledge?> AskAsync(ClusterConfig cluster, CancellationToken ct)
     {
         if (exporter is null)
@@ -63,7 +63,8 @@ internal sealed class ExporterQuery(ExporterAddress? exporter, AdminSession sess
         };
     }
 
-    /// <returns>Null for an address that is invalid, or means another machine here.</returns>
+    /// <summary>Converts a member that the exporter reports. Returns null if its address is invalid, or refers to a
+    /// different machine from here (such as a remote exporter's loopback address).</summary>
     private static MemberConfig? ReadMember(ApiName member, ClusterConfig cluster)
     {
         if (cluster.Members.FirstOrDefault(known => new ApiName(known.Name, known.Address) == member) is { } configured)

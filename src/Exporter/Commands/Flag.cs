@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Commands;
 
-/// <summary>A flag is one row: its name with the name of its value, as --cluster=NAME, and its description, which ends
-/// with an example.</summary>
+/// <summary>Creates flags from a name with a placeholder, such as --cluster=NAME, and a description that ends with an
+/// example.</summary>
 internal static class Flag
 {
     public static Option<string> Text(string flag, string description) =>
@@ -10,11 +10,11 @@ internal static class Flag
     public static Option<string[]> Texts(string flag, string description) =>
         Describe(new Option<string[]>(GetName(flag)), flag, description);
 
-    /// <param name="words">All values, in the order of messages.</param>
+    /// <param name="words">The allowed values, in the order in which error messages list them.</param>
     public static WordOption Word(string flag, string description, string[] words) =>
         Describe(new WordOption(GetName(flag), words) { CompletionSources = { words } }, flag, description);
 
-    /// <summary>A switch is its own example.</summary>
+    /// <summary>Creates a boolean flag, and appends the flag's name to the description as its example.</summary>
     public static Option<bool> Switch(string name, string description) =>
         new(name) { Description = $"{description}. Example: {name}" };
 
@@ -29,7 +29,7 @@ internal static class Flag
     }
 }
 
-/// <summary>A flag whose value is one of some words.</summary>
+/// <summary>A flag with a fixed set of allowed values.</summary>
 internal sealed class WordOption(string name, string[] words) : Option<string>(name)
 {
     public string[] Words => words;

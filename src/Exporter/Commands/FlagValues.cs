@@ -1,8 +1,8 @@
 namespace ClustermgrExporter.Commands;
 
-/// <summary>The flags of one command line and of the environment: a flag wins, and an empty variable counts as unset,
-/// since compose files leave them empty.</summary>
-/// <param name="machineName">Stands for a loopback host in the member label of a single URL.</param>
+/// <summary>Reads flag values from the command line, or else from environment variables. An empty variable counts as
+/// unset, because Compose files often leave variables empty.</summary>
+/// <param name="machineName">Replaces a loopback host in the member label when a single URL is given.</param>
 internal sealed class FlagValues(
     ParseResult parse,
     IReadOnlyDictionary<string, string> environment,
@@ -15,14 +15,14 @@ internal sealed class FlagValues(
 
     public string MachineName => machineName;
 
-    /// <summary>The exit code if there are errors.</summary>
+    /// <summary>The exit code to use if <see cref="Errors"/> is not empty.</summary>
     public int UsageCode { get; set; } = ExitCodes.Usage;
 
     public List<string> Errors { get; } = [];
 
     public List<string> Warnings { get; } = [];
 
-    /// <summary>Takes these over, for a verb that tells them in its own way.</summary>
+    /// <summary>Removes and returns the errors or warnings, for a command that prints them in its own format.</summary>
     public static ImmutableArray<string> Take(List<string> sentences)
     {
         ImmutableArray<string> taken = [.. sentences];
@@ -30,20 +30,20 @@ internal sealed class FlagValues(
         return taken;
     }
 
-    /// <summary>Whether the flag is on the command line itself.</summary>
+    /// <summary>Whether the flag is on the command line, as opposed to set by an environment variable.</summary>
     public bool IsGiven(Option option) => parse.GetResult(option) is { Implicit: false };
 
     public FlagValue? Text(Option<string> option) =>
         IsGiven(option) ? new(parse.GetValue(option) ?? "", option.Name, ByFlag: true) : Variable(option);
 
-    /// <summary>Every value of a flag that is given several times, commas included, or that of its variable.</summary>
+    /// <summary>Returns each value of a repeated flag, or the value of its variable, without splitting at
+    /// commas.</summary>
     public IEnumerable<FlagValue> Repeated(Option option) =>
         IsGiven(option)
             ? parse.GetResult(option)!.Tokens.Select(token => new FlagValue(token.Value, option.Name, ByFlag: true))
             : new[] { Variable(option) }.OfType<FlagValue>();
 
-    /// <summary>The values of a repeatable flag or of its variable, which may hold several with commas between
-    /// them.</summary>
+    /// <summary>Returns the values of a repeatable flag or of its variable, split at commas.</summary>
     public ImmutableArray<FlagValue> Texts(Option<string[]> option) =>
         [
             .. Repeated(option)
@@ -79,8 +79,8 @@ internal sealed class FlagValues(
         return environment.GetValueOrDefault(name) is { Length: > 0 } value ? new(value, name, ByFlag: false) : null;
     }
 
-    /// <summary>Adds an error for each flag with two different values, of which a reading command takes the last.
-    /// </summary>
+    /// <summary>Adds an error for each flag that is given twice with different values. Write commands call this; read
+    /// commands use the last value.</summary>
     public void RefuseContradictions()
     {
         var twice = parse
@@ -89,8 +89,8 @@ internal sealed class FlagValues(
         Errors.AddRange(twice.Select(option => $"{option.Name} is given with two different values; keep one"));
     }
 
-    /// <summary>Adds an error for each of these flags that only a variable sets: one that is left over from a script
-    /// must not say what is written.</summary>
+    /// <summary>Adds an error for each of the flags that is set only by an environment variable. A variable left over
+    /// from a script must not decide what is written to a cluster.</summary>
     public void RefuseVariables(IEnumerable<Option> options)
     {
         foreach (var option in options.Where(option => !IsGiven(option)))
@@ -107,7 +107,8 @@ internal sealed class FlagValues(
 
     public bool IsSet(Option<bool> option) => Switch(option)?.Text == "true";
 
-    /// <summary>Parses the value of a flag; returns null, after an error, when it is invalid.</summary>
+    /// <summary>Parses a flag's value, and adds an error if it is invalid. Returns null if the flag is not
+    /// set.</summary>
     public T? Read<T>(Option<string> option, FlagParser<T> parse) =>
         Text(option) is { } given ? Read(given, parse) : default;
 
@@ -124,7 +125,8 @@ internal sealed class FlagValues(
         return value;
     }
 
-    /// <summary>Null if it is not given, or is none of the words, which is an error.</summary>
+    /// <summary>Returns the flag's value, or null if it is not set. A value that is not allowed adds an error and
+    /// returns null.</summary>
     public string? Word(WordOption option)
     {
         if (Text(option) is not { } given || option.Words.Contains(given.Text))
@@ -139,8 +141,8 @@ internal sealed class FlagValues(
     public int? Number(Option<string> option, int min, int max) =>
         Text(option) is { } given ? Number(given, min, max) : null;
 
-    /// <summary>Parses a whole number; returns null and adds an error when it is invalid or out of range.</summary>
-    /// <param name="otherwise">Other values that are allowed, for the message, such as ", or auto".</param>
+    /// <summary>Parses an integer. Adds an error and returns null if it is invalid or out of range.</summary>
+    /// <param name="otherwise">Appended to the error to name other allowed values, such as ", or auto".</param>
     public int? Number(FlagValue given, int min, int max, string otherwise = "")
     {
         if (
@@ -156,10 +158,9 @@ internal sealed class FlagValues(
     }
 }
 
-/// <param name="error">"" or what is wrong; it follows the name of the flag.</param>
+/// <param name="error">The error text to print after the flag's name; empty on success.</param>
 internal delegate T? FlagParser<T>(string text, out string error);
 
-/// <summary>-o: the output format, for people or for programs.</summary>
 internal static class OutputFlag
 {
     public static WordOption Create()
@@ -173,6 +174,5 @@ internal static class OutputFlag
         return output;
     }
 
-    /// <summary>Whether JSON is requested. Adds an error for an unknown format.</summary>
     public static bool Json(this WordOption flag, FlagValues values) => values.Word(flag) == "json";
 }

@@ -1,8 +1,8 @@
 namespace ClustermgrExporter.Commands;
 
-/// <summary>The flags of a login to a server that a command asks. Its password stands in a file or a variable, never on
-/// the command line, which every user of the machine can read.</summary>
-/// <param name="server">The beginning of their names, such as exporter.</param>
+/// <summary>The flags for the credentials to a server. The password comes from a file or an environment variable, never
+/// from the command line, which every local user can read.</summary>
+/// <param name="server">The prefix of the flag names, such as "exporter".</param>
 internal sealed class LoginFlags(string server)
 {
     private readonly Option<string> _user = Flag.Text(
@@ -23,7 +23,7 @@ internal sealed class LoginFlags(string server)
 
     public ImmutableArray<Option> All => [_user, _file, _variable];
 
-    /// <returns>Null for none, or after an error.</returns>
+    /// <summary>Returns null if no credentials are given, or after adding an error.</summary>
     public Login? Read(FlagValues values)
     {
         var (user, file, variable) = (values.Text(_user), values.Text(_file), values.Text(_variable));

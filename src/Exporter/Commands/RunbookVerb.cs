@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Commands;
 
-/// <summary>Prints what to do about an alert, also where no exporter runs that would serve it.</summary>
+/// <summary>Prints the runbook of an alert, without needing a running exporter.</summary>
 internal static partial class RunbookVerb
 {
     public static Command Create()
@@ -63,7 +63,7 @@ internal static partial class RunbookVerb
 
     private static string GetName(string title) => title[DirectRules.Prefix.Length..];
 
-    /// <summary>Adds the long work to which an entry links.</summary>
+    /// <summary>Appends the sections of the operations guide that the runbook entry links to.</summary>
     private static string AddOperations(string entry) =>
         $"{entry.TrimEnd()}\n"
         + string.Concat(
@@ -75,7 +75,7 @@ internal static partial class RunbookVerb
                 .Select(section => $"\n{section.Value.TrimEnd()}\n")
         );
 
-    /// <summary>Fills in what is known of the cluster: by its configuration, and by the members that answer.</summary>
+    /// <summary>Fills the cluster's name and member addresses into the commands of a runbook entry.</summary>
     private static async Task<string> FillAsync(
         string entry,
         ConfigResult loaded,
@@ -97,7 +97,7 @@ internal static partial class RunbookVerb
         return filler.IsPlain ? filler.Fill(entry) : entry;
     }
 
-    /// <summary>Without the marks of Markdown, which a terminal does not understand.</summary>
+    /// <summary>Strips Markdown syntax for display in a terminal.</summary>
     private static string ToPlainText(string markdown) =>
         Fence().Replace(Link().Replace(markdown, "$1"), "").Replace("**", "", StringComparison.Ordinal);
 

@@ -1,10 +1,10 @@
 namespace ClustermgrExporter.Commands;
 
-/// <summary>The flags that select the source of the clusters: a file, or URLs and their settings. For every verb that
-/// polls clusters.</summary>
+/// <summary>The flags that define the clusters to poll: either a configuration file, or member URLs with their
+/// settings.</summary>
 internal sealed class SourceFlags
 {
-    /// <summary>Read if no source is named.</summary>
+    /// <summary>The configuration file that is used if neither --config.file nor --clustermgr.url is given.</summary>
     public const string DefaultFile = "/etc/clustermgr-exporter/exporter.yaml";
 
     private readonly Option<string> _configFile = Flag.Text(
@@ -24,7 +24,8 @@ internal sealed class SourceFlags
             + "only needs its own member. Example: --clustermgr.url=http://127.0.0.1:9998"
     );
 
-    /// <summary>The settings of the only cluster, each with its key in the file.</summary>
+    /// <summary>The flags that accompany --clustermgr.url, each with the equivalent key of the configuration
+    /// file.</summary>
     private readonly ImmutableArray<(string Key, Option Flag)> _settings =
     [
         Setting(
@@ -67,7 +68,7 @@ internal sealed class SourceFlags
         ("tls.insecure_skip_verify", Flag.Switch("--clustermgr.tls.insecure-skip-verify", "Accept any certificate")),
     ];
 
-    // Defined only to be refused: as an unknown flag it would be echoed with its value.
+    // This flag exists only to be rejected. As an unknown flag, it would be echoed in the error with the secret.
     private readonly Option<string> _secret = new("--clustermgr.auth.secret")
     {
         Hidden = true,
@@ -76,11 +77,10 @@ internal sealed class SourceFlags
 
     private readonly bool _asksOnce;
 
-    /// <param name="hidden">True for demo, which defines the flags only to refuse them.</param>
-    /// <param name="ofSite">True for rehearse, which polls no cluster of the file, and sends the alerts of the
-    /// site.</param>
-    /// <param name="asksOnce">True for a verb that polls once: the poll interval is accepted, as from a command line of
-    /// serve, but not shown.</param>
+    /// <param name="hidden">True for demo, which defines the flags only to reject them.</param>
+    /// <param name="asksOnce">True for one-off commands, which accept but hide the flags for continuous
+    /// polling.</param>
+    /// <param name="ofSite">True for rehearse, which uses the file's alerting settings but not its clusters.</param>
     public SourceFlags(bool hidden = false, bool asksOnce = false, bool ofSite = false)
     {
         _asksOnce = asksOnce;
@@ -99,18 +99,19 @@ internal sealed class SourceFlags
         }
     }
 
-    /// <summary>In the order of the help, which is also the order of messages.</summary>
+    /// <summary>All flags, in the order in which the help and error messages list them.</summary>
     public ImmutableArray<Option> All { get; }
 
-    /// <summary>The files of the site as the command line names them; variables may be set for other runs.</summary>
+    /// <summary>Returns --config.file and --rules.file from the command line only: environment variables may be meant
+    /// for other commands.</summary>
     public (FlagValue? Config, FlagValue? Rules) GetSiteFiles(FlagValues values) =>
         (
             values.IsGiven(_configFile) ? values.Text(_configFile) : null,
             values.IsGiven(_rules) ? values.Text(_rules) : null
         );
 
-    /// <summary>Returns null when no clusters are named, and after adding errors.</summary>
-    /// <param name="defaultFile">Used if it exists and nothing else is named.</param>
+    /// <summary>Returns null if no source is given, or if the flags conflict.</summary>
+    /// <param name="defaultFile">The file to use if it exists and no other source is given.</param>
     public ConfigSource? Read(FlagValues values, string defaultFile = DefaultFile)
     {
         if (values.Text(_secret) is { } secret)
@@ -156,7 +157,8 @@ internal sealed class SourceFlags
         }
         foreach (var (key, lonely) in source.Settings)
         {
-            // A variable may be set for a whole host or image; a flag was meant for this very run.
+            // A stray flag is an error. A stray variable is only a warning, because it may be set for a whole host or
+            // image.
             var text =
                 $"{lonely.Origin} only goes with --clustermgr.url; in a file it has its own key"
                 + (key == "member" ? ": beside: { name, url }" : "");
@@ -174,7 +176,7 @@ internal sealed class SourceFlags
             : null;
     }
 
-    /// <summary>The settings that are given, by their keys in the file.</summary>
+    /// <summary>Returns the --clustermgr.* settings that are given, by their keys in the configuration file.</summary>
     private OrderedDictionary<string, FlagValue> Settings(FlagValues values)
     {
         var given = new OrderedDictionary<string, FlagValue>();
@@ -188,7 +190,8 @@ internal sealed class SourceFlags
         return given;
     }
 
-    /// <summary>Whether this user may not look into the folder of a file.</summary>
+    /// <summary>Whether opening the file is denied. File.Exists returns false if the directory is not
+    /// accessible.</summary>
     private static bool IsHidden(string file)
     {
         try
@@ -209,23 +212,23 @@ internal sealed class SourceFlags
     }
 }
 
-/// <summary>The source of the configuration: exactly one of the two. Loading again reads the files again, so that a
+/// <summary>The source of the configuration: either a file or member URLs. Each load reads the files again, so that a
 /// changed file or secret takes effect.</summary>
 internal sealed record ConfigSource(string? File, UrlSource? Urls)
 {
     /// <inheritdoc cref="ConfigResult.Origin"/>
     public string Origin { get; init; } = "";
 
-    /// <summary>True for <see cref="SourceFlags.DefaultFile"/>, if nobody named it.</summary>
+    /// <summary>True if <see cref="SourceFlags.DefaultFile"/> is used because no source was given.</summary>
     public bool IsDefault { get; init; }
 
-    /// <summary>Null to poll all clusters.</summary>
+    /// <summary>The shard of the clusters that this exporter polls; null to poll all clusters.</summary>
     public Shard? Shard { get; init; }
 
-    /// <summary>A file of rules, instead of the one that the configuration names; null if not given.</summary>
+    /// <summary>The value of --rules.file, which overrides the rules file in the configuration.</summary>
     public FlagValue? Rules { get; init; }
 
-    /// <summary>Its name in a sentence.</summary>
+    /// <summary>The name of the source in messages.</summary>
     public string Name => File ?? "the command line";
 
     public ConfigResult Load(IReadOnlyDictionary<string, string> environment)

@@ -2,13 +2,11 @@ using System.CommandLine.Parsing;
 
 namespace ClustermgrExporter.Commands;
 
-/// <summary>
-/// Prints the errors of a command line that cannot be parsed: a line for each unknown word, with the nearest known one,
-/// but never a flag's value, which may be a secret.
-/// </summary>
+/// <summary>Prints command-line parse errors, with a suggestion for each unknown word. Never prints a flag's value,
+/// which may be a secret.</summary>
 internal static partial class UsageErrors
 {
-    /// <summary>What people write, and how it is called here.</summary>
+    /// <summary>Maps words that users commonly type to the names that this program uses.</summary>
     private static readonly Dictionary<string, string> Synonyms = new(StringComparer.Ordinal)
     {
         ["on"] = "enable",
@@ -46,7 +44,7 @@ internal static partial class UsageErrors
             }
             if (!isValue && !word.StartsWith('-') && verb.Subcommands.Count > 0)
             {
-                break; // what follows belongs to a verb that is not known
+                break; // the remaining words belong to the unknown command
             }
             before = word;
         }
@@ -73,15 +71,15 @@ internal static partial class UsageErrors
         ProgramConsole.Error.WriteLine($"{call} --help lists all commands and flags");
     }
 
-    /// <summary>Finds the first flag that is given as --flag= without a value: the parser would take the next word for
-    /// its value.</summary>
+    /// <summary>Finds the first flag of the form --flag= without a value. The parser would take the next word as its
+    /// value.</summary>
     public static string? FindFlagWithoutValue(IReadOnlyList<string> args) =>
         args.TakeWhile(word => word != "--")
             .FirstOrDefault(word =>
                 word.StartsWith("--", StringComparison.Ordinal) && word.IndexOf('=') == word.Length - 1
             );
 
-    /// <param name="hasArgument">Whether a word that the verb takes stands behind it.</param>
+    /// <param name="hasArgument">Whether the command has already received its positional argument.</param>
     private static string Describe(string word, Command verb, bool hasArgument)
     {
         if (!word.StartsWith('-') && verb.Arguments.Count > 0 && !hasArgument)

@@ -1,25 +1,22 @@
 namespace ClustermgrExporter.Commands;
 
-/// <summary>Reads the flags of a verb, and adds an error for each that is invalid. The result runs if there is
-/// none.</summary>
+/// <summary>Parses a command's flags and returns its action, which runs only if no error was added to the
+/// values.</summary>
 internal delegate VerbRun VerbReader(FlagValues values, AdminSession session);
 
-/// <returns>The exit code, one of <see cref="ExitCodes"/>.</returns>
+/// <summary>Runs a command and returns one of the <see cref="ExitCodes"/>.</summary>
 internal delegate Task<int> VerbRun(CancellationToken ct);
 
-/// <summary>One verb of the command line: its name, its help, its arguments and flags in the order of the help, and its
-/// action. Help, completion and the manual page are made from it.</summary>
+/// <summary>A CLI command with its help text, arguments, flags and action.</summary>
 internal sealed class Verb : Command
 {
-    /// <param name="name">As it is typed.</param>
-    /// <param name="description">One sentence, then details; ends with the exit codes, if it has its own, and an
-    /// example.</param>
-    /// <param name="symbols">Each flag's description ends with an example.</param>
+    /// <param name="description">A summary sentence, then details, exit codes and an example.</param>
+    /// <param name="symbols">The arguments and flags, in help order.</param>
     public Verb(string name, string description, IReadOnlyList<Symbol> symbols, VerbReader read)
         : base(name, description) => Define(this, symbols, read);
 
-    /// <summary>Gives a command its flags and its action.</summary>
-    /// <param name="reloads">Whether it handles SIGHUP itself.</param>
+    /// <summary>Adds flags and an action to a command.</summary>
+    /// <param name="reloads">True if the command reloads on SIGHUP; otherwise SIGHUP terminates it.</param>
     public static void Define(Command command, IReadOnlyList<Symbol> symbols, VerbReader read, bool reloads = false)
     {
         foreach (var argument in symbols.OfType<Argument>())
@@ -32,8 +29,8 @@ internal sealed class Verb : Command
         }
         foreach (var text in symbols.OfType<Option<string>>())
         {
-            // Given twice the last value counts, as in a shell's alias with flags of its own. Commands that change a
-            // cluster refuse two values.
+            // If a flag is repeated, the last value wins, so that users can override the flags of a shell alias. Write
+            // commands reject conflicting values instead.
             text.Arity = text.Arity.MinimumNumberOfValues == 0 ? ArgumentArity.ZeroOrMore : ArgumentArity.OneOrMore;
             text.CustomParser = result => result.Tokens is [.., var last] ? last.Value : null;
         }
@@ -47,7 +44,7 @@ internal sealed class Verb : Command
                     {
                         hangups.RestoreDefault();
                     }
-                    // Until an action returns its task, Ctrl-C and SIGTERM terminate the process at once.
+                    // Yield early: until the action returns its task, Ctrl-C and SIGTERM kill the process at once.
                     await Task.Yield();
                 }
                 var session = program.CreateSession();
@@ -67,7 +64,6 @@ internal sealed class Verb : Command
         );
     }
 
-    /// <summary>A verb that only prints a text.</summary>
     public static Verb Print(string name, string description, Func<ParseResult, string> text) =>
         new(
             name,
@@ -82,7 +78,7 @@ internal sealed class Verb : Command
         );
 }
 
-/// <summary>The program itself, with what its verbs need.</summary>
+/// <summary>The root command. It holds the dependencies that all commands share.</summary>
 internal sealed class ProgramCommand(string description, Func<AdminSession> createSession, HangupSignals? hangups)
     : RootCommand(description)
 {

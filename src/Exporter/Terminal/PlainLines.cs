@@ -2,8 +2,8 @@ using Wcwidth;
 
 namespace ClustermgrExporter.Terminal;
 
-/// <summary>Plain lines for a terminal. Text from clusters is escaped: only characters that print reach the screen, and
-/// it cannot start a line of its own.</summary>
+/// <summary>Builds plain text for a terminal. Non-printable characters are escaped, so that text from a cluster cannot
+/// inject control sequences or extra lines.</summary>
 internal sealed class PlainLines
 {
     private readonly StringBuilder _text = new();
@@ -14,7 +14,6 @@ internal sealed class PlainLines
         return this;
     }
 
-    /// <summary>Adds an indented table; the first row may have headings.</summary>
     public PlainLines AddTable(ImmutableArray<ImmutableArray<string>> rows)
     {
         ReportPrinter.Add(_text, rows);
@@ -24,14 +23,14 @@ internal sealed class PlainLines
     public override string ToString() => _text.ToString();
 }
 
-/// <summary>How wide printable text is on a terminal.</summary>
 internal static class TextWidth
 {
-    /// <summary>The number of columns: two for an East Asian character, none for a combining mark.</summary>
+    /// <summary>Returns the display width in a terminal: East Asian characters count as 2 columns, combining marks as
+    /// 0.</summary>
     public static int Columns(string text) =>
         text.EnumerateRunes().Sum(rune => Math.Max(0, UnicodeCalculator.GetWidth(rune)));
 
-    /// <summary>Breaks a text at blanks; a longer word has a line of its own.</summary>
+    /// <summary>Wraps text at spaces. A word that is longer than the width is not split.</summary>
     public static List<string> Wrap(string text, int columns)
     {
         var lines = new List<string>();

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Terminal;
 
-/// <summary>The standard streams of the process; the only place that uses the console.</summary>
+/// <summary>Wraps the standard streams, so that commands do not use System.Console directly.</summary>
 internal static class ProgramConsole
 {
     public static TextWriter Out => Console.Out;
@@ -9,7 +9,7 @@ internal static class ProgramConsole
 
     public static bool IsErrorOnTerminal => !Console.IsErrorRedirected;
 
-    /// <summary>Prints a text, or logs why stdout does not take it; the program goes on.</summary>
+    /// <summary>Prints to stdout. A write failure is logged as a warning and does not stop the program.</summary>
     public static void Write(string text, ILogger log)
     {
         try
@@ -22,14 +22,14 @@ internal static class ProgramConsole
         }
     }
 
-    /// <summary>Null when stdin is not a terminal.</summary>
+    /// <summary>Prompts the user and reads one line; null if stdin is not a terminal.</summary>
     public static Func<string, CancellationToken, Task<string?>>? Ask => Console.IsInputRedirected ? null : AskAsync;
 
-    /// <summary>Opens stdin. Console.In would block the caller's thread, which could not handle a signal before a line
+    /// <summary>Opens stdin for asynchronous reads. Console.In would block the thread, and delay signals until a line
     /// is typed.</summary>
     public static StreamReader OpenIn() => new(Console.OpenStandardInput(), Console.InputEncoding);
 
-    /// <summary>The columns and lines of the terminal; null when stdout is not a terminal.</summary>
+    /// <summary>Returns the terminal size, or null if stdout is not a terminal.</summary>
     public static (int Columns, int Lines)? Size()
     {
         if (Console.IsOutputRedirected)
@@ -38,7 +38,7 @@ internal static class ProgramConsole
         }
         try
         {
-            // A terminal that does not know its size says 0.
+            // A terminal of unknown size reports 0.
             return (
                 Console.WindowWidth is var columns and > 0 ? columns : 80,
                 Console.WindowHeight is var lines and > 0 ? lines : 24
@@ -53,7 +53,7 @@ internal static class ProgramConsole
     private static async Task<string?> AskAsync(string question, CancellationToken ct)
     {
         Console.Error.Write(question);
-        // A read that has begun ends only when a line is typed, so it is left behind.
+        // A read from stdin cannot be cancelled, so on cancellation it is abandoned.
         var input = OpenIn();
         return await input.ReadLineAsync(ct).AsTask().WaitAsync(ct);
     }

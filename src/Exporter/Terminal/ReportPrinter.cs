@@ -1,16 +1,13 @@
 namespace ClustermgrExporter.Terminal;
 
-/// <summary>
-/// Prints reports as lines. Text from clusters is escaped: only characters that print reach the screen, and it cannot
-/// start a line of its own. A line that differs from the last report starts with a star; on a terminal with colours the
-/// change is shown in reverse.
-/// </summary>
+/// <summary>Renders reports as text tables. Non-printable characters from clusters are escaped. A line that changed
+/// since the previous report starts with '*', and on a color terminal the changed cells are in reverse video.</summary>
 internal sealed class ReportPrinter(TerminalFormat format)
 {
     private const string Gap = "  ";
 
-    /// <summary>With less room a sentence that is wrapped here is harder to read than one that the terminal
-    /// wraps.</summary>
+    /// <summary>If fewer columns remain, wrapping is left to the terminal: such a narrow column is hard to
+    /// read.</summary>
     private const int MinWrapColumns = 20;
 
     public string Print(ReportDocument report, ReportDocument? before = null)
@@ -77,7 +74,7 @@ internal sealed class ReportPrinter(TerminalFormat format)
                 .Where(i => old is null || (!grid.Columns[i].IsVolatile && row.Cells[i].Text != old.Cells[i].Text)),
         ];
 
-    /// <summary>Adds rows of text as they are; the first may have headings.</summary>
+    /// <summary>Appends rows of plain text as an aligned table.</summary>
     public static void Add(StringBuilder text, ImmutableArray<ImmutableArray<string>> rows)
     {
         if (!rows.IsEmpty)
@@ -141,7 +138,6 @@ internal sealed class ReportPrinter(TerminalFormat format)
         text.Append(row.ToString().TrimEnd()).Append('\n');
     }
 
-    /// <summary>Wraps a text, if the format asks for it and there is enough room.</summary>
     private List<string> Wrap(string text, int at) =>
         format.Wraps && format.Columns - at >= MinWrapColumns ? TextWidth.Wrap(text, format.Columns - at) : [text];
 

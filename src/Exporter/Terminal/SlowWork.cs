@@ -4,7 +4,7 @@ internal static class SlowWork
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
 
-    /// <summary>Says it once, unless the work ends within a second.</summary>
+    /// <summary>Awaits the work, and prints the text once if the work takes longer than a second.</summary>
     public static async Task<T> TellAsync<T>(Task<T> work, string text, Action<string> say, TimeProvider time)
     {
         using var ended = new CancellationTokenSource();

@@ -2,34 +2,34 @@ using Microsoft.Win32.SafeHandles;
 
 namespace ClustermgrExporter.Terminal;
 
-/// <param name="reason">The system's message.</param>
+/// <summary>Thrown when writing to stdout fails, with the operating system's error message.</summary>
 internal sealed class OutputLostException(string reason) : IOException(reason)
 {
-    /// <summary>True when nothing takes the output; false when something did not take all of it.</summary>
+    /// <summary>True if stdout is closed; false for other failures, such as a full disk.</summary>
     public bool IsClosed { get; init; }
 
-    /// <summary>What happened and what to do, in one line.</summary>
+    /// <summary>A one-line error message for the user, with a suggested fix.</summary>
     public string Hint =>
         $"cannot write to stdout: {Message}{(IsClosed ? "; redirect it, for example with > FILE or | less" : "")}";
 }
 
-/// <summary>
-/// stdout or stderr, opened at the first write. Either may be closed, or its disk full: a failure of stdout throws
-/// <see cref="OutputLostException"/>; a failure of stderr is ignored.
-/// </summary>
+/// <summary>A writer for stdout or stderr that opens the stream on first use and handles a closed stream or a full
+/// disk.</summary>
 /// <param name="isRedirected">True for a file or a pipe, false for a terminal.</param>
-/// <param name="silent">True to drop what cannot be written.</param>
+/// <param name="silent">True to ignore write failures (stderr); false to throw
+/// <see cref="OutputLostException"/>.</param>
 internal sealed class StandardWriter(Func<Stream> open, bool isRedirected, bool silent) : TextWriter
 {
     private static readonly List<SafeFileHandle> ReservedHandles = [];
 
     private StreamWriter? _writer;
 
-    /// <summary>What other programs read is UTF-8 without a byte order mark; a terminal has the locale's.</summary>
+    /// <summary>Redirected output is UTF-8 without a byte order mark; a terminal uses the encoding of the
+    /// locale.</summary>
     public override Encoding Encoding { get; } =
         isRedirected || Console.OutputEncoding is UTF8Encoding ? new UTF8Encoding(false) : Console.OutputEncoding;
 
-    /// <summary>Replaces the console's own writers, at the first line of the program.</summary>
+    /// <summary>Replaces Console.Out and Console.Error. Must be the first call of the program.</summary>
     public static void Install()
     {
         ReserveStandardDescriptors();
@@ -52,10 +52,8 @@ internal sealed class StandardWriter(Func<Stream> open, bool isRedirected, bool 
 
     public override void Flush() => Try(writer => writer.Flush());
 
-    /// <summary>
-    /// If one of the three was closed, the next file or pipe that is opened would get its number, and output would go
-    /// there, such as into the pipe of the runtime's signals. Opens /dev/null, which takes no write, in its place.
-    /// </summary>
+    /// <summary>Opens /dev/null read-only in place of a closed stdin, stdout or stderr. Otherwise the next file or pipe
+    /// that is opened, such as the runtime's signal pipe, would get that descriptor and receive the output.</summary>
     private static void ReserveStandardDescriptors()
     {
         const FileShare Share = FileShare.ReadWrite | FileShare.Delete;
@@ -81,7 +79,7 @@ internal sealed class StandardWriter(Func<Stream> open, bool isRedirected, bool 
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ObjectDisposedException)
         {
-            // What is left in the buffer would fail once more at the end.
+            // Discard the writer: flushing its buffer would fail again at exit.
             _writer = null;
             if (!silent)
             {

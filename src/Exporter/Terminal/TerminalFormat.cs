@@ -1,20 +1,20 @@
 namespace ClustermgrExporter.Terminal;
 
-/// <param name="Columns">Width; a table that is wider leaves out the columns that it can spare.</param>
-/// <param name="Colour">Whether escape sequences are understood there.</param>
-/// <param name="Wraps">Whether long sentences are broken: for people, but not for grep.</param>
+/// <param name="Columns">The output width. Wider tables drop their optional columns.</param>
+/// <param name="Colour">Whether to emit ANSI color sequences.</param>
+/// <param name="Wraps">Whether to wrap long lines. Off in pipes, so that grep sees whole sentences.</param>
 internal sealed record TerminalFormat(int Columns, bool Colour, bool Wraps)
 {
     public const int MaxColumns = 200;
 
-    /// <summary>Whether a table keeps all its columns, however wide it is.</summary>
+    /// <summary>True to keep all table columns even if they exceed the width (--wide).</summary>
     public bool KeepsColumns { get; init; }
 
-    /// <summary>Of the times: people read their own, programs UTC.</summary>
+    /// <summary>The time zone of printed times: local on a terminal, UTC in a pipe.</summary>
     public TimeZoneInfo Zone { get; init; } = TimeZoneInfo.Utc;
 
-    /// <summary>"2026-01-02 03:04:05 UTC", or "04:04:05 +01:00" for a time of today.</summary>
-    /// <param name="now">Null for a time with its date.</param>
+    /// <summary>Formats a time as "2026-01-02 03:04:05 UTC" or "04:04:05 +01:00". The date is omitted if
+    /// <paramref name="now"/> is given and falls on the same day.</summary>
     public string FormatTime(DateTimeOffset time, DateTimeOffset? now = null)
     {
         var local = TimeZoneInfo.ConvertTime(time, Zone);
@@ -25,12 +25,11 @@ internal sealed record TerminalFormat(int Columns, bool Colour, bool Wraps)
 
     private const int MinColumns = 40;
 
-    /// <summary>A pipe: the whole width, one line each.</summary>
+    /// <summary>The format for redirected output: maximum width, no color and no wrapping.</summary>
     public static readonly TerminalFormat Pipe = new(MaxColumns, Colour: false, Wraps: false);
 
-    /// <param name="columns">Width of the terminal; null when stdout is not a terminal.</param>
-    /// <param name="colour">Null to decide by the terminal and the environment.</param>
-    /// <param name="environment">NO_COLOR, set to anything, and a dumb terminal mean plain text.</param>
+    /// <param name="columns">The terminal width; null if stdout is not a terminal.</param>
+    /// <param name="colour">Null to use color on a terminal, unless NO_COLOR is set or TERM is "dumb".</param>
     public static TerminalFormat FromEnvironment(
         int? columns,
         bool? colour,

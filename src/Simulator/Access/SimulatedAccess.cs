@@ -2,52 +2,51 @@ using System.Text.Json.Nodes;
 
 namespace ClustermgrSimulator.Access;
 
-/// <summary>What is special about the access services.</summary>
+/// <summary>Deviations from the normal behavior of the simulated access services.</summary>
 [Flags]
 public enum AccessTraits
 {
     None = 0,
 
-    /// <summary>They serve another cluster too, which takes every second blob.</summary>
+    /// <summary>The access services also serve another cluster, which receives every second blob.</summary>
     Shared = 1,
 
-    /// <summary>They are of a release that cannot allocate.</summary>
+    /// <summary>The access services run an old release without /alloc and /putat.</summary>
     Old = 2,
 
-    /// <summary>The proxies cannot store deletions.</summary>
+    /// <summary>Kafka is down, so the proxies cannot queue blob deletions.</summary>
     NoKafka = 4,
 
-    /// <summary>What stands before them lets only the paths through that write, read and delete a blob.</summary>
+    /// <summary>A gateway in front of the access services allows only /put, /get and /delete.</summary>
     Gated = 8,
 
-    /// <summary>They and the proxies started before the code mode for large blobs was enabled.</summary>
+    /// <summary>The access services and proxies were started before the code mode for large blobs was
+    /// enabled.</summary>
     Stale = 16,
 }
 
-/// <summary>
-/// The access services of a cluster, which write and read blobs for clients, and fail as real ones were observed to.
-/// Not thread-safe: the cluster's gate guards it.
-/// </summary>
+/// <summary>Simulates the access services, through which clients write and read blobs, including failures observed on
+/// real clusters. Not thread-safe: guarded by the cluster's lock.</summary>
 internal sealed class SimulatedAccess(SimulationState state)
 {
-    /// <summary>Its name among the services. clustermgr does not list it.</summary>
+    /// <summary>The service name of access instances. clustermgr omits them from /service/list.</summary>
     public const string Service = "ACCESS";
 
     public const string Proxy = "PROXY";
 
     private const ulong MemberStream = 30;
 
-    /// <summary>How often it asks a member whether there is space.</summary>
+    /// <summary>How often an access service polls a clustermgr member for writable space.</summary>
     private static readonly TimeSpan AskInterval = TimeSpan.FromSeconds(3);
 
-    /// <summary>How long it can read without a proxy.</summary>
+    /// <summary>How long an access service can serve reads from its cache after its proxies go down.</summary>
     private static readonly TimeSpan CacheLasts = TimeSpan.FromSeconds(20);
 
     private static readonly SimulatedAnswer Unexpected = SimulatedAnswer.Error(500, "Unexpected Error");
 
     private static readonly SimulatedAnswer Refused = new(403, "text/html", "<h1>403 Forbidden</h1>"u8.ToArray());
 
-    /// <summary>By their id. Those without data were allocated only.</summary>
+    /// <summary>Blobs by id. A blob without data was allocated but never written.</summary>
     private readonly Dictionary<int, StoredBlob> _blobs = [];
 
     private int _lastBlob = 61_000;
@@ -56,7 +55,6 @@ internal sealed class SimulatedAccess(SimulationState state)
 
     public AccessTraits Traits { get; set; }
 
-    /// <summary>Number of blobs that were written and not deleted.</summary>
     public int BlobCount => _blobs.Values.Count(blob => blob.Data is not null);
 
     private ulong OtherCluster => state.Options.ClusterId + 1;
@@ -89,8 +87,8 @@ internal sealed class SimulatedAccess(SimulationState state)
             );
     }
 
-    /// <param name="cluster">0 for one that clients are offered.</param>
-    /// <param name="mode">0 for that of the size.</param>
+    /// <param name="cluster">The cluster id to allocate in; 0 to let the access service choose.</param>
+    /// <param name="mode">The code mode; 0 to choose it by the blob's size.</param>
     private (StoredBlob? Blob, SimulatedAnswer? Refusal) Allocate(
         SimulatedService service,
         int size,
@@ -132,7 +130,7 @@ internal sealed class SimulatedAccess(SimulationState state)
         }
         var volumes = state.Volumes.All.FindAll(volume => volume.CodeMode == VolumeSet.CodeMode);
         var first = id % Math.Max(1, volumes.Count);
-        // Proxies soon drop a volume that cannot be written.
+        // Prefer a writable volume: real proxies quickly stop using a volume that cannot be written.
         var volume = isElsewhere
             ? null
             : volumes.Skip(first).Concat(volumes.Take(first)).FirstOrDefault(one => one.IsWritable)
@@ -174,7 +172,7 @@ internal sealed class SimulatedAccess(SimulationState state)
             ?? SimulatedAnswer.Json(new JsonObject { ["location"] = JsonNode.Parse(blob!.Location) });
     }
 
-    /// <returns>Null if it was stored.</returns>
+    /// <summary>Stores the blob's data. Returns an error response, or null on success.</summary>
     private static SimulatedAnswer? Store(StoredBlob blob, SimulatedRequest request)
     {
         if (request.Text("size") != request.Body.Length.ToString(CultureInfo.InvariantCulture))
@@ -258,7 +256,7 @@ internal sealed class SimulatedAccess(SimulationState state)
             ["readonly"] = state.Raft.Members.TrueForAll(member => member.ReadOnly),
         };
 
-    /// <summary>A proxy of the IDC of an access service, if none there lives.</summary>
+    /// <summary>Returns a proxy in the access service's IDC if all proxies there are down, otherwise null.</summary>
     private SimulatedService? FindDeadProxy(SimulatedService service)
     {
         var proxies = state.Services.FindAll(one => one.Name == Proxy && one.Idc == service.Idc);
@@ -267,7 +265,8 @@ internal sealed class SimulatedAccess(SimulationState state)
             : proxies.FirstOrDefault();
     }
 
-    /// <summary>What a random member says, removed ones that still run included.</summary>
+    /// <summary>Whether a randomly chosen member reports writable space. A removed member that still runs can be chosen
+    /// too.</summary>
     private bool HasSpace()
     {
         var asked = state.Raft.Members.FindAll(member => member is { Listening: true, Hung: false });

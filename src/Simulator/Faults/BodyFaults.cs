@@ -54,7 +54,7 @@ internal static class BodyFaults
         }
     }
 
-    /// <summary>Removes every second field of every object, nested ones first.</summary>
+    /// <summary>Removes every second scalar or array field, recursing into nested objects.</summary>
     private static void Drop(JsonObject node)
     {
         foreach (var (i, (name, value)) in node.ToList().Index())

@@ -1,56 +1,57 @@
 namespace ClustermgrSimulator.Faults;
 
-/// <summary>What is wrong with a member's answers.</summary>
+/// <summary>The ways in which a simulated member corrupts its response bodies.</summary>
 public enum BodyFault
 {
     None,
 
-    /// <summary>The length is announced, half is sent, the connection is cut.</summary>
+    /// <summary>The member announces the full length, sends half of the body, and closes the connection.</summary>
     Half,
 
-    /// <summary>No JSON at all, with status 200.</summary>
+    /// <summary>The response has status 200, but its body is not JSON.</summary>
     Garbage,
 
-    /// <summary>Valid JSON of <see cref="MemberFaults.HugeBytes"/> bytes.</summary>
+    /// <summary>The body is valid JSON of <see cref="MemberFaults.HugeBytes"/> bytes.</summary>
     Huge,
 
-    /// <summary>One byte a second.</summary>
+    /// <summary>The body is sent at one byte per second.</summary>
     Trickle,
 
-    /// <summary>Numbers as strings, strings as numbers, an object where a list belongs.</summary>
+    /// <summary>JSON types are swapped: numbers become strings, strings become numbers, and arrays become
+    /// objects.</summary>
     WrongTypes,
 
-    /// <summary>Fields that every version has are gone.</summary>
+    /// <summary>The body lacks fields that every clustermgr version sends.</summary>
     MissingFields,
 
-    /// <summary>Fields that no version has.</summary>
+    /// <summary>The body has extra fields that no clustermgr version sends.</summary>
     UnknownFields,
 }
 
-/// <summary>What a member does wrong with writes.</summary>
+/// <summary>The ways in which a simulated member mishandles write requests.</summary>
 public enum WriteFault
 {
     None,
 
-    /// <summary>Answers 200 and does nothing.</summary>
+    /// <summary>The member responds with 200 but does not apply the write.</summary>
     Ignore,
 
-    /// <summary>Reads the request, does nothing, and cuts the connection.</summary>
+    /// <summary>The member reads the request and closes the connection without applying the write.</summary>
     CutBefore,
 
-    /// <summary>Does it, and cuts the connection instead of answering.</summary>
+    /// <summary>The member applies the write, then closes the connection without responding.</summary>
     CutAfter,
 }
 
-/// <summary>The faults of one member's answers. Its raft is not affected.</summary>
+/// <summary>The faults in one member's HTTP responses. They do not affect raft.</summary>
 public sealed record MemberFaults
 {
     public static MemberFaults None { get; } = new();
 
-    /// <summary>Added to every answer.</summary>
+    /// <summary>Extra latency for every response.</summary>
     public TimeSpan Delay { get; init; }
 
-    /// <summary>Whether it never answers a heartbeat, like a member that hangs.</summary>
+    /// <summary>Whether the member accepts heartbeat requests but never responds, as a hung member does.</summary>
     public bool BlocksHeartbeats { get; init; }
 
     public BodyFault Body { get; init; }
@@ -59,7 +60,8 @@ public sealed record MemberFaults
 
     public int HugeBytes { get; init; } = 16 << 20;
 
-    /// <summary>Its own status is not normal: it forwards every request to the leader, GETs too.</summary>
+    /// <summary>Whether the member forwards every request, even GETs, to the leader, as clustermgr does while its own
+    /// status is not normal.</summary>
     public bool ForwardAsSick { get; init; }
 
     public bool RefuseTokens { get; init; }

@@ -4,10 +4,8 @@ using System.Security.Cryptography;
 
 namespace ClustermgrSimulator.Http;
 
-/// <summary>
-/// The server's token check: base64url(ts ‖ md5(param ‖ ts ‖ secret)), ts = 8 bytes little-endian, param = path
-/// followed by the raw query without the question mark.
-/// </summary>
+/// <summary>clustermgr's token check. The token is base64url(ts + md5(path + query + ts + secret)), where ts is the
+/// Unix time as 8 little-endian bytes and the query has no question mark.</summary>
 internal static class Authentication
 {
     public const string Header = "BLOB-STORE-AUTH-TOKEN";
@@ -23,7 +21,6 @@ internal static class Authentication
         return token == Token(request.Path, request.RawQuery, time, secret);
     }
 
-    /// <summary>The token that a client of that secret sends.</summary>
     [SuppressMessage("Security", "CA5351", Justification = "The protocol says MD5; it is not ours to choose.")]
     public static string Token(string path, string rawQuery, long unixSeconds, string secret)
     {

@@ -1,12 +1,13 @@
 namespace ClustermgrSimulator.Http;
 
-/// <summary>The POST endpoints that take disks out of use, at a leader that has a majority.</summary>
+/// <summary>The POST endpoints that take disks out of use. They run only on a leader with a quorum.</summary>
 internal sealed class DiskEndpoints(SimulationState state)
 {
     private static readonly SimulatedAnswer Unknown = SimulatedAnswer.Error(911, "disk not exist");
     private static readonly SimulatedAnswer Done = SimulatedAnswer.Empty(200);
 
-    /// <summary>Also breaks a disk that is healthy. There is no way back.</summary>
+    /// <summary>Handles /disk/set. Like clustermgr, it marks even a healthy disk as broken and never reverts a
+    /// status.</summary>
     public SimulatedAnswer Set(Member leader, SimulatedRequest request) => Set(state.Inventory.Disks, request);
 
     public SimulatedAnswer SetOfShardnode(Member leader, SimulatedRequest request) =>

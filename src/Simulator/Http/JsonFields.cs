@@ -4,7 +4,7 @@ namespace ClustermgrSimulator.Http;
 
 internal static class JsonFields
 {
-    /// <summary>Removes the fields that are null: those that a version or a member leaves out.</summary>
+    /// <summary>Removes null fields. Callers use null for fields that the simulated clustermgr does not send.</summary>
     public static JsonObject OmitNulls(this JsonObject fields)
     {
         foreach (var (name, _) in fields.Where(field => field.Value is null).ToList())

@@ -1,6 +1,6 @@
 namespace ClustermgrSimulator.Http;
 
-/// <summary>A request that has arrived at a member and is not answered yet.</summary>
+/// <summary>A request that a member has received but not yet responded to.</summary>
 internal sealed class PendingRequest(
     Member member,
     SimulatedRequest request,
@@ -11,12 +11,14 @@ internal sealed class PendingRequest(
     public Member Member => member;
     public SimulatedRequest Request => request;
 
-    /// <summary>When the member begins to work on it.</summary>
+    /// <summary>When the member starts to process the request: after any hang has ended, plus the latency.</summary>
     public DateTimeOffset Begun => (arrivedAt > member.ResumedAt ? arrivedAt : member.ResumedAt) + latency;
 
-    /// <summary>When it is tried again, unless something changes before; null for no time.</summary>
+    /// <summary>The timer for the next attempt to respond; null if only a state change triggers another
+    /// attempt.</summary>
     public ITimer? Retry { get; set; }
 
-    /// <summary>Without RunContinuationsAsynchronously: on a test's clock the caller goes on inside Advance.</summary>
+    /// <summary>RunContinuationsAsynchronously is omitted on purpose, so that callers resume inside
+    /// ManualClock.Advance.</summary>
     public TaskCompletionSource<SimulatedAnswer> Answer { get; } = new();
 }

@@ -3,8 +3,8 @@ using ClustermgrSimulator.Access;
 
 namespace ClustermgrSimulator.Http;
 
-/// <summary>The GET endpoints, when there is a quorum. The member is the one whose view is returned: the leader when a
-/// sick member forwards.</summary>
+/// <summary>The GET endpoints of clustermgr. The member parameter is the member whose state is returned, which is the
+/// leader if the request was forwarded.</summary>
 internal sealed class ReadEndpoints(SimulationState state)
 {
     private const ulong OrderStream = 20;
@@ -25,7 +25,8 @@ internal sealed class ReadEndpoints(SimulationState state)
 
     private readonly Dictionary<ulong, ulong> _answers = [];
 
-    /// <summary>The error for invalid arguments, which are checked before the quorum; null for valid ones.</summary>
+    /// <summary>Returns the error response for invalid query parameters, or null. clustermgr checks them before the
+    /// quorum.</summary>
     public static SimulatedAnswer? Validate(SimulatedRequest request)
     {
         var error =
@@ -38,7 +39,7 @@ internal sealed class ReadEndpoints(SimulationState state)
             : SimulatedAnswer.Json(new JsonObject { ["error"] = error, ["code"] = "Argument" }, 400);
     }
 
-    /// <param name="asked">The member whose random numbers order the rows.</param>
+    /// <param name="asked">The member that received the request. Its id seeds the random order of the rows.</param>
     public SimulatedAnswer Stat(Member asked, Member member) =>
         SimulatedAnswer.Json(StatBody.Create(state, member, CreateOrder(asked.Id)));
 
@@ -79,7 +80,7 @@ internal sealed class ReadEndpoints(SimulationState state)
             )
         );
 
-    /// <summary>The units that are on a disk.</summary>
+    /// <summary>Handles /volume/unit/list, which returns the volume units on one disk.</summary>
     public SimulatedAnswer UnitList(Member member, SimulatedRequest request)
     {
         var disk = request.Number("disk_id");
@@ -136,7 +137,7 @@ internal sealed class ReadEndpoints(SimulationState state)
                 && (host.Length == 0 || d.Host.Url == host)
             )
         );
-        // An index of the filter is read in the order of its keys, which are text: 10 comes before 9.
+        // With a filter, clustermgr reads an index whose keys sort as text, so disk 10 comes before disk 9.
         var ordered =
             status != 0 || idc.Length > 0 || host.Length > 0
                 ? found.OrderBy(d => d.Id.ToString(CultureInfo.InvariantCulture), StringComparer.Ordinal)
@@ -148,7 +149,7 @@ internal sealed class ReadEndpoints(SimulationState state)
     private SimulatedAnswer CreateDiskBatch(List<Disk> disks, ulong marker)
     {
         state.Inventory.FillTo(state.Now);
-        // v3.3 was seen to answer an empty list, master null.
+        // For an empty result, v3.3 was observed to return an empty list, and master null.
         var isNull = disks.Count == 0 && state.Options.Version > ServerVersion.V33;
         return SimulatedAnswer.Json(
             new JsonObject
@@ -186,7 +187,8 @@ internal sealed class ReadEndpoints(SimulationState state)
         }.OmitNulls();
     }
 
-    /// <summary>No volume: 200 with a body of no bytes and no content type.</summary>
+    /// <summary>Builds a page of volumes. Without volumes, clustermgr returns 200 with no body and no content
+    /// type.</summary>
     private SimulatedAnswer CreateVolumeBatch(Member member, List<Volume> volumes, ulong marker)
     {
         if (volumes.Count == 0)
@@ -219,7 +221,7 @@ internal sealed class ReadEndpoints(SimulationState state)
 
     private SimulatedAnswer ListServices(IEnumerable<SimulatedService> services)
     {
-        // The server keeps them by name in a map: services come in random order, the instances of one in their own.
+        // clustermgr keeps services in a Go map: service names come in random order, their instances in stable order.
         var byName = CreateOrder(0).Shuffle(services.GroupBy(s => s.Name));
         var nodes = byName
             .SelectMany(group => group)

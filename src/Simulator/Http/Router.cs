@@ -10,8 +10,8 @@ internal sealed class Router(SimulationState state)
 
     private Timings Timings => state.Options.Timings;
 
-    /// <summary>Returns null when there is no answer yet: to be tried again when something changes, or at the time that
-    /// <see cref="PendingRequest.Retry"/> has.</summary>
+    /// <summary>Returns the response, or null if the request must wait. The caller tries again after each state change,
+    /// and when <see cref="PendingRequest.Retry"/> fires.</summary>
     public SimulatedAnswer? TryAnswer(PendingRequest inquiry)
     {
         var member = inquiry.Member;
@@ -88,8 +88,8 @@ internal sealed class Router(SimulationState state)
             _ => SimulatedAnswer.UnknownPath,
         };
 
-    /// <summary>A member's own view. Only a new leader confirms its leadership first, once for all waiting requests; if
-    /// that takes the full timeout, they get 908 and later ones are answered.</summary>
+    /// <summary>Handles /stat from the member's local state. A new leader first confirms its leadership, once for all
+    /// waiting requests. If that times out, they fail with status 908 and later requests succeed.</summary>
     private SimulatedAnswer? Stat(PendingRequest inquiry, Member member)
     {
         var confirms = member.Role == Role.Leader && inquiry.Begun < member.ReadsFrom;
@@ -98,7 +98,7 @@ internal sealed class Router(SimulationState state)
             : _reads.Stat(inquiry.Member, member);
     }
 
-    /// <summary>A linearizable read.</summary>
+    /// <summary>Handles a linearizable read, which waits for a quorum or times out.</summary>
     private SimulatedAnswer? Read(
         PendingRequest inquiry,
         Member member,

@@ -3,27 +3,26 @@ using System.Text.Json.Nodes;
 
 namespace ClustermgrSimulator.Http;
 
-/// <summary>How an answer is delivered.</summary>
+/// <summary>How a simulated response is transmitted, or fails to be.</summary>
 public enum Delivery
 {
     Whole,
 
-    /// <summary>Nobody listens: the connection is refused.</summary>
+    /// <summary>The connection is refused, because no process is listening.</summary>
     Refused,
 
-    /// <summary>The process died while the request was open.</summary>
+    /// <summary>The connection is reset, because the process died during the request.</summary>
     Reset,
 
-    /// <summary>The whole length is announced, half of the body sent, then the connection is cut.</summary>
+    /// <summary>The full length is announced, but the connection is closed after half of the body.</summary>
     Half,
 
-    /// <summary>One byte of the body a second.</summary>
+    /// <summary>The body is sent at one byte per second.</summary>
     Trickle,
 }
 
-/// <summary>The answer to one request.</summary>
-/// <param name="Status">HTTP status; codes above 599 are normal here.</param>
-/// <param name="ContentType">Null for none.</param>
+/// <summary>A simulated HTTP response.</summary>
+/// <param name="Status">The HTTP status. CubeFS also uses codes above 599.</param>
 public sealed record SimulatedAnswer(int Status, string? ContentType, ReadOnlyMemory<byte> Body)
 {
     private static readonly JsonSerializerOptions JsonOptions = new()
@@ -33,7 +32,7 @@ public sealed record SimulatedAnswer(int Status, string? ContentType, ReadOnlyMe
 
     public Delivery Delivery { get; init; } = Delivery.Whole;
 
-    /// <summary>Where a redirect leads; null for none.</summary>
+    /// <summary>The Location header of a redirect.</summary>
     public string? Location { get; init; }
 
     internal static SimulatedAnswer Refused { get; } = new(0, null, default) { Delivery = Delivery.Refused };

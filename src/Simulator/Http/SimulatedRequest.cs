@@ -23,7 +23,7 @@ internal sealed class SimulatedRequest
     public string? Token { get; }
     public ReadOnlyMemory<byte> Body { get; }
 
-    /// <summary>Null for a body that is not JSON: it is refused like one without fields.</summary>
+    /// <summary>The body as a JSON object; null if it is not one, which endpoints treat like missing fields.</summary>
     public JsonObject? Fields
     {
         get
@@ -39,10 +39,11 @@ internal sealed class SimulatedRequest
         }
     }
 
-    /// <summary>"" when it is absent; the case of the name does not count.</summary>
+    /// <summary>Returns a query parameter by its case-insensitive name; empty if it is absent.</summary>
     public string Text(string name) => _query.GetValueOrDefault(name).ToString();
 
-    /// <summary>0 when it is absent, as the server reads it; null when it is not a number.</summary>
+    /// <summary>Returns a numeric query parameter: 0 if it is absent, as in clustermgr, and null if it is not a
+    /// number.</summary>
     public long? Number(string name) =>
         Text(name) is not { Length: > 0 } text ? 0
         : long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var value) ? value

@@ -2,7 +2,8 @@ using System.Text.Json.Nodes;
 
 namespace ClustermgrSimulator.Http;
 
-/// <summary>/stat as the version answers it: its spelling, its fields in its order, and what it leaves out.</summary>
+/// <summary>Builds the /stat response, with the field names, order and omissions of the simulated clustermgr
+/// version.</summary>
 internal static class StatBody
 {
     public static JsonObject Create(SimulationState state, Member member, RandomSource random)

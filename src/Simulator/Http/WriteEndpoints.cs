@@ -1,12 +1,12 @@
 namespace ClustermgrSimulator.Http;
 
-/// <summary>The POST endpoints, at a leader that has a majority.</summary>
+/// <summary>The POST endpoints of clustermgr. They run only on a leader with a quorum.</summary>
 internal sealed class WriteEndpoints(SimulationState state)
 {
     private const ulong LearnerType = 1,
         NormalType = 2;
 
-    /// <summary>Stores anything: the server does not check that a switch is true or false.</summary>
+    /// <summary>Stores any value: clustermgr does not check that a task switch is true or false.</summary>
     public SimulatedAnswer ConfigSet(Member leader, SimulatedRequest request)
     {
         var body = request.Fields;
@@ -40,7 +40,7 @@ internal sealed class WriteEndpoints(SimulationState state)
         return SimulatedAnswer.Empty(200);
     }
 
-    /// <summary>The server does not check that a quorum remains.</summary>
+    /// <summary>Removes a member. Like clustermgr, it does not check that a quorum remains.</summary>
     public SimulatedAnswer MemberRemove(Member leader, SimulatedRequest request)
     {
         if (FindPeer(request) is not { } member)
@@ -55,7 +55,7 @@ internal sealed class WriteEndpoints(SimulationState state)
         return SimulatedAnswer.Empty(200);
     }
 
-    /// <summary>200 does not mean done.</summary>
+    /// <summary>Starts a leadership transfer. Status 200 does not mean that the transfer has completed.</summary>
     public SimulatedAnswer LeadershipTransfer(Member leader, SimulatedRequest request)
     {
         if (FindPeer(request) is not { } target)
@@ -83,7 +83,7 @@ internal sealed class WriteEndpoints(SimulationState state)
         return SimulatedAnswer.Empty(200);
     }
 
-    /// <summary>The server takes it for a volume that is being unlocked.</summary>
+    /// <summary>Handles /volume/unlock, which here changes only a volume in the unlocking state.</summary>
     public SimulatedAnswer VolumeUnlock(Member leader, SimulatedRequest request)
     {
         if (state.Volumes.All.Find(volume => volume.Id == request.Fields.GetNumber("vid")) is not { } volume)

@@ -5,10 +5,8 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace ClustermgrSimulator.Network;
 
-/// <summary>
-/// Kestrel's listener. It listens on nothing itself: a member's port must be able to refuse without being given up,
-/// which no endpoint of Kestrel can, so the members listen (<see cref="MemberListener"/>) and pass on what they accept.
-/// </summary>
+/// <summary>A Kestrel transport that is fed with the connections that each <see cref="MemberListener"/> accepts.
+/// Kestrel's own endpoints cannot refuse connections while keeping the port, as a killed member must.</summary>
 internal sealed class AcceptedConnections : IConnectionListenerFactory, IConnectionListener
 {
     private readonly Channel<ConnectionContext> _accepted = Channel.CreateUnbounded<ConnectionContext>();
@@ -17,17 +15,17 @@ internal sealed class AcceptedConnections : IConnectionListenerFactory, IConnect
         NullLogger.Instance
     );
 
-    /// <summary>A dummy: Kestrel requires an endpoint for each listener.</summary>
+    /// <summary>A placeholder, because Kestrel requires an endpoint for each listener.</summary>
     public EndPoint EndPoint { get; } = new IPEndPoint(IPAddress.Loopback, 0);
 
-    /// <summary>Passes a connection on to Kestrel, to be answered by a member.</summary>
+    /// <summary>Hands an accepted socket to Kestrel, tagged with the member that is to respond.</summary>
     public ConnectionContext Pass(Socket socket, AskedMember member)
     {
         var connection = _contexts.Create(socket);
         connection.Items[typeof(AskedMember)] = member;
         if (!_accepted.Writer.TryWrite(connection))
         {
-            connection.Abort(); // all members have closed
+            connection.Abort(); // the server is shutting down
         }
         return connection;
     }
@@ -53,5 +51,5 @@ internal sealed class AcceptedConnections : IConnectionListenerFactory, IConnect
     }
 }
 
-/// <summary>The member, or the scheduler, that a connection leads to.</summary>
+/// <summary>Identifies the simulated member or service at the server end of a connection.</summary>
 internal sealed record AskedMember(SimulatedCluster Cluster, ulong Id);

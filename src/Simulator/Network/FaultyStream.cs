@@ -1,10 +1,9 @@
 namespace ClustermgrSimulator.Network;
 
-/// <summary>A body that is cut in half or that trickles.</summary>
+/// <summary>A response body that either ends halfway or arrives one byte at a time.</summary>
 internal sealed class FaultyStream(SimulatedAnswer answer, TimeProvider clock)
     : MemoryStream(answer.Body[..(answer.Body.Length / (answer.Delivery == Delivery.Half ? 2 : 1))].ToArray())
 {
-    /// <summary>From one byte of a trickling body to the next.</summary>
     private static readonly TimeSpan TrickleInterval = TimeSpan.FromSeconds(1);
 
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)

@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace ClustermgrSimulator.Network;
 
-/// <summary>Answers Kestrel's requests as the member that accepted the connection.</summary>
+/// <summary>Dispatches each Kestrel request to the simulated member that accepted the connection.</summary>
 internal sealed class MemberApplication(TimeProvider clock) : IHttpApplication<IFeatureCollection>
 {
     public IFeatureCollection CreateContext(IFeatureCollection contextFeatures) => contextFeatures;
@@ -29,7 +29,7 @@ internal sealed class MemberApplication(TimeProvider clock) : IHttpApplication<I
         }
         catch (Exception e) when (e is OperationCanceledException or IOException && left.IsCancellationRequested)
         {
-            // the client left, or the member was killed
+            // The client disconnected, or the member was killed.
         }
     }
 
@@ -68,7 +68,7 @@ internal sealed class MemberApplication(TimeProvider clock) : IHttpApplication<I
             return;
         }
         await response.FlushAsync(left);
-        // Of half a body less is sent than was announced: Kestrel then cuts the connection.
+        // For Delivery.Half, fewer bytes are sent than announced, which makes Kestrel close the connection.
         await new FaultyStream(answer, clock).CopyToAsync(response, left);
     }
 }

@@ -2,8 +2,8 @@ using Microsoft.AspNetCore.Connections;
 
 namespace ClustermgrSimulator.Network;
 
-/// <summary>One member's port. While it refuses, the port stays bound without listening, so that no other process takes
-/// it.</summary>
+/// <summary>The TCP port of one member. To refuse connections, the port stays bound without listening, so that no other
+/// process can take it.</summary>
 internal sealed class MemberListener : IDisposable
 {
     private const int Backlog = 128;
@@ -17,7 +17,7 @@ internal sealed class MemberListener : IDisposable
     private Socket _socket;
     private bool _listening;
 
-    /// <summary>Fills the queue of a port whose machine has vanished.</summary>
+    /// <summary>A connection that fills the accept queue, so that the host appears unreachable.</summary>
     private Socket? _inQueue;
 
     public MemberListener(AskedMember member, IPEndPoint endPoint, AcceptedConnections accepted)
@@ -47,7 +47,7 @@ internal sealed class MemberListener : IDisposable
         }
     }
 
-    /// <summary>Resets the connections and refuses new ones.</summary>
+    /// <summary>Resets the open connections and refuses new ones.</summary>
     public void Refuse()
     {
         lock (_gate)
@@ -57,8 +57,8 @@ internal sealed class MemberListener : IDisposable
         }
     }
 
-    /// <summary>Leaves the connections open, and lets new ones wait: the kernel drops what comes to a port whose queue
-    /// is full.</summary>
+    /// <summary>Simulates an unreachable host: open connections stay open, and new ones time out, because the kernel
+    /// drops packets to a port whose accept queue is full.</summary>
     public void Vanish()
     {
         lock (_gate)
@@ -75,8 +75,8 @@ internal sealed class MemberListener : IDisposable
     {
         lock (_gate)
         {
-            // Disposing alone might leave it listening: a process that this one is just starting holds a copy of the
-            // socket until its own program is loaded.
+            // Shut the socket down instead of only disposing it: a child process between fork and exec holds a copy
+            // that would keep listening.
             Close();
             foreach (var connection in _connections)
             {
@@ -127,7 +127,7 @@ internal sealed class MemberListener : IDisposable
             catch (Exception e) when (e is SocketException or ObjectDisposedException)
             {
                 socket?.Dispose();
-                await Task.Delay(RetryInterval); // no descriptor is left, or the client has gone
+                await Task.Delay(RetryInterval); // out of file descriptors, or the client disconnected
             }
         }
     }

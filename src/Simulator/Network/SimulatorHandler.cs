@@ -2,16 +2,14 @@ using System.Net.Http.Headers;
 
 namespace ClustermgrSimulator.Network;
 
-/// <summary>
-/// Answers an HttpClient as the members would, without a network. Answers complete inline on the timers of the
-/// clusters' clock, without a hop to the thread pool.
-/// </summary>
-/// <param name="beside">The member on whose machine the client runs, which reaches no member that is cut off from that
-/// one; null for a machine of its own.</param>
+/// <summary>Connects an HttpClient to simulated clusters without a network. Responses complete inline on the timers of
+/// the clusters' clock, not on the thread pool.</summary>
+/// <param name="beside">The member whose host the client shares as a sidecar, including its network partitions; null
+/// for a separate host.</param>
 public sealed class SimulatorHandler(IReadOnlyList<SimulatedCluster> clusters, TimeProvider clock, ulong? beside = null)
     : HttpMessageHandler
 {
-    /// <summary>An option of a request, called when a connection is opened for it, and when that was
+    /// <summary>The request option through which the client learns whether its connection attempt was
     /// accepted.</summary>
     private static readonly HttpRequestOptionsKey<Action<bool>> OnConnecting = new("on-connecting");
 
@@ -34,7 +32,7 @@ public sealed class SimulatorHandler(IReadOnlyList<SimulatedCluster> clusters, T
             await Task.Delay(Timeout.InfiniteTimeSpan, clock, cancellationToken);
         }
         var token = request.Headers.TryGetValues(Authentication.Header, out var values) ? values.First() : null;
-        // A connection that is refused has taken nothing of the body.
+        // Do not read the request body if the connection is refused, as on a real socket.
         var body =
             request.Content is { } content && cluster.Listens(member)
                 ? await content.ReadAsByteArrayAsync(cancellationToken)

@@ -5,16 +5,13 @@ using Microsoft.Extensions.Options;
 
 namespace ClustermgrSimulator.Network;
 
-/// <summary>
-/// The members of clusters on real sockets, one port each, behind one Kestrel, since a thousand Kestrels would have a
-/// thousand timers. A killed member's connections are reset and new ones refused; started again it listens on the same
-/// port.
-/// </summary>
+/// <summary>Serves simulated clusters on real sockets, one port per member. All members share one Kestrel, because each
+/// Kestrel instance runs its own timer. A killed member keeps its port for its restart.</summary>
 public sealed class SimulatorServer : IAsyncDisposable
 {
     private const int MaxBodyBytes = 1 << 20;
 
-    /// <summary>Those of further clusters get no port, since file descriptors are limited.</summary>
+    /// <summary>Blobnodes get real ports only in this many clusters, because file descriptors are limited.</summary>
     private const int MaxClustersWithBlobnodes = 100;
 
     private static readonly TimeSpan NeverTimeout = TimeSpan.FromDays(1);
@@ -35,12 +32,11 @@ public sealed class SimulatorServer : IAsyncDisposable
         _started = _kestrel.StartAsync(new MemberApplication(clock), CancellationToken.None);
     }
 
-    /// <summary>Binds every member and begins to serve.</summary>
-    /// <param name="firstPort">Port of the first member, the others use the following ones; 0 for any free
-    /// ports.</param>
-    /// <param name="onHosts">Whether all members use the first port, each at a loopback address of its own: member 2 at
-    /// 127.0.0.2.</param>
-    /// <exception cref="System.Net.Sockets.SocketException">A port is taken.</exception>
+    /// <summary>Binds a port for every member and starts serving.</summary>
+    /// <param name="firstPort">The first of consecutive member ports; 0 to use any free ports.</param>
+    /// <param name="onHosts">True to give all members the same port on different loopback addresses, such as 127.0.0.2
+    /// for member 2.</param>
+    /// <exception cref="System.Net.Sockets.SocketException">A port is in use.</exception>
     public static SimulatorServer Start(
         IReadOnlyList<SimulatedCluster> clusters,
         IPAddress address,
@@ -66,12 +62,12 @@ public sealed class SimulatorServer : IAsyncDisposable
         }
         catch
         {
-            _ = server.DisposeAsync().AsTask(); // nothing is served: it ends soon, and cannot fail
+            _ = server.DisposeAsync().AsTask(); // no need to wait: nothing is being served yet
             throw;
         }
         foreach (var (index, cluster) in clusters.Index())
         {
-            // After the members of all clusters, whose ports may follow each other.
+            // Bind services after all members, so that they cannot take one of the consecutive member ports.
             server.BindServices(cluster, bindsBlobnodes: index < MaxClustersWithBlobnodes);
             cluster.ListeningChanged += server.Follow;
             cluster.Update(cluster.NotifyServices);
@@ -84,7 +80,6 @@ public sealed class SimulatorServer : IAsyncDisposable
         return server;
     }
 
-    /// <inheritdoc cref="Start(IReadOnlyList{SimulatedCluster}, IPAddress, TimeProvider, int)"/>
     public static SimulatorServer Start(
         SimulatedCluster cluster,
         IPAddress address,
@@ -92,7 +87,7 @@ public sealed class SimulatorServer : IAsyncDisposable
         int firstPort = 0
     ) => Start([cluster], address, clock, firstPort);
 
-    /// <summary>scheme://host:port of each member of a cluster, by node id.</summary>
+    /// <summary>Returns the base URL of each member of a cluster, by node id.</summary>
     public IReadOnlyDictionary<ulong, Uri> GetUrls(SimulatedCluster cluster)
     {
         var urls = new Dictionary<ulong, Uri>();
@@ -109,7 +104,7 @@ public sealed class SimulatorServer : IAsyncDisposable
         return urls;
     }
 
-    /// <summary>Resets every connection; ends when nothing is served any more.</summary>
+    /// <summary>Resets all connections and waits until the server has stopped.</summary>
     public async ValueTask DisposeAsync()
     {
         lock (_gate)
@@ -126,7 +121,8 @@ public sealed class SimulatorServer : IAsyncDisposable
         await _services.DisposeAsync();
     }
 
-    /// <summary>Every blobnode gets a loopback address, so that no probe of it leaves the machine.</summary>
+    /// <summary>Binds the ports of the services. Blobnodes get loopback addresses, so that probes never leave this
+    /// machine.</summary>
     private void BindServices(SimulatedCluster cluster, bool bindsBlobnodes)
     {
         foreach (var (id, url) in cluster.GetServices())
@@ -134,7 +130,7 @@ public sealed class SimulatorServer : IAsyncDisposable
             var at = new IPEndPoint(_address, 0);
             if (cluster.Update(() => cluster.State.GetService(id).Name) == ProcessActions.BlobnodeService)
             {
-                // 10.1.2.3 becomes 127.1.2.3; other systems have only one loopback address.
+                // On Linux, 10.1.2.3 becomes 127.1.2.3. Other systems have only 127.0.0.1.
                 var bytes =
                     OperatingSystem.IsLinux() && IPAddress.TryParse(url.Host, out var ip)
                         ? ip.GetAddressBytes()
@@ -157,15 +153,15 @@ public sealed class SimulatorServer : IAsyncDisposable
     {
         var listener = new MemberListener(member, at, _accepted);
         _listeners[member] = listener;
-        // Clients cannot connect to 0.0.0.0: a server on every address also listens here.
+        // Clients cannot connect to 0.0.0.0, so a service advertises 127.0.0.1 instead.
         var host =
             ServiceActions.IsService(member.Id) && at.Address.Equals(IPAddress.Any) ? IPAddress.Loopback : at.Address;
         member.Cluster.SetHost(member.Id, new IPEndPoint(host, listener.EndPoint.Port).ToString());
         return listener;
     }
 
-    /// <summary>Lets a port listen while its member does. A member that was added at run time gets its port when its
-    /// process first listens.</summary>
+    /// <summary>Opens or closes a port to match the state of its member or service. A member that was added at run time
+    /// gets its port when it first listens.</summary>
     private void Follow(SimulatedCluster cluster, ulong id, bool listening)
     {
         lock (_gate)
@@ -190,7 +186,8 @@ public sealed class SimulatorServer : IAsyncDisposable
         }
     }
 
-    /// <summary>No timeouts: a member waits as long as its client does, and a body may trickle.</summary>
+    /// <summary>Disables Kestrel's timeouts, so that simulated hangs and slow bodies last as long as the client
+    /// waits.</summary>
     private KestrelServerOptions KestrelOptions()
     {
         var options = new KestrelServerOptions { ApplicationServices = _services, AddServerHeader = false };

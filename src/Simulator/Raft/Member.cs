@@ -13,10 +13,10 @@ internal enum Process
 {
     Stopped,
 
-    /// <summary>Started; its raft does not take part yet.</summary>
+    /// <summary>The process has started, but does not take part in raft yet.</summary>
     Booting,
 
-    /// <summary>Its raft takes part, but it knows no leader since it started: it does not listen yet.</summary>
+    /// <summary>The process takes part in raft, but does not serve HTTP until it knows a leader.</summary>
     Joining,
 
     Running,
@@ -27,7 +27,7 @@ internal sealed class Member(ulong id, string httpHost, string raftHost)
     public ulong Id => id;
     public string HttpHost { get; set; } = httpHost;
 
-    /// <summary>On loopback, where members differ by their ports, it names no other machine.</summary>
+    /// <summary>The member's raft address. It is a loopback address whenever the HTTP address is one.</summary>
     public string RaftHost
     {
         get => IsLocal(HttpHost) && !IsLocal(field) ? $"{HttpHost[..HttpHost.IndexOf(':')]}:{10109 + Id}" : field;
@@ -36,8 +36,8 @@ internal sealed class Member(ulong id, string httpHost, string raftHost)
 
     public static bool IsLocal(string host) => host.StartsWith("127.", StringComparison.Ordinal);
 
-    /// <summary>Listed by the cluster. False when it was never added, or was removed; a removed member keeps its last
-    /// leader forever.</summary>
+    /// <summary>Whether the member is in the raft configuration. A removed member reports its last leader
+    /// forever.</summary>
     public bool Listed { get; set; }
 
     public bool Learner { get; init; }
@@ -46,10 +46,11 @@ internal sealed class Member(ulong id, string httpHost, string raftHost)
     public Process Process { get; set; }
     public bool Hung { get; set; }
 
-    /// <summary>Its machine is off: no packet comes back, not even a refusal.</summary>
+    /// <summary>Whether the member's host is powered off, so that connections time out instead of being
+    /// refused.</summary>
     public bool Vanished { get; set; }
 
-    /// <summary>Since when the other members do not reach it; null while they do.</summary>
+    /// <summary>When the member was partitioned from the other members; null while it is connected.</summary>
     public DateTimeOffset? IsolatedAt { get; set; }
     public DateTimeOffset StartedAt { get; set; }
 
@@ -57,47 +58,49 @@ internal sealed class Member(ulong id, string httpHost, string raftHost)
     public ulong Term { get; set; }
     public ulong Vote { get; set; }
 
-    /// <summary>Node id of the leader that it believes in; 0 when none.</summary>
+    /// <summary>The node id of the leader that this member reports; 0 if it knows none.</summary>
     public ulong Leader { get; set; }
 
-    /// <summary>Last entry of its log; committed as far as it knows.</summary>
+    /// <summary>The index of the last entry in the member's raft log, which the simulation treats as
+    /// committed.</summary>
     public ulong LastIndex { get; set; }
 
-    /// <summary>Entries that it holds back from its log; the next ones from its state machine.</summary>
+    /// <summary>The injected replication lag: how many log entries the member stays behind the leader.</summary>
     public ulong LagEntries { get; set; }
     public ulong ApplyBacklog { get; set; }
 
-    /// <summary>When it last heard the leader; null while it does.</summary>
+    /// <summary>When the member lost contact with the leader; null while it is in contact.</summary>
     public DateTimeOffset? ContactLostAt { get; set; }
 
-    /// <summary>Up to when it has taken in what a leader with a majority committed.</summary>
+    /// <summary>The time up to which the member has replicated the log of a leader with a quorum.</summary>
     public DateTimeOffset HeardAt { get; set; }
 
-    /// <summary>When a stopped process (SIGSTOP) last went on.</summary>
+    /// <summary>When the member last resumed from a hang (SIGCONT).</summary>
     public DateTimeOffset ResumedAt { get; set; }
 
-    /// <summary>A refresh of its space figures fell due while it was stopped.</summary>
+    /// <summary>Whether a refresh of the space statistics became due while the member was hung or down.</summary>
     public bool RefreshDue { get; set; }
 
-    /// <summary>Its space figures, as of its last refresh.</summary>
+    /// <summary>The space statistics for /stat, as of the member's last refresh.</summary>
     public JsonObject Space { get; set; } = new();
 
     public MemberFaults Faults { get; set; } = MemberFaults.None;
 
-    /// <summary>How far its clock is ahead.</summary>
+    /// <summary>How far the member's clock is ahead of the simulation time.</summary>
     public TimeSpan ClockSkew { get; set; }
 
     public DateTimeOffset ElectedAt { get; set; }
 
-    /// <summary>From when on its linearizable reads go through; at a leader, /stat too.</summary>
+    /// <summary>The time from which linearizable reads succeed after an election. On the leader, /stat waits for it
+    /// too.</summary>
     public DateTimeOffset ReadsFrom { get; set; }
 
-    /// <summary>Until when it installs a snapshot.</summary>
+    /// <summary>When the member finishes installing a raft snapshot.</summary>
     public DateTimeOffset SnapshotUntil { get; set; }
 
     public ulong Transferee { get; set; }
 
-    /// <summary>What a leader keeps of each listed member, itself included.</summary>
+    /// <summary>The leader's replication progress for each member, including itself, by node id.</summary>
     public Dictionary<ulong, Progress> Peers { get; } = [];
 
     public ITimer? Campaigning { get; set; }
@@ -113,7 +116,8 @@ internal sealed class Member(ulong id, string httpHost, string raftHost)
     public bool Reaches(Member other) =>
         Alive && other.Alive && (this == other || (IsolatedAt is null && other.IsolatedAt is null));
 
-    /// <summary>It hears that leader, or is it.</summary>
+    /// <summary>Whether this member is the given leader, or is connected to it and follows it in the same
+    /// term.</summary>
     public bool Follows(Member leader) => Listed && Leader == leader.Id && Term == leader.Term && Reaches(leader);
 
     public void StopTimers()
@@ -125,14 +129,15 @@ internal sealed class Member(ulong id, string httpHost, string raftHost)
     }
 }
 
-/// <summary>A leader's view of one peer.</summary>
+/// <summary>The leader's replication state for one peer.</summary>
 internal sealed class Progress
 {
-    /// <summary>It has not answered yet; entries wait until then.</summary>
+    /// <summary>Whether the peer is in raft's probe state: replication is paused until it responds.</summary>
     public bool Probing { get; set; }
     public bool Active { get; set; }
 
-    /// <summary>The last check cleared the flag; the next heartbeat answer sets it then.</summary>
+    /// <summary>When the peer shows as active again. Each quorum check clears the flag until the next heartbeat
+    /// response.</summary>
     public DateTimeOffset ActiveFrom { get; set; }
 
     public ulong Match { get; set; }

@@ -1,22 +1,21 @@
 namespace ClustermgrSimulator.Raft;
 
-/// <summary>
-/// The members' raft: who reaches whom, and what each believes. No messages are passed; every change of a link causes
-/// what raft would do, after the delays of <see cref="Timings"/>. Not thread-safe: the cluster's gate guards it.
-/// </summary>
+/// <summary>Simulates raft without passing messages: each change in connectivity schedules the outcome that raft would
+/// reach, after the delays in <see cref="Timings"/>. Not thread-safe: guarded by the cluster's lock.</summary>
 internal sealed class RaftGroup(Timings timings, RandomSource random, ManualClock clock, double writesPerSecond)
 {
-    /// <summary>Entries that are on their way at any time.</summary>
+    /// <summary>The number of log entries that can be in flight to a follower that still counts as caught up.</summary>
     private const ulong MaxUnsent = 100;
 
-    /// <summary>The leader whose log grows, since when, and its term and last entry at that time.</summary>
+    /// <summary>The baseline for log growth: the serving leader, its term, and a time with the log index at that
+    /// time.</summary>
     private (Member? Leader, ulong? Term, DateTimeOffset Since, ulong Index) _growth;
 
     public List<Member> Members { get; } = [];
 
     public IEnumerable<Member> Voters => Members.Where(m => m.Listed && !m.Learner);
 
-    /// <summary>The leader that has a majority behind it; null while there is none.</summary>
+    /// <summary>The leader that has a quorum; null if there is none.</summary>
     public Member? ServingLeader =>
         Members.Where(m => m is { Role: Role.Leader, Alive: true }).MaxBy(m => m.Term) is { } leader
         && HasQuorum(leader)
@@ -29,7 +28,7 @@ internal sealed class RaftGroup(Timings timings, RandomSource random, ManualCloc
 
     public bool HasQuorum(Member leader) => IsMajority(leader.Reaches);
 
-    /// <summary>Puts the first leader in place, as if it had led for a while.</summary>
+    /// <summary>Installs the first leader, as if the cluster had been running for days.</summary>
     public void Begin(Member leader, ulong term, ulong index)
     {
         foreach (var member in Members)
@@ -44,8 +43,8 @@ internal sealed class RaftGroup(Timings timings, RandomSource random, ManualCloc
         FollowServingLeader();
     }
 
-    /// <summary>Advances the logs to now. They grow at a steady rate while a leader has a majority, and all its
-    /// followers copy them at once. Call it before links change and before anything is read.</summary>
+    /// <summary>Advances the raft logs to the current time. They grow at a steady rate while a leader has a quorum, and
+    /// replicate instantly. Call this before changing connectivity or reading state.</summary>
     public void AdvanceLog()
     {
         if (_growth.Leader is not { } leader)
@@ -64,7 +63,7 @@ internal sealed class RaftGroup(Timings timings, RandomSource random, ManualCloc
         }
     }
 
-    /// <summary>Commits one more entry. False without a leader that has a majority.</summary>
+    /// <summary>Commits one log entry. Returns false if no leader has a quorum.</summary>
     public bool Propose()
     {
         if (_growth.Leader is null)
@@ -76,7 +75,8 @@ internal sealed class RaftGroup(Timings timings, RandomSource random, ManualCloc
         return true;
     }
 
-    /// <summary>Removes a member from the list; its process goes on and keeps its last leader.</summary>
+    /// <summary>Removes a member from the raft configuration. Its process keeps running and reports its last
+    /// leader.</summary>
     public void Remove(Member member)
     {
         Propose();
@@ -85,11 +85,11 @@ internal sealed class RaftGroup(Timings timings, RandomSource random, ManualCloc
         OnLinksChanged();
     }
 
-    /// <summary>Call it after each change of a link, a process or the list; the members react after delays of their
-    /// own.</summary>
+    /// <summary>Schedules the members' reactions. Call this after each change in connectivity, processes or
+    /// membership.</summary>
     public void OnLinksChanged()
     {
-        // Nobody talks to a member that was removed.
+        // Removed members are skipped, because they receive no raft messages.
         foreach (var member in Members.Where(m => m is { Alive: true, Listed: true }))
         {
             var leader = FindLeader(member);
@@ -113,7 +113,7 @@ internal sealed class RaftGroup(Timings timings, RandomSource random, ManualCloc
         FollowServingLeader();
     }
 
-    /// <summary>A process that was stopped or never ran takes part in raft again.</summary>
+    /// <summary>Lets a member whose process has finished booting take part in raft.</summary>
     public void Boot(Member member)
     {
         if (member.Process != Process.Booting)
@@ -126,7 +126,7 @@ internal sealed class RaftGroup(Timings timings, RandomSource random, ManualCloc
         OnLinksChanged();
     }
 
-    /// <summary>Processes at once what arrived while the process was stopped.</summary>
+    /// <summary>Lets a member that resumes from a hang process the raft messages that it missed.</summary>
     public void CatchUp(Member member)
     {
         member.Joining?.Dispose();
@@ -141,8 +141,8 @@ internal sealed class RaftGroup(Timings timings, RandomSource random, ManualCloc
         }
     }
 
-    /// <summary>Asks the target to take over. Ignored for a learner, for the leader itself and without a leader.
-    /// </summary>
+    /// <summary>Starts a leadership transfer. Does nothing if the target is a learner or the leader, or without a
+    /// leader.</summary>
     public void Transfer(Member target)
     {
         if (ServingLeader is not { } leader || target.Learner || leader == target)
@@ -160,7 +160,7 @@ internal sealed class RaftGroup(Timings timings, RandomSource random, ManualCloc
             {
                 if (leader.Transferee == target.Id)
                 {
-                    leader.Transferee = 0; // given up after an election timeout
+                    leader.Transferee = 0; // raft aborts a transfer after one election timeout
                 }
             }
         );
@@ -171,7 +171,7 @@ internal sealed class RaftGroup(Timings timings, RandomSource random, ManualCloc
             {
                 return;
             }
-            // One that lacks entries is sent them first.
+            // A lagging target must catch up before it can take over, so try again later.
             if (target.LastIndex + MaxUnsent < leader.LastIndex)
             {
                 clock.Schedule(timings.Transfer.Max, HandOver);
@@ -183,7 +183,8 @@ internal sealed class RaftGroup(Timings timings, RandomSource random, ManualCloc
 
     private bool IsMajority(Func<Member, bool> voters) => Voters.Count(voters) > Voters.Count() / 2;
 
-    /// <summary>The leader that a member hears, or that it is.</summary>
+    /// <summary>Finds the leader with the highest term that the member can reach, which may be the member
+    /// itself.</summary>
     private Member? FindLeader(Member member) =>
         Members
             .Where(m => m.Role == Role.Leader && m.Reaches(member) && m.Term >= member.Term && member.Listed)
@@ -242,7 +243,7 @@ internal sealed class RaftGroup(Timings timings, RandomSource random, ManualCloc
         peer.Answer(Now);
     }
 
-    /// <summary>Lets the log grow from now on if the leader, its term or its majority changed.</summary>
+    /// <summary>Resets the baseline for log growth if the serving leader or its term has changed.</summary>
     private void FollowServingLeader()
     {
         var leader = ServingLeader;
@@ -289,8 +290,8 @@ internal sealed class RaftGroup(Timings timings, RandomSource random, ManualCloc
         );
     }
 
-    /// <summary>PreVote: a voter that heard a leader within its lease refuses, so the term does not climb in vain.
-    /// </summary>
+    /// <summary>Simulates raft's PreVote: voters with recent leader contact refuse, so that the term does not rise
+    /// needlessly.</summary>
     private bool MayWin(Member candidate) =>
         IsMajority(v =>
             candidate.Reaches(v)
@@ -312,7 +313,7 @@ internal sealed class RaftGroup(Timings timings, RandomSource random, ManualCloc
         winner.Peers.Clear();
         foreach (var member in Members.Where(m => m.Listed))
         {
-            // CheckQuorum sets the leader's own flag: until its first check it calls itself inactive.
+            // A new leader reports itself as inactive until its first quorum check sets the flag.
             winner.Peers[member.Id] = new Progress { Probing = !winner.Reaches(member), Next = before + 1 };
             if (member != winner && winner.Reaches(member))
             {
@@ -324,8 +325,8 @@ internal sealed class RaftGroup(Timings timings, RandomSource random, ManualCloc
         OnLinksChanged();
     }
 
-    /// <summary>Once per election timeout a leader checks whether a majority has answered since the last check, and
-    /// resets the flags. Therefore active flickers, and a leader without a quorum goes on for up to two
+    /// <summary>Simulates raft's CheckQuorum: once per election timeout, the leader steps down unless a majority has
+    /// responded, and resets the active flags. So the flags flicker, and a leader can outlast its quorum by two
     /// periods.</summary>
     private void CheckQuorum(Member leader)
     {
@@ -352,7 +353,8 @@ internal sealed class RaftGroup(Timings timings, RandomSource random, ManualCloc
         leader.Checking = clock.Schedule(timings.CheckQuorum, () => CheckQuorum(leader));
     }
 
-    /// <summary>Updates the peers from the list of members; a peer that answers again is replicated to again.</summary>
+    /// <summary>Synchronizes the leader's peers with the membership, and resumes replication to peers that are
+    /// back.</summary>
     private void UpdatePeers(Member leader)
     {
         foreach (var gone in leader.Peers.Keys.Where(id => Find(id) is not { Listed: true }).ToArray())
@@ -363,7 +365,7 @@ internal sealed class RaftGroup(Timings timings, RandomSource random, ManualCloc
         {
             if (!leader.Peers.TryGetValue(member.Id, out var peer))
             {
-                // A new peer counts as active until the first check, and waits for its first answer.
+                // A new peer counts as active until the next quorum check, and is probed until it first responds.
                 leader.Peers[member.Id] = new Progress
                 {
                     Active = true,

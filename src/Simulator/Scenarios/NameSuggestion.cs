@@ -1,9 +1,10 @@
 namespace ClustermgrSimulator.Scenarios;
 
-/// <summary>Finds the name that was probably meant.</summary>
+/// <summary>Suggests a correction for a misspelled name.</summary>
 internal static class NameSuggestion
 {
-    /// <summary>The name within two letters of the word, if more of it is right than wrong; else null.</summary>
+    /// <summary>Returns the closest name if the edit distance is at most 2 and less than half its length; otherwise
+    /// null.</summary>
     public static string? Find(string word, IEnumerable<string> names)
     {
         var (nearest, distance) = names

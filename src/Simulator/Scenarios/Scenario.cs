@@ -1,14 +1,14 @@
 namespace ClustermgrSimulator.Scenarios;
 
 /// <summary>One step of a scenario.</summary>
-/// <param name="At">After the start of the simulation.</param>
-/// <param name="Commands">Those of <see cref="SimulatorCommands"/>, with semicolons between them.</param>
-/// <param name="Description">In words: "the leader is killed".</param>
-/// <param name="IsRecovery">True when it undoes earlier steps.</param>
+/// <param name="At">The time since the start of the simulation.</param>
+/// <param name="Commands">The <see cref="SimulatorCommands"/> to run, separated by semicolons.</param>
+/// <param name="Description">The text for the user, such as "the leader is killed".</param>
+/// <param name="IsRecovery">True if the step undoes earlier steps.</param>
 public sealed record ScenarioStep(TimeSpan At, string Commands, string Description, bool IsRecovery)
 {
-    /// <summary>What cannot be done is left out, so that a scenario goes on in a cluster that was broken
-    /// otherwise.</summary>
+    /// <summary>Runs the step's commands. Failed commands are ignored, so that a scenario continues in a cluster that
+    /// the user has already broken.</summary>
     public void Apply(SimulatedCluster cluster)
     {
         foreach (var command in Commands.Split("; "))
@@ -18,26 +18,24 @@ public sealed record ScenarioStep(TimeSpan At, string Commands, string Descripti
     }
 }
 
-/// <summary>A sequence of events in a cluster, which is healthy at first so that a viewer sees the difference. They
-/// stand in scenarios.txt.</summary>
-/// <param name="Description">One line.</param>
-/// <param name="LookFor">What to look for in metrics and pages.</param>
-/// <param name="Steps">In order of time.</param>
+/// <summary>A timed sequence of failures in a simulated cluster, defined in scenarios.txt. The cluster starts healthy,
+/// so that the user sees the change.</summary>
+/// <param name="LookFor">A hint on what to watch in the metrics and on the status page.</param>
 public sealed record Scenario(string Name, string Description, string LookFor, IReadOnlyList<ScenarioStep> Steps)
 {
-    /// <summary>The time after which the steps are repeated; null when the last state stays.</summary>
+    /// <summary>The period after which the steps repeat; null to play them once.</summary>
     public TimeSpan? RepeatEvery { get; init; }
 
-    /// <summary>Minimum number of voters that it needs: no follower hangs in a cluster of one.</summary>
+    /// <summary>The minimum number of voters that the scenario needs, for example to have a follower.</summary>
     public int MinVoters { get; init; } = 1;
 
-    /// <summary>Changes the options of the cluster for this scenario.</summary>
+    /// <summary>Adjusts the simulator options for this scenario.</summary>
     public Func<SimulatorOptions, SimulatorOptions> Configure { get; init; } = static options => options;
 
-    /// <summary>All of them, in the order in which they are shown.</summary>
+    /// <summary>All scenarios, in display order.</summary>
     public static IReadOnlyList<Scenario> All { get; } = [.. ReadText().Split("\n\n").Skip(1).Select(ParseText)];
 
-    /// <exception cref="ArgumentException">There is none of that name; the message names the nearest.</exception>
+    /// <exception cref="ArgumentException">No scenario has this name. The message suggests the closest one.</exception>
     public static Scenario Parse(string name)
     {
         var names = All.Select(s => s.Name).ToList();
@@ -52,7 +50,7 @@ public sealed record Scenario(string Name, string Description, string LookFor, I
         throw new ArgumentException($"there is no scenario \"{name}\"; {hint}: {string.Join(", ", names)}");
     }
 
-    /// <summary>The scenario without the steps that undo others, and without repetition.</summary>
+    /// <summary>This scenario without its recovery steps and without repetition.</summary>
     public Scenario WithoutRecovery =>
         this with
         {
@@ -60,19 +58,18 @@ public sealed record Scenario(string Name, string Description, string LookFor, I
             RepeatEvery = null,
         };
 
-    /// <summary>Describes each step in a line, and the repetition in another.</summary>
     public IEnumerable<string> Describe() =>
         [
             .. Steps.Select(step => $"at {Format(step.At)} {step.Description}"),
             .. RepeatEvery is { } period ? [$"every {Format(period)} it begins again"] : Array.Empty<string>(),
         ];
 
-    /// <summary>Starts the scenario; its times count from the start of the simulation.</summary>
-    /// <param name="onStep">Called with each step as it happens; null for no callback.</param>
+    /// <summary>Schedules the steps, relative to the start of the simulation.</summary>
+    /// <param name="onStep">Called after each step is applied.</param>
     public void Play(SimulatedCluster cluster, Action<ScenarioStep>? onStep = null) =>
         PlayFrom(TimeSpan.Zero, cluster, onStep);
 
-    /// <param name="from">The age of the cluster from which its times count.</param>
+    /// <param name="from">The offset from the start of the simulation that is added to each step's time.</param>
     internal void PlayFrom(TimeSpan from, SimulatedCluster cluster, Action<ScenarioStep>? onStep = null)
     {
         foreach (var step in Steps)

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace ClustermgrSimulator.Scheduling;
 
-/// <summary>The endpoints of a scheduler.</summary>
+/// <summary>The HTTP endpoints of a simulated scheduler.</summary>
 internal static class SchedulerAnswers
 {
     private const int Minutes = 20;
@@ -10,9 +10,9 @@ internal static class SchedulerAnswers
     private static readonly string NoCounts = $"[{string.Join(' ', Enumerable.Repeat("0", Minutes))}]";
     private static readonly string NoBytes = $"[{string.Join(' ', Enumerable.Repeat("0.000B", Minutes))}]";
 
-    /// <summary>Returns null when no answer ever comes.</summary>
-    /// <param name="leads">Whether the scheduler that is asked leads.</param>
-    /// <param name="version">v3.2 has the second path by another name.</param>
+    /// <summary>Builds a scheduler's response. Returns null if the scheduler is hung.</summary>
+    /// <param name="leads">Whether the queried scheduler is the leader.</param>
+    /// <param name="version">v3.2 serves /stats/leader as /leader/stats.</param>
     public static SimulatedAnswer? Create(
         SimulatedScheduler scheduler,
         SimulatedRequest request,
@@ -34,7 +34,7 @@ internal static class SchedulerAnswers
             _ => SimulatedAnswer.Empty(502),
         };
 
-    /// <summary>Only the one that leads has the tasks of disks and volumes.</summary>
+    /// <summary>Builds the /stats response. Only the leading scheduler reports disk and volume tasks.</summary>
     private static SimulatedAnswer CreateStats(SimulatedScheduler scheduler, bool leads)
     {
         var blobnode = new JsonObject
@@ -83,14 +83,15 @@ internal static class SchedulerAnswers
         );
     }
 
-    /// <summary>What the server counts as done: of a drop also every job that does not exist yet; of a repair one too
-    /// few at its start.</summary>
+    /// <summary>Imitates the scheduler's miscounts: all jobs of a queued drop count as done, and a repair starts at
+    /// -1.</summary>
     private static int CountDone(string task, List<DiskJobs> jobs) =>
         task == SimulatedScheduler.Drop ? jobs.Sum(one => one == jobs[0] ? one.Done : one.Total)
         : jobs.Count > 0 && jobs[0].Done == 0 ? -1
         : jobs.Sum(one => one.Done);
 
-    /// <summary>Of the jobs that are left two are at work and one is at its end; the others wait.</summary>
+    /// <summary>Builds a task's statistics. Of the remaining jobs, two are running, one is finishing, and the rest are
+    /// preparing.</summary>
     private static JsonObject CreateTask(bool? enabled, int left, params KeyValuePair<string, JsonNode?>[] disks)
     {
         var working = Math.Min(left, 2);

@@ -1,13 +1,12 @@
 namespace ClustermgrSimulator.Scheduling;
 
-/// <summary>What is wrong with the schedulers of a cluster.</summary>
 public enum SchedulerFault
 {
     None,
 
-    /// <summary>They accept requests and never answer.</summary>
+    /// <summary>The schedulers accept requests but never respond.</summary>
     Hang,
 
-    /// <summary>They redirect to another address.</summary>
+    /// <summary>The schedulers redirect every request to another address.</summary>
     Redirect,
 }

@@ -1,28 +1,26 @@
 namespace ClustermgrSimulator.Scheduling;
 
-/// <summary>The jobs of one disk that is repaired or dropped.</summary>
+/// <summary>The progress of one disk's repair or drop. Each job moves one volume unit.</summary>
 internal sealed class DiskJobs(Disk disk, string task, int total, DateTimeOffset began)
 {
     public Disk Disk => disk;
 
-    /// <summary>disk_repair or disk_drop.</summary>
+    /// <summary>Either "disk_repair" or "disk_drop".</summary>
     public string Task => task;
 
     public int Total => total;
 
     public int Done { get; set; }
 
-    /// <summary>When the last job finished; until then, when the first one began.</summary>
+    /// <summary>When the latest job finished, or when the work began if none has finished yet.</summary>
     public DateTimeOffset LastAt { get; set; } = began;
 }
 
-/// <summary>
-/// The schedulers of a cluster, as one: they take up broken disks, move the units of their volumes one by one, and end
-/// the repair, as real ones were observed to. Not thread-safe: the cluster's gate guards it.
-/// </summary>
+/// <summary>Simulates all schedulers of a cluster as one: it picks up broken disks, moves their volume units one by
+/// one, and marks the disks repaired. Not thread-safe: guarded by the cluster's lock.</summary>
 internal sealed class SimulatedScheduler(SimulationState state)
 {
-    /// <summary>Its name among the services.</summary>
+    /// <summary>The name under which schedulers register with clustermgr.</summary>
     public const string Service = "SCHEDULER";
 
     public const string Repair = "disk_repair",
@@ -30,7 +28,8 @@ internal sealed class SimulatedScheduler(SimulationState state)
 
     private static readonly TimeSpan TickInterval = TimeSpan.FromSeconds(1);
 
-    /// <summary>The time from a broken disk to its repair, and from the last job to the end of the repair.</summary>
+    /// <summary>The delay before a broken disk's repair starts, and between its last job and the status
+    /// "repaired".</summary>
     private static readonly TimeSpan StepDelay = TimeSpan.FromSeconds(4);
 
     private readonly Dictionary<uint, DateTimeOffset> _brokenSince = [];
@@ -39,29 +38,31 @@ internal sealed class SimulatedScheduler(SimulationState state)
 
     public SchedulerFault Fault { get; set; }
 
-    /// <summary>True when no job makes progress.</summary>
+    /// <summary>True to stop all progress of repairs and drops.</summary>
     public bool Stalled { get; set; }
 
-    /// <summary>Errors of shard repair per second.</summary>
+    /// <summary>The rate at which shard repairs fail.</summary>
     public double ErrorsPerSecond { get; set; }
 
     public double Errors { get; private set; }
 
-    /// <summary>Whether a blob cannot be rebuilt. The scheduler tries it again every ten minutes.</summary>
+    /// <summary>Whether a blob cannot be rebuilt. The scheduler retries it, and counts an error, every ten
+    /// minutes.</summary>
     public bool LosesBlobs { get; set; }
 
     public double LostBlobErrors { get; private set; }
 
-    /// <summary>Each deletion on a volume with a broken disk fails until the repair ends.</summary>
+    /// <summary>The number of failed blob deletions. Deletions on a volume with a broken disk fail until the repair
+    /// ends.</summary>
     public long DeletionErrors { get; private set; }
 
-    /// <summary>Whether the switch of a task enables it, as the scheduler reads it.</summary>
+    /// <summary>Whether a task's switch is on. The scheduler accepts only the exact value "true".</summary>
     public bool IsEnabled(string task) => state.Switches.GetValueOrDefault(task) == "true";
 
-    /// <summary>The first registered instance leads, by its configuration.</summary>
+    /// <summary>Whether the leading scheduler is online. The leader is fixed by configuration: here, the first
+    /// instance.</summary>
     public bool IsLeaderUp => state.Services.Find(service => service.Name == Service) is { Online: true };
 
-    /// <summary>Starts the periodic work.</summary>
     public void Start() => state.Clock.Schedule(TickInterval, Work);
 
     private void Work()
@@ -69,7 +70,7 @@ internal sealed class SimulatedScheduler(SimulationState state)
         Start();
         if (!IsLeaderUp)
         {
-            return; // no other takes over
+            return; // schedulers have no failover
         }
         Errors += ErrorsPerSecond * TickInterval.TotalSeconds;
         LostBlobErrors += LosesBlobs ? TickInterval / TimeSpan.FromMinutes(10) : 0;
@@ -88,13 +89,12 @@ internal sealed class SimulatedScheduler(SimulationState state)
                 Jobs.Add(new DiskJobs(disk, task, Math.Max(1, units), state.Now));
             }
         }
-        // One disk of each task at a time; the others wait.
+        // Each task works on one disk at a time; the other disks wait.
         var active = Jobs.DistinctBy(jobs => jobs.Task).ToList();
         Jobs.Except(active).ToList().ForEach(jobs => jobs.LastAt = state.Now);
         active.ForEach(Advance);
     }
 
-    /// <summary>The task that a disk needs; null for none.</summary>
     private static string? GetTask(Disk disk) =>
         disk switch
         {
@@ -103,7 +103,7 @@ internal sealed class SimulatedScheduler(SimulationState state)
             _ => null,
         };
 
-    /// <summary>Takes up one broken disk at a time; the others wait.</summary>
+    /// <summary>Starts the repair of the next broken disk, unless another repair is running.</summary>
     private void TakeUp()
     {
         foreach (var disk in state.Inventory.Disks)
@@ -130,7 +130,8 @@ internal sealed class SimulatedScheduler(SimulationState state)
         }
     }
 
-    /// <summary>Jobs that run are done whatever the switch says; only the last step needs it.</summary>
+    /// <summary>Advances a disk's jobs. Started jobs ignore the task switch; only the final status change needs it
+    /// on.</summary>
     private void Advance(DiskJobs jobs)
     {
         if (jobs.Done < jobs.Total)

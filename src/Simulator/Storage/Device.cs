@@ -1,14 +1,14 @@
 namespace ClustermgrSimulator.Storage;
 
-/// <summary>What the device does, whatever clustermgr has recorded.</summary>
+/// <summary>The physical condition of a disk, independent of its status in clustermgr.</summary>
 public enum DiskFault
 {
     None,
 
-    /// <summary>I/O errors: the blobnode marks the disk broken, and reports that to clustermgr.</summary>
+    /// <summary>The disk returns I/O errors, so the blobnode reports it to clustermgr as broken.</summary>
     Failing,
 
-    /// <summary>A write never returns. The disk stays normal, and its heartbeat live.</summary>
+    /// <summary>Writes never return, but the disk keeps the status normal and its heartbeats continue.</summary>
     Hung,
     Slow,
     Corrupt,
@@ -18,7 +18,7 @@ public enum DiskFault
     Idle,
 }
 
-/// <summary>The IO counters of one disk, as its blobnode publishes them.</summary>
+/// <summary>The I/O counters of one disk, as its blobnode exposes them in /metrics.</summary>
 internal sealed class Device
 {
     private DateTimeOffset? _countedAt;

@@ -1,6 +1,6 @@
 namespace ClustermgrSimulator.Storage;
 
-/// <summary>status of a disk, as /disk/list has it.</summary>
+/// <summary>The values of a disk's status field in /disk/list.</summary>
 public enum SimulatedDiskStatus
 {
     Normal = 1,
@@ -10,7 +10,7 @@ public enum SimulatedDiskStatus
     Dropped = 5,
 }
 
-/// <summary>One registered disk, as the log has it.</summary>
+/// <summary>One disk that is registered in clustermgr.</summary>
 internal sealed class Disk(uint id, uint nodeId, Blobnode host, string path, long size)
 {
     public uint Id => id;
@@ -23,18 +23,19 @@ internal sealed class Disk(uint id, uint nodeId, Blobnode host, string path, lon
     public bool Readonly { get; set; }
     public Device Device { get; } = new();
 
-    /// <summary>In the dropping list: a flag beside the status.</summary>
+    /// <summary>Whether the disk is in the dropping list. clustermgr tracks this separately from the status.</summary>
     public bool Dropping { get; set; }
 
-    /// <summary>Whether clients reach what is on it: broken disks are not read any more, even if they could
-    /// be.</summary>
+    /// <summary>Whether clients can read the disk's data. A disk that is marked broken is never read, even if it
+    /// works.</summary>
     public bool IsLive =>
         Status != SimulatedDiskStatus.Broken
         && Host is { SilentSince: null, IsBlocked: false }
         && UnmountedAt is null
         && Device.Fault != DiskFault.Hung;
 
-    /// <summary>Since when its blobnode runs without it: it stays normal, and its heartbeat expires.</summary>
+    /// <summary>When the disk was unmounted; null while mounted. An unmounted disk stays normal, but its heartbeat
+    /// expires.</summary>
     public DateTimeOffset? UnmountedAt { get; set; }
 
     public long Used { get; set; }
@@ -45,34 +46,35 @@ internal sealed class Disk(uint id, uint nodeId, Blobnode host, string path, lon
     public DateTimeOffset CreatedAt { get; init; }
 }
 
-/// <summary>One blobnode process and its disks' heartbeats.</summary>
+/// <summary>One blobnode process and the schedule of its heartbeats.</summary>
 internal sealed class Blobnode(string url, string idc, string rack)
 {
     public string Url { get; set; } = url;
 
-    /// <summary>Whether clients cannot connect to it.</summary>
+    /// <summary>Whether clients are unable to connect to the blobnode.</summary>
     public bool IsBlocked { get; set; }
     public string Idc => idc;
     public string Rack => rack;
 
-    /// <summary>One of its heartbeats; the others are a whole number of intervals away.</summary>
+    /// <summary>The time of a reference heartbeat. All other heartbeats are whole intervals before or after
+    /// it.</summary>
     public DateTimeOffset LastHeartbeat { get; set; }
 
-    /// <summary>Since when it is silent; null while it reports.</summary>
+    /// <summary>When the blobnode stopped sending heartbeats; null while it sends them.</summary>
     public DateTimeOffset? SilentSince { get; set; }
 
-    /// <summary>Stops its heartbeats, or starts them with one at once.</summary>
+    /// <summary>Stops or resumes the heartbeats. On resuming, the first heartbeat is sent immediately.</summary>
     public void SetSending(bool isSending, DateTimeOffset now)
     {
         LastHeartbeat = isSending && SilentSince is not null ? now : LastHeartbeat;
         SilentSince = isSending ? null : SilentSince ?? now;
     }
 
-    /// <summary>Its first heartbeat from that time on.</summary>
+    /// <summary>Returns the time of the first heartbeat at or after <paramref name="from"/>.</summary>
     public DateTimeOffset GetNextHeartbeat(DateTimeOffset from, TimeSpan interval) =>
         LastHeartbeat + (interval * Math.Ceiling((from - LastHeartbeat) / interval));
 
-    /// <summary>Its newest heartbeat at that time.</summary>
+    /// <summary>Returns the time of the last heartbeat that was sent at or before <paramref name="at"/>.</summary>
     public DateTimeOffset GetLastHeartbeatBefore(DateTimeOffset at, TimeSpan interval)
     {
         var until = SilentSince is { } silent && silent < at ? silent : at;

@@ -1,6 +1,6 @@
 namespace ClustermgrSimulator.Storage;
 
-/// <summary>The blobnodes, their disks and how they fill. Not thread-safe: the cluster's gate guards it.</summary>
+/// <summary>The blobnodes, their disks and the disk usage. Not thread-safe: guarded by the cluster's lock.</summary>
 internal sealed class DiskInventory
 {
     public const long ChunkSize = 16L << 30;
@@ -43,29 +43,30 @@ internal sealed class DiskInventory
         }
     }
 
-    /// <summary>host_aware: every unit of a volume on another host. A cluster with fewer hosts cannot have
-    /// it.</summary>
+    /// <summary>clustermgr's host_aware setting: each unit of a volume is on a different host. Off if there are too few
+    /// hosts.</summary>
     public bool IsHostAware { get; }
 
     public List<Blobnode> Blobnodes { get; } = [];
 
     public List<Disk> Disks { get; } = [];
 
-    /// <summary>One for each shardnode, with ids of their own.</summary>
+    /// <summary>One disk per shardnode. Their ids are independent of the blobnode disk ids.</summary>
     public List<Disk> ShardnodeDisks { get; } = [];
 
     public Disk Find(uint id) =>
         Disks.Find(disk => disk.Id == id)
         ?? throw new ArgumentException($"No disk has the id {id}; see DiskIds.", nameof(id));
 
-    /// <summary>Sets the bytes written per second, over all writable disks together.</summary>
+    /// <summary>Sets the total write rate, which is spread over all writable disks. A negative rate frees
+    /// space.</summary>
     public void SetFillRate(double bytesPerSecond, DateTimeOffset now)
     {
         FillTo(now);
         _fillBytesPerSecond = bytesPerSecond;
     }
 
-    /// <summary>Advances the use of the disks to a time.</summary>
+    /// <summary>Advances the disk usage to the given time at the current fill rate.</summary>
     public void FillTo(DateTimeOffset now)
     {
         var bytes = _fillBytesPerSecond * (now - _filledAt).TotalSeconds;
@@ -73,7 +74,7 @@ internal sealed class DiskInventory
             bytes == 0 ? [] : Disks.FindAll(d => d is { Status: SimulatedDiskStatus.Normal, Readonly: false });
         if (bytes != 0 && (writable.Count == 0 || Math.Abs(bytes) < writable.Count))
         {
-            return; // too little to distribute: let it accumulate
+            return; // less than one byte per disk: let the bytes accumulate
         }
         _filledAt = now;
         foreach (var disk in writable)

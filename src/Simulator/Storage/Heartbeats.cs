@@ -1,34 +1,33 @@
 namespace ClustermgrSimulator.Storage;
 
-/// <summary>
-/// The heartbeats of blobnodes, proxies and schedulers. Each is sent to one member, over a connection that is kept: a
-/// member that is cut off loses it, and one that hangs keeps it until its process ends or goes on. If its machine has
-/// vanished, the sender gives up after minutes. Until then nobody else hears the sender. Not thread-safe: the cluster's
-/// gate guards it.
-/// </summary>
+/// <summary>Simulates the heartbeats of blobnodes, proxies and schedulers. Each heartbeat goes to one member over a
+/// persistent connection. A partitioned member loses it. A hung member blocks it until the member exits or resumes, and
+/// an unreachable host blocks it for minutes. A blocked sender sends no other heartbeats. Not thread-safe: guarded by
+/// the cluster's lock.</summary>
 internal sealed class Heartbeats(SimulationState state)
 {
     private const ulong ChoiceStream = 6,
         PatienceStream = 7;
 
-    /// <summary>A member that is asked at all has received one by then.</summary>
+    /// <summary>How many future heartbeats are searched for the first one that goes to a given member.</summary>
     private const int MaxBeats = 1000;
 
-    /// <summary>By URL of the sender: who keeps its heartbeat, from when, which may still be to come, and until
-    /// when.</summary>
+    /// <summary>Blocked heartbeats by sender URL: the blocking member, and the start (possibly in the future) and
+    /// end.</summary>
     private readonly Dictionary<string, (Member By, DateTimeOffset Since, DateTimeOffset Until)> _kept = new(
         StringComparer.Ordinal
     );
 
     private TimeSpan Interval => state.Options.Timings.HeartbeatInterval;
 
-    /// <summary>Since when its last heartbeat has waited for an answer; null while none does.</summary>
+    /// <summary>Returns since when the sender's heartbeat has been blocked; null if it is not blocked.</summary>
     public DateTimeOffset? GetWaitingSince(string sender) =>
         _kept.TryGetValue(sender, out var kept) && kept.Since <= state.Now && kept.Until > state.Now
             ? kept.Since
             : null;
 
-    /// <summary>Call it when a member begins to keep what it receives.</summary>
+    /// <summary>Starts to block the heartbeats that go to the member. Call this when the member stops
+    /// responding.</summary>
     public void KeepFrom(Member member)
     {
         foreach (var host in state.Inventory.Blobnodes)
@@ -41,8 +40,8 @@ internal sealed class Heartbeats(SimulationState state)
         }
     }
 
-    /// <summary>Call it when the member has answered, or its connections are closed: then all senders are heard at
-    /// once.</summary>
+    /// <summary>Unblocks all senders that wait for the member. Call this when it responds again or its connections
+    /// close.</summary>
     public void Release(Member member)
     {
         foreach (var (sender, kept) in _kept.Where(one => one.Value.By == member).ToList())
@@ -56,14 +55,14 @@ internal sealed class Heartbeats(SimulationState state)
         KeepAgain();
     }
 
-    /// <summary>Call it when the process of a sender has started.</summary>
+    /// <summary>Clears a sender's blocked heartbeat. Call this when the sender's process restarts.</summary>
     public void Begin(string sender)
     {
         _kept.Remove(sender);
         KeepAgain();
     }
 
-    /// <summary>Whether a member has heard nothing of the disk for too long.</summary>
+    /// <summary>Whether the member considers the disk's heartbeat expired.</summary>
     public bool IsExpired(Disk disk, Member member) =>
         IsExpired(disk.Host, member) || state.Now - disk.UnmountedAt > state.Options.Timings.HeartbeatExpiry;
 
@@ -87,10 +86,10 @@ internal sealed class Heartbeats(SimulationState state)
 
     private static bool Blocks(Member member) => member.Hung || (member.Faults.BlocksHeartbeats && member.Listening);
 
-    /// <param name="first">The first heartbeat that it may keep.</param>
+    /// <param name="first">The time of the sender's first heartbeat that the member could block.</param>
     private void Keep(string sender, Member member, DateTimeOffset first)
     {
-        // To a machine that has vanished no new connection is opened: only what was sent on an old one waits.
+        // An unreachable host accepts no new connections, so it can block only the next heartbeat on an open one.
         var beats = Enumerable.Range(0, Blocks(member) ? MaxBeats : 1).Select(beat => first + (beat * Interval));
         foreach (var since in beats.Where(beat => Choose(sender, beat) == member).Take(1))
         {
@@ -108,7 +107,7 @@ internal sealed class Heartbeats(SimulationState state)
         }
     }
 
-    /// <summary>Whether the member that it was sent to was cut off.</summary>
+    /// <summary>Whether the heartbeat was lost because it went to a partitioned member.</summary>
     private bool IsLost(Blobnode host, DateTimeOffset heartbeat) =>
         state.Raft.Members.Exists(member => member.IsolatedAt is not null)
         && Choose(host.Url, heartbeat)?.IsolatedAt <= heartbeat;

@@ -2,18 +2,16 @@ using System.Text.Json.Nodes;
 
 namespace ClustermgrSimulator.Storage;
 
-/// <summary>space_stat and shard_node_space_stat of /stat.</summary>
+/// <summary>Builds the space_stat and shard_node_space_stat objects of /stat.</summary>
 internal static class SpaceStat
 {
     private const int ShardsPerDisk = 4000;
 
-    /// <summary>
-    /// Computes the figures as the server does: space counts normal disks only, available includes expired, and total
-    /// and the chunks include every disk that was ever registered.
-    /// </summary>
-    /// <param name="shardnodes">True for the disks of shardnodes, false for those of blobnodes.</param>
-    /// <param name="expired">Whether a disk is expired for the member that computes them.</param>
-    /// <param name="chunkError">Used chunks that this member counts as free; members differ.</param>
+    /// <summary>Computes the statistics as clustermgr does: space counts only normal disks, "available" includes
+    /// expired disks, and "total" and the chunk counts include every disk that was ever registered.</summary>
+    /// <param name="shardnodes">True for shardnode disks, false for blobnode disks.</param>
+    /// <param name="expired">Whether the reporting member considers a disk's heartbeat expired.</param>
+    /// <param name="chunkError">The number of used chunks that this member miscounts as free.</param>
     public static JsonObject Create(
         SimulatorOptions options,
         DiskInventory inventory,
@@ -41,17 +39,17 @@ internal static class SpaceStat
             ),
             ["total_disk"] = disks.Count,
         }.OmitNulls();
-        // Before the first disk registers master has no list, while the released versions have a row of zeros an IDC.
+        // Without any disks, CubeFS master returns null, while releases return a row of zeros per IDC.
         space["disk_stat_infos"] =
             master && disks.Count == 0 ? null : new JsonArray([.. options.Idcs.Select(CreateRow)]);
         return space;
 
-        // As v3.5.1 to v3.5.3 do.
+        // CubeFS v3.5.1 to v3.5.3 omit dropping, dropped and repaired disks from the statistics.
         bool IsLeftOut(Disk disk) =>
             options.Version == ServerVersion.V35
             && (disk.Dropping || disk.Status is SimulatedDiskStatus.Repaired or SimulatedDiskStatus.Dropped);
 
-        // Master leaves these counts out when they are 0.
+        // CubeFS master omits these counts when they are 0.
         JsonNode? Count(long value) => master && value == 0 ? null : value;
 
         JsonObject CreateRow(string idc)
@@ -83,7 +81,8 @@ internal static class SpaceStat
         }
     }
 
-    /// <summary>An IDC without any live disk is left out: the space does not fall when one dies.</summary>
+    /// <summary>Computes writable_space. As in clustermgr, an IDC without live disks is ignored, so losing a whole IDC
+    /// does not reduce the value.</summary>
     private static long CountWritable(IEnumerable<Disk> live, int idcs, DiskInventory inventory) =>
         live.GroupBy(disk => disk.Host.Idc)
             .Select(idc => CountStripes(idc, VolumeSet.Units / idcs, inventory.IsHostAware))
@@ -92,8 +91,8 @@ internal static class SpaceStat
         * VolumeSet.DataUnits
         * DiskInventory.ChunkSize;
 
-    /// <summary>Stripes for which an IDC has room, each unit on another host. The server counts them in tens, so that
-    /// the writable space moves in steps.</summary>
+    /// <summary>Counts the stripes that fit into an IDC. With host_aware, clustermgr counts in tens, so the writable
+    /// space changes in steps.</summary>
     private static long CountStripes(IEnumerable<Disk> disks, int units, bool isHostAware)
     {
         const int Step = 10;
@@ -109,7 +108,7 @@ internal static class SpaceStat
         {
             return 0;
         }
-        // The most stripes of which each host takes one unit at most.
+        // Binary search for the largest stripe count at which no host holds two units of a stripe.
         var (fits, most) = (0L, free.Sum() / units / Step);
         while (fits < most)
         {

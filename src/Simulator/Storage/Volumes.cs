@@ -1,6 +1,5 @@
 namespace ClustermgrSimulator.Storage;
 
-/// <summary>status of a volume.</summary>
 internal enum VolumeStatus
 {
     Idle = 1,
@@ -9,31 +8,31 @@ internal enum VolumeStatus
     Unlocking = 4,
 }
 
-/// <summary>Whether a second code mode is enabled, for large blobs.</summary>
+/// <summary>Whether a second code mode, for large blobs, is enabled.</summary>
 public enum LargeMode
 {
     Off,
     On,
 
-    /// <summary>The proxies get no volume of it.</summary>
+    /// <summary>The code mode is enabled, but none of its volumes can be allocated.</summary>
     Empty,
 }
 
-/// <summary>One volume and the disks that its units lie on.</summary>
+/// <summary>One volume, with the disk that holds each of its units.</summary>
 internal sealed record Volume(uint Id, VolumeStatus Status, long Used, Disk[] Units)
 {
     public const long Size = 16L << 30;
 
-    /// <summary>The number of its code mode.</summary>
     public int CodeMode { get; init; } = VolumeSet.CodeMode;
 
     public VolumeStatus Status { get; set; } = Status;
 
-    /// <param name="expired">Whether a member takes a disk for silent.</param>
+    /// <param name="expired">Whether the member considers a disk's heartbeat expired.</param>
     public bool IsAllocatable(Func<Disk, bool> expired) =>
         Status == VolumeStatus.Idle && GetHealthScore(expired) >= 0 && Used < Size;
 
-    /// <summary>Whether a client's write reaches enough units: all but one, or all but those of one IDC.</summary>
+    /// <summary>Whether a client write reaches enough units: at most one unit, or exactly one whole IDC, may be
+    /// unavailable.</summary>
     public bool IsWritable
     {
         get
@@ -43,9 +42,9 @@ internal sealed record Volume(uint Id, VolumeStatus Status, long Used, Disk[] Un
         }
     }
 
-    /// <summary>Whether a blob can be read: its empty data units count as read, and of the others as many must answer
-    /// as are missing.</summary>
-    /// <param name="size">In bytes; each unit takes 2 KiB at least.</param>
+    /// <summary>Whether a blob can be read. A small blob fills only some data units, and needs that many live units
+    /// among those and the parity units.</summary>
+    /// <param name="size">The blob's size in bytes. Each data unit holds at least 2 KiB.</param>
     public bool CanRead(int size)
     {
         const int MinUnitSize = 2048;
@@ -54,18 +53,18 @@ internal sealed record Volume(uint Id, VolumeStatus Status, long Used, Disk[] Un
             >= filled;
     }
 
-    /// <summary>−(units that cannot be written).</summary>
+    /// <summary>Returns clustermgr's health_score: the negated number of units that cannot be written.</summary>
     public int GetHealthScore(Func<Disk, bool> expired) =>
         -Units.Count(disk => disk.Status != SimulatedDiskStatus.Normal || disk.Readonly || expired(disk));
 }
 
-/// <summary>The volumes of a cluster, six data and six parity units each, spread over its IDCs and hosts.</summary>
+/// <summary>The volumes of a cluster. Each has six data and six parity units, spread over IDCs and hosts.</summary>
 internal sealed class VolumeSet
 {
     public const int CodeMode = 2;
 
-    /// <summary>EC15P12, for blobs above <see cref="MaxSmallBlob"/>, if it is enabled. Its volumes have as few units as
-    /// the others.</summary>
+    /// <summary>The code mode EC15P12, for blobs above <see cref="MaxSmallBlob"/>. For simplicity, its simulated
+    /// volumes also have only 12 units.</summary>
     public const int LargeCodeMode = 1;
 
     private const int LargeVolumes = 5;
@@ -80,7 +79,7 @@ internal sealed class VolumeSet
         {
             return;
         }
-        // Disks next to each other are in different IDCs, and then on different hosts.
+        // Order the disks so that neighbors are in different IDCs and, within an IDC, on different hosts.
         var order = inventory
             .Disks.GroupBy(disk => disk.Host)
             .SelectMany(host => host.Select((disk, index) => (Disk: disk, Index: index)))
@@ -101,13 +100,13 @@ internal sealed class VolumeSet
 
     public List<Volume> All { get; } = [];
 
-    /// <summary>Whether proxies keep their active volumes: a drop cannot lock those.</summary>
+    /// <summary>Whether proxies hold on to their active volumes, so that a disk drop cannot lock and move
+    /// them.</summary>
     public bool AreHeld { get; set; }
 
-    /// <summary>Creates a volume, as the leader does when proxies ask for one and none is left: each IDC takes as many
-    /// units, with host_aware each on another host.</summary>
-    /// <param name="expired">Whether the leader takes a disk for silent.</param>
-    /// <returns>False if an IDC has no place.</returns>
+    /// <summary>Creates a volume, as the leader does when none is left to allocate. Each IDC gets the same number of
+    /// units; with host_aware, each on a different host. Returns false if the units cannot be placed.</summary>
+    /// <param name="expired">Whether the leader considers a disk's heartbeat expired.</param>
     public bool TryCreate(DiskInventory inventory, Func<Disk, bool> expired)
     {
         var idcs = inventory.Blobnodes.Select(host => host.Idc).Distinct().ToList();
@@ -121,7 +120,7 @@ internal sealed class VolumeSet
                 (inventory.IsHostAware ? idc.DistinctBy(disk => disk.Host) : idc).Take(Units / idcs.Count).ToList()
             )
             .ToList();
-        // Creating a volume waits for a hung disk.
+        // A hung disk blocks the creation of volumes.
         var isWaiting = inventory.Disks.Exists(disk =>
             disk is { Status: SimulatedDiskStatus.Normal, Device.Fault: DiskFault.Hung }
         );
@@ -134,16 +133,17 @@ internal sealed class VolumeSet
         {
             return false;
         }
-        // Neighbours are in different IDCs, like those of the first volumes.
+        // Alternate the units between IDCs, as in the initial volumes.
         var units = Enumerable.Range(0, Units).Select(unit => places[unit % idcs.Count][unit / idcs.Count]);
         All.Add(new Volume(All.Max(volume => volume.Id) + 1, VolumeStatus.Idle, 0, [.. units]));
         return true;
     }
 
-    /// <summary>Goes stale high: it falls only when an allocation is tried.</summary>
+    /// <summary>The cached count of allocatable volumes. clustermgr lowers it only on an allocation, so it can be too
+    /// high.</summary>
     public int AllocatableAsKnown { get; }
 
-    /// <summary>Lets volumes for large blobs be idle, or locked, or lets there be none.</summary>
+    /// <summary>Makes the volumes for large blobs idle (On) or locked (Empty), or removes them (Off).</summary>
     public void SetLargeMode(LargeMode mode)
     {
         var first = All.Count > 0 && mode != LargeMode.Off ? All.Max(volume => volume.Id) + 1 : 0;
@@ -170,7 +170,7 @@ internal sealed class VolumeSet
         }
     }
 
-    /// <summary>Uses up the space of every volume.</summary>
+    /// <summary>Uses up the free space of every volume.</summary>
     public void Fill()
     {
         for (var i = 0; i < All.Count; i++)
@@ -181,9 +181,8 @@ internal sealed class VolumeSet
 
     public IEnumerable<Volume> GetVolumesOn(Disk disk) => All.Where(volume => volume.Units.Contains(disk));
 
-    /// <summary>Moves one unit from a disk to a writable one of the same IDC that its volume does not use yet; with
-    /// host_aware, on a host that it does not use.</summary>
-    /// <returns>False if no unit fits anywhere.</returns>
+    /// <summary>Moves one unit off a disk, to a writable disk in the same IDC that its volume does not use yet (with
+    /// host_aware, on an unused host). Returns false if units remain and none can be moved.</summary>
     public bool MoveOne(Disk from, DiskInventory inventory)
     {
         var volumes = GetVolumesOn(from).ToList();
@@ -198,13 +197,13 @@ internal sealed class VolumeSet
         return volumes.Count == 0;
     }
 
-    /// <summary>Moves all units that find a place.</summary>
+    /// <summary>Moves units off the disk until it is empty or no target disk is left.</summary>
     public void MoveAll(Disk from, DiskInventory inventory)
     {
         while (GetVolumesOn(from).Any() && MoveOne(from, inventory)) { }
     }
 
-    /// <summary>Moves a unit to a disk, from another of the same IDC.</summary>
+    /// <summary>Moves one volume unit to the disk from another disk in the same IDC.</summary>
     public void PlaceUnit(Disk to)
     {
         var volume = All.First(one => !one.Units.Contains(to));

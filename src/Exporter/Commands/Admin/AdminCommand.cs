@@ -2,9 +2,9 @@ using System.CommandLine.Parsing;
 
 namespace ClustermgrExporter.Commands.Admin;
 
-/// <param name="Probe">The switch whose linearizable read checks the quorum before anything is sent.</param>
-/// <param name="NeedsList">True when the leader's list of peers is needed for the checks.</param>
-/// <param name="UnconditionalChecks">The checks that need no answer from the cluster; null for none.</param>
+/// <param name="Probe">The task switch that is read (linearizably) to check the quorum before the write.</param>
+/// <param name="NeedsList">True if the safety checks need the leader's peer list.</param>
+/// <param name="UnconditionalChecks">The result of the checks that need no response from the cluster.</param>
 internal sealed record RequestedChange(
     string Probe,
     bool NeedsList,
@@ -12,19 +12,17 @@ internal sealed record RequestedChange(
     GuardResult? UnconditionalChecks = null
 );
 
-/// <summary>Prints something of a cluster, of which at least one member answers.</summary>
-/// <returns>The exit code.</returns>
+/// <summary>Prints the output of a read command and returns the exit code. At least one member has responded.</summary>
 internal delegate Task<int> ShowCluster(AdminSession session, ClusterView view, bool json, CancellationToken ct);
 
-/// <summary>Creates the verbs about one cluster: resolves the cluster from the command line and runs the verb on
-/// it.</summary>
+/// <summary>Creates the commands that read or change a single cluster.</summary>
 internal static class AdminCommand
 {
     public static Command CreateRead(string name, string description, ShowCluster show) =>
         CreateRead(name, description, [], _ => show);
 
-    /// <summary>Creates a verb that only reads, with flags of its own.</summary>
-    /// <param name="read">Reads these, and adds an error for each invalid value.</param>
+    /// <summary>Creates a read-only command with additional flags.</summary>
+    /// <param name="read">Parses the additional flags, and adds an error for each invalid value.</param>
     public static Command CreateRead(
         string name,
         string description,
@@ -58,9 +56,7 @@ internal static class AdminCommand
         );
     }
 
-    /// <param name="verbFlags">Its own argument and flags.</param>
-    /// <param name="read">Reads the requested change from these, and adds an error for each invalid value. It is given
-    /// where to tell the progress of long work.</param>
+    /// <param name="read">Parses the requested change from the flags. Its second argument prints progress.</param>
     public static Command CreateWrite(
         string name,
         string description,
@@ -82,7 +78,7 @@ internal static class AdminCommand
                 var isJson = flags.Json(values);
                 var loaded = flags.Clusters.LoadOne(values);
                 var exporter = flags.Exporters.Read(values, loaded.Config?.Links.Exporter ?? session.LocalExporter);
-                // The document has what is wrong with the command line, too.
+                // With JSON output, command-line errors and warnings go into the JSON document too.
                 var (errors, warnings) = isJson
                     ? (FlagValues.Take(values.Errors), FlagValues.Take(values.Warnings))
                     : ([], []);
@@ -140,7 +136,7 @@ internal static class AdminCommand
         );
     }
 
-    /// <summary>Calls <paramref name="action"/> with the cluster, or prints why it has no address.</summary>
+    /// <summary>Resolves the cluster's addresses and runs the action on the cluster, or prints the error.</summary>
     private static async Task<int> RunAsync(
         AdminSession session,
         ConfigResult loaded,
@@ -171,8 +167,8 @@ internal static class AdminCommand
         }
     }
 
-    /// <summary>Returns a command line of this program for the same cluster, quoted for a shell.</summary>
-    /// <param name="verb">The verb with its own flags.</param>
+    /// <summary>Builds a shell-quoted command line that runs another command against the same cluster.</summary>
+    /// <param name="verb">The other command, including its own flags.</param>
     public static string Call(ParseResult parse, string verb)
     {
         var source = parse
@@ -198,8 +194,7 @@ internal static class AdminCommand
         );
 }
 
-/// <summary>Creates the session of the verbs that act on a cluster from this process' terminal, network and
-/// clock.</summary>
+/// <summary>Creates the command session from the real terminal, network and clock of this process.</summary>
 internal static class ConsoleSession
 {
     public static AdminSession Create()

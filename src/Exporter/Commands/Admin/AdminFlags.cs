@@ -24,11 +24,11 @@ internal sealed class WriteFlags
 
     public ImmutableArray<Option> All => [.. Clusters.All, .. Exporters.All, _yes, _dryRun, _force, _wait, _output];
 
-    /// <summary>Whether JSON is requested. JSON output disables the confirmation, so --yes or --dry-run is required
-    /// with it.</summary>
+    /// <summary>Whether JSON output is requested. JSON disables the confirmation prompt, so it requires --yes or
+    /// --dry-run.</summary>
     public bool Json(FlagValues values)
     {
-        // A variable that is set for reading verbs must not switch the question off.
+        // Ignore the environment variable: it may be set for read commands, and must not disable the prompt.
         var json = values.IsGiven(_output) && _output.Json(values);
         if (json && !(IsOnCommandLine(_yes, values) || values.IsSet(_dryRun)))
         {
@@ -54,8 +54,7 @@ internal sealed class WriteFlags
         return values.Errors.Count > 0 ? null : options;
     }
 
-    /// <summary>Reads a flag that counts only on the command line: a variable left in the environment is not
-    /// consent.</summary>
+    /// <summary>Reads a flag from the command line only: a leftover environment variable is not consent.</summary>
     private static bool IsOnCommandLine(Option<bool> option, FlagValues values)
     {
         if (values.Switch(option) is not { } given)

@@ -51,7 +51,7 @@ internal static class LeaderListing
         analysis.Snapshot.Members.Where(member =>
             !ReferenceEquals(member, analysis.Leader)
             && Leadership.NamesCurrentLeader(analysis.Snapshot, member)
-            // A removed member goes on following its last leader.
+            // A removed member still reports its last leader, so require that the leader lists the member.
             && (analysis.Peers.IsEmpty || analysis.Peers.Any(peer => peer.Row.Id == member.NodeId))
         );
 
@@ -59,7 +59,7 @@ internal static class LeaderListing
         string.Join(", ", names) is { Length: > 0 } joined ? joined : "none";
 }
 
-/// <param name="CouldLead">Node ids, the most caught-up one first.</param>
+/// <param name="CouldLead">Node ids of the members that could become leader, smallest lag first.</param>
 internal sealed record LeaderShowDocument(
     int Version,
     string Cluster,
@@ -68,12 +68,12 @@ internal sealed record LeaderShowDocument(
     ImmutableArray<string> CouldLead
 )
 {
-    // Scripts may still read the older names.
+    // The snake_case field names of earlier releases are kept for existing scripts.
     [JsonPropertyName("could_lead")]
     public ImmutableArray<string> OldCouldLead => CouldLead;
 }
 
-/// <param name="TransferTo">Target of a transfer in progress; null for none.</param>
+/// <param name="TransferTo">The target node of a leadership transfer; null if none is in progress.</param>
 internal sealed record LeadingMember(string Node, string Member, string Term, string? TransferTo)
 {
     [JsonPropertyName("transfer_to")]

@@ -63,8 +63,8 @@ internal static class LeaderVerb
             FollowUpVerb = "leader show",
         };
 
-    /// <summary>Whether the target leads, by its own answer if it is polled: a new leader may delay /stat for some
-    /// seconds.</summary>
+    /// <summary>Checks whether the transfer target has become leader. If the target is polled, its own /stat must
+    /// confirm this, which a new leader may delay for some seconds.</summary>
     private static Observation Leads(ClusterAnalysis now, ulong id)
     {
         if (now.NamedLeader == id && (Leadership.FindMember(now.Snapshot, id) is null || now.Leader?.NodeId == id))

@@ -2,8 +2,8 @@ namespace ClustermgrExporter.Commands.Admin;
 
 internal static class MemberArguments
 {
-    /// <summary>Reads host:port without scheme, as clustermgr writes the addresses of its members. Returns null and
-    /// adds an error when it is invalid.</summary>
+    /// <summary>Reads a member address in clustermgr's format, host:port without a scheme. Adds an error and returns
+    /// null if the address is invalid.</summary>
     public static string? ReadAddress(FlagValues values, Option<string> flag, string example)
     {
         if (values.Text(flag) is not { } given)
@@ -26,7 +26,8 @@ internal static class MemberArguments
         return null;
     }
 
-    /// <summary>Returns 0, which is not a node id, and adds an error when it is invalid.</summary>
+    /// <summary>Reads a node id. Adds an error and returns 0, which is never a node id, if the value is
+    /// invalid.</summary>
     public static ulong ReadId(FlagValues values, Option<string> flag)
     {
         var given = values.Text(flag);

@@ -31,7 +31,6 @@ internal static class MemberListing
             )
         );
 
-    /// <summary>Heard is null for the leader, which does not hear itself.</summary>
     private static ListedMember CreateListedMember(PeerView peer) =>
         new(
             JsonText.FormatId(peer.Row.Id),
@@ -44,7 +43,7 @@ internal static class MemberListing
             peer.Member?.Outcome is { } outcome ? LabelNames.ToLabel(outcome) : null
         );
 
-    /// <summary>The leader's own row does not report its health, so some cells are empty.</summary>
+    /// <summary>Formats a table row. The leader reports no replication state or lag for itself.</summary>
     private static ImmutableArray<string> Row(ListedMember member, bool isLeader) =>
         [
             member.Node,
@@ -57,13 +56,13 @@ internal static class MemberListing
             member.Answers ?? ReportCell.Unknown,
         ];
 
-    /// <summary>The configured members that are not listed. A member that never answered may be any listed one and is
-    /// left out.</summary>
+    /// <summary>Finds the configured members that the leader does not list. Members that never responded are skipped,
+    /// because their node id is unknown.</summary>
     private static IEnumerable<MemberRecord> FindUnlistedMembers(ClusterAnalysis analysis) =>
         analysis.Snapshot.Members.Where(member => member.NodeId is { } id && PeerLookup.Find(analysis, id) is null);
 }
 
-/// <param name="NotListed">Members that are configured and not in the leader's list.</param>
+/// <param name="NotListed">Members that are configured but missing from the leader's peer list.</param>
 internal sealed record MemberListDocument(
     int Version,
     string Cluster,
@@ -73,13 +72,14 @@ internal sealed record MemberListDocument(
     ImmutableArray<string> NotListed
 )
 {
-    // Scripts may still read the older names.
+    // The snake_case field names of earlier releases are kept for existing scripts.
     [JsonPropertyName("not_listed")]
     public ImmutableArray<string> OldNotListed => NotListed;
 }
 
-/// <param name="Member">The configured name; null when it is not configured.</param>
-/// <param name="Answers">Outcome of the last /stat.</param>
+/// <param name="Member">The member's name in the configuration; null if it is not configured.</param>
+/// <param name="Heard">Whether the leader reports the member as active; null for the leader itself.</param>
+/// <param name="Answers">The outcome of the last /stat request to the member.</param>
 internal sealed record ListedMember(
     string Node,
     string RaftHost,

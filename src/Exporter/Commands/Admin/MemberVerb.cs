@@ -2,7 +2,7 @@ namespace ClustermgrExporter.Commands.Admin;
 
 internal static class MemberVerb
 {
-    /// <summary>The switch that is read to check the quorum; any switch will do.</summary>
+    /// <summary>The task switch that is read to check the quorum. Any switch would do.</summary>
     public const string Probe = "disk_repair";
 
     public static Command Create() =>

@@ -20,7 +20,7 @@ internal static class TaskListing
             )
         );
 
-    /// <summary>Formats the exact stored value and its meaning.</summary>
+    /// <summary>Formats the stored value of a task switch and its meaning, such as <c>"true" (enabled)</c>.</summary>
     public static string Describe(string key, SwitchReading reading) =>
         reading.Raw is not { } raw ? "unset"
         : TaskSwitches.Settable.Contains(key)
@@ -53,7 +53,7 @@ internal static class TaskListing
 
 internal sealed record TaskListDocument(int Version, string Cluster, ImmutableArray<ListedTask> Tasks);
 
-/// <param name="Value">The exact stored value; null when the switch is unset, or was not read (unknown).</param>
+/// <param name="Value">The exact stored value; null if the switch is unset or could not be read.</param>
 internal sealed record ListedTask(string Key, string State, string? Value, string? Wanted)
 {
     public static ListedTask Create(SwitchRecord entry) =>

@@ -78,7 +78,7 @@ internal static class TaskVerb
             NoOpReason = had.Raw == wanted ? $"{key} is {TaskListing.Describe(key, had)} already" : null,
             Verify = async (view, ct) =>
             {
-                await view.RefreshAsync(ct); // the leader may have changed, and it is asked first
+                await view.RefreshAsync(ct); // the read goes to the leader, which may have changed
                 return Observe(key, wanted, had, await view.ReadSwitchAsync(key, ct));
             },
             FollowUpVerb = "task list",
@@ -91,7 +91,7 @@ internal static class TaskVerb
             ? new Observation(true, $"{key} is {TaskListing.Describe(key, has)}, was {TaskListing.Describe(key, had)}")
         : new Observation(false, $"{key} is {TaskListing.Describe(key, has)}");
 
-    /// <summary>The exact value to store: the server accepts anything, and the scheduler reads everything but true as
-    /// off.</summary>
+    /// <summary>The value to store. clustermgr accepts any text, but only "true" makes the scheduler run the
+    /// task.</summary>
     private static string Value(bool enable) => enable ? "true" : "false";
 }

@@ -1,12 +1,12 @@
 namespace ClustermgrExporter.Commands.Admin;
 
-/// <summary>The result of one change, as -o json prints it.</summary>
+/// <summary>The result of a write command, as printed by -o json.</summary>
 /// <param name="Version">Incremented when a field is removed or changes its meaning.</param>
-/// <param name="Verb">"task enable".</param>
-/// <param name="Cluster">Null when no cluster could be asked.</param>
-/// <param name="Outcome">done (and seen), unchanged (it is so already, nothing was sent), planned (--dry-run), refused,
-/// cannotTell (nothing was sent) or unseen (sent, and not seen to take effect).</param>
-/// <param name="Said">The lines printed for people: what was found, sent and observed.</param>
+/// <param name="Verb">The command, such as "task enable".</param>
+/// <param name="Cluster">The cluster's name; null if the command failed before it contacted a cluster.</param>
+/// <param name="Outcome">done (effect verified), unchanged (nothing to do), planned (--dry-run), refused, cannotTell
+/// (state unknown, nothing sent) or unseen (sent, but no effect observed).</param>
+/// <param name="Said">The lines of the human-readable output.</param>
 internal sealed record WriteDocument(
     int Version,
     string Verb,
@@ -17,7 +17,7 @@ internal sealed record WriteDocument(
     string[] Errors
 )
 {
-    /// <summary>Prints it to stdout. If that fails, the exit code still reports the write.</summary>
+    /// <summary>Prints the document to stdout. A failure to print does not change the exit code of the write.</summary>
     public void Print(AdminSession session)
     {
         try
@@ -31,7 +31,8 @@ internal sealed record WriteDocument(
     }
 }
 
-/// <summary>Records lines, and prints them to stderr at once: a plan is seen before it is sent.</summary>
+/// <summary>Records output lines and also forwards them at once, so that the user sees a plan before it is
+/// executed.</summary>
 internal sealed class LineRecorder(TextWriter shown) : TextWriter
 {
     private readonly StringBuilder _text = new();

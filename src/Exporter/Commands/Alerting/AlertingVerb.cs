@@ -4,8 +4,8 @@ internal static class AlertingVerb
 {
     private const string Name = "ClustermgrTest";
 
-    /// <summary>Alertmanager notifies nobody of an alert that ends within its route's group_wait, so this is longer
-    /// than that of tickets in the example.</summary>
+    /// <summary>Must exceed the longest group_wait in alertmanager.example.yaml: Alertmanager sends no notification for
+    /// an alert that resolves within group_wait.</summary>
     private static readonly TimeSpan AlertLifetime = TimeSpan.FromMinutes(15);
 
     public static Command Create()
@@ -18,7 +18,7 @@ internal static class AlertingVerb
             "--severity=SEVERITY",
             "The alert's severity, which selects your route (default: ticket). Example: --severity=page"
         );
-        // Accepted, as older scripts have it: the alert always stays.
+        // --keep has no effect. It is still accepted so that existing scripts keep working.
         var keep = new Option<bool>("--keep") { Hidden = true };
         var output = OutputFlag.Create();
         return new Command("alerting", "Test the delivery of alerts, or print the notification template.")
@@ -133,10 +133,9 @@ internal static class AlertingVerb
     }
 }
 
-/// <param name="Alertname">The name by which the alert can be found.</param>
-/// <param name="Took">Whether every Alertmanager accepted it.</param>
+/// <param name="Took">Whether every Alertmanager accepted the test alert.</param>
 internal sealed record AlertingTestDocument(string Alertname, bool Took, AlertmanagerAnswer[] Answers);
 
-/// <param name="Sent">Always "the alert".</param>
-/// <param name="Said">The error; "" when it was accepted.</param>
+/// <param name="Sent">Always the text "the alert".</param>
+/// <param name="Said">The error message; empty if Alertmanager accepted the alert.</param>
 internal sealed record AlertmanagerAnswer(string Alertmanager, string Sent, bool Took, string Said);

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Commands.Demo;
 
-/// <summary>What demo and simulate print at their start: where everything is, what will happen, what to try.</summary>
+/// <summary>The text that demo and simulate print at startup: URLs, scenario steps and commands to try.</summary>
 internal static class DemoGuide
 {
     private const int MaxClusters = 10;
@@ -47,7 +47,8 @@ internal static class DemoGuide
             """;
     }
 
-    /// <summary>Summarizes the other clusters in one line, and names those with a scenario.</summary>
+    /// <summary>Summarizes the clusters beyond the display limit in one line, naming those that play a failure
+    /// scenario.</summary>
     private static void Rest(StringBuilder text, IReadOnlyList<(string Cluster, string Scenario)> rest)
     {
         if (rest.Count == 0)

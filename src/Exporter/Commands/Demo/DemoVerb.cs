@@ -37,7 +37,7 @@ internal static class DemoVerb
                     var config = new ExporterConfig
                     {
                         Clusters = simulated.Clusters,
-                        VolumeScanInterval = TimeSpan.FromMinutes(1), // a scan of a hundred volumes costs little
+                        VolumeScanInterval = TimeSpan.FromMinutes(1), // scanning 100 simulated volumes is cheap
                     };
                     ServeVerb.LogStarting(log, "demo", config);
                     foreach (var warning in warnings)

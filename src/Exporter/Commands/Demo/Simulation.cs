@@ -1,16 +1,15 @@
 namespace ClustermgrExporter.Commands.Demo;
 
-/// <summary>Simulated clusters on loopback, playing their scenarios.</summary>
+/// <summary>Runs simulated clusters on local ports and plays their scenarios.</summary>
 internal sealed class Simulation(
     ImmutableArray<(string Name, SimulatedCluster Cluster)> clusters,
     SimulatorServer server
 ) : IAsyncDisposable
 {
-    /// <param name="firstPort">Port of the first member, the others use the following ones; 0 for any free
-    /// ports.</param>
-    /// <param name="onStep">Called with the cluster's name and each step as it happens.</param>
-    /// <param name="name">Name of the cluster when there is only one.</param>
-    /// <exception cref="System.Net.Sockets.SocketException">A port is taken.</exception>
+    /// <param name="firstPort">The first of consecutive member ports; 0 to use any free ports.</param>
+    /// <param name="onStep">Called with the cluster's name for each scenario step as it happens.</param>
+    /// <param name="name">The cluster's name, or the name prefix if there are several clusters.</param>
+    /// <exception cref="System.Net.Sockets.SocketException">A port is in use.</exception>
     public static Simulation Start(
         IReadOnlyList<(Scenario Scenario, SimulatorOptions Options)> scenarios,
         IPAddress address,
@@ -41,7 +40,7 @@ internal sealed class Simulation(
         return new Simulation(clusters, server);
     }
 
-    /// <summary>Starts them, and logs each step as it happens. Returns null when the members cannot listen.</summary>
+    /// <summary>Starts the simulation and logs each scenario step. Returns null if a port cannot be bound.</summary>
     public static Simulation? TryStart(
         IReadOnlyList<(Scenario Scenario, SimulatorOptions Options)> scenarios,
         IPAddress address,
@@ -75,13 +74,12 @@ internal sealed class Simulation(
         }
     }
 
-    /// <summary>The configuration with which the exporter polls these clusters.</summary>
     public ImmutableArray<ClusterConfig> Clusters =>
         [
             .. clusters.Select(entry => new ClusterConfig
             {
                 Name = entry.Name,
-                // The rules page for no cluster with this label that is no longer watched.
+                // This label stops the alert rules from paging when the demo exits and its clusters disappear.
                 Labels = ImmutableSortedDictionary<string, string>.Empty.Add("simulated", "true"),
                 Members = [.. GetUrls(entry.Cluster).Select(url => new MemberConfig($"{url.Host}:{url.Port}", url))],
                 CommandFlags = FormatFlags(GetUrls(entry.Cluster)),
@@ -91,17 +89,16 @@ internal sealed class Simulation(
             }),
         ];
 
-    /// <summary>The flags by which this program's verbs reach a cluster.</summary>
     public static string FormatFlags(IEnumerable<Uri> members) =>
         string.Join(' ', members.Select(url => $"--clustermgr.url={url.GetLeftPart(UriPartial.Authority)}"));
 
-    /// <summary>Each cluster's name and the URLs of its members, in the order of their ids.</summary>
+    /// <summary>Each cluster's name and member URLs, ordered by node id.</summary>
     public IEnumerable<(string Name, ImmutableArray<Uri> Members)> Addresses =>
         clusters.Select(entry => (entry.Name, GetUrls(entry.Cluster)));
 
-    /// <summary>Executes the commands on stdin until it ends; with several clusters each line starts with the cluster's
-    /// name.</summary>
-    /// <param name="answer">Receives the output of each line, with its line feed.</param>
+    /// <summary>Executes simulator commands from stdin until end of input. With several clusters, each line starts with
+    /// a cluster name.</summary>
+    /// <param name="answer">Receives the output of each command, including the final line feed.</param>
     public async Task RunCommandsAsync(Action<string> answer, CancellationToken ct)
     {
         using var input = ProgramConsole.OpenIn();
@@ -118,7 +115,7 @@ internal sealed class Simulation(
         }
         catch (OperationCanceledException) when (ct.IsCancellationRequested)
         {
-            // stopping
+            // Normal shutdown.
         }
     }
 
@@ -152,7 +149,7 @@ internal sealed class Simulation(
                 + $"{string.Join(", ", clusters.Take(5).Select(entry => entry.Name))}";
     }
 
-    // Clients cannot connect to 0.0.0.0: a server on every address also listens here.
+    // Clients cannot connect to 0.0.0.0, so that address is replaced with 127.0.0.1.
     private ImmutableArray<Uri> GetUrls(SimulatedCluster cluster) =>
         [
             .. server

@@ -33,8 +33,8 @@ internal sealed class SimulationFlags
 
     public ImmutableArray<Option> All { get; }
 
-    /// <summary>A scenario and the options of each cluster, in their order.</summary>
-    /// <param name="values">Receives an error for each invalid value; the result is then not usable.</param>
+    /// <summary>Returns the scenario and options of each cluster. The result is unusable if an error was
+    /// added.</summary>
     public IReadOnlyList<(Scenario Scenario, SimulatorOptions Options)> Read(FlagValues values)
     {
         var errors = values.Errors;
@@ -76,13 +76,13 @@ internal sealed class SimulationFlags
                 Seed = (ulong)seed,
                 ClusterId = (uint)id,
                 Members = members,
-                RefreshInterval = TimeSpan.FromSeconds(10), // five minutes are too long for a demo
+                RefreshInterval = TimeSpan.FromSeconds(10), // clustermgr's default of 5 min is too slow for a demo
                 SchedulersRun = true,
                 Timings = new Timings { Latency = Delay.Between(0.001, 0.012) },
             }
         );
 
-    /// <summary>Returns null and adds an error if there is none of that name.</summary>
+    /// <summary>Adds an error and returns null if no scenario has this name.</summary>
     public static Scenario? ParseScenario(string name, string origin, List<string> errors)
     {
         try

@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Commands.Disks;
 
-/// <summary>Which disks are listed, and in which order.</summary>
-/// <param name="Order">A value of --sort; null for by name.</param>
+/// <summary>The filters and sort order of <c>disk list</c>.</summary>
+/// <param name="Order">The value of --sort; null to sort by name.</param>
 internal sealed record DiskListOptions(
     ImmutableArray<string> Idcs,
     ImmutableArray<string> Hosts,
@@ -29,7 +29,7 @@ internal sealed record DiskListOptions(
 
 internal sealed class DiskListFlags
 {
-    /// <summary>With more, the list ends at the hosts.</summary>
+    /// <summary>Above this number of disks, the list shows only hosts by default, not individual disks.</summary>
     public const int MaxDisks = 200;
 
     private static readonly string[] States =

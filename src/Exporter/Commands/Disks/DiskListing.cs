@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Commands.Disks;
 
-/// <summary>The disks of a cluster that fit the options, as a tree.</summary>
+/// <summary>Formats the disks that match the filters as a tree of IDCs, racks, hosts and disks.</summary>
 internal sealed class DiskListing(string cluster, DiskInventory inventory, DiskListOptions options)
 {
     private readonly ImmutableArray<ListedDisk> _disks = options.Select(inventory);
@@ -31,7 +31,6 @@ internal sealed class DiskListing(string cluster, DiskInventory inventory, DiskL
             new DiskListDocument(CommandJson.AdminVersion, cluster, _disks.Select(disk => new ListedDiskDocument(disk)))
         );
 
-    /// <summary>A line for the IDC, for each rack, for each host, and for each disk if they are shown.</summary>
     private IEnumerable<ImmutableArray<string>> DescribeIdc(IGrouping<string, ListedDisk> idc)
     {
         var average = DiskUse.Of(inventory.Disks.Where(one => one.Disk.Idc == idc.Key));
@@ -79,7 +78,7 @@ internal sealed class DiskListing(string cluster, DiskInventory inventory, DiskL
             )
             .ThenBy(group => group.Key, StringComparer.Ordinal);
 
-    /// <param name="average">Of the IDC; null for the IDC itself.</param>
+    /// <param name="average">The average usage of the IDC, for comparison; null in the IDC's own row.</param>
     private static ImmutableArray<string> Row(string name, string disks, string state, DiskUse use, DiskUse? average) =>
         [
             name,
@@ -96,7 +95,8 @@ internal sealed class DiskListing(string cluster, DiskInventory inventory, DiskL
     private static string Points(double? off) =>
         off is { } points ? (100 * points).ToString("+0.0;-0.0;0.0", CultureInfo.InvariantCulture) : "";
 
-    /// <summary>"14 normal, 1 broken"; the hosts that are silent come first.</summary>
+    /// <summary>Counts disks by state, such as "14 normal, 1 broken", after any note about expired
+    /// heartbeats.</summary>
     private static string DescribeStates(List<ListedDisk> disks)
     {
         var silent = disks.Where(one => one.IsExpired).Select(one => one.Disk.Host).Distinct().Count();
@@ -110,7 +110,7 @@ internal sealed class DiskListing(string cluster, DiskInventory inventory, DiskL
             : $"{silent} of {hosts} hosts expired; {words}";
     }
 
-    /// <summary>The fullest and the emptiest disk of each IDC, and the hosts that are short of chunks.</summary>
+    /// <summary>Names the emptiest and fullest disk of each IDC, and the hosts that are low on free chunks.</summary>
     private IEnumerable<string> Summarize()
     {
         foreach (
@@ -160,7 +160,7 @@ internal sealed class ListedDiskDocument(ListedDisk listed)
     public long? SizeBytes => Disk.Size;
     public long? UsedBytes => Disk.Used;
 
-    /// <summary>From 0 to 1.</summary>
+    /// <summary>The used fraction of the disk's capacity, from 0 to 1.</summary>
     public double? UsedShare => DiskUse.Of([listed]).Share;
 
     public long? ChunksUsed => Disk.UsedChunks;

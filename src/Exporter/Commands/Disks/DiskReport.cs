@@ -1,11 +1,11 @@
 namespace ClustermgrExporter.Commands.Disks;
 
-/// <summary>What disk show prints; its fields are those of the JSON.</summary>
-/// <param name="Since">When this run first saw the state.</param>
-/// <param name="Units">Units of volumes that are still on it; null if they cannot be counted.</param>
-/// <param name="Outlook">The progress of its repair or drop; "" for none.</param>
-/// <param name="MayBePulled">Null if it is not known.</param>
-/// <param name="Reason">Why, as a sentence.</param>
+/// <summary>The output of <c>disk show</c> for one disk. The properties are the JSON fields.</summary>
+/// <param name="Since">When this command first observed the disk's current state.</param>
+/// <param name="Units">The number of volume units still on the disk; null if they cannot be counted.</param>
+/// <param name="Outlook">The progress of the disk's repair or drop; empty if neither is running.</param>
+/// <param name="MayBePulled">Whether the disk can be physically removed; null if unknown.</param>
+/// <param name="Reason">The explanation of <paramref name="MayBePulled"/>.</param>
 internal sealed record DiskReport(
     int Version,
     string Cluster,
@@ -17,8 +17,8 @@ internal sealed record DiskReport(
     string Reason
 )
 {
-    /// <param name="newer">The disk that was registered later at the same place; null if there is none.</param>
-    /// <param name="say">Receives progress; null not to judge what the volumes of a disk in use would lose.</param>
+    /// <param name="newer">The replacement disk, registered later with the same host and path, if any.</param>
+    /// <param name="say">Prints scan progress. If null, the volumes of a disk in use are not scanned.</param>
     public static async Task<DiskReport> CreateAsync(
         ListedDisk listed,
         ListedDisk? newer,
@@ -79,7 +79,7 @@ internal sealed record DiskReport(
             reason
         );
 
-        // Of a disk that is in use: what its volumes would lose.
+        // Scans the volumes of a disk that is in use, to report the impact of removing it.
         async Task<(bool? MayBePulled, string Reason)> JudgeRemovalAsync()
         {
             var scan = new StatusScan(collector, new Removal([], [id], []), say);

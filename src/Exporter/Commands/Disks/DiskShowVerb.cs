@@ -73,7 +73,7 @@ internal static class DiskShowVerb
                     other.Disk.Id > one.Disk.Id && (other.Disk.Host, other.Disk.Path) == (one.Disk.Host, one.Disk.Path)
                 )
                 .MaxBy(other => other.Disk.Id);
-            // Of a host, only the disks that are there now.
+            // When showing a whole host, skip disks that have been replaced.
             if (subject.Disk is not null || newer is null)
             {
                 reports.Add(
@@ -102,8 +102,8 @@ internal static class DiskShowVerb
     }
 }
 
-/// <summary>One disk, or all of a host.</summary>
-/// <param name="Host">A URL, host:port or the host alone; "" for one disk.</param>
+/// <summary>Selects either one disk by id, or all disks of a host.</summary>
+/// <param name="Host">A URL, host:port or host name; empty if a single disk is selected.</param>
 internal sealed record DiskSubject(ulong? Disk, string Host)
 {
     public bool Means(DiskReading disk) => Disk is { } id ? disk.Id == id : RemovalImpact.IsHost(disk.Host, Host);
@@ -111,10 +111,10 @@ internal sealed record DiskSubject(ulong? Disk, string Host)
     public override string ToString() => Disk is { } id ? $"disk {id}" : $"blobnode {Host}";
 }
 
-/// <summary>What disk show prints of a host; its fields are those of the JSON.</summary>
+/// <summary>The output of <c>disk show --host</c>. The properties are the JSON fields.</summary>
 internal sealed record HostDisksReport(int Version, string Cluster, string Host, ImmutableArray<DiskReport> Disks)
 {
-    /// <summary>Whether all of them may be; null if that is not known.</summary>
+    /// <summary>Whether every disk of the host can be physically removed; null if unknown.</summary>
     public bool? MayBePulled => Disks.Aggregate((bool?)true, (all, disk) => all & disk.MayBePulled);
 
     public string ToText() =>

@@ -2,7 +2,7 @@ namespace ClustermgrExporter.Commands.Disks;
 
 internal static class DiskVerb
 {
-    /// <summary>Disks from one line of progress to the next.</summary>
+    /// <summary>A progress line is printed each time this many more disks have been listed.</summary>
     private const int DisksPerLine = 2000;
 
     public static Command Create() =>
@@ -15,7 +15,6 @@ internal static class DiskVerb
             DiskWriteVerbs.Drop(),
         };
 
-    /// <summary>Adds an error if the text is no id.</summary>
     public static ulong ReadId(FlagValues values, string text)
     {
         if (!ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var disk))
@@ -65,8 +64,8 @@ internal static class DiskVerb
         );
     }
 
-    /// <summary>Takes the health of the disks from a running exporter, or measures it. Only the latency takes
-    /// minutes to measure.</summary>
+    /// <summary>Adds disk health from a running exporter, or else measures it directly. Measuring latency takes
+    /// minutes, so it is done only on request.</summary>
     public static async Task<DiskInventory> AddHealthAsync(
         DiskInventory inventory,
         AdminSession session,
@@ -92,7 +91,7 @@ internal static class DiskVerb
         return inventory.WithHealth(view.Analysis.Health.Measure);
     }
 
-    /// <summary>Returns null after saying why the disks are not known.</summary>
+    /// <summary>Lists all disks. Prints an error and returns null if they cannot be listed.</summary>
     public static async Task<DiskInventory?> ReadAsync(
         AdminSession session,
         ClusterView view,

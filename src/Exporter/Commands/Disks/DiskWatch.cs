@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Commands.Disks;
 
-/// <summary>Shows the progress of a repair or drop on stderr: on a terminal in one line, else in a line for each
-/// change.</summary>
+/// <summary>Shows the progress of a disk repair or drop on stderr. A terminal gets one line that is updated in place;
+/// other outputs get a line per change.</summary>
 internal sealed class DiskWatch(AdminSession session, ClusterView view, DiskSubject subject)
 {
     private const int BarWidth = 20;
@@ -11,8 +11,8 @@ internal sealed class DiskWatch(AdminSession session, ClusterView view, DiskSubj
     private string _shown = "";
     private ulong _disk;
 
-    /// <summary>Returns when the disks are empty, or nothing moves their units.</summary>
-    /// <returns>False if it was stopped before.</returns>
+    /// <summary>Waits until no selected disk is being repaired or dropped. Returns false if the wait was
+    /// cancelled.</summary>
     public async Task<bool> WaitAsync(CancellationToken ct)
     {
         try
@@ -37,10 +37,10 @@ internal sealed class DiskWatch(AdminSession session, ClusterView view, DiskSubj
         }
     }
 
-    /// <returns>Null when there is nothing more to wait for.</returns>
+    /// <summary>Returns the current progress line, or null if there is nothing left to wait for.</summary>
     private async Task<string?> PollAsync(CancellationToken ct)
     {
-        // After an election the view may begin anew, and a rate needs what was seen before.
+        // A refresh after an election may reset the state. Keep the earlier progress, which the rate is computed from.
         var earlier = view.Analysis.Snapshot.Disks.Progress;
         await view.RefreshAsync(ct);
         view.Collector.State.Apply(before => before with { Disks = before.Disks with { Progress = earlier } });
@@ -66,7 +66,7 @@ internal sealed class DiskWatch(AdminSession session, ClusterView view, DiskSubj
             }
             return null;
         }
-        // The one whose units move.
+        // Show the disk whose units are currently being moved.
         var record = waiting.MaxBy(one =>
             (one.State == DiskState.Repairing, disks.Progress.GetValueOrDefault(one.Disk.Id)?.Done > 0)
         )!;

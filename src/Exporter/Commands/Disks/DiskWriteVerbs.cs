@@ -1,6 +1,5 @@
 namespace ClustermgrExporter.Commands.Disks;
 
-/// <summary>The verbs that take disks out of use.</summary>
 internal static class DiskWriteVerbs
 {
     private const string Source = "--config.file=exporter.yaml --cluster=prod-z0";

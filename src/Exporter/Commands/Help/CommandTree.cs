@@ -2,10 +2,10 @@ using System.CommandLine.Completions;
 
 namespace ClustermgrExporter.Commands.Help;
 
-/// <summary>The verbs of the command line as completion scripts and the manual page need them.</summary>
+/// <summary>Flattens the command tree into plain records for the help, shell completion and the man page.</summary>
 internal static class CommandTree
 {
-    /// <summary>Returns the program itself first, under the empty path; then every verb before its own verbs.</summary>
+    /// <summary>Lists all visible commands depth-first, starting with the root command.</summary>
     public static ImmutableArray<VerbText> FromRoot(RootCommand root) =>
         [.. List(root).Select(verb => Describe(verb, root.Options.Where(option => option.Recursive)))];
 
@@ -45,9 +45,8 @@ internal static class CommandTree
     private static string Text(string? description) => (description ?? "").ReplaceLineEndings("\n").Trim();
 }
 
-/// <param name="Path">"task enable"; "" for the program itself.</param>
-/// <param name="Description">Paragraphs with an empty line between them.</param>
-/// <param name="AllowedValues">Of the argument; empty for any.</param>
+/// <param name="Path">The full command name, such as "task enable"; empty for the root command.</param>
+/// <param name="AllowedValues">The allowed values of the argument; empty if any value is allowed.</param>
 internal sealed record VerbText(
     string Path,
     string Description,
@@ -57,10 +56,8 @@ internal sealed record VerbText(
     ImmutableArray<string> AllowedValues
 );
 
-/// <param name="Name">With its dashes.</param>
-/// <param name="Aliases">Short ones, with their dash.</param>
-/// <param name="Value">The placeholder of its value, such as FILE; null for a switch.</param>
-/// <param name="Description">Ends with an example.</param>
+/// <param name="Name">The flag's name, including the leading dashes.</param>
+/// <param name="Value">The placeholder for the value, such as FILE; null for a boolean flag.</param>
 internal sealed record FlagText(
     string Name,
     ImmutableArray<string> Aliases,

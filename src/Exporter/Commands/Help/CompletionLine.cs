@@ -1,12 +1,12 @@
 namespace ClustermgrExporter.Commands.Help;
 
-/// <summary>completion line: prints what may stand at the cursor, each with a summary behind a tab; or :files, for
-/// which a shell has its own function.</summary>
+/// <summary>Implements <c>completion line</c>: returns the candidates for the word at the cursor as "word TAB summary",
+/// or ":files" to make the shell complete file names.</summary>
 internal static class CompletionLine
 {
     private const string Files = ":files";
 
-    /// <param name="typed">Behind the program's name; the last word is the one at the cursor, perhaps empty.</param>
+    /// <param name="typed">The words after the program name. The last word, possibly empty, is at the cursor.</param>
     public static async Task<IEnumerable<string>> CompleteAsync(
         ImmutableArray<VerbText> tree,
         string[] typed,
@@ -19,7 +19,7 @@ internal static class CompletionLine
         FlagText? flag = null;
         foreach (var word in typed.SkipLast(1))
         {
-            // A word behind a flag with a value is that value, whatever it is called.
+            // The word after a flag that takes a value is that value, even if it looks like a command name.
             var isValue = flag is not null;
             flag = isValue ? null : FindFlag(tree, word);
             verb = isValue ? verb : tree.FirstOrDefault(one => one.Path == $"{verb.Path} {word}".Trim(), verb);

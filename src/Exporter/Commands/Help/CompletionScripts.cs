@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Commands.Help;
 
-/// <summary>What the shells load. Each script asks the program what may stand at the cursor
-/// (<see cref="CompletionLine"/>), and only knows how its shell splits words.</summary>
+/// <summary>The shell completion scripts. Each script only splits the line into words and gets the candidates from this
+/// program (<see cref="CompletionLine"/>).</summary>
 internal static class CompletionScripts
 {
     public const string Bash = """

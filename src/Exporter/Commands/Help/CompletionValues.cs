@@ -2,21 +2,18 @@ using System.CommandLine.Parsing;
 
 namespace ClustermgrExporter.Commands.Help;
 
-/// <summary>
-/// completion values: prints the values of a flag that only a configuration or a cluster knows, one per line. The
-/// scripts of the shells call it during completion: it prints nothing on an error, and waits at most two seconds for a
-/// cluster.
-/// </summary>
+/// <summary>Looks up completion candidates that come from the configuration or from a cluster. Returns no candidates on
+/// an error, or if the cluster does not respond within two seconds.</summary>
 internal static partial class CompletionValues
 {
     private const int MaxValues = 200;
 
     private static readonly TimeSpan LookupTimeout = TimeSpan.FromSeconds(2);
 
-    /// <summary>The flags whose values are looked up: --cluster in the file, --peer in the cluster's list.</summary>
+    /// <summary>The flags whose values are looked up: --cluster in the configuration, --peer in the leader's peer
+    /// list.</summary>
     public static readonly string[] Flags = ["--cluster", "--peer"];
 
-    /// <returns>Nothing on an error, and after two seconds.</returns>
     public static async Task<IEnumerable<string>> GetAsync(
         string flag,
         string[] line,
@@ -46,7 +43,8 @@ internal static partial class CompletionValues
     )
     {
         var flags = new ClusterFlags();
-        // The incomplete name must not select a cluster, and rules name none.
+        // Skip the flag being completed, whose partial value must not select a cluster, and the irrelevant
+        // --rules.file.
         var known = flags.All.Where(option => option.Name != flag && option.Name != "--rules.file");
         var verb = new Verb("values", "", [.. known], (_, _) => _ => Task.FromResult(ExitCodes.Done));
         var parse = verb.Parse(line, new ParserConfiguration { ResponseFileTokenReplacer = null });

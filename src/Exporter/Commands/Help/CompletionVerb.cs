@@ -18,7 +18,7 @@ internal static class CompletionVerb
                 "What may stand at the end of a command line, for completion scripts. Example: completion line -- task en",
                 CompletionLine.CompleteAsync
             ),
-            // The scripts of older releases call it.
+            // Kept because the completion scripts of older releases call "completion values".
             CreateHidden(
                 "values",
                 "What a flag may be, for completion scripts. "

@@ -3,15 +3,15 @@ using System.CommandLine.Invocation;
 
 namespace ClustermgrExporter.Commands.Help;
 
-/// <summary>--help: prints verbs and flags in groups, each flag with its example, wrapped to the width of the terminal.
-/// Without a terminal each flag is one line, which grep finds.</summary>
+/// <summary>Generates --help: commands and flags in groups, wrapped to the terminal width. In a pipe, each flag stays
+/// on one line so that grep finds it.</summary>
 internal static class HelpText
 {
     private const int Indent = 2,
         MaxNameColumns = 34,
         MinTextColumns = 30;
 
-    /// <summary>The groups in display order; a flag belongs to the first group whose prefix it has.</summary>
+    /// <summary>The flag groups in display order. A flag belongs to the first group with a matching prefix.</summary>
     private static readonly (string Title, string[] Prefixes)[] FlagGroups =
     [
         ("Flags", []),
@@ -38,10 +38,10 @@ internal static class HelpText
         version.Description = "Show the version. The command version prints details. Example: --version";
     }
 
-    /// <param name="columns">Width of the terminal; null for no wrapping.</param>
+    /// <param name="columns">The terminal width; null to disable wrapping.</param>
     public static string Generate(VerbText verb, int? columns)
     {
-        // Lines that are laid out by hand fit already.
+        // Wrap only overlong lines, so that manually aligned lines keep their layout.
         var lines = verb
             .Description.Split('\n')
             .SelectMany(line =>
@@ -87,7 +87,8 @@ internal static class HelpText
         }
     }
 
-    /// <summary>Appends a name with words beside it, or below it when the name is too long.</summary>
+    /// <summary>Appends a name and its wrapped description. The description starts on the next line if the name is too
+    /// long.</summary>
     private static void Wrap(StringBuilder text, string name, string words, int width, int? columns)
     {
         text.Append(' ', Indent).Append(name);
@@ -101,7 +102,7 @@ internal static class HelpText
             text.Append('\n').Append(' ', Indent);
             name = "";
         }
-        // An example has a line of its own.
+        // Start the example on a new line.
         var parts =
             width > 0 ? words.Replace(" Example: ", "\nExample: ", StringComparison.Ordinal).Split('\n') : [words];
         var room = Math.Max(MinTextColumns, all - Indent - width);

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Commands.Help;
 
-/// <summary>The manual page, in roff with the man macros.</summary>
+/// <summary>Generates the man page in roff format.</summary>
 internal static class ManPage
 {
     private static readonly (string Code, string Meaning)[] ExitStatuses =
@@ -15,12 +15,12 @@ internal static class ManPage
         ("3", "A write was sent, but no effect was seen."),
     ];
 
-    /// <param name="verbs">The program itself first.</param>
+    /// <param name="verbs">All commands, starting with the root command.</param>
     public static string Generate(ImmutableArray<VerbText> verbs, string version)
     {
         var page = new StringBuilder();
         Line(page, $".TH CLUSTERMGR\\-EXPORTER 1 \"\" \"clustermgr\\-exporter {Escape(version)}\" \"User Commands\"");
-        Line(page, ".ad l\n.nh"); // a flag that is broken in two cannot be pasted
+        Line(page, ".ad l\n.nh"); // no hyphenation: a hyphenated flag cannot be copied and pasted
         Line(page, ".SH NAME");
         Line(page, "clustermgr\\-exporter \\- metrics, alerts and administration of the CubeFS blobstore clustermgr");
         Line(page, ".SH SYNOPSIS");
@@ -79,7 +79,7 @@ internal static class ManPage
     {
         foreach (var paragraph in text.Split("\n\n"))
         {
-            // Lines that are laid out by hand keep their form: the examples with columns.
+            // Disable line filling for paragraphs that are manually aligned in columns.
             var byHand = paragraph
                 .Split('\n')
                 .Any(line =>
@@ -100,7 +100,8 @@ internal static class ManPage
 
     private static void Line(StringBuilder page, string line) => page.Append(line).Append('\n');
 
-    /// <summary>A line that starts with a dot or an apostrophe would be a request of roff.</summary>
+    /// <summary>Escapes text for roff, which treats a line that starts with a dot or an apostrophe as a
+    /// directive.</summary>
     private static string Escape(string text)
     {
         var escaped = text.Replace(@"\", @"\e", StringComparison.Ordinal).Replace("-", @"\-", StringComparison.Ordinal);

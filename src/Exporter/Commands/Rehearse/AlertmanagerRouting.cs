@@ -1,10 +1,12 @@
 namespace ClustermgrExporter.Commands.Rehearse;
 
-/// <summary>A route of Alertmanager. Each alert has a group of its own.</summary>
-/// <param name="Matchers">Those of the label alertname.</param>
+/// <summary>An Alertmanager route with its group_wait and group_interval. Each alert is assumed to form its own
+/// group.</summary>
+/// <param name="Matchers">The route's matchers on the alertname label.</param>
 internal sealed record AlertRoute(ImmutableArray<string> Matchers, TimeSpan Wait, TimeSpan Interval);
 
-/// <summary>The routing of alerts/alertmanager.example.yaml, as far as a rehearsal predicts it.</summary>
+/// <summary>The routes and inhibition rules of alerts/alertmanager.example.yaml, used to predict
+/// notifications.</summary>
 internal sealed record AlertmanagerRouting(
     ImmutableArray<AlertRoute> Pages,
     AlertRoute Tickets,
@@ -50,13 +52,15 @@ internal sealed record AlertmanagerRouting(
         );
 }
 
-/// <summary>While an alert of the source fires, no notification is sent for those of the target.</summary>
+/// <summary>An Alertmanager inhibition rule: a firing source alert suppresses notifications for the target
+/// alerts.</summary>
 internal sealed record Inhibition(ImmutableArray<string> Source, ImmutableArray<string> Target)
 {
     public bool Applies(string source, string target) =>
         Source.All(matcher => Matches(matcher, source)) && Target.All(matcher => Matches(matcher, target));
 
-    /// <summary>alertname = "X", alertname =~ "Clustermgr(A|B)", alertname !~ "…": all that the example has.</summary>
+    /// <summary>Evaluates a matcher on alertname. Supports only the operators in the example file: =, =~ and
+    /// !~.</summary>
     public static bool Matches(string matcher, string alert)
     {
         var parts = matcher.Split(' ', 3);

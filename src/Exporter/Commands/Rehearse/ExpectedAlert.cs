@@ -1,13 +1,12 @@
 namespace ClustermgrExporter.Commands.Rehearse;
 
-/// <summary>An expected alert of a rehearsal, with times from the start.</summary>
-/// <param name="FiresAt">When it first fires, if several members have it.</param>
-/// <param name="NotifiedAt">When a receiver is notified, with the example configuration of Alertmanager.</param>
-/// <param name="InhibitedBy">The alert that inhibits it, so that no notification is sent; null for none.</param>
+/// <summary>An alert that a rehearsal is predicted to fire. Times count from the start of the rehearsal.</summary>
+/// <param name="FiresAt">When the first instance of the alert fires.</param>
+/// <param name="NotifiedAt">When the receiver is notified, assuming the example Alertmanager configuration.</param>
+/// <param name="InhibitedBy">The alert that suppresses the notification, if any.</param>
 internal sealed record ExpectedAlert(Rule Rule, TimeSpan FiresAt, TimeSpan NotifiedAt, string? InhibitedBy)
 {
-    /// <summary>In the order in which they fire.</summary>
-    /// <param name="fired">Firing alerts, with the time from the start.</param>
+    /// <summary>Returns one expected alert per rule that fired, ordered by firing time.</summary>
     public static ImmutableArray<ExpectedAlert> FromFirings(
         IEnumerable<(Rule Rule, TimeSpan At)> fired,
         AlertmanagerRouting routes,

@@ -2,11 +2,11 @@ using Serilog.Core;
 
 namespace ClustermgrExporter.Commands.Rehearse;
 
-/// <summary>Predicts which alerts a scenario raises and when: runs the same simulation, polled by the same collectors,
-/// on a fast-forwarded clock.</summary>
+/// <summary>Predicts which alerts a scenario fires and when, by running the simulation and the real collectors on a
+/// fast-forwarded clock.</summary>
 internal static class Forecast
 {
-    /// <summary>Each alert as it first fires, with the time from the beginning, in their order.</summary>
+    /// <summary>Returns each alert with the time at which it first fires, in chronological order.</summary>
     public static async Task<ImmutableArray<(Rule Rule, AlertMessage Message, TimeSpan At)>> PredictAsync(
         Scenario scenario,
         SimulatorOptions options,

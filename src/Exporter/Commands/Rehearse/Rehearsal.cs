@@ -1,8 +1,8 @@
 namespace ClustermgrExporter.Commands.Rehearse;
 
-/// <summary>The course of an alert, with times from the start.</summary>
-/// <param name="Message">As it was sent last.</param>
-/// <param name="Sent">Null when Alertmanager did not accept it, or when none is used.</param>
+/// <summary>An alert that fired during a rehearsal. Times count from the start of the rehearsal.</summary>
+/// <param name="Message">The latest version of the alert.</param>
+/// <param name="Sent">When Alertmanager accepted the alert; null if it did not, or if none is used.</param>
 internal sealed record RehearsedAlert(
     Rule Rule,
     AlertMessage Message,
@@ -11,9 +11,9 @@ internal sealed record RehearsedAlert(
     TimeSpan? Ended = null
 );
 
-/// <summary>A running rehearsal: evaluates the rules, prints which alerts fire, and sends them as an exporter
-/// does.</summary>
-/// <param name="outbox">Null when a Prometheus fires the alerts.</param>
+/// <summary>A running rehearsal: evaluates the rules, prints the alerts that fire, and sends them to
+/// Alertmanager.</summary>
+/// <param name="outbox">Null if Prometheus scrapes the metrics and fires the alerts instead.</param>
 internal sealed class Rehearsal(
     Func<ClusterAnalysis> analysis,
     RehearsedRules rules,
@@ -22,7 +22,7 @@ internal sealed class Rehearsal(
     TimeProvider time
 )
 {
-    /// <summary>How often the end of all alerts is sent, until Alertmanager accepts it.</summary>
+    /// <summary>The maximum number of attempts to deliver the resolved alerts at the end of the rehearsal.</summary>
     private const int MaxEndings = 3;
 
     private static readonly TimeSpan EndingInterval = TimeSpan.FromSeconds(1);
@@ -30,21 +30,19 @@ internal sealed class Rehearsal(
     private readonly long _began = time.GetTimestamp();
     private readonly List<RehearsedAlert> _all = [];
 
-    /// <summary>In the order in which they fired.</summary>
     public IReadOnlyList<RehearsedAlert> Alerts => _all;
 
-    /// <summary>True when Alertmanager accepted all alerts and their ends.</summary>
+    /// <summary>Whether Alertmanager accepted every alert, both when it fired and when it resolved.</summary>
     public bool Delivered =>
         _all.TrueForAll(alert => alert.Sent is not null) && outbox is not { HasDeliveredAll: false };
 
-    /// <summary>Whether Alertmanager accepted one of each.</summary>
+    /// <summary>Whether Alertmanager accepted at least one instance of every expected alert.</summary>
     public bool HasSent(ImmutableArray<ExpectedAlert> expected) =>
         expected.All(one => _all.Exists(alert => alert.Sent is not null && alert.Rule.Name == one.Rule.Name));
 
     public TimeSpan Age => time.GetElapsedTime(_began);
 
-    /// <returns>Completes at the end of the time or when <paramref name="ct"/> is cancelled, once every alert was
-    /// ended.</returns>
+    /// <summary>Runs until the duration has passed or the token is cancelled, then resolves all alerts.</summary>
     public async Task RunAsync(string scenario, TimeSpan duration, CancellationToken ct)
     {
         try
@@ -64,13 +62,13 @@ internal sealed class Rehearsal(
         }
         catch (OperationCanceledException) when (ct.IsCancellationRequested)
         {
-            // stopped early, which ends it as usual
+            // Stopped early: continue with the normal cleanup.
         }
         if (outbox is null)
         {
             return;
         }
-        // All alerts are ended, also when it was stopped early, so that none outlives the simulation.
+        // Resolve all alerts, even after an early stop, so that none outlives the simulation.
         Note([]);
         for (var tries = 1; ; tries++)
         {
@@ -83,7 +81,7 @@ internal sealed class Rehearsal(
         }
     }
 
-    /// <summary>1:05.</summary>
+    /// <summary>Formats elapsed time as minutes and seconds, such as 1:05.</summary>
     public static string Clock(TimeSpan time) => $"{(int)time.TotalMinutes}:{time.Seconds:00}";
 
     private void Note(ImmutableArray<(Rule Rule, AlertMessage Message)> firing)

@@ -3,7 +3,7 @@ using Serilog.Events;
 
 namespace ClustermgrExporter.Commands.Rehearse;
 
-/// <summary>Sends the alerts of a rehearsal as an exporter sends its own, and prints what goes wrong.</summary>
+/// <summary>Sends the alerts of a rehearsal with the exporter's normal sender, and prints delivery errors.</summary>
 internal sealed class RehearsalOutbox : IAsyncDisposable
 {
     private readonly AlertingTelemetry _telemetry = new();
@@ -18,12 +18,11 @@ internal sealed class RehearsalOutbox : IAsyncDisposable
         _sender = new(config, new NameResolver(), _telemetry, time, _log);
     }
 
-    /// <summary>Whether Alertmanager accepted all that was sent to it.</summary>
     public bool HasDeliveredAll => _telemetry.Dropped.IsEmpty && _telemetry.Waiting.Values.All(count => count == 0);
 
-    /// <summary>Completes when Alertmanager has accepted them, or has not.</summary>
-    /// <param name="firing">All of them: one that is missing has ended.</param>
-    /// <param name="age">Steady time since the start.</param>
+    /// <summary>Sends the alerts and waits until the delivery attempt has succeeded or failed.</summary>
+    /// <param name="firing">All firing alerts. A previously sent alert that is missing here is resolved.</param>
+    /// <param name="age">Monotonic time since the start of the rehearsal.</param>
     public async Task SendAsync(IEnumerable<AlertMessage> firing, string scenario, TimeSpan age)
     {
         var now = _time.GetUtcNow();

@@ -2,8 +2,8 @@ namespace ClustermgrExporter.Commands.Rehearse;
 
 internal static class RehearsalText
 {
-    /// <param name="played">The scenario without the steps after the end.</param>
-    /// <param name="later">What would fire if it lasted longer.</param>
+    /// <param name="played">The scenario, cut to the duration of the rehearsal.</param>
+    /// <param name="later">The alerts that would fire only in a longer rehearsal.</param>
     public static string Plan(
         RehearsalPlan plan,
         Scenario played,

@@ -1,8 +1,8 @@
 namespace ClustermgrExporter.Commands.Rehearse;
 
-/// <param name="Alertmanager">Null when a Prometheus scrapes the exporter.</param>
-/// <param name="Duration">Null to run until every page has fired.</param>
-/// <param name="Force">True to run even if it could be mistaken for the real cluster.</param>
+/// <param name="Alertmanager">Where to send alerts; null to serve metrics for Prometheus instead.</param>
+/// <param name="Duration">Null to run until every paging alert has fired.</param>
+/// <param name="Force">True to run even if the rehearsal could be mistaken for a real cluster.</param>
 internal sealed record RehearsalPlan(
     Scenario Scenario,
     string Cluster,
@@ -48,7 +48,6 @@ internal sealed partial class RehearseFlags
 
     public ImmutableArray<Symbol> All => [_scenario, _cluster, _alertmanager, .. _login.All, _duration, _force];
 
-    /// <summary>Returns null and adds errors when a value is invalid.</summary>
     public RehearsalPlan? Read(FlagValues values)
     {
         Scenario? scenario = null;
@@ -73,8 +72,8 @@ internal sealed partial class RehearseFlags
         {
             values.Errors.Add($"{cluster.Origin} {objection}");
         }
-        // A Prometheus merges series of the same cluster name: half of a real cluster's members would seem dead, or its
-        // own page would be lost.
+        // Prometheus would merge the simulated series with those of a real cluster of the same name. Half of the real
+        // members would then look down, or a real page would be lost.
         else if (alertmanager is null && !force && values.Text(_alertmanager) is null && !IsRehearsal(cluster.Text))
         {
             values.Errors.Add(
@@ -97,14 +96,14 @@ internal sealed partial class RehearseFlags
             );
     }
 
-    /// <summary>Whether a name marks a rehearsal; alerts/prometheus.example.yaml uses the same pattern for its
-    /// label.</summary>
+    /// <summary>Whether a cluster name contains the word "rehearsal". alerts/prometheus.example.yaml uses the same
+    /// pattern.</summary>
     public static bool IsRehearsal(string cluster) => Word().IsMatch(cluster);
 
     private static Uri? ParseAlertmanager(string text, out string error)
     {
         var url = WebUrl.ParsePlain(text);
-        // A text that may contain a password is not repeated.
+        // Do not echo the URL in the error: it may contain a password.
         error = url is null
             ? "is not a URL that can be asked; write scheme, host and port, such as http://127.0.0.1:9093"
             : "";

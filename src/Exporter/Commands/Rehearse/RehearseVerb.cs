@@ -18,7 +18,7 @@ internal static class RehearseVerb
         Example: clustermgr-exporter rehearse quorum-lost --cluster=prod-z0 --alertmanager.url=http://127.0.0.1:9093
         """;
 
-    /// <summary>Longer than the time that any rule for pages requires, and what comes before it.</summary>
+    /// <summary>The minimum time span to forecast. It is long enough for every paging alert to fire.</summary>
     private static readonly TimeSpan MinHorizon = TimeSpan.FromMinutes(30);
 
     private static readonly TimeSpan ExtraDuration = TimeSpan.FromMinutes(1);
@@ -76,7 +76,6 @@ internal static class RehearseVerb
             var duration = plan.Duration ?? GetDefaultDuration(foreseen);
             var expected = Expected(at => at < duration);
 
-            // Steps after the end are left out.
             var played = _scenario with
             {
                 Steps = [.. _scenario.Steps.Where(step => step.At < duration)],
@@ -111,7 +110,8 @@ internal static class RehearseVerb
             void Say(string cluster, ScenarioStep step) => Write($"{Rehearsal.Clock(step.At)}  {step.Description}\n");
         }
 
-        /// <summary>The time until all pages have fired, or else all tickets, or else all steps are done.</summary>
+        /// <summary>Returns a duration that covers all pages or, if there are none, all tickets and scenario
+        /// steps.</summary>
         private TimeSpan GetDefaultDuration(ImmutableArray<ExpectedAlert> foreseen)
         {
             var pages = foreseen
@@ -211,8 +211,8 @@ internal static class RehearseVerb
                 TimeProvider.System
             );
 
-        /// <summary>The pages of the exporter that normally runs on this machine: a rehearsal that sends alerts serves
-        /// none.</summary>
+        /// <summary>Returns the base URL for links in alerts. It points to the regular exporter, because a rehearsal
+        /// that sends alerts serves no web pages.</summary>
         private Uri GetExporterPage(ServerOptions server) =>
             site.Exporter ?? server.GetPageUrl(new UriBuilder("http", "localhost", server.Listen[0].Port).Uri);
 

@@ -2,8 +2,9 @@ using ClustermgrExporter.Alerting.PromQl;
 
 namespace ClustermgrExporter.Commands.Rehearse;
 
-/// <summary>The alerts of a simulated cluster, by the rules of a site, as an exporter sends them.</summary>
-/// <param name="page">URL of the exporter's pages, for links; null for none.</param>
+/// <summary>Evaluates the user's alert rules for a simulated cluster, and builds the alerts as the exporter
+/// would.</summary>
+/// <param name="page">The exporter's URL for links in alerts; null for no links.</param>
 internal sealed class RehearsedRules(RehearsedSite site, Uri? page = null)
 {
     /// <summary>Time between two calls of <see cref="Evaluate"/>.</summary>
@@ -13,9 +14,9 @@ internal sealed class RehearsedRules(RehearsedSite site, Uri? page = null)
     private readonly AlertSite _site = AlertSite.Create(site.Alerting, page);
     private ClusterRuleEvaluator? _evaluator;
 
-    /// <param name="age">Steady time since the start.</param>
-    /// <param name="now">The wall clock, with which rules compare timestamps.</param>
-    /// <returns>What fires and is sent.</returns>
+    /// <summary>Returns the firing alerts that are to be sent.</summary>
+    /// <param name="age">Monotonic time since the start of the rehearsal.</param>
+    /// <param name="now">The wall-clock time, for rules that compare timestamps.</param>
     public ImmutableArray<(Rule Rule, AlertMessage Message)> Evaluate(
         ClusterAnalysis analysis,
         TimeSpan age,
@@ -44,7 +45,8 @@ internal sealed class RehearsedRules(RehearsedSite site, Uri? page = null)
         return [.. alerts.DistinctBy(alert => alert.Message.Key)];
     }
 
-    /// <summary>With the label by which receivers tell it from an incident.</summary>
+    /// <summary>Adds the label rehearsal="true", so that receivers can distinguish the alert from a real
+    /// incident.</summary>
     private static AlertMessage MarkAsRehearsal(AlertMessage message)
     {
         var labels = message.Labels.ToImmutableSortedDictionary(StringComparer.Ordinal).SetItem("rehearsal", "true");

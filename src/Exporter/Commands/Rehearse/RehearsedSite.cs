@@ -1,12 +1,12 @@
 namespace ClustermgrExporter.Commands.Rehearse;
 
-/// <summary>Whose alerts are rehearsed: its rules, its labels and its links.</summary>
-/// <param name="Exporter">URL of its exporter; null for one on this machine.</param>
+/// <summary>The user's alerting setup that a rehearsal imitates: rules, labels and links.</summary>
+/// <param name="Exporter">The URL of the user's exporter; null if it runs on this machine.</param>
 internal sealed record RehearsedSite(AlertRules Rules, AlertingConfig Alerting, Uri? Exporter)
 {
-    /// <param name="file">The configuration of its exporter; null for a site that changed nothing.</param>
-    /// <param name="rules">Rules that apply instead of those of the configuration; null for none.</param>
-    /// <returns>Null after adding errors.</returns>
+    /// <summary>Loads the setup. Adds errors and returns null if a file is invalid.</summary>
+    /// <param name="file">The exporter's configuration file; null to use the defaults.</param>
+    /// <param name="rules">A rules file that overrides the configured one, if given.</param>
     public static RehearsedSite? Load(FlagValue? file, FlagValue? rules, FlagValues values)
     {
         var loaded = file is null
@@ -27,7 +27,8 @@ internal sealed record RehearsedSite(AlertRules Rules, AlertingConfig Alerting, 
 
     public bool IsPage(Rule rule) => Rules.GetSeverity(rule.Severity) == Severity.Page;
 
-    /// <summary>An Alertmanager that the site uses is asked as the site asks it.</summary>
+    /// <summary>Uses the configured settings (login, TLS) if the Alertmanager from the command line is also in the
+    /// configuration and no login flags were given.</summary>
     public AlertmanagerConfig FindAlertmanager(AlertmanagerConfig named) =>
         named.Login is null && Alerting.Alertmanagers.FirstOrDefault(known => known.Name == named.Name) is { } own
             ? own with

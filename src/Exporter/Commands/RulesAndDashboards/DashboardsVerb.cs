@@ -10,7 +10,7 @@ internal static partial class DashboardsVerb
     private static readonly JsonSerializerOptions JsonOptions = new()
     {
         WriteIndented = true,
-        // As Grafana writes it: no \u0022 for a quote.
+        // Match Grafana's export format, which does not escape quotes as \u0022.
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
         NewLine = "\n",
     };
@@ -65,7 +65,7 @@ internal static partial class DashboardsVerb
         );
     }
 
-    /// <param name="folder">Null for stdout.</param>
+    /// <param name="folder">The output directory; null to print to stdout.</param>
     private static int Print(string[] names, ShippedOptions options, string? folder, AdminSession session)
     {
         var texts = names.ToDictionary(
@@ -112,8 +112,8 @@ internal static partial class DashboardsVerb
         return options.Kubernetes?.Dashboard(name, text) ?? text;
     }
 
-    /// <summary>Changes the queries of panels, annotations and variables, and the mappings of the values of the label
-    /// severity.</summary>
+    /// <summary>Applies the user's selector and severity names to all queries and value mappings of a
+    /// dashboard.</summary>
     private static void Change(JsonNode? node, ShippedOptions options)
     {
         switch (node)
@@ -145,8 +145,8 @@ internal static partial class DashboardsVerb
         }
     }
 
-    /// <summary>Renames the severities in a mapping of values, {"page": {"text": "page", "color": …}}. All at once:
-    /// page may become ticket, and ticket something else.</summary>
+    /// <summary>Renames the severities in a Grafana value mapping, such as {"page": {"text": "page"}}. All old keys are
+    /// removed first, because one severity's new name may be another's old name.</summary>
     private static void Rename(JsonObject mapping, IReadOnlyDictionary<string, string> severities)
     {
         var looks = severities

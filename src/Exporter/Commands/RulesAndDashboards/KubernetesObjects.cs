@@ -1,8 +1,8 @@
 namespace ClustermgrExporter.Commands.RulesAndDashboards;
 
-/// <summary>Wraps shipped files in objects of Kubernetes, as text: their content stays as it is, comments
-/// included.</summary>
-/// <param name="Namespace">Null for the namespace in which it is applied.</param>
+/// <summary>Wraps rules and dashboards in Kubernetes manifests. Works on text, so that comments are
+/// preserved.</summary>
+/// <param name="Namespace">Null to omit the namespace from the manifest.</param>
 /// <param name="Labels">Labels in addition to the built-in ones.</param>
 internal sealed record KubernetesObjects(string? Namespace, ImmutableArray<KeyValuePair<string, string>> Labels)
 {
@@ -17,17 +17,17 @@ internal sealed record KubernetesObjects(string? Namespace, ImmutableArray<KeyVa
 
         """;
 
-    /// <summary>A PrometheusRule of the Prometheus operator.</summary>
-    /// <param name="rules">The whole text of a rules file. Block scalars keep their meaning, being indented as a
-    /// whole.</param>
+    /// <summary>Wraps a rules file in a PrometheusRule. Indenting the whole file keeps its YAML block scalars
+    /// intact.</summary>
     public string Rule(string rules) =>
         RulesHeader
         + Head("monitoring.coreos.com/v1", "PrometheusRule", "clustermgr")
         + "spec:\n"
         + IndentLines(rules, "  ");
 
-    /// <summary>A ConfigMap that the side container of Grafana's chart finds by its label.</summary>
-    /// <param name="name">Name of the dashboard's file, without its extension.</param>
+    /// <summary>Wraps a dashboard in a ConfigMap with the label that the sidecar of Grafana's Helm chart
+    /// watches.</summary>
+    /// <param name="name">The dashboard's file name without extension.</param>
     public string Dashboard(string name, string json) =>
         Head("v1", "ConfigMap", $"clustermgr-dashboard-{name}", KeyValuePair.Create(IsDashboard, "1"))
         + $"data:\n  clustermgr-{name}.json: |\n"

@@ -1,18 +1,17 @@
 namespace ClustermgrExporter.Commands.RulesAndDashboards;
 
-/// <summary>A file of alert rules as text, changed line by line: what is not changed stays as it is, comments
-/// included.</summary>
+/// <summary>Edits an alert rules file as text, so that comments and unchanged lines are preserved.</summary>
 internal sealed class RuleFile(ImmutableList<RuleBlock> blocks)
 {
     private ImmutableList<RuleBlock> _blocks = blocks;
 
-    /// <summary>Names of the alerts without their prefix, in the order of the file.</summary>
+    /// <summary>The alert names without the "Clustermgr" prefix, in file order.</summary>
     public IEnumerable<string> Alerts => _blocks.Select(block => block.Alert).OfType<string>();
 
     public override string ToString() => string.Concat(_blocks.Select(block => block.Text));
 
-    /// <summary>Splits a text into blocks. A rule or the head of a group starts a block, with the comments right before
-    /// it that have the same indentation.</summary>
+    /// <summary>Splits the text into blocks. Each rule or group header starts a block, which includes the comments
+    /// directly above it.</summary>
     public static RuleFile Parse(string text)
     {
         var blocks = ImmutableList.CreateBuilder<RuleBlock>();
@@ -42,11 +41,11 @@ internal sealed class RuleFile(ImmutableList<RuleBlock> blocks)
     private static bool IsOwnComment(string line) =>
         line.StartsWith("  #", StringComparison.Ordinal) || line.StartsWith('#');
 
-    /// <summary>Finds an alert by its name with or without the prefix; null when there is none.</summary>
+    /// <summary>Finds an alert by its name, with or without the "Clustermgr" prefix.</summary>
     public string? Find(string alert) =>
         Alerts.FirstOrDefault(known => alert == known || alert == DirectRules.Prefix + known);
 
-    /// <summary>How long the alert's rule must hold; null if it fires at once.</summary>
+    /// <summary>Returns the alert's <c>for</c> duration; null if the rule has none.</summary>
     public TimeSpan? GetFor(string alert) => _blocks.Find(block => block.Alert == alert)!.For;
 
     public void Drop(string alert)
@@ -55,11 +54,11 @@ internal sealed class RuleFile(ImmutableList<RuleBlock> blocks)
         _blocks = _blocks.Remove(gone);
         foreach (var (alias, definition) in gone.Shared)
         {
-            // The first of the others that share a value defines it now.
+            // The dropped rule defined a YAML anchor: move the definition to the first rule that uses its alias.
             if (_blocks.Find(block => block.Text.Contains(alias, StringComparison.Ordinal)) is { } next)
             {
                 var at = next.Text.IndexOf(alias, StringComparison.Ordinal);
-                // Below a merge key, the keys of a mapping are one level deeper.
+                // Under a YAML merge key (<<), the mapping must be indented one level deeper.
                 var value = next.Text[..at].EndsWith("<<", StringComparison.Ordinal)
                     ? definition.Replace("\n ", "\n   ", StringComparison.Ordinal)
                     : definition;
@@ -76,21 +75,21 @@ internal sealed class RuleFile(ImmutableList<RuleBlock> blocks)
 }
 
 /// <summary>One rule with its comments, or the text between rules.</summary>
-/// <param name="Alert">Name of the alert without the prefix; null when the block is not an alert.</param>
+/// <param name="Alert">The alert's name without the "Clustermgr" prefix; null if the block is not an alert.</param>
 internal sealed partial record RuleBlock(string? Alert, string Text)
 {
     public static RuleBlock From(string text) =>
         new(Name().Match(text) is { Success: true } name ? name.Groups["name"].Value : null, text);
 
-    /// <summary>The YAML anchors that this rule defines, with the alias by which other rules refer to each. A shared
-    /// mapping comes first, and has aliases in place of the anchors inside it.</summary>
+    /// <summary>The YAML anchors that this rule defines, each with its alias. Anchored mappings come first; anchors
+    /// nested in them are replaced with aliases.</summary>
     public IEnumerable<(string Alias, string Definition)> Shared =>
         SharedMapping()
             .Matches(Text)
             .Select(map => ($": *{map.Groups["name"]}\n", SharedValue().Replace(map.Value, ": *${name}")))
             .Concat(SharedValue().Matches(Text).Select(value => ($": *{value.Groups["name"]}\n", $"{value.Value}\n")));
 
-    /// <param name="key">for or keep_firing_for.</param>
+    /// <param name="key">Either "for" or "keep_firing_for".</param>
     public RuleBlock WithDuration(string key, string duration)
     {
         var line = $"    {key}: {duration}\n";
@@ -107,7 +106,7 @@ internal sealed partial record RuleBlock(string? Alert, string Text)
             ? DurationText.ParseUnbounded(Text[(start + "    for: ".Length)..Text.IndexOf('\n', start)])
             : null;
 
-    /// <summary>The start of the line of a key of the rule; null when it has none.</summary>
+    /// <summary>Returns the offset of the line that holds the YAML key, or null if the rule lacks the key.</summary>
     private int? FindLine(string key) =>
         Text.IndexOf($"\n    {key}: ", StringComparison.Ordinal) is var end and >= 0 ? end + 1 : null;
 
@@ -119,15 +118,15 @@ internal sealed partial record RuleBlock(string? Alert, string Text)
             Text = SeverityLabel().Replace(Text, label => $"{label.Groups["before"]}{severity}"),
         };
 
-    /// <summary>Changes the severity by which a query selects pages.</summary>
+    /// <summary>Renames the severity "page" in the label matchers of the rule's expression.</summary>
     public RuleBlock WithPageSeverity(string severity) =>
         this with
         {
             Text = Text.Replace("severity=~\"page|", $"severity=~\"{severity}|", StringComparison.Ordinal),
         };
 
-    /// <summary>Changes the URL of its entry in the runbooks.</summary>
-    /// <param name="url">May contain {alert} for the alert's name in lower case; otherwise the name becomes its
+    /// <summary>Replaces the rule's runbook_url.</summary>
+    /// <param name="url">{alert} is replaced with the lower-case alert name; without it, the name is appended as a
     /// fragment.</param>
     public RuleBlock WithRunbook(string url) =>
         this with
@@ -146,7 +145,7 @@ internal sealed partial record RuleBlock(string? Alert, string Text)
                 ),
         };
 
-    /// <param name="url">URL of Grafana.</param>
+    /// <summary>Points the rule's dashboard_url to the Grafana at this URL.</summary>
     public RuleBlock WithDashboards(string url) =>
         this with
         {
@@ -154,7 +153,8 @@ internal sealed partial record RuleBlock(string? Alert, string Text)
                 .Replace(Text, link => $"{link.Groups["before"]}{url.TrimEnd('/')}{link.Groups["path"]}'"),
         };
 
-    /// <returns>Null when the text around the number does not occur exactly once.</returns>
+    /// <summary>Replaces a threshold in the expression. Returns null unless the threshold occurs exactly
+    /// once.</summary>
     public RuleBlock? WithThreshold(RuleThreshold threshold, string value)
     {
         var number = $"(?<={Regex.Escape(threshold.Before)})[0-9.]+(?={Regex.Escape(threshold.After)})";
@@ -163,8 +163,7 @@ internal sealed partial record RuleBlock(string? Alert, string Text)
 
     public RuleBlock WithSelector(SelectorText selector)
     {
-        // The expression is plain text of YAML, but queries in annotations are strings of Go's templates, with escaped
-        // quotes.
+        // The expression is plain YAML, but queries in annotations are Go template strings and need escaped quotes.
         var annotations = Text.IndexOf("\n    annotations:", StringComparison.Ordinal);
         var rule = annotations < 0 ? Text : Text[..annotations];
         return this with
@@ -203,7 +202,8 @@ internal sealed partial record RuleBlock(string? Alert, string Text)
     [GeneratedRegex("""^ {4}expr:.*\n( {6}.*\n|\n)*""", RegexOptions.Multiline)]
     private static partial Regex Expression();
 
-    /// <summary>The text of a string that a template sends to query, directly or through printf.</summary>
+    /// <summary>Matches the PromQL string that a Go template passes to <c>query</c>, directly or through
+    /// printf.</summary>
     [GeneratedRegex("""(?<=query ")(\\.|[^"\\])*|(?<=printf ")(\\.|[^"\\])*(?="[^|}]*\| query)""")]
     private static partial Regex TemplateQuery();
 }

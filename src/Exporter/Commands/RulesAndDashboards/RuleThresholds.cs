@@ -1,10 +1,9 @@
 namespace ClustermgrExporter.Commands.RulesAndDashboards;
 
-/// <summary>A number in the expression of a shipped alert that a site may change.</summary>
-/// <param name="Alert">Without the prefix that all share.</param>
-/// <param name="Name">The key after the dot: --set=ALERT.NAME=VALUE.</param>
-/// <param name="Before">The text before the number, which occurs once in the expression.</param>
-/// <param name="Unit">For people: "share", "hours", …</param>
+/// <summary>A number in the expression of a built-in alert that users may change with --set=ALERT.NAME=VALUE.</summary>
+/// <param name="Alert">The alert's name without the "Clustermgr" prefix.</param>
+/// <param name="Before">The text that precedes the number in the expression, used to locate it.</param>
+/// <param name="Unit">The unit shown in help and errors, such as "seconds".</param>
 internal sealed record RuleThreshold(
     string Alert,
     string Name,
@@ -16,10 +15,8 @@ internal sealed record RuleThreshold(
     bool Whole = false
 )
 {
-    /// <summary>"2 to 10 IDCs".</summary>
     public string Bounds => $"{Min} to {Max} {Unit}";
 
-    /// <summary>Returns null with an error when it is not a number within the bounds.</summary>
     public string? Parse(string text, out string error)
     {
         error = "";
@@ -37,11 +34,11 @@ internal sealed record RuleThreshold(
     }
 }
 
-/// <summary>All thresholds. The numbers themselves are only in the rules; a test finds each of these there exactly
-/// once.</summary>
+/// <summary>The adjustable thresholds. Their default values exist only in the rules file; a test checks that each
+/// threshold occurs there exactly once.</summary>
 internal static class RuleThresholds
 {
-    /// <summary>A threshold that a release had and no rule needs any more.</summary>
+    /// <summary>A threshold of an earlier release. Setting it has no effect and prints a warning.</summary>
     public const string Retired = "RepairHasNoTarget.share";
 
     public static readonly ImmutableArray<RuleThreshold> All =

@@ -60,7 +60,7 @@ internal static class RulesVerb
                 var options = flags.Read(values);
                 var (runbookUrl, dashboardUrl) = (Url(values, runbooks), Url(values, dashboards));
                 var rules = RuleFile.Parse(DirectRules.ReadShippedText());
-                // All severities are renamed first; a severity of --set is then stored under its new name.
+                // Rename severities before applying --set, so that a severity from --set is not renamed twice.
                 rules.Change(block =>
                     block.WithSeverity(options.Rename(block.Severity)).WithPageSeverity(options.Rename("page"))
                 );
@@ -103,7 +103,7 @@ internal static class RulesVerb
         );
     }
 
-    /// <param name="file">Null for stdout.</param>
+    /// <param name="file">The output file; null to print to stdout.</param>
     private static int Print(string text, string? file, AdminSession session)
     {
         if (file is null)
@@ -180,7 +180,7 @@ internal static class RulesVerb
             case "severity":
                 if (ShippedFlags.IsSeverity(value))
                 {
-                    // A shipped name is renamed here as everywhere else.
+                    // --severity=OLD=NEW also applies to a severity that is given with --set.
                     rules.Change(alert, block => block.WithSeverity(options.Rename(value)));
                     return;
                 }
@@ -195,7 +195,7 @@ internal static class RulesVerb
             );
             return;
         }
-        // Earlier releases had hours.
+        // Earlier releases took this threshold in hours; keep accepting that key.
         if (key == "hours" && double.TryParse(value, NumberStyles.Float, CultureInfo.InvariantCulture, out var hours))
         {
             (key, value) = ("seconds", (hours * 3600).ToString(CultureInfo.InvariantCulture));
@@ -241,7 +241,7 @@ internal static class RulesVerb
         {
             return null;
         }
-        // It is inserted into a quoted string of YAML and into a template of Go.
+        // The URL is inserted into a quoted YAML string and a Go template, so reject characters that are special there.
         if (
             WebUrl.Parse(text.Replace("{alert}", "alert", StringComparison.Ordinal)) is not null
             && !text.Contains("{{", StringComparison.Ordinal)

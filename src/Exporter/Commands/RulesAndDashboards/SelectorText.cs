@@ -1,14 +1,14 @@
 namespace ClustermgrExporter.Commands.RulesAndDashboards;
 
-/// <summary>Matchers that a site adds to every selector of the exporter's series, so that rules and dashboards see the
-/// series of one job alone.</summary>
+/// <summary>Label matchers from --selector. They are added to every selector of the exporter's series, to restrict
+/// rules and dashboards to one job, for example.</summary>
 internal sealed partial class SelectorText(string plain)
 {
     public IEnumerable<string> Labels => Label().Matches(plain).Select(label => label.Value).Distinct();
 
-    /// <param name="texts">Matchers as in PromQL, with or without braces: job="cm",datacenter=~"eu.*". They add
-    /// up, except that = replaces the = of an earlier text for the same label.</param>
-    /// <param name="error">The error, which continues the flag's name.</param>
+    /// <param name="texts">PromQL matchers, with or without braces. All apply, except that a later equality matcher
+    /// replaces an earlier one for the same label.</param>
+    /// <param name="error">The error text to print after the flag's name.</param>
     public static SelectorText? Parse(IEnumerable<string> texts, out string error)
     {
         error = "";
@@ -16,7 +16,7 @@ internal sealed partial class SelectorText(string plain)
         foreach (var text in texts)
         {
             var inner = text.Trim() is ['{', .. var within, '}'] ? within : text.Trim();
-            // Each match begins where the one before ends.
+            // The matches are contiguous (\G), so their lengths add up to the whole text only if all of it is valid.
             var matchers = Matcher().Matches(inner).Select(matcher => matcher.Value).ToList();
             if (matchers.Count == 0 || matchers.Sum(one => one.Length) != inner.Length)
             {
@@ -35,10 +35,9 @@ internal sealed partial class SelectorText(string plain)
         return new SelectorText(string.Join(',', all));
     }
 
-    /// <summary>Adds the matchers to each of the exporter's series in an expression. Series that rules record have a
-    /// colon and are left out, since they are made of such series.</summary>
-    /// <param name="quote">How a double quote is written where the expression stands: "\"", or "\\\"" inside a
-    /// string.</param>
+    /// <summary>Adds the matchers to each of the exporter's series in an expression. Recorded series (names with a
+    /// colon) are skipped, because their inputs are already filtered.</summary>
+    /// <param name="quote">The spelling of a double quote in the expression: plain, or escaped inside a string.</param>
     public string AddTo(string expression, string quote = "\"")
     {
         var matchers = plain.Replace("\"", quote, StringComparison.Ordinal);
@@ -59,11 +58,11 @@ internal sealed partial class SelectorText(string plain)
     [GeneratedRegex("""^\w+(?=\s*=\s*")""")]
     private static partial Regex Equality();
 
-    // A colon and a number sign could begin something else in YAML, a percent sign in printf.
+    // Values must not contain ':' or '#', which are special in YAML, or '%', which is special in printf.
     [GeneratedRegex("""\G\s*[a-zA-Z_][a-zA-Z0-9_]*\s*(=~|!~|!=|=)\s*"[^"\\'{}%:#\p{Cc}]*"\s*(,|$)""")]
     private static partial Regex Matcher();
 
-    // The first alternative skips label values, in plain or in escaped quotes.
+    // The first alternative consumes quoted label values, so that metric names inside them are not matched.
     [GeneratedRegex(
         """\\?"[^"]*"|(?<![a-zA-Z0-9_:])(?<name>(clustermgr|process|dotnet|http)_[a-z0-9_]+)"""
             + """(?![a-zA-Z0-9_:])(?<brace>\{(?<end>\})?)?"""

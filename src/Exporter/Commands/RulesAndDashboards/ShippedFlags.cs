@@ -29,8 +29,8 @@ internal sealed partial class ShippedFlags(string[] formats, string formatHelp)
 
     public IReadOnlyList<Option> All => [_format, _selector, _severity, _namespace, _labels];
 
-    /// <summary>Reads the options. They count only on the command line: a variable such as that of --output means
-    /// something else to other verbs.</summary>
+    /// <summary>Reads the flags from the command line only. Environment variables are ignored, because a flag such as
+    /// --output has a different meaning in other commands.</summary>
     public ShippedOptions Read(FlagValues values)
     {
         var (parse, errors) = (values.Parse, values.Errors);
@@ -119,7 +119,7 @@ internal sealed partial class ShippedFlags(string[] formats, string formatHelp)
     [GeneratedRegex("^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$")]
     private static partial Regex Name();
 
-    // A word that YAML does not read as another type.
+    // Excludes words that YAML would parse as null or as a boolean.
     [GeneratedRegex("^(?!(?i:null|true|false|yes|no|on|off|y|n)$)[A-Za-z][A-Za-z0-9_.-]{0,62}$")]
     private static partial Regex Severity();
 
@@ -130,16 +130,14 @@ internal sealed partial class ShippedFlags(string[] formats, string formatHelp)
     private static partial Regex LabelValue();
 }
 
-/// <summary>The changes of a site to rules and dashboards alike.</summary>
-/// <param name="Kubernetes">Null for the file itself.</param>
-/// <param name="Selector">Null for none.</param>
-/// <param name="Severities">New names by shipped ones.</param>
+/// <summary>The user's customizations that apply to both rules and dashboards.</summary>
+/// <param name="Kubernetes">How to wrap the output in Kubernetes manifests; null for plain files.</param>
+/// <param name="Severities">Maps built-in severity names to the user's names.</param>
 internal sealed record ShippedOptions(
     KubernetesObjects? Kubernetes,
     SelectorText? Selector,
     ImmutableDictionary<string, string> Severities
 )
 {
-    /// <summary>The site's name of a severity.</summary>
     public string Rename(string severity) => Severities.GetValueOrDefault(severity, severity);
 }

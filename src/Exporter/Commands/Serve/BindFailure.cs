@@ -2,14 +2,14 @@ using Microsoft.AspNetCore.Connections;
 
 namespace ClustermgrExporter.Commands.Serve;
 
-/// <summary>Explains why the server cannot listen at an address, and what to do about it.</summary>
+/// <summary>Explains why the server cannot listen on an address, and suggests a fix.</summary>
 internal static class BindFailure
 {
-    /// <summary>Returns null when the failure is not about an address.</summary>
-    /// <param name="all">The addresses, in the order in which they are bound.</param>
+    /// <summary>Returns null if the exception is not a bind failure.</summary>
+    /// <param name="all">The listen addresses, in the order in which they are bound.</param>
     public static string? Describe(Exception failure, IReadOnlyList<ListenAddress> all)
     {
-        // Only the message of the exception names the address that failed.
+        // The failed address is available only in the exception's message.
         var listen =
             all.FirstOrDefault(one => failure.Message.Contains($"{one}", StringComparison.Ordinal))
             ?? all.FirstOrDefault(one =>
@@ -23,7 +23,7 @@ internal static class BindFailure
             return $"cannot listen at {listen}: {(failure.InnerException ?? failure).Message}; choose a path in a "
                 + $"directory that this user may write, where no file is, and see what is there: ls -l {path}";
         }
-        // The server wraps AddressInUseException and passes the other socket errors through.
+        // Kestrel wraps AddressInUseException in an IOException, but passes other socket errors through.
         var code = failure switch
         {
             IOException { InnerException: AddressInUseException } => SocketError.AddressAlreadyInUse,

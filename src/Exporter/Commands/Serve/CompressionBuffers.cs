@@ -2,13 +2,14 @@ using System.Runtime.InteropServices;
 
 namespace ClustermgrExporter.Commands.Serve;
 
-/// <summary>By default glibc keeps, for each thread, the buffers with which it has compressed a page: 8 MiB.</summary>
+/// <summary>Saves memory: by default, glibc retains the freed buffers of response compression for each thread (8
+/// MiB).</summary>
 internal static partial class CompressionBuffers
 {
     private const int MmapThreshold = -3;
     private const int LargeBuffer = 64 * 1024;
 
-    /// <summary>Makes glibc return large buffers when they are freed.</summary>
+    /// <summary>Lowers glibc's mmap threshold, so that large buffers go back to the OS when they are freed.</summary>
     public static void Return()
     {
         try
@@ -17,7 +18,7 @@ internal static partial class CompressionBuffers
         }
         catch (Exception e) when (e is DllNotFoundException or EntryPointNotFoundException)
         {
-            // another C library
+            // The C library is not glibc, so there is nothing to tune.
         }
     }
 

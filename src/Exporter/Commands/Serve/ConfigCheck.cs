@@ -2,7 +2,7 @@ namespace ClustermgrExporter.Commands.Serve;
 
 internal static class ConfigCheck
 {
-    /// <returns>0 valid, 1 not.</returns>
+    /// <summary>Implements --config.check and returns the exit code.</summary>
     public static int Run(ServeOptions options, AdminSession session) =>
         Math.Max(CheckWeb(options.Server.WebConfigFile, session), Check(options.Source!, session));
 
@@ -42,7 +42,7 @@ internal static class ConfigCheck
                 + Every("blobnodes", config.ProbeInterval)
                 + Every("all volumes", config.VolumeScanInterval)
         );
-        // The process that will serve may have another limit.
+        // Only warn: the process that will serve may have a different file descriptor limit.
         if (DescriptorBudget.FindProblem(config, DescriptorBudget.RaiseLimit()) is { } problem)
         {
             session.WriteError($"warning: {problem}");
@@ -69,7 +69,6 @@ internal static class ConfigCheck
         return ExitCodes.Done;
     }
 
-    /// <summary>Checks the web configuration; returns 0 when there is none.</summary>
     private static int CheckWeb(string? file, AdminSession session)
     {
         if (file is null)
@@ -115,7 +114,7 @@ internal static class ConfigCheck
         return $"  {cluster.Name}: {string.Join("; ", parts.Where(part => part.Length > 0))}";
     }
 
-    /// <summary>Returns "" for a read that is switched off.</summary>
+    /// <summary>Describes a polling interval; empty if the poll is disabled (interval 0).</summary>
     private static string Every(string what, TimeSpan interval) =>
         interval > TimeSpan.Zero ? $", {what} every {DurationText.Format(interval)}" : "";
 }

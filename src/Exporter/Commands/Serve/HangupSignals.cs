@@ -2,8 +2,8 @@ using System.Runtime.InteropServices;
 
 namespace ClustermgrExporter.Commands.Serve;
 
-/// <summary>Handles SIGHUP from the first line of the program on. A signal that arrives before there is anything to
-/// reload is kept until there is: the file may have been read already.</summary>
+/// <summary>Handles SIGHUP from program start. A signal that arrives before the server is ready is deferred, not
+/// dropped, because the configuration may have been read already.</summary>
 internal sealed class HangupSignals : IDisposable
 {
     private readonly Lock _gate = new();
@@ -11,13 +11,12 @@ internal sealed class HangupSignals : IDisposable
     private Action? _reload;
     private bool _isPending;
 
-    /// <summary>Starts to keep signals, until a verb takes them or restores their default.</summary>
     public HangupSignals() =>
         _registration = PosixSignalRegistration.Create(
             PosixSignal.SIGHUP,
             signal =>
             {
-                signal.Cancel = true; // its default would end the process
+                signal.Cancel = true; // by default, SIGHUP terminates the process
                 lock (_gate)
                 {
                     _isPending = true;
@@ -26,8 +25,7 @@ internal sealed class HangupSignals : IDisposable
             }
         );
 
-    /// <summary>Calls <paramref name="reload"/> for each further signal, and once for those that arrived
-    /// before.</summary>
+    /// <summary>Calls <paramref name="reload"/> on each future SIGHUP, and once now if a signal was deferred.</summary>
     public void OnHangup(Action reload)
     {
         lock (_gate)
@@ -37,8 +35,8 @@ internal sealed class HangupSignals : IDisposable
         }
     }
 
-    /// <summary>For a verb that reloads nothing: restores the default, so that a hang-up ends the process, also one
-    /// that arrived before.</summary>
+    /// <summary>Lets SIGHUP terminate the process again, for commands that do not reload. Exits at once if a signal was
+    /// deferred.</summary>
     public void RestoreDefault()
     {
         Dispose();

@@ -74,8 +74,8 @@ internal static class HealthcheckVerb
         );
     }
 
-    /// <summary>The address at which an exporter with these flags listens: an image's HEALTHCHECK does not know
-    /// them.</summary>
+    /// <summary>Derives the exporter's URL from its arguments and environment. A container image's HEALTHCHECK cannot
+    /// know which flags the exporter was started with.</summary>
     public static string FindUrl(IReadOnlyList<string> arguments, IReadOnlyDictionary<string, string> environment)
     {
         var listen = Find("--web.listen-address")?.Split(',')[0] ?? "";
@@ -98,7 +98,8 @@ internal static class HealthcheckVerb
             ?? (environment.GetValueOrDefault(EnvironmentNames.GetName(flag)) is { Length: > 0 } value ? value : null);
     }
 
-    /// <summary>The arguments of the container's first process, if that is an exporter.</summary>
+    /// <summary>Returns the command line of PID 1 if that process is an exporter, as in a container; otherwise
+    /// empty.</summary>
     private static string[] ReadArguments()
     {
         try

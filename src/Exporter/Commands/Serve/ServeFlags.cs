@@ -35,8 +35,9 @@ internal sealed class ServeFlags
             + "--config.file=exporter.yaml --config.check",
     };
 
-    /// <param name="isDemo">True for demo: the flags that name clusters are hidden and refused.</param>
-    /// <param name="ofSite">As for <see cref="SourceFlags"/>.</param>
+    /// <param name="isDemo">True if the clusters are simulated: flags that select clusters are hidden and
+    /// rejected.</param>
+    /// <param name="ofSite">True for rehearse, which still accepts --config.file and --rules.file.</param>
     public ServeFlags(bool isDemo = false, bool ofSite = false)
     {
         _isDemo = isDemo;
@@ -53,13 +54,13 @@ internal sealed class ServeFlags
 
     public ImmutableArray<Option> All { get; }
 
-    /// <summary>Reads the options; they are complete only when no error was added.</summary>
+    /// <summary>Reads the options. The result is unusable if an error was added.</summary>
     public ServeOptions Read(FlagValues values)
     {
         var source = _isDemo ? null : Source.Read(values);
         if (_isDemo)
         {
-            // Variables that name clusters may be set for other runs, and are ignored.
+            // Reject cluster flags on the command line only: environment variables may be meant for other commands.
             var refused = All.Where(option =>
                 option.Hidden && (option == _check ? values.IsSet(_check) : values.IsGiven(option))
             );
@@ -86,8 +87,8 @@ internal sealed class ServeFlags
         return options;
     }
 
-    /// <summary>The flags on the command line that configure serving and logging. The external URL also concerns links
-    /// in alerts, where nothing is served.</summary>
+    /// <summary>Returns the given flags that apply only when serving. --web.external-url is excluded, because it also
+    /// sets the links in alerts.</summary>
     public IEnumerable<string> GetServingFlags(FlagValues values) =>
         ((Option[])[.. _web.All.Where(option => option.Name != "--web.external-url"), _storage, _logLevel, _logFormat])
             .Where(values.IsGiven)
@@ -108,7 +109,7 @@ internal sealed class ServeFlags
         };
 }
 
-/// <param name="Source">Null only for demo, which brings its own clusters.</param>
+/// <param name="Source">The source of the configuration; null if the clusters are simulated.</param>
 internal sealed record ServeOptions(
     ConfigSource? Source,
     ServerOptions Server,

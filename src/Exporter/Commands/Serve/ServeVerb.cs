@@ -7,7 +7,7 @@ internal static class ServeVerb
 {
     private const int ShortRevision = 12;
 
-    /// <summary>Makes a command serve: the program itself, and the verb of that name.</summary>
+    /// <summary>Adds the flags and action of serve to a command. Used for both "serve" and the root command.</summary>
     public static void Define(Command command, HangupSignals? hangups)
     {
         var flags = new ServeFlags();
@@ -28,7 +28,7 @@ internal static class ServeVerb
         );
     }
 
-    /// <returns>0 after a clean end, 1 for an invalid configuration or address.</returns>
+    /// <summary>Serves until shutdown and returns the exit code.</summary>
     private static async Task<int> RunAsync(
         ServeOptions options,
         ImmutableArray<string> warnings,
@@ -98,8 +98,8 @@ internal static class ServeVerb
             .Information("starting");
     }
 
-    /// <summary>Starts the exporter. Returns null, after logging what to do, when an address cannot be
-    /// bound.</summary>
+    /// <summary>Starts the exporter. Logs an error and returns null if the web configuration is invalid or an address
+    /// cannot be bound.</summary>
     public static async Task<RunningExporter?> StartAsync(
         ExporterConfig config,
         ServeOptions options,
@@ -141,7 +141,7 @@ internal static class ServeVerb
         }
     }
 
-    /// <summary>Waits until SIGTERM or Ctrl-C, which cancel the token.</summary>
+    /// <summary>Waits for SIGTERM or Ctrl-C, which cancel the token.</summary>
     public static Task WaitForShutdownAsync(CancellationToken ct)
     {
         var ended = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -15,7 +15,7 @@ internal sealed partial class ShardFlags
 
     public ImmutableArray<Option> All => [_shard, _total];
 
-    /// <summary>Returns null when all clusters are polled here, and after adding an error.</summary>
+    /// <summary>Returns null if sharding is not used, or after adding an error.</summary>
     public Shard? Read(FlagValues values, ConfigSource? source)
     {
         var shard = values.Text(_shard);

@@ -3,17 +3,16 @@ using System.Runtime.InteropServices;
 
 namespace ClustermgrExporter.Commands.Serve;
 
-/// <summary>Reads --storage.path: a folder that this user can write to.</summary>
+/// <summary>Validates --storage.path, which must be a directory that the current user can write to.</summary>
 internal static partial class StorageFolder
 {
-    /// <summary>AT_FDCWD and STATX_UID, and the size and a field of struct statx, the same on every
+    /// <summary>AT_FDCWD, STATX_UID, sizeof(struct statx) and the offset of stx_uid; the same on every
     /// architecture.</summary>
     private const int WorkingFolder = -100,
         OwnerMask = 8,
         StatSize = 256,
         OwnerOffset = 20;
 
-    /// <returns>Null with an error.</returns>
     public static string? Parse(string text, out string error)
     {
         error = "";

@@ -2,10 +2,10 @@ using Microsoft.Extensions.Hosting.Systemd;
 
 namespace ClustermgrExporter.Commands.Serve;
 
-/// <summary>Notifies systemd when the exporter serves, reloads and stops (sd_notify), and sends the watchdog's signal
-/// while it polls (WatchdogSec). Does nothing when systemd did not start the process.</summary>
-/// <param name="status">Returns the text that systemctl status shows.</param>
-/// <param name="onFailure">Called once, with the reason, when systemd cannot be notified; the exporter goes on.</param>
+/// <summary>Sends sd_notify messages: ready, reloading, stopping, and watchdog pings while polling makes progress. Does
+/// nothing unless systemd started the process.</summary>
+/// <param name="status">Returns the text that <c>systemctl status</c> shows.</param>
+/// <param name="onFailure">Called once with the reason if a notification fails. The exporter keeps running.</param>
 internal sealed class SystemdNotifications(
     ISystemdNotifier notifier,
     Func<string> status,
@@ -13,14 +13,15 @@ internal sealed class SystemdNotifications(
     TimeProvider time
 ) : IAsyncDisposable
 {
-    /// <summary>Signals per interval of the watchdog: one or two may be late.</summary>
+    /// <summary>Watchdog pings per WatchdogSec interval, so that one or two late pings do no harm.</summary>
     private const int SignsPerInterval = 4;
 
     private readonly CancellationTokenSource _stopped = new();
     private Task _watchdog = Task.CompletedTask;
     private int _failed;
 
-    /// <summary>The interval of the watchdog, from WATCHDOG_USEC; null without a watchdog.</summary>
+    /// <summary>Returns the watchdog interval from WATCHDOG_USEC; null if no watchdog is set for this
+    /// process.</summary>
     public static TimeSpan? Watchdog(IReadOnlyDictionary<string, string> environment, int processId) =>
         long.TryParse(
             environment.GetValueOrDefault("WATCHDOG_USEC"),
@@ -42,7 +43,7 @@ internal sealed class SystemdNotifications(
         }
     }
 
-    /// <summary>Reloads, and notifies systemd of the start and the end.</summary>
+    /// <summary>Runs the reload, and notifies systemd before and after it.</summary>
     public async Task<bool> ReloadAsync(Func<Task<bool>> reload)
     {
         var now = time.GetTimestamp() * (1_000_000.0 / time.TimestampFrequency);
@@ -82,7 +83,7 @@ internal sealed class SystemdNotifications(
         }
         catch (OperationCanceledException)
         {
-            // The exporter stops.
+            // Normal shutdown.
         }
     }
 

@@ -77,7 +77,7 @@ internal sealed class WebFlags
             _maxConnections,
         ];
 
-    /// <summary>Reads the options; they are complete only when no error was added.</summary>
+    /// <summary>Reads the options. The result is unusable if an error was added.</summary>
     public ServerOptions Read(FlagValues values)
     {
         var external = values.Read<Uri>(_externalUrl, ParseExternalUrl);
@@ -97,8 +97,8 @@ internal sealed class WebFlags
         };
     }
 
-    /// <summary>The sockets that systemd passes, as in sd_listen_fds: from the third descriptor on, and only when they
-    /// are for this process.</summary>
+    /// <summary>Returns the sockets from systemd socket activation. As in sd_listen_fds, they start at descriptor 3 and
+    /// count only if LISTEN_PID is this process.</summary>
     private ImmutableArray<ListenAddress> SystemdSockets(FlagValues values)
     {
         const int First = 3;
@@ -160,7 +160,7 @@ internal sealed class WebFlags
         return url;
     }
 
-    /// <summary>Paths are appended to it.</summary>
+    /// <summary>Parses a peer exporter's URL, and ensures a trailing slash so that paths can be appended.</summary>
     private static Uri? ParsePeer(string text, out string error) =>
         ParsePage(text, "https://shard-1.example.com/", out error) is { } url
             ? new(url.AbsoluteUri.TrimEnd('/') + "/")

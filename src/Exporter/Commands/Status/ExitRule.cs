@@ -1,10 +1,10 @@
 namespace ClustermgrExporter.Commands.Status;
 
-/// <summary>What status ends with.</summary>
-/// <param name="FailOn">The lowest severity that counts.</param>
-/// <param name="OnlyFiring">True to count only pages that fire now, as the exporter says.</param>
-/// <param name="ForNagios">True for the codes of its plugins.</param>
-/// <param name="OnlyNow">True to leave out what fires later.</param>
+/// <summary>Decides the exit code of the status command.</summary>
+/// <param name="FailOn">The lowest alert severity that causes a nonzero exit code.</param>
+/// <param name="OnlyFiring">True to count only the pages that a running exporter reports as firing.</param>
+/// <param name="ForNagios">True to use the exit codes of Nagios plugins.</param>
+/// <param name="OnlyNow">True to ignore pending alerts.</param>
 internal readonly record struct ExitRule(
     Severity FailOn,
     bool OnlyFiring = false,
@@ -14,11 +14,11 @@ internal readonly record struct ExitRule(
 {
     public const int NagiosUnknown = (int)ClusterState.Unknown;
 
-    /// <summary>When nothing could be asked.</summary>
+    /// <summary>The exit code for a cluster whose state could not be determined.</summary>
     public int Unknown => GetCode(ClusterState.Unknown);
 
-    /// <summary>The highest code of several clusters, so that one that cannot be judged is not hidden by
-    /// others.</summary>
+    /// <summary>Returns the highest exit code of all clusters, so that other clusters cannot hide an unknown
+    /// state.</summary>
     public int GetCode(IEnumerable<IClusterReport> reports) => reports.Max(GetCode);
 
     public int GetCode(IClusterReport report) => GetCode(Judge(report));
@@ -57,7 +57,7 @@ internal readonly record struct ExitRule(
                 null => ClusterState.Unknown,
             };
         }
-        // With a removal the question was what that does; tickets do not prevent it.
+        // With --without-*, only pages count: a ticket is no reason to block the removal.
         var worst = report.GetWorst(onlyNow: OnlyNow && report.Impact is null);
         return worst >= (report.Impact is null ? FailOn : Severity.Page)
             ? worst == Severity.Page
@@ -66,7 +66,7 @@ internal readonly record struct ExitRule(
             : ClusterState.Healthy;
     }
 
-    /// <summary>The values are the exit codes of Nagios' plugins.</summary>
+    /// <summary>The numeric values are the exit codes of Nagios plugins.</summary>
     private enum ClusterState
     {
         Healthy = 0,

@@ -1,9 +1,8 @@
 namespace ClustermgrExporter.Commands.Status;
 
-/// <summary>What a running exporter says: the alerts of all its clusters, and its view of those that are asked
-/// for.</summary>
-/// <param name="List">Without a time when it could not be asked, or evaluates no alerts.</param>
-/// <param name="Note">Why the alerts are unknown, as a sentence; null when they are known.</param>
+/// <summary>The alerts of all clusters of a running exporter, and its reports on the requested clusters.</summary>
+/// <param name="List">The alerts. The timestamp is null if the query failed or no rules were evaluated yet.</param>
+/// <param name="Note">A sentence on why the alerts are unknown; null if they are known.</param>
 internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
 {
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(5);
@@ -18,27 +17,30 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
         IsRefused = true,
     };
 
-    /// <summary>The <see cref="Note"/> in a few words.</summary>
+    /// <summary>A short form of <see cref="Note"/> for the verdict line.</summary>
     public string? Gap { get; init; }
 
-    /// <summary>Whether it knows more, and refuses to say it now: then nobody may call a cluster healthy.</summary>
+    /// <summary>Whether the exporter rate-limited the query. Alerts may be firing, so no cluster may be reported as
+    /// healthy.</summary>
     public bool IsRefused { get; private init; }
 
-    /// <summary>Those that it watches; null if it did not say.</summary>
+    /// <summary>The names of the clusters that the exporter polls; null if that request failed.</summary>
     private ImmutableHashSet<string>? Clusters { get; init; }
 
-    /// <summary>By name, those that were asked for and of which it sees all members.</summary>
+    /// <summary>The exporter's reports by cluster name, for the requested clusters whose members it polls
+    /// completely.</summary>
     public IReadOnlyDictionary<string, WatchedCluster> Reports { get; private init; } =
         ImmutableDictionary<string, WatchedCluster>.Empty;
 
-    /// <summary>URL of its runbooks, before the anchor of an entry; null when none can be opened.</summary>
+    /// <summary>The URL of the exporter's runbook page, ending in '#'; null if a browser cannot reach the
+    /// exporter.</summary>
     public string? Runbooks { get; init; }
 
-    /// <summary>Values of the label severity that wake somebody.</summary>
+    /// <summary>The values of the severity label that page the on-call engineer.</summary>
     public ImmutableArray<string> PageSeverities { get; init; } = [];
 
-    /// <summary>Severities of the alerts of a cluster that fire now, or later. A ticket
-    /// about the exporter itself says nothing about the cluster.</summary>
+    /// <summary>Returns the severities of a cluster's firing and, unless onlyNow is set, pending alerts. A ticket about
+    /// the exporter itself yields null, because it does not concern the cluster.</summary>
     public IEnumerable<Severity?> GetSeverities(string cluster, bool onlyNow) =>
         List.Of(cluster)
             .Where(alert => alert.FiresAt is null || !onlyNow)
@@ -48,14 +50,15 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
                 : (Severity?)null
             );
 
-    /// <summary>Whether a page of the cluster fires now; null when the exporter did not say.</summary>
+    /// <summary>Whether a paging alert is firing for the cluster; null if the alerts are unknown.</summary>
     public bool? IsPageFiring(string cluster) =>
         List.At is null ? null : List.Of(cluster).Any(alert => alert.FiresAt is null && IsPage(alert));
 
     private bool IsPage(AlertDocument alert) =>
         alert.Labels.Any(label => label.Name == "severity" && PageSeverities.Contains(label.Value));
 
-    /// <summary>Returns this for a cluster that the exporter watches, else nothing with a note.</summary>
+    /// <summary>Returns these alerts if the exporter polls the cluster, otherwise an empty result with an
+    /// explanation.</summary>
     public ExporterAlerts ForCluster(string cluster) =>
         List.At is null || (Clusters?.Contains(cluster) ?? IsPageFiring(cluster) is true) ? this
         : Clusters is null ? TooBusy
@@ -64,10 +67,8 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
             "the exporter does not watch this cluster"
         );
 
-    /// <summary>Asks an exporter. An error becomes the note.</summary>
-    /// <param name="pageSeverities">As <see cref="PageSeverities"/>.</param>
-    /// <param name="clusters">Those that are to be shown as it sees them.</param>
-    /// <exception cref="OperationCanceledException"><paramref name="ct"/> was cancelled.</exception>
+    /// <summary>Queries the exporter. A failure is returned in <see cref="Note"/> instead of being thrown.</summary>
+    /// <param name="clusters">The clusters for which to fetch the exporter's report too.</param>
     public static async Task<ExporterAlerts> FetchAsync(
         ExporterAddress exporter,
         ImmutableArray<string> pageSeverities,
@@ -92,9 +93,8 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
         }
     }
 
-    /// <summary>Reads all clusters in one request: hundreds of requests would exceed the exporter's rate
-    /// limit.</summary>
-    /// <param name="wanted">The clusters to show as the exporter sees them.</param>
+    /// <summary>Fetches the reports of all clusters in one request: hundreds of requests would exceed the exporter's
+    /// rate limit.</summary>
     internal async Task<ExporterAlerts> ReadClustersAsync(
         ExporterClient client,
         ImmutableArray<string> wanted,
@@ -105,14 +105,14 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
         var list = await client.GetClustersAsync(withReports, ct);
         var watching = this with { Clusters = [.. list.Clusters.Select(cluster => cluster.Name)] };
         var pages = list.Reports?.ToList() ?? [];
-        // 1.1.0 reports one cluster at a time.
+        // Exporter 1.1.0 has no bulk endpoint and needs one request per cluster.
         foreach (var cluster in withReports && list.Reports is null ? wanted.Intersect(watching.Clusters) : [])
         {
             pages.Add(await client.GetClusterAsync(cluster, ApiEndpoints.Report, ct));
         }
         return watching with
         {
-            // A sidecar that polls one member does not see the others.
+            // Skip the reports of sidecars that poll only their own member.
             Reports = pages
                 .Where(page => !page.Facts.Sidecar && page.Report is { } report && wanted.Contains(report.Cluster))
                 .Select(page => new WatchedCluster(page, page.Report!, watching))

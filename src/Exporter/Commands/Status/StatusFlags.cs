@@ -1,10 +1,10 @@
 namespace ClustermgrExporter.Commands.Status;
 
-/// <summary>How status shows what it finds.</summary>
-/// <param name="Colour">Null to decide by the terminal.</param>
-/// <param name="Watch">Time from one poll to the next; null for a single one.</param>
-/// <param name="Exporter">The exporter to ask for pending and firing alerts; null for none.</param>
-/// <param name="Wide">True to show all that is known of each of several clusters, not only what is wrong.</param>
+/// <summary>The options of the status command.</summary>
+/// <param name="Colour">Null to use color only on a terminal.</param>
+/// <param name="Watch">The interval of --watch; null to poll once.</param>
+/// <param name="Exporter">The exporter to query for pending and firing alerts, if any.</param>
+/// <param name="Wide">True to show all columns, and full details even for several clusters.</param>
 /// <param name="Volumes">True to scan all volumes too.</param>
 internal sealed record StatusOptions(
     bool Json,
@@ -16,15 +16,17 @@ internal sealed record StatusOptions(
     bool Volumes = false
 )
 {
-    /// <summary>Whether volumes are read, which only the members can tell.</summary>
+    /// <summary>Whether volumes must be read. That requires polling the members directly instead of querying an
+    /// exporter.</summary>
     public bool Scans => Volumes || !SimulatedRemoval.IsEmpty;
 
-    /// <summary>Scripts read volumeScan beside the effect of a removal.</summary>
+    /// <summary>Whether all volumes are scanned. JSON output of --without-* needs this, because scripts read
+    /// volumeScan.</summary>
     public bool ScansAll => Volumes || (Json && Scans);
 
     public Removal SimulatedRemoval { get; init; } = Removal.Nothing;
 
-    /// <summary>Whether the exporter on this machine may be asked for a sidecar's peers if none is named.</summary>
+    /// <summary>Whether the local exporter may be queried for a sidecar's peers if --exporter is not given.</summary>
     public bool AsksLocalExporter { get; init; }
 }
 
@@ -112,8 +114,8 @@ internal sealed class StatusFlags
             _color,
         ];
 
-    /// <param name="values">Receives a sentence for each invalid value; the result is then not usable.</param>
-    /// <param name="watching">The exporter that the configuration names; null for none.</param>
+    /// <summary>Reads the options. The result is unusable if an error was added.</summary>
+    /// <param name="watching">The exporter URL from the configuration file (links.exporter), if any.</param>
     public StatusOptions Read(FlagValues values, Uri? watching)
     {
         var exporter = _exporter.Read(values, watching);
@@ -156,7 +158,8 @@ internal sealed class StatusFlags
         };
     }
 
-    /// <summary>Whether a monitoring system runs this command line, which need not be valid.</summary>
+    /// <summary>Detects <c>status --exit-codes=nagios</c> without parsing, so that it also works for an invalid command
+    /// line.</summary>
     public static bool AreForNagios(IReadOnlyList<string> args) =>
         args.Contains("status")
         && args.Append(Environment.GetEnvironmentVariable("CLUSTERMGR_EXPORTER_EXIT_CODES"))

@@ -2,10 +2,11 @@ using System.Text.Json.Serialization;
 
 namespace ClustermgrExporter.Commands.Status;
 
-/// <summary>The JSON of status, for scripts; docs/cli.md describes it.</summary>
+/// <summary>Formats the output of <c>status -o json</c>, which docs/cli.md describes.</summary>
 internal static class StatusJson
 {
-    /// <summary>Incremented when a field is removed or changes its meaning, not when one is added.</summary>
+    /// <summary>The schema version. Incremented when a field is removed or changes its meaning, not when one is
+    /// added.</summary>
     public const int Version = 1;
 
     public static string Format(IReadOnlyCollection<IClusterReport> clusters, ExitRule exit, bool indented)
@@ -20,10 +21,10 @@ internal static class StatusJson
     }
 }
 
-/// <param name="At">Time of the newest answer of all.</param>
+/// <param name="At">The timestamp of the newest cluster report.</param>
 internal sealed record StatusJsonDocument(int Version, string? At, int ExitCode, ImmutableArray<object> Clusters);
 
-/// <summary>One cluster as in the API, without its history.</summary>
+/// <summary>One cluster in the format of the HTTP API, without its history.</summary>
 internal sealed class StatusCluster : ClusterDetail
 {
     private readonly bool _isPaging;
@@ -41,7 +42,7 @@ internal sealed class StatusCluster : ClusterDetail
     protected override VerdictKind Judge() =>
         base.Judge() is var seen && seen == VerdictKind.Healthy && _isPaging ? VerdictKind.Findings : seen;
 
-    /// <summary>One poll does not tell when an alert fires.</summary>
+    /// <summary>Clears the firing times of pending alerts, which a single poll cannot predict.</summary>
     private static ClusterPage WithoutFiringTimes(ClusterPage page) =>
         page.Evaluated is { } alerts
             ? page with
@@ -56,16 +57,16 @@ internal sealed class StatusCluster : ClusterDetail
     [JsonPropertyOrder(2)]
     public ImmutableArray<string> Notes { get; }
 
-    /// <summary>Null when no removal was to be simulated, or the volumes could not be read.</summary>
+    /// <summary>The impact of --without-*; null if that was not requested or the volumes could not be read.</summary>
     [JsonPropertyOrder(2)]
     public WithoutDocument? Without { get; }
 
-    /// <summary>Null when no exporter was asked, or it did not know.</summary>
+    /// <summary>The alerts from a running exporter; null if none was queried or the query failed.</summary>
     [JsonPropertyOrder(2)]
     public ImmutableArray<AlertDocument>? Alerts { get; }
 }
 
-/// <summary>The effect of removing some hosts, disks or IDCs.</summary>
+/// <summary>The impact of removing the hosts, disks, racks or IDCs that --without-* names.</summary>
 internal sealed class WithoutDocument(RemovalImpact impact)
 {
     public bool Harms => impact.IsHarmful;

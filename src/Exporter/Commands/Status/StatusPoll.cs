@@ -3,8 +3,8 @@ using System.Collections.Concurrent;
 namespace ClustermgrExporter.Commands.Status;
 
 /// <summary>Polls clusters once, with the same collectors as serve.</summary>
-/// <param name="transport">The connections of one cluster, which are closed when it has answered.</param>
-/// <param name="log">Receives internal errors, and what serve would log.</param>
+/// <param name="transport">Creates the connections to a cluster, which are closed after its poll.</param>
+/// <param name="log">Receives internal errors and the request log.</param>
 internal sealed class StatusPoll(
     ExporterConfig config,
     Func<ClusterConfig, HttpMessageHandler> transport,
@@ -12,13 +12,13 @@ internal sealed class StatusPoll(
     ILogger log
 )
 {
-    // A thousand clusters at once would need more sockets than a process may open, and would then look down.
+    // Polling 1000 clusters at once would exceed the file descriptor limit, and they would be reported as down.
     private const int MaxConcurrentClusters = 32;
 
     private const int MaxPolls = 4;
 
-    /// <summary>Requests one after the other, each at all members at once: the one that was named, the leader, both,
-    /// the others, all, and four more as for a cluster of a file.</summary>
+    /// <summary>The deadline for a sidecar's cluster, in request timeouts: five sequential rounds of requests to
+    /// discover all members, plus four as for any other cluster.</summary>
     private const int PollsToFindAll = 9;
 
     private static readonly TimeSpan SecondPollAfter = TimeSpan.FromSeconds(1);
@@ -29,7 +29,7 @@ internal sealed class StatusPoll(
         StringComparer.Ordinal
     );
 
-    /// <summary>Knows a sidecar's peers while no leader does; null for none.</summary>
+    /// <summary>A running exporter that can supply a sidecar's peers while there is no leader to list them.</summary>
     public ExporterQuery? Exporter { get; init; }
 
     public bool Volumes { get; init; }
@@ -38,9 +38,8 @@ internal sealed class StatusPoll(
 
     public Action<string>? Progress { get; init; }
 
-    /// <summary>Polls all clusters, or those that are chosen; by name.</summary>
+    /// <summary>Polls the chosen clusters and returns their reports by cluster name.</summary>
     /// <exception cref="InvalidDataException">A certificate cannot be read.</exception>
-    /// <exception cref="OperationCanceledException"><paramref name="ct"/> was cancelled.</exception>
     public async Task<IReadOnlyDictionary<string, StatusReport>> PollAsync(
         Func<ClusterConfig, bool> chosen,
         CancellationToken ct
@@ -67,20 +66,20 @@ internal sealed class StatusPoll(
             AssumesPeersDown = false,
             AskExporterAsync = async (asked, stop) => Exporter is null ? null : await Exporter.AskAsync(asked, stop),
         };
-        // Enough for /stat of all members in parallel, then in the worst case for one read at each member in turn, and
-        // one to spare.
+        // The deadline allows one timeout for the parallel /stat requests, one per member for a read that fails over
+        // through all members, and one spare.
         using var deadline = new CancellationTokenSource(
             config.Timeout * (cluster.Sidecar ? PollsToFindAll : cluster.Members.Length + 2),
             time
         );
         using var caller = ct.UnsafeRegister(static source => ((CancellationTokenSource)source!).Cancel(), deadline);
-        // One member in a file is a cluster of one.
+        // Only a sidecar discovers peers. A configuration with a single member describes a one-member cluster.
         await RunGuardedAsync(cluster.Sidecar ? view.RefreshAsync : view.PollAsync, deadline.Token, ct);
         var collector = view.Collector;
-        // A rate needs several polls, so earlier progress is kept.
+        // Restore the repair progress of the previous --watch round: a rate needs several polls.
         var progress = _progress.GetValueOrDefault(cluster.Name, ImmutableDictionary<ulong, DiskProgress>.Empty);
         collector.State.Apply(before => before with { Disks = before.Disks with { Progress = progress } });
-        // The leader is known now, if at all, and these reads go to it first.
+        // These reads run after /stat, so that they can go to the leader first.
         foreach (var reads in new ReadSchedule(collector, config).GetOneOffReads())
         {
             await Task.WhenAll(reads.Select(read => RunGuardedAsync(read, deadline.Token, ct)));
@@ -98,8 +97,9 @@ internal sealed class StatusPoll(
             look++
         )
         {
-            // Members may only spell the leader's address differently: the commits of one cluster agree in a second
-            // look. Of a healthy peer too the leader says now and then that it does not hear it, for about a second.
+            // Poll again to rule out transient effects. Members may merely spell the leader's address differently,
+            // which matching commit indexes then show. And the leader sometimes reports a healthy peer as inactive for
+            // about a second.
             await RunGuardedAsync(PollAgainAsync, deadline.Token, ct);
         }
         if (collector.DiskIo is { } io)
@@ -144,7 +144,7 @@ internal sealed class StatusPoll(
     {
         var scan = new StatusScan(collector, SimulatedRemoval, Progress) { ScansAll = Volumes };
         await RunGuardedAsync(scan.RunAsync, ct, ct);
-        // A long scan makes everything else stale, so the judgement uses the values as they were read.
+        // A long scan would make all other data stale, so analyze the snapshot from before the scan.
         var analysis = new ClusterAnalysis
         {
             Snapshot = report.Analysis.Snapshot with { VolumeScan = scan.Scan },
@@ -159,8 +159,8 @@ internal sealed class StatusPoll(
         };
     }
 
-    /// <summary>Runs a read. The deadline ends it silently. Any other exception is a bug, and must not affect other
-    /// reads.</summary>
+    /// <summary>Runs a read and ignores a missed deadline. Any other exception is a bug, which is logged so that the
+    /// other reads continue.</summary>
     private async Task RunGuardedAsync(
         Func<CancellationToken, Task> work,
         CancellationToken deadline,

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Commands.Status;
 
-/// <summary>What status tells of a cluster: by one look at its members, or as an exporter sees it.</summary>
+/// <summary>The status of one cluster, from either a one-off check of its members or a running exporter.</summary>
 internal interface IClusterReport
 {
     string Cluster { get; }
@@ -9,37 +9,39 @@ internal interface IClusterReport
 
     VerdictKind Kind { get; }
 
-    /// <summary>The worst severity of what fires now, or later; null for nothing.</summary>
+    /// <summary>Returns the highest severity of the firing and, unless onlyNow is set, pending alerts; null without
+    /// alerts.</summary>
     Severity? GetWorst(bool onlyNow);
 
-    /// <summary>Whether a page fires, by an exporter; null if none has said it.</summary>
+    /// <summary>Whether a running exporter reports a firing page; null if no exporter provided alerts.</summary>
     bool? IsPageFiring { get; }
 
-    /// <summary>Whether alerts that need a history are known.</summary>
+    /// <summary>Whether the report includes the alerts that need history, which only a running exporter can
+    /// evaluate.</summary>
     bool HasHistory { get; }
 
-    /// <summary>What is missing for a whole judgement, although an exporter was asked; null for nothing.</summary>
+    /// <summary>Why the queried exporter provided no alerts; null if it did, or if none was queried.</summary>
     string? Gap => null;
 
-    /// <summary>The effect of a removal; null when none was to be simulated.</summary>
+    /// <summary>The impact of the removal that --without-* simulates, if any.</summary>
     RemovalImpact? Impact => null;
 
-    /// <summary>True when a removal was to be simulated and its effect is unknown: a script that uses the exit code
-    /// must not go on.</summary>
+    /// <summary>True if the impact of --without-* could not be determined. A script must then not proceed with the
+    /// removal.</summary>
     bool IsImpactUnknown => false;
 
-    /// <summary>The highest comes first.</summary>
+    /// <summary>The sort key of the report: the most urgent cluster is printed first.</summary>
     int Urgency { get; }
 
-    /// <param name="watched">Whether looks repeat, so that it is known since when alerts hold.</param>
+    /// <param name="watched">True with --watch, where repeated polls reveal when each alert began.</param>
     ReportDocument CreateDocument(bool watched);
 
-    /// <summary>The cluster as in the API, with the fields of <see cref="StatusCluster"/>.</summary>
+    /// <summary>Creates the cluster's JSON object, with the fields of <see cref="StatusCluster"/>.</summary>
     object CreateJson(ExitRule exit);
 }
 
-/// <summary>One look at the members.</summary>
-/// <param name="Notes">Sentences about what could not be asked, and what to do.</param>
+/// <summary>The result of a one-off check of a cluster's members.</summary>
+/// <param name="Notes">Sentences about data that could not be read, with remediation.</param>
 internal sealed record StatusReport(ClusterPage Page, ImmutableArray<string> Notes) : IClusterReport
 {
     public ClusterAnalysis Analysis => Page.Analysis;
@@ -52,7 +54,7 @@ internal sealed record StatusReport(ClusterPage Page, ImmutableArray<string> Not
 
     public bool IsImpactUnknown { get; init; }
 
-    /// <summary>Alerts of a running exporter; null when none was asked.</summary>
+    /// <summary>The alerts from a running exporter; null if none was queried.</summary>
     public ExporterAlerts? Alerts { get; init; }
 
     public VerdictKind Kind => Verdict.Kind;
@@ -76,8 +78,8 @@ internal sealed record StatusReport(ClusterPage Page, ImmutableArray<string> Not
             IsPageFiring is true ? ClusterPage.GetUrgency(Clustermgr.Analysis.Incidents.Impact.ClientsSoon) : 0
         );
 
-    /// <summary>The verdict of this poll and of the exporter, if one was asked. With a removal it says first what
-    /// that does.</summary>
+    /// <summary>The overall verdict from this check and the exporter's alerts. With --without-*, its text starts with
+    /// the impact of the removal.</summary>
     public ClusterVerdict Verdict
     {
         get
@@ -116,7 +118,7 @@ internal sealed record StatusReport(ClusterPage Page, ImmutableArray<string> Not
             Alerts?.List,
             Notes,
             Impact,
-            watched && !HasHistory // else the alerts say it
+            watched && !HasHistory // otherwise the exporter's alerts carry the start times
         );
 
     public object CreateJson(ExitRule exit) => new StatusCluster(this, exit);

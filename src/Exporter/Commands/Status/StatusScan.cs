@@ -1,39 +1,41 @@
 namespace ClustermgrExporter.Commands.Status;
 
-/// <summary>Reads the volumes of a cluster on demand: all of them, or those that a removal affects.</summary>
-/// <param name="progress">Receives a line now and then; null for none.</param>
+/// <summary>Scans the volumes of a cluster on demand: all volumes, or only those that a simulated removal
+/// affects.</summary>
+/// <param name="progress">Receives periodic progress lines.</param>
 internal sealed class StatusScan(ClusterCollector collector, Removal removal, Action<string>? progress)
 {
     private const int BatchesPerLine = 50;
 
     private static readonly TimeSpan BatchTimeout = TimeSpan.FromSeconds(30);
 
-    /// <summary>Hosts without their scheme, and disks as "disk 7".</summary>
+    /// <summary>The hosts (without scheme) and disks (as "disk 7") that clustermgr knows, used to detect misspelled
+    /// names.</summary>
     private readonly HashSet<string> _registered = new(StringComparer.OrdinalIgnoreCase);
 
     private long _seen;
 
-    /// <summary>Whether all volumes are to be scanned, whatever the removal needs.</summary>
+    /// <summary>True to scan all volumes, even if the removal affects only a few.</summary>
     public bool ScansAll { get; init; }
 
-    /// <summary>Null when no removal is simulated, or the scan did not end.</summary>
+    /// <summary>The impact of the removal; null if none is simulated or the scan did not finish.</summary>
     public RemovalImpact? Impact { get; private set; }
 
-    /// <summary>Null when no scan was needed, or it did not end.</summary>
+    /// <summary>The result of the full volume scan; null if none was needed or it did not finish.</summary>
     public VolumeScan? Scan { get; private set; }
 
-    /// <summary>True when a removal was to be simulated and its effect is unknown.</summary>
+    /// <summary>True if a removal was requested but its impact could not be determined.</summary>
     public bool IsInconclusive => !removal.IsEmpty && (Impact is null || Notes.Count > 0);
 
-    /// <summary>What explains the result, as sentences.</summary>
+    /// <summary>Informational sentences that explain the result.</summary>
     public List<string> Remarks { get; } = [];
 
-    /// <summary>What went wrong, as sentences.</summary>
+    /// <summary>Sentences about problems. Any note makes the impact of a removal inconclusive.</summary>
     public List<string> Notes { get; } = [];
 
     public async Task RunAsync(CancellationToken ct)
     {
-        // A long scan outlasts these figures.
+        // Capture the analysis first: its data would be stale after a long scan.
         var before = collector.State.Analysis;
         var (impact, leaving) = CreateImpact(before);
         var lacking = removal.IsEmpty ? [] : impact.FindShortIdcs();
@@ -87,11 +89,11 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
         }
     }
 
-    /// <param name="total">As it was before the scan: volumes are created meanwhile.</param>
+    /// <param name="total">The volume count before the scan. New volumes can make the scanned count exceed it.</param>
     public static string DescribeProgress(long seen, long? total) =>
         $"{seen}{(total is { } all ? $" of {Math.Max(all, seen)}" : "")} volumes scanned";
 
-    /// <summary>Finds out which hosts and disks the removal means.</summary>
+    /// <summary>Resolves the hosts, racks and IDCs of the removal to blobnodes and disk ids.</summary>
     private (RemovalImpact Impact, HashSet<ulong> Disks) CreateImpact(ClusterAnalysis analysis)
     {
         var snapshot = analysis.Snapshot;
@@ -152,7 +154,7 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
         }
     }
 
-    /// <returns>Whether the scan came to its end; if not, <see cref="Notes"/> says why.</returns>
+    /// <summary>Returns whether the scan finished. If not, the reason is added to <see cref="Notes"/>.</summary>
     private async Task<bool> ScanVolumesAsync(RemovalImpact impact, CancellationToken ct)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(ct);

@@ -1,15 +1,15 @@
 namespace ClustermgrExporter.Commands.Status;
 
-/// <summary>Renders the output of successive polls.</summary>
-/// <param name="terminal">Returns its columns and lines; null when stdout is not a terminal.</param>
+/// <summary>Renders the output of status, once or repeatedly for --watch.</summary>
+/// <param name="terminal">Returns the terminal size, or null if stdout is not a terminal.</param>
 internal sealed class StatusScreen(
     StatusOptions view,
     Func<(int Columns, int Lines)?> terminal,
     IReadOnlyDictionary<string, string> environment
 )
 {
-    // Wrapping is switched off meanwhile: a line that is wider than the screen is cut off, and does not push out the
-    // first lines.
+    // ANSI sequences for redrawing. Line wrap is disabled while drawing, so that long lines are cut off instead of
+    // scrolling the top lines away.
     private const string Begin = "\u001b[?7l\u001b[H",
         ToEndOfLine = "\u001b[K",
         End = "\u001b[J\u001b[?7h";
@@ -41,8 +41,8 @@ internal sealed class StatusScreen(
             return text;
         }
         var at = format.FormatTime(reports.Max(report => report.At));
-        // In a pipe reports follow each other; on a terminal they are drawn in place and cut to its height, so that the
-        // verdict does not scroll away.
+        // In a pipe, reports are appended. On a terminal, each report is redrawn in place and cut to the screen height,
+        // so that the verdict stays visible.
         if (size is not { } screen)
         {
             return $"{(before is null ? "" : "\n")}{at}\n{text}";
@@ -57,8 +57,8 @@ internal sealed class StatusScreen(
             + End;
     }
 
-    /// <summary>Takes the start times of alerts from the report before, since each poll starts without them. Of what
-    /// the first one finds, none is known.</summary>
+    /// <summary>Carries the start times of alerts over from the previous --watch report, because each poll starts
+    /// without history. Alerts in the first report have no known start time.</summary>
     private StatusReport WithStartTimes(StatusReport report)
     {
         var before = _before?.OfType<StatusReport>().FirstOrDefault(other => other.Cluster == report.Cluster);

@@ -1,6 +1,5 @@
 namespace ClustermgrExporter.Commands.Status;
 
-/// <summary>Clusters one below the other, as status prints them.</summary>
 internal static class StatusText
 {
     private const string RunbookNote = "clustermgr-exporter runbook ALERT says what to do\n";
@@ -10,9 +9,9 @@ internal static class StatusText
         + "this was a one-off check; alerts that need a history (stalled repairs) are on\n"
         + "the exporter's page, and here with --exporter=URL\n";
 
-    /// <param name="watched">True when polls repeat, so that the start times of alerts are meaningful.</param>
-    /// <param name="before">The previous reports, to mark what differs; null for none.</param>
-    /// <param name="brief">A line for each cluster, and below it what is wrong: the worst first.</param>
+    /// <param name="before">The previous --watch reports, used to highlight changes.</param>
+    /// <param name="watched">True with --watch, where the start times of alerts are meaningful.</param>
+    /// <param name="brief">True to print only each cluster's verdict and problems, most urgent cluster first.</param>
     public static string Format(
         IEnumerable<IClusterReport> clusters,
         TerminalFormat format,
@@ -40,7 +39,7 @@ internal static class StatusText
             + $"\nfor members, disks and switches, use --wide or --cluster=NAME\n{note}";
     }
 
-    /// <summary>Keeps the findings, the alerts, what was asked for, and the notes.</summary>
+    /// <summary>Reduces a report to its findings, alerts, explicitly requested tables and notes.</summary>
     private static ReportDocument Brief(ReportDocument whole)
     {
         var essentials = whole.FindTable(StatusDocument.Essentials)!;

@@ -35,7 +35,7 @@ internal static class StatusVerb
                 values.UsageCode = view.Exit.Unknown;
                 return async ct =>
                 {
-                    // The report replaces what serve would log, so only internal errors are logged.
+                    // Log only internal errors: the report already shows the cluster problems that serve would log.
                     await using var log = LoggingSetup.Create(LogEventLevel.Error, LogFormat.Logfmt);
                     try
                     {
@@ -54,7 +54,7 @@ internal static class StatusVerb
                     }
                     catch (Exception e) when (e is not OutputLostException)
                     {
-                        // Unhandled it would exit with 1, which is a finding.
+                        // An unhandled exception would exit with 1, which means that the cluster is unhealthy.
                         log.Error(e, "a bug in this program; please report it");
                         return view.Exit.Unknown;
                     }
@@ -63,7 +63,7 @@ internal static class StatusVerb
         );
     }
 
-    /// <returns>The exit code of the last state that was shown.</returns>
+    /// <summary>Polls and prints once, or repeatedly with --watch. Returns the exit code for the last report.</summary>
     private static async Task<int> PollAsync(
         ExporterConfig config,
         StatusOptions view,
@@ -124,8 +124,8 @@ internal static class StatusVerb
             );
     }
 
-    /// <summary>Asks the exporter, and the members of the clusters that it does not show. If it is slow, the members
-    /// are asked meanwhile: a check of Nagios has ten seconds.</summary>
+    /// <summary>Queries the exporter, then polls the clusters that it has no report for. If the exporter is slow,
+    /// polling starts in parallel, because a Nagios check times out after ten seconds.</summary>
     private static async Task<(ExporterAlerts? Told, IReadOnlyDictionary<string, StatusReport> Looks)> AskAsync(
         ExporterConfig config,
         StatusOptions view,

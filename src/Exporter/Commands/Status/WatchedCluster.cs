@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace ClustermgrExporter.Commands.Status;
 
-/// <summary>A cluster as a running exporter sees it, which polls it all the time.</summary>
+/// <summary>The status of a cluster as reported by a running exporter.</summary>
 internal sealed class WatchedCluster(ApiClusterPage page, ReportDocument document, ExporterAlerts alerts)
     : IClusterReport
 {
@@ -46,7 +46,8 @@ internal sealed class WatchedCluster(ApiClusterPage page, ReportDocument documen
         return cluster;
     }
 
-    /// <summary>Exporters before 1.2 send no incidents.</summary>
+    /// <summary>Returns the impact of the worst incident, or estimates it for exporters before 1.2, which send no
+    /// incidents.</summary>
     private Impact GetImpact() =>
         page.Facts switch
         {
