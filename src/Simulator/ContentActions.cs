@@ -6,7 +6,8 @@ public static class ContentActions
 {
     public static IReadOnlyList<uint> GetDisksOfVolume(this SimulatedCluster cluster, uint volume) =>
         cluster.Update(() =>
-            cluster.State.Volumes.All.Find(one => one.Id == volume)?.Units.Select(disk => disk.Id).ToList() ?? []
+            cluster.State.Volumes.All.Find(candidate => candidate.Id == volume)?.Units.Select(disk => disk.Id).ToList()
+            ?? []
         );
 
     /// <summary>Sets a disk's status. Returns false if there is no quorum to commit the change.</summary>

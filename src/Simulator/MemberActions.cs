@@ -22,7 +22,7 @@ public static class MemberActions
             m =>
             {
                 m.Hung = false;
-                cluster.State.Heartbeats.KeepFrom(m);
+                cluster.State.Heartbeats.BlockAt(m);
                 End(m);
                 m.Vanished = true;
             }
@@ -65,7 +65,7 @@ public static class MemberActions
             m =>
             {
                 m.Hung = true;
-                cluster.State.Heartbeats.KeepFrom(m);
+                cluster.State.Heartbeats.BlockAt(m);
             }
         );
 
@@ -98,10 +98,10 @@ public static class MemberActions
         cluster.UpdateLinks(member, m => m.IsolatedAt = null);
 
     /// <summary>Whether the hosts of two members can reach each other.</summary>
-    public static bool AreConnected(this SimulatedCluster cluster, ulong one, ulong other) =>
-        one == other
+    public static bool AreConnected(this SimulatedCluster cluster, ulong first, ulong second) =>
+        first == second
         || cluster.Update(() =>
-            !cluster.State.Raft.Members.Exists(m => (m.Id == one || m.Id == other) && m.IsolatedAt is not null)
+            !cluster.State.Raft.Members.Exists(m => (m.Id == first || m.Id == second) && m.IsolatedAt is not null)
         );
 
     /// <summary>Sets the faults in the member's responses. <see cref="MemberFaults.None"/> clears them.</summary>
@@ -114,7 +114,7 @@ public static class MemberActions
                 m.Faults = faults;
                 if (faults.BlocksHeartbeats)
                 {
-                    cluster.State.Heartbeats.KeepFrom(m);
+                    cluster.State.Heartbeats.BlockAt(m);
                 }
                 else if (before.BlocksHeartbeats && !m.Hung)
                 {

@@ -50,19 +50,19 @@ public static class ProcessActions
         ProcessFault fault
     )
     {
-        var meant = cluster.Update(() => cluster.State.Services.FindAll(which));
-        foreach (var service in meant)
+        var matching = cluster.Update(() => cluster.State.Services.FindAll(which));
+        foreach (var service in matching)
         {
             // A stopped process cannot become hung.
             var isHung = fault == ProcessFault.Hung && (service.Online || service.Fault == ProcessFault.Hung);
             SetFault(cluster, service, ProcessFault.None);
             if (isHung || service.Fault == ProcessFault.Hung)
             {
-                cluster.SetOnline(one => IsSame(one, service), online: !isHung);
+                cluster.SetOnline(other => IsSame(other, service), online: !isHung);
             }
             SetFault(cluster, service, fault == ProcessFault.Hung && !isHung ? ProcessFault.None : fault);
         }
-        return meant.Count;
+        return matching.Count;
     }
 
     /// <summary>Whether packets from the exporter to the service are dropped.</summary>
@@ -110,14 +110,14 @@ public static class ProcessActions
         return new(200, "text/plain", Encoding.UTF8.GetBytes(text.ToString()));
     }
 
-    private static bool IsSame(SimulatedService one, SimulatedService other) =>
-        (one.Name, one.Host) == (other.Name, other.Host);
+    private static bool IsSame(SimulatedService service, SimulatedService other) =>
+        (service.Name, service.Host) == (other.Name, other.Host);
 
     private static void SetFault(SimulatedCluster cluster, SimulatedService service, ProcessFault fault) =>
         cluster.Update(() =>
         {
             var services = cluster.State.Services;
-            var index = services.FindIndex(one => IsSame(one, service));
+            var index = services.FindIndex(other => IsSame(other, service));
             services[index] = services[index] with { Fault = fault };
             if (cluster.State.FindBlobnode(service) is { } host)
             {

@@ -52,14 +52,14 @@ public static class ServiceActions
         cluster.Update(() =>
             cluster
                 .State.Services.Index()
-                .Where(one =>
-                    one.Item.Name
+                .Where(service =>
+                    service.Item.Name
                         is SimulatedScheduler.Service
                             or SimulatedAccess.Proxy
                             or SimulatedAccess.Service
                             or ProcessActions.BlobnodeService
                 )
-                .ToDictionary(one => GetId(one.Index), one => new Uri(one.Item.Host))
+                .ToDictionary(service => GetId(service.Index), service => new Uri(service.Item.Host))
         );
 
     public static IReadOnlyList<Uri> GetAccessServices(this SimulatedCluster cluster) =>
@@ -127,7 +127,7 @@ public static class ServiceActions
             _ when state.Options.SchedulersRun => SchedulerAnswers.Create(
                 state.Scheduler,
                 request,
-                leads: service == state.Services.Find(one => one.Name == SimulatedScheduler.Service),
+                leads: service == state.Services.Find(other => other.Name == SimulatedScheduler.Service),
                 state.Options.Version
             ),
             _ => SimulatedAnswer.Refused,

@@ -106,19 +106,19 @@ public sealed class SimulatedCluster : IDisposable
         {
             return await this.AnswerServiceAsync(member, request, ct);
         }
-        var inquiry = Update(() =>
+        var pending = Update(() =>
         {
-            if (State.Raft.Find(member) is not { Listening: true } asked)
+            if (State.Raft.Find(member) is not { Listening: true } receiver)
             {
                 return null;
             }
-            var latency = Latency.NextDelay(Options.Timings.Latency) + asked.Faults.Delay;
-            var arrived = new PendingRequest(asked, request, State.Now, latency);
+            var latency = Latency.NextDelay(Options.Timings.Latency) + receiver.Faults.Delay;
+            var arrived = new PendingRequest(receiver, request, State.Now, latency);
             _open.Add(arrived);
             _writesReceived += method == "POST" ? 1 : 0;
             return arrived;
         });
-        if (inquiry is null)
+        if (pending is null)
         {
             if (HasVanished(member))
             {
@@ -126,8 +126,8 @@ public sealed class SimulatedCluster : IDisposable
             }
             return SimulatedAnswer.Refused;
         }
-        using var cancelled = ct.UnsafeRegister((_, token) => Forget(inquiry, token), null);
-        return await inquiry.Answer.Task;
+        using var cancelled = ct.UnsafeRegister((_, token) => Forget(pending, token), null);
+        return await pending.Answer.Task;
     }
 
     internal bool Listens(ulong member) =>
@@ -162,14 +162,14 @@ public sealed class SimulatedCluster : IDisposable
         _timer.Dispose();
     }
 
-    private void Forget(PendingRequest inquiry, CancellationToken ct)
+    private void Forget(PendingRequest pending, CancellationToken ct)
     {
         lock (_gate)
         {
-            inquiry.Retry?.Dispose();
-            _open.Remove(inquiry);
+            pending.Retry?.Dispose();
+            _open.Remove(pending);
         }
-        inquiry.Answer.TrySetCanceled(ct);
+        pending.Answer.TrySetCanceled(ct);
     }
 
     /// <summary>Under the lock, advances the simulation to the current time, runs the action, and responds to pending
@@ -200,9 +200,9 @@ public sealed class SimulatedCluster : IDisposable
                 _timer.Change(wait > TimeSpan.Zero ? wait : TimeSpan.Zero, Timeout.InfiniteTimeSpan);
             }
         }
-        foreach (var tell in after)
+        foreach (var callback in after)
         {
-            tell();
+            callback();
         }
         return result;
     }
@@ -217,17 +217,17 @@ public sealed class SimulatedCluster : IDisposable
     private void AnswerOpen()
     {
         State.TrackQuorum();
-        foreach (var inquiry in _open.ToList())
+        foreach (var pending in _open.ToList())
         {
-            inquiry.Retry?.Dispose();
+            pending.Retry?.Dispose();
             var answer =
-                inquiry.Member.Listening ? _router.TryAnswer(inquiry)
-                : inquiry.Member.Vanished ? null
+                pending.Member.Listening ? _router.TryAnswer(pending)
+                : pending.Member.Vanished ? null
                 : SimulatedAnswer.Reset;
             if (answer is not null)
             {
-                _open.Remove(inquiry);
-                _callbacks.Add(() => inquiry.Answer.TrySetResult(answer));
+                _open.Remove(pending);
+                _callbacks.Add(() => pending.Answer.TrySetResult(answer));
             }
         }
     }

@@ -47,7 +47,7 @@ internal sealed class SimulationState
         {
             Refresh(member);
             var phase = refreshRandom.NextDelay(new Delay(TimeSpan.Zero, options.RefreshInterval));
-            Clock.Schedule(phase, () => RefreshForEver(member));
+            Clock.Schedule(phase, () => RefreshPeriodically(member));
         }
         Scheduler = new SimulatedScheduler(this);
         Access = new SimulatedAccess(this);
@@ -94,7 +94,7 @@ internal sealed class SimulationState
         };
         Raft.Members.Add(member);
         Refresh(member);
-        Clock.Schedule(Options.RefreshInterval, () => RefreshForEver(member));
+        Clock.Schedule(Options.RefreshInterval, () => RefreshPeriodically(member));
         Raft.OnLinksChanged();
     }
 
@@ -139,7 +139,7 @@ internal sealed class SimulationState
         }.OmitNulls();
     }
 
-    private void RefreshForEver(Member member)
+    private void RefreshPeriodically(Member member)
     {
         if (!Raft.Members.Contains(member))
         {
@@ -153,11 +153,11 @@ internal sealed class SimulationState
         {
             member.RefreshDue = true;
         }
-        Clock.Schedule(Options.RefreshInterval, () => RefreshForEver(member));
+        Clock.Schedule(Options.RefreshInterval, () => RefreshPeriodically(member));
     }
 
     /// <summary>Returns the test for expired disks that the member applies when it computes volume health.</summary>
-    public Func<Disk, bool> GetSilence(Member member) =>
+    public Func<Disk, bool> GetExpiryTest(Member member) =>
         Inventory.Disks.Count(disk => disk.Host.SilentSince is not null) <= MaxSilentDisksCounted
             ? disk => Heartbeats.IsExpired(disk, member)
             : _ => false;
@@ -170,9 +170,9 @@ internal sealed class SimulationState
         {
             return Volumes.AllocatableAsKnown;
         }
-        var silence = GetSilence(member);
+        var isExpired = GetExpiryTest(member);
         _nothingAllocatableSince =
-            Volumes.All.Exists(volume => volume.IsAllocatable(silence)) || Volumes.TryCreate(Inventory, silence)
+            Volumes.All.Exists(volume => volume.IsAllocatable(isExpired)) || Volumes.TryCreate(Inventory, isExpired)
                 ? null
                 : _nothingAllocatableSince ?? Now;
         return Now - _nothingAllocatableSince >= Options.Timings.NextAllocation ? 0 : Volumes.AllocatableAsKnown;

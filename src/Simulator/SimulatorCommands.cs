@@ -163,22 +163,25 @@ public static class SimulatorCommands
         }
     }
 
-    /// <param name="objection">Returns why the action does not apply to a member, or null if it does.</param>
+    /// <param name="check">Returns why the action does not apply to a member, or null if it does.</param>
     private static string RunOnMember(
         SimulatedCluster cluster,
         string[] args,
         Action<ulong> action,
-        Func<SimulatedCluster, MemberStatus, string?>? objection = null
+        Func<SimulatedCluster, MemberStatus, string?>? check = null
     )
     {
         var members = FindMembers(cluster, args[0]);
-        if (members is [var member] && objection?.Invoke(cluster, member) is { } reason)
+        if (members is [var member] && check?.Invoke(cluster, member) is { } reason)
         {
             return $"member {member.Id} {reason}";
         }
-        var able = members.Where(one => objection?.Invoke(cluster, one) is null).Select(one => one.Id).ToList();
-        able.ForEach(action);
-        return $"done: member {string.Join(", ", able)}";
+        var eligible = members
+            .Where(target => check?.Invoke(cluster, target) is null)
+            .Select(target => target.Id)
+            .ToList();
+        eligible.ForEach(action);
+        return $"done: member {string.Join(", ", eligible)}";
     }
 
     private static string? CheckRunning(SimulatedCluster cluster, MemberStatus member) =>

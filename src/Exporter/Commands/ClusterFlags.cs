@@ -14,7 +14,7 @@ internal sealed class ClusterFlags(bool mustBeNamed = false, bool takesSeveral =
         "no cluster is named; give --config.file=exporter.yaml, "
         + "or --clustermgr.url=http://10.0.0.1:9998 for each member of one cluster";
 
-    private readonly SourceFlags _source = new(asksOnce: true);
+    private readonly SourceFlags _source = new(isOneOff: true);
 
     private readonly Option<string> _cluster = Flag.Text(
         "--cluster=NAME",
@@ -94,16 +94,25 @@ internal sealed class ClusterFlags(bool mustBeNamed = false, bool takesSeveral =
         var failures = new List<string>();
         var conflicts = new List<MemberConflict>();
         var lookup = new DnsLookup(ResolverSettings.ReadSystem, new NameResolver().ResolveAsync);
-        var whole = await MemberExpansion.ResolveAsync(loaded.AllClusters ?? config, lookup, failures, conflicts, ct);
+        var resolved = await MemberExpansion.ResolveAsync(
+            loaded.AllClusters ?? config,
+            lookup,
+            failures,
+            conflicts,
+            ct
+        );
         var names = config.Clusters.Select(cluster => cluster.Name).ToHashSet(StringComparer.Ordinal);
-        var told = conflicts.Where(one => names.Contains(one.Cluster)).Select(one => one.Sentence).ToList();
-        session.Fail(failures.Concat(strict ? [] : told).Select(warning => $"warning: {warning}"));
-        if (strict && told.Count > 0)
+        var messages = conflicts
+            .Where(conflict => names.Contains(conflict.Cluster))
+            .Select(conflict => conflict.Sentence)
+            .ToList();
+        session.Fail(failures.Concat(strict ? [] : messages).Select(warning => $"warning: {warning}"));
+        if (strict && messages.Count > 0)
         {
-            session.Fail(told);
+            session.Fail(messages);
             return null;
         }
-        return config with { Clusters = [.. whole.Clusters.Where(cluster => names.Contains(cluster.Name))] };
+        return config with { Clusters = [.. resolved.Clusters.Where(cluster => names.Contains(cluster.Name))] };
     }
 
     private ExporterConfig? SelectClusters(ExporterConfig config, FlagValues values)

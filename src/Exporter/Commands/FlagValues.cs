@@ -23,10 +23,10 @@ internal sealed class FlagValues(
     public List<string> Warnings { get; } = [];
 
     /// <summary>Removes and returns the errors or warnings, for a command that prints them in its own format.</summary>
-    public static ImmutableArray<string> Take(List<string> sentences)
+    public static ImmutableArray<string> Take(List<string> messages)
     {
-        ImmutableArray<string> taken = [.. sentences];
-        sentences.Clear();
+        ImmutableArray<string> taken = [.. messages];
+        messages.Clear();
         return taken;
     }
 

@@ -38,12 +38,12 @@ internal static class HistoryVerb
             [id, cluster, since, output, .. exporter.All],
             (values, session) =>
             {
-                var one = values.Parse.GetValue(id);
+                var incidentId = values.Parse.GetValue(id);
                 var span = DurationText.Format(
                     values.Read<TimeSpan?>(since, IncidentEndpoint.ParseSince) ?? TimeSpan.FromDays(7)
                 );
                 var query =
-                    one is not null ? $"id={Uri.EscapeDataString(one)}"
+                    incidentId is not null ? $"id={Uri.EscapeDataString(incidentId)}"
                     : values.Text(cluster) is { } name ? $"since={span}&cluster={Uri.EscapeDataString(name.Text)}"
                     : $"since={span}";
                 var address = exporter.Read(values, new(ExporterAddress.DefaultUrl));
@@ -57,7 +57,7 @@ internal static class HistoryVerb
                             CommandJson.Format(
                                 JsonSerializer.SerializeToNode(list, HistoryJson.Default.IncidentList)!.AsObject()
                             )
-                    : one is not null ? list => string.Concat(list.Incidents.Select(IncidentMarkdown.Format))
+                    : incidentId is not null ? list => string.Concat(list.Incidents.Select(IncidentMarkdown.Format))
                     : list => FormatTable(list, span);
                 return ct => RunAsync(address!, query, format, session, ct);
             }

@@ -33,18 +33,18 @@ internal static partial class RunbookVerb
             (values, session) =>
             {
                 var isChinese = values.Word(language) == "zh";
-                var asked = values.Parse.GetValue(name) ?? "";
-                var title = asked.StartsWith(DirectRules.Prefix, StringComparison.OrdinalIgnoreCase)
-                    ? asked
-                    : DirectRules.Prefix + asked;
-                if (asked.Length > 0 && !entries.Value.ContainsKey(title))
+                var requested = values.Parse.GetValue(name) ?? "";
+                var title = requested.StartsWith(DirectRules.Prefix, StringComparison.OrdinalIgnoreCase)
+                    ? requested
+                    : DirectRules.Prefix + requested;
+                if (requested.Length > 0 && !entries.Value.ContainsKey(title))
                 {
                     var hint = WordSuggestion.Hint(GetName(title), [.. entries.Value.Keys.Select(GetName)]);
-                    values.Errors.Add($"there is no alert {Quoted.From(asked)}{hint}");
+                    values.Errors.Add($"there is no alert {Quoted.From(requested)}{hint}");
                 }
                 return async ct =>
                 {
-                    if (asked.Length == 0)
+                    if (requested.Length == 0)
                     {
                         session.Out.Write(string.Concat(entries.Value.Keys.Select(key => $"{GetName(key)}\n")));
                         return ExitCodes.Done;

@@ -75,20 +75,20 @@ internal sealed class SourceFlags
         Arity = ArgumentArity.ZeroOrOne,
     };
 
-    private readonly bool _asksOnce;
+    private readonly bool _isOneOff;
 
     /// <param name="hidden">True for demo, which defines the flags only to reject them.</param>
-    /// <param name="asksOnce">True for one-off commands, which accept but hide the flags for continuous
+    /// <param name="isOneOff">True for one-off commands, which accept but hide the flags for continuous
     /// polling.</param>
     /// <param name="ofSite">True for rehearse, which uses the file's alerting settings but not its clusters.</param>
-    public SourceFlags(bool hidden = false, bool asksOnce = false, bool ofSite = false)
+    public SourceFlags(bool hidden = false, bool isOneOff = false, bool ofSite = false)
     {
-        _asksOnce = asksOnce;
+        _isOneOff = isOneOff;
         All = [_configFile, _rules, _url, .. _settings.Select(setting => setting.Flag), _secret];
         foreach (var option in All)
         {
             option.Hidden |=
-                hidden || (asksOnce && option.Name is "--clustermgr.poll-interval" or "--clustermgr.discover-peers");
+                hidden || (isOneOff && option.Name is "--clustermgr.poll-interval" or "--clustermgr.discover-peers");
         }
         if (ofSite)
         {
@@ -147,7 +147,7 @@ internal sealed class SourceFlags
         var rules = values.Text(_rules);
         if (urls.Length > 0)
         {
-            if (!_asksOnce && File.Exists(defaultFile))
+            if (!_isOneOff && File.Exists(defaultFile))
             {
                 values.Warnings.Add(
                     $"{defaultFile} is ignored, since {urls[0].Origin} is given; remove that to use the file"
@@ -155,18 +155,18 @@ internal sealed class SourceFlags
             }
             return new ConfigSource(null, source) { Rules = rules, Origin = urls[0].Origin };
         }
-        foreach (var (key, lonely) in source.Settings)
+        foreach (var (key, stray) in source.Settings)
         {
             // A stray flag is an error. A stray variable is only a warning, because it may be set for a whole host or
             // image.
             var text =
-                $"{lonely.Origin} only goes with --clustermgr.url; in a file it has its own key"
+                $"{stray.Origin} only goes with --clustermgr.url; in a file it has its own key"
                 + (key == "member" ? ": beside: { name, url }" : "");
-            (lonely.ByFlag ? values.Errors : values.Warnings).Add(lonely.ByFlag ? text : $"{text}; it is ignored");
+            (stray.ByFlag ? values.Errors : values.Warnings).Add(stray.ByFlag ? text : $"{text}; it is ignored");
         }
         return file is not null
                 ? new ConfigSource(file.Text, null) { Rules = rules, Origin = $"{file.Text} ({file.Origin})" }
-            : File.Exists(defaultFile) || IsHidden(defaultFile)
+            : File.Exists(defaultFile) || IsAccessDenied(defaultFile)
                 ? new ConfigSource(defaultFile, null)
                 {
                     Rules = rules,
@@ -192,7 +192,7 @@ internal sealed class SourceFlags
 
     /// <summary>Whether opening the file is denied. File.Exists returns false if the directory is not
     /// accessible.</summary>
-    private static bool IsHidden(string file)
+    private static bool IsAccessDenied(string file)
     {
         try
         {

@@ -24,9 +24,9 @@ internal static partial class UsageErrors
             && verb is not RootCommand
         )
         {
-            var known = verb.Subcommands.Where(one => !one.Hidden).ToList();
+            var known = verb.Subcommands.Where(command => !command.Hidden).ToList();
             ProgramConsole.Error.WriteLine(
-                $"name what to do: {call} {string.Join(" | ", known.Select(one => one.Name))}"
+                $"name what to do: {call} {string.Join(" | ", known.Select(command => command.Name))}"
             );
             var example = Example().Match(known[0].Description ?? "");
             ProgramConsole.Error.WriteLine(

@@ -2,15 +2,15 @@ namespace ClustermgrExporter.Terminal;
 
 internal static class SlowWork
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan NoticeDelay = TimeSpan.FromSeconds(1);
 
     /// <summary>Awaits the work, and prints the text once if the work takes longer than a second.</summary>
-    public static async Task<T> TellAsync<T>(Task<T> work, string text, Action<string> say, TimeProvider time)
+    public static async Task<T> TellAsync<T>(Task<T> work, string text, Action<string> print, TimeProvider time)
     {
         using var ended = new CancellationTokenSource();
-        if (await Task.WhenAny(work, Task.Delay(Patience, time, ended.Token)) != work)
+        if (await Task.WhenAny(work, Task.Delay(NoticeDelay, time, ended.Token)) != work)
         {
-            say(text);
+            print(text);
         }
         await ended.CancelAsync();
         return await work;

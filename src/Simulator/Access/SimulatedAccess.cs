@@ -37,10 +37,10 @@ internal sealed class SimulatedAccess(SimulationState state)
     private const ulong MemberStream = 30;
 
     /// <summary>How often an access service polls a clustermgr member for writable space.</summary>
-    private static readonly TimeSpan AskInterval = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan SpacePollInterval = TimeSpan.FromSeconds(3);
 
     /// <summary>How long an access service can serve reads from its cache after its proxies go down.</summary>
-    private static readonly TimeSpan CacheLasts = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan CacheLifetime = TimeSpan.FromSeconds(20);
 
     private static readonly SimulatedAnswer Unexpected = SimulatedAnswer.Error(500, "Unexpected Error");
 
@@ -133,7 +133,7 @@ internal sealed class SimulatedAccess(SimulationState state)
         // Prefer a writable volume: real proxies quickly stop using a volume that cannot be written.
         var volume = isElsewhere
             ? null
-            : volumes.Skip(first).Concat(volumes.Take(first)).FirstOrDefault(one => one.IsWritable)
+            : volumes.Skip(first).Concat(volumes.Take(first)).FirstOrDefault(candidate => candidate.IsWritable)
                 ?? volumes.ElementAtOrDefault(first);
         var location = new JsonObject
         {
@@ -193,7 +193,8 @@ internal sealed class SimulatedAccess(SimulationState state)
         }
         var answer = new SimulatedAnswer(200, "application/octet-stream", data);
         return
-            FindDeadProxy(service)?.OfflineSince <= state.Now - CacheLasts || blob.Volume?.CanRead(data.Length) is false
+            FindDeadProxy(service)?.OfflineSince <= state.Now - CacheLifetime
+            || blob.Volume?.CanRead(data.Length) is false
             ? answer with
             {
                 Delivery = Delivery.Half,
@@ -229,7 +230,9 @@ internal sealed class SimulatedAccess(SimulationState state)
     {
         JsonNode[] own = [CreateCluster(state.Options.ClusterId, HasSpace())];
         var clusters = Traits.HasFlag(AccessTraits.Shared) ? own.Append(CreateCluster(OtherCluster, true)) : own;
-        var proxies = state.Services.FindAll(one => one is { Name: Proxy, Online: true }).Select(one => one.Host);
+        var proxies = state
+            .Services.FindAll(service => service is { Name: Proxy, Online: true })
+            .Select(proxy => proxy.Host);
         return SimulatedAnswer.Json(
             new JsonObject
             {
@@ -259,7 +262,7 @@ internal sealed class SimulatedAccess(SimulationState state)
     /// <summary>Returns a proxy in the access service's IDC if all proxies there are down, otherwise null.</summary>
     private SimulatedService? FindDeadProxy(SimulatedService service)
     {
-        var proxies = state.Services.FindAll(one => one.Name == Proxy && one.Idc == service.Idc);
+        var proxies = state.Services.FindAll(other => other.Name == Proxy && other.Idc == service.Idc);
         return proxies.Exists(proxy => proxy is { Online: true, Fault: not ProcessFault.Blocked })
             ? null
             : proxies.FirstOrDefault();
@@ -269,13 +272,13 @@ internal sealed class SimulatedAccess(SimulationState state)
     /// too.</summary>
     private bool HasSpace()
     {
-        var asked = state.Raft.Members.FindAll(member => member is { Listening: true, Hung: false });
-        if (asked.Count == 0)
+        var running = state.Raft.Members.FindAll(member => member is { Listening: true, Hung: false });
+        if (running.Count == 0)
         {
             return false;
         }
-        var choice = state.CreateRandom(MemberStream, (ulong)(state.Now.Ticks / AskInterval.Ticks));
-        var member = asked[choice.NextInt(asked.Count)];
+        var choice = state.CreateRandom(MemberStream, (ulong)(state.Now.Ticks / SpacePollInterval.Ticks));
+        var member = running[choice.NextInt(running.Count)];
         return !member.ReadOnly && (long?)member.Space["space_stat"]?["writable_space"] > 0;
     }
 

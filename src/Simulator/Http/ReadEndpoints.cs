@@ -39,9 +39,9 @@ internal sealed class ReadEndpoints(SimulationState state)
             : SimulatedAnswer.Json(new JsonObject { ["error"] = error, ["code"] = "Argument" }, 400);
     }
 
-    /// <param name="asked">The member that received the request. Its id seeds the random order of the rows.</param>
-    public SimulatedAnswer Stat(Member asked, Member member) =>
-        SimulatedAnswer.Json(StatBody.Create(state, member, CreateOrder(asked.Id)));
+    /// <param name="receiver">The member that received the request. Its id seeds the random order of the rows.</param>
+    public SimulatedAnswer Stat(Member receiver, Member member) =>
+        SimulatedAnswer.Json(StatBody.Create(state, member, CreateOrder(receiver.Id)));
 
     public SimulatedAnswer ConfigGet(Member member, SimulatedRequest request) =>
         request.Text("key") == "code_mode" ? SimulatedAnswer.Json(JsonValue.Create(DescribeCodeModes()))
@@ -195,14 +195,14 @@ internal sealed class ReadEndpoints(SimulationState state)
         {
             return SimulatedAnswer.Empty(200);
         }
-        var silence = state.GetSilence(member);
+        var isExpired = state.GetExpiryTest(member);
         var rows = volumes.Select(volume => new JsonObject
         {
             ["units"] = new JsonArray([.. volume.Units.Select((disk, i) => CreateUnit(volume, disk, i))]),
             ["vid"] = volume.Id,
             ["code_mode"] = volume.CodeMode,
             ["status"] = (int)volume.Status,
-            ["health_score"] = volume.GetHealthScore(silence),
+            ["health_score"] = volume.GetHealthScore(isExpired),
             ["total"] = Volume.Size,
             ["free"] = Volume.Size - volume.Used,
             ["used"] = volume.Used,
@@ -237,8 +237,8 @@ internal sealed class ReadEndpoints(SimulationState state)
         );
     }
 
-    private RandomSource CreateOrder(ulong asked) =>
-        state.CreateRandom(OrderStream + asked, _answers[asked] = _answers.GetValueOrDefault(asked) + 1);
+    private RandomSource CreateOrder(ulong receiver) =>
+        state.CreateRandom(OrderStream + receiver, _answers[receiver] = _answers.GetValueOrDefault(receiver) + 1);
 
     private static ulong GetUnitId(Volume volume, int index) => ((ulong)volume.Id << 32) | ((ulong)index << 24) | 1;
 }

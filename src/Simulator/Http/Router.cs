@@ -12,138 +12,138 @@ internal sealed class Router(SimulationState state)
 
     /// <summary>Returns the response, or null if the request must wait. The caller tries again after each state change,
     /// and when <see cref="PendingRequest.Retry"/> fires.</summary>
-    public SimulatedAnswer? TryAnswer(PendingRequest inquiry)
+    public SimulatedAnswer? TryAnswer(PendingRequest pending)
     {
-        var member = inquiry.Member;
+        var member = pending.Member;
         if (member.Hung)
         {
             return null;
         }
-        if (state.Now < inquiry.Begun)
+        if (state.Now < pending.Begun)
         {
-            return Wait(inquiry, inquiry.Begun);
+            return Wait(pending, pending.Begun);
         }
         var accepted =
             !member.Faults.RefuseTokens
-            && (state.Options.Secret is not { } secret || Authentication.Accepts(inquiry.Request, secret));
+            && (state.Options.Secret is not { } secret || Authentication.Accepts(pending.Request, secret));
         if (!accepted)
         {
             return SimulatedAnswer.Empty(403);
         }
         state.Raft.AdvanceLog();
-        return (inquiry.Request.Method == "POST" ? member.Faults.Writes : WriteFault.None) switch
+        return (pending.Request.Method == "POST" ? member.Faults.Writes : WriteFault.None) switch
         {
             WriteFault.Ignore => SimulatedAnswer.Empty(200),
             WriteFault.CutBefore => SimulatedAnswer.Reset,
-            WriteFault.CutAfter => Answer(inquiry) is null ? null : SimulatedAnswer.Reset,
-            _ => Answer(inquiry),
+            WriteFault.CutAfter => Answer(pending) is null ? null : SimulatedAnswer.Reset,
+            _ => Answer(pending),
         };
     }
 
-    private SimulatedAnswer? Wait(PendingRequest inquiry, DateTimeOffset until)
+    private SimulatedAnswer? Wait(PendingRequest pending, DateTimeOffset until)
     {
-        inquiry.Retry = state.Clock.Schedule(until - state.Now, () => { });
+        pending.Retry = state.Clock.Schedule(until - state.Now, () => { });
         return null;
     }
 
-    private SimulatedAnswer? Answer(PendingRequest inquiry)
+    private SimulatedAnswer? Answer(PendingRequest pending)
     {
-        var member = inquiry.Member;
+        var member = pending.Member;
         var forwards = member.Faults.ForwardAsSick || state.Now < member.SnapshotUntil;
         var answer =
             forwards && member.Role != Role.Leader
-                ? Forward(inquiry, leader => Route(inquiry, leader))
-                : Route(inquiry, member);
+                ? Forward(pending, leader => Route(pending, leader))
+                : Route(pending, member);
         return answer is null ? null : BodyFaults.Apply(member.Faults, answer);
     }
 
-    private SimulatedAnswer? Route(PendingRequest inquiry, Member member) =>
-        (inquiry.Request.Method, inquiry.Request.Path) switch
+    private SimulatedAnswer? Route(PendingRequest pending, Member member) =>
+        (pending.Request.Method, pending.Request.Path) switch
         {
-            ("GET", "/stat") => Stat(inquiry, member),
-            ("GET", "/config/get") => Read(inquiry, member, _reads.ConfigGet),
-            ("GET", "/disk/list") => Read(inquiry, member, _reads.DiskList),
-            ("GET", "/disk/droppinglist") => Read(inquiry, member, _reads.DroppingList),
-            ("GET", "/service/list") => Read(inquiry, member, _reads.ServiceList),
-            ("GET", "/service/get") => Read(inquiry, member, _reads.ServiceGet),
-            ("GET", "/volume/unit/list") => Read(inquiry, member, _reads.UnitList),
-            ("GET", "/volume/list") => Read(inquiry, member, _reads.VolumeList),
-            ("GET", "/v2/volume/list") => Read(inquiry, member, _reads.VolumeListV2),
+            ("GET", "/stat") => Stat(pending, member),
+            ("GET", "/config/get") => Read(pending, member, _reads.ConfigGet),
+            ("GET", "/disk/list") => Read(pending, member, _reads.DiskList),
+            ("GET", "/disk/droppinglist") => Read(pending, member, _reads.DroppingList),
+            ("GET", "/service/list") => Read(pending, member, _reads.ServiceList),
+            ("GET", "/service/get") => Read(pending, member, _reads.ServiceGet),
+            ("GET", "/volume/unit/list") => Read(pending, member, _reads.UnitList),
+            ("GET", "/volume/list") => Read(pending, member, _reads.VolumeList),
+            ("GET", "/v2/volume/list") => Read(pending, member, _reads.VolumeListV2),
             ("GET", "/shardnode/disk/list") when state.Options.Version == ServerVersion.Master => Read(
-                inquiry,
+                pending,
                 member,
                 _reads.ShardnodeDiskList
             ),
-            ("POST", "/config/set") => Write(inquiry, member, _writes.ConfigSet),
-            ("POST", "/config/delete") => Write(inquiry, member, _writes.ConfigDelete),
-            ("POST", "/service/unregister") => Write(inquiry, member, _writes.ServiceUnregister),
-            ("POST", "/volume/unlock") => Write(inquiry, member, _writes.VolumeUnlock),
-            ("POST", "/disk/set") => Write(inquiry, member, _disks.Set),
-            ("POST", "/disk/access") => Write(inquiry, member, _disks.Access),
-            ("POST", "/disk/drop") => Write(inquiry, member, _disks.Drop),
-            ("POST", "/shardnode/disk/set") => Write(inquiry, member, _disks.SetOfShardnode),
-            ("POST", "/member/add") => Write(inquiry, member, _writes.MemberAdd),
-            ("POST", "/member/remove") => Write(inquiry, member, _writes.MemberRemove),
-            ("POST", "/leadership/transfer") => Write(inquiry, member, _writes.LeadershipTransfer),
+            ("POST", "/config/set") => Write(pending, member, _writes.ConfigSet),
+            ("POST", "/config/delete") => Write(pending, member, _writes.ConfigDelete),
+            ("POST", "/service/unregister") => Write(pending, member, _writes.ServiceUnregister),
+            ("POST", "/volume/unlock") => Write(pending, member, _writes.VolumeUnlock),
+            ("POST", "/disk/set") => Write(pending, member, _disks.Set),
+            ("POST", "/disk/access") => Write(pending, member, _disks.Access),
+            ("POST", "/disk/drop") => Write(pending, member, _disks.Drop),
+            ("POST", "/shardnode/disk/set") => Write(pending, member, _disks.SetOfShardnode),
+            ("POST", "/member/add") => Write(pending, member, _writes.MemberAdd),
+            ("POST", "/member/remove") => Write(pending, member, _writes.MemberRemove),
+            ("POST", "/leadership/transfer") => Write(pending, member, _writes.LeadershipTransfer),
             _ => SimulatedAnswer.UnknownPath,
         };
 
     /// <summary>Handles /stat from the member's local state. A new leader first confirms its leadership, once for all
     /// waiting requests. If that times out, they fail with status 908 and later requests succeed.</summary>
-    private SimulatedAnswer? Stat(PendingRequest inquiry, Member member)
+    private SimulatedAnswer? Stat(PendingRequest pending, Member member)
     {
-        var confirms = member.Role == Role.Leader && inquiry.Begun < member.ReadsFrom;
-        return confirms && state.Now < member.ReadsFrom ? Wait(inquiry, member.ReadsFrom)
+        var confirms = member.Role == Role.Leader && pending.Begun < member.ReadsFrom;
+        return confirms && state.Now < member.ReadsFrom ? Wait(pending, member.ReadsFrom)
             : confirms && member.ReadsFrom - member.ElectedAt >= Timings.ReadTimeout ? NoLeader(908)
-            : _reads.Stat(inquiry.Member, member);
+            : _reads.Stat(pending.Member, member);
     }
 
     /// <summary>Handles a linearizable read, which waits for a quorum or times out.</summary>
     private SimulatedAnswer? Read(
-        PendingRequest inquiry,
+        PendingRequest pending,
         Member member,
         Func<Member, SimulatedRequest, SimulatedAnswer> read
     )
     {
-        if (ReadEndpoints.Validate(inquiry.Request) is { } invalid)
+        if (ReadEndpoints.Validate(pending.Request) is { } invalid)
         {
             return invalid;
         }
         var quorum = state.Raft.ServingLeader is { } leader && member.Follows(leader);
         if (quorum && state.Now >= member.ReadsFrom)
         {
-            return read(member, inquiry.Request);
+            return read(member, pending.Request);
         }
-        var end = inquiry.Begun + Timings.ReadTimeout;
+        var end = pending.Begun + Timings.ReadTimeout;
         if (state.Now < end)
         {
-            return Wait(inquiry, quorum && member.ReadsFrom < end ? member.ReadsFrom : end);
+            return Wait(pending, quorum && member.ReadsFrom < end ? member.ReadsFrom : end);
         }
-        return state.Options.Version == ServerVersion.V32 && inquiry.Request.Path == "/config/get"
+        return state.Options.Version == ServerVersion.V32 && pending.Request.Path == "/config/get"
             ? SimulatedAnswer.Json(200, "\"\"")
             : SimulatedAnswer.Error(908, "raft read index error");
     }
 
     private SimulatedAnswer? Write(
-        PendingRequest inquiry,
+        PendingRequest pending,
         Member member,
         Func<Member, SimulatedRequest, SimulatedAnswer> write
     )
     {
-        return member.Role == Role.Leader ? Commit(member) : Forward(inquiry, Commit);
+        return member.Role == Role.Leader ? Commit(member) : Forward(pending, Commit);
 
         SimulatedAnswer? Commit(Member leader)
         {
-            var end = inquiry.Begun + Timings.ReadTimeout;
-            return state.Raft.HasQuorum(leader) ? write(leader, inquiry.Request)
-                : state.Now < end ? Wait(inquiry, end)
+            var end = pending.Begun + Timings.ReadTimeout;
+            return state.Raft.HasQuorum(leader) ? write(leader, pending.Request)
+                : state.Now < end ? Wait(pending, end)
                 : SimulatedAnswer.Error(906, "raft propose error");
         }
     }
 
-    private SimulatedAnswer? Forward(PendingRequest inquiry, Func<Member, SimulatedAnswer?> then)
+    private SimulatedAnswer? Forward(PendingRequest pending, Func<Member, SimulatedAnswer?> then)
     {
-        var member = inquiry.Member;
+        var member = pending.Member;
         if (member.Leader == 0)
         {
             return NoLeader(907);
@@ -152,9 +152,9 @@ internal sealed class Router(SimulationState state)
         {
             return SimulatedAnswer.Empty(502);
         }
-        var end = inquiry.Begun + Timings.ForwardTimeout;
+        var end = pending.Begun + Timings.ForwardTimeout;
         return member.Reaches(leader) ? then(leader)
-            : state.Now < end ? Wait(inquiry, end)
+            : state.Now < end ? Wait(pending, end)
             : SimulatedAnswer.Empty(502);
     }
 

@@ -19,10 +19,10 @@ internal sealed class AcceptedConnections : IConnectionListenerFactory, IConnect
     public EndPoint EndPoint { get; } = new IPEndPoint(IPAddress.Loopback, 0);
 
     /// <summary>Hands an accepted socket to Kestrel, tagged with the member that is to respond.</summary>
-    public ConnectionContext Pass(Socket socket, AskedMember member)
+    public ConnectionContext Pass(Socket socket, ServerEndpoint member)
     {
         var connection = _contexts.Create(socket);
-        connection.Items[typeof(AskedMember)] = member;
+        connection.Items[typeof(ServerEndpoint)] = member;
         if (!_accepted.Writer.TryWrite(connection))
         {
             connection.Abort(); // the server is shutting down
@@ -52,4 +52,4 @@ internal sealed class AcceptedConnections : IConnectionListenerFactory, IConnect
 }
 
 /// <summary>Identifies the simulated member or service at the server end of a connection.</summary>
-internal sealed record AskedMember(SimulatedCluster Cluster, ulong Id);
+internal sealed record ServerEndpoint(SimulatedCluster Cluster, ulong Id);

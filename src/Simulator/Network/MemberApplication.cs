@@ -14,40 +14,40 @@ internal sealed class MemberApplication(TimeProvider clock) : IHttpApplication<I
     public async Task ProcessRequestAsync(IFeatureCollection context)
     {
         var items = context.GetRequiredFeature<IConnectionItemsFeature>().Items;
-        var member = (AskedMember)items[typeof(AskedMember)]!;
-        var left = context.GetRequiredFeature<IHttpRequestLifetimeFeature>().RequestAborted;
+        var member = (ServerEndpoint)items[typeof(ServerEndpoint)]!;
+        var aborted = context.GetRequiredFeature<IHttpRequestLifetimeFeature>().RequestAborted;
         try
         {
-            var answer = await AnswerAsync(member, context.GetRequiredFeature<IHttpRequestFeature>(), left);
+            var answer = await AnswerAsync(member, context.GetRequiredFeature<IHttpRequestFeature>(), aborted);
             if (answer.Delivery is Delivery.Refused or Delivery.Reset)
             {
                 context.GetRequiredFeature<IHttpRequestLifetimeFeature>().Abort();
                 return;
             }
             SendHead(context.GetRequiredFeature<IHttpResponseFeature>(), answer);
-            await SendBodyAsync(context.GetRequiredFeature<IHttpResponseBodyFeature>().Stream, answer, left);
+            await SendBodyAsync(context.GetRequiredFeature<IHttpResponseBodyFeature>().Stream, answer, aborted);
         }
-        catch (Exception e) when (e is OperationCanceledException or IOException && left.IsCancellationRequested)
+        catch (Exception e) when (e is OperationCanceledException or IOException && aborted.IsCancellationRequested)
         {
             // The client disconnected, or the member was killed.
         }
     }
 
     private static async Task<SimulatedAnswer> AnswerAsync(
-        AskedMember member,
+        ServerEndpoint member,
         IHttpRequestFeature request,
-        CancellationToken left
+        CancellationToken aborted
     )
     {
         using var body = new MemoryStream();
-        await request.Body.CopyToAsync(body, left);
+        await request.Body.CopyToAsync(body, aborted);
         return await member.Cluster.AnswerAsync(
             member.Id,
             request.Method,
             request.Path + request.QueryString,
             request.Headers[Authentication.Header],
             body.GetBuffer().AsMemory(0, (int)body.Length),
-            left
+            aborted
         );
     }
 
@@ -60,15 +60,15 @@ internal sealed class MemberApplication(TimeProvider clock) : IHttpApplication<I
         response.Headers.ContentLength = answer.Body.Length;
     }
 
-    private async Task SendBodyAsync(Stream response, SimulatedAnswer answer, CancellationToken left)
+    private async Task SendBodyAsync(Stream response, SimulatedAnswer answer, CancellationToken aborted)
     {
         if (answer.Delivery == Delivery.Whole)
         {
-            await response.WriteAsync(answer.Body, left);
+            await response.WriteAsync(answer.Body, aborted);
             return;
         }
-        await response.FlushAsync(left);
+        await response.FlushAsync(aborted);
         // For Delivery.Half, fewer bytes are sent than announced, which makes Kestrel close the connection.
-        await new FaultyStream(answer, clock).CopyToAsync(response, left);
+        await new FaultyStream(answer, clock).CopyToAsync(response, aborted);
     }
 }

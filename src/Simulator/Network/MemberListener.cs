@@ -11,7 +11,7 @@ internal sealed class MemberListener : IDisposable
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly Lock _gate = new();
-    private readonly AskedMember _member;
+    private readonly ServerEndpoint _member;
     private readonly AcceptedConnections _accepted;
     private readonly HashSet<ConnectionContext> _connections = [];
     private Socket _socket;
@@ -20,7 +20,7 @@ internal sealed class MemberListener : IDisposable
     /// <summary>A connection that fills the accept queue, so that the host appears unreachable.</summary>
     private Socket? _inQueue;
 
-    public MemberListener(AskedMember member, IPEndPoint endPoint, AcceptedConnections accepted)
+    public MemberListener(ServerEndpoint member, IPEndPoint endPoint, AcceptedConnections accepted)
     {
         _member = member;
         _accepted = accepted;

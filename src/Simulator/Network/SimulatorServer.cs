@@ -19,7 +19,7 @@ public sealed class SimulatorServer : IAsyncDisposable
     private readonly Lock _gate = new();
     private readonly IPAddress _address;
     private readonly AcceptedConnections _accepted = new();
-    private readonly Dictionary<AskedMember, MemberListener> _listeners = [];
+    private readonly Dictionary<ServerEndpoint, MemberListener> _listeners = [];
     private readonly ServiceProvider _services = new ServiceCollection().AddLogging().BuildServiceProvider();
     private readonly KestrelServer _kestrel;
     private readonly Task _started;
@@ -48,7 +48,7 @@ public sealed class SimulatorServer : IAsyncDisposable
         var server = new SimulatorServer(address, clock);
         try
         {
-            foreach (var member in clusters.SelectMany(c => c.Members.Select(m => new AskedMember(c, m.Id))))
+            foreach (var member in clusters.SelectMany(c => c.Members.Select(m => new ServerEndpoint(c, m.Id))))
             {
                 if (onHosts)
                 {
@@ -95,7 +95,7 @@ public sealed class SimulatorServer : IAsyncDisposable
         {
             lock (_gate)
             {
-                if (_listeners.TryGetValue(new AskedMember(cluster, member.Id), out var listener))
+                if (_listeners.TryGetValue(new ServerEndpoint(cluster, member.Id), out var listener))
                 {
                     urls[member.Id] = new Uri($"http://{listener.EndPoint}");
                 }
@@ -149,7 +149,7 @@ public sealed class SimulatorServer : IAsyncDisposable
         }
     }
 
-    private MemberListener Bind(AskedMember member, IPEndPoint at)
+    private MemberListener Bind(ServerEndpoint member, IPEndPoint at)
     {
         var listener = new MemberListener(member, at, _accepted);
         _listeners[member] = listener;
@@ -166,7 +166,7 @@ public sealed class SimulatorServer : IAsyncDisposable
     {
         lock (_gate)
         {
-            var member = new AskedMember(cluster, id);
+            var member = new ServerEndpoint(cluster, id);
             if (_disposed || (ServiceActions.IsService(id) && !_listeners.ContainsKey(member)))
             {
                 return;

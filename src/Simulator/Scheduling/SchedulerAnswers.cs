@@ -73,12 +73,12 @@ internal static class SchedulerAnswers
 
     private static JsonObject CreateDiskTask(SimulatedScheduler scheduler, string task, string disks, string done)
     {
-        var jobs = scheduler.Jobs.FindAll(one => one.Task == task);
+        var jobs = scheduler.Jobs.FindAll(job => job.Task == task);
         return CreateTask(
             scheduler.IsEnabled(task),
-            jobs.Sum(one => one.Total - one.Done),
-            new(disks, new JsonArray([.. jobs.Select(one => (JsonNode)one.Disk.Id)])),
-            new("total_tasks_cnt", jobs.Sum(one => one.Total)),
+            jobs.Sum(job => job.Total - job.Done),
+            new(disks, new JsonArray([.. jobs.Select(job => (JsonNode)job.Disk.Id)])),
+            new("total_tasks_cnt", jobs.Sum(job => job.Total)),
             new(done, CountDone(task, jobs))
         );
     }
@@ -86,9 +86,9 @@ internal static class SchedulerAnswers
     /// <summary>Imitates the scheduler's miscounts: all jobs of a queued drop count as done, and a repair starts at
     /// -1.</summary>
     private static int CountDone(string task, List<DiskJobs> jobs) =>
-        task == SimulatedScheduler.Drop ? jobs.Sum(one => one == jobs[0] ? one.Done : one.Total)
+        task == SimulatedScheduler.Drop ? jobs.Sum(job => job == jobs[0] ? job.Done : job.Total)
         : jobs.Count > 0 && jobs[0].Done == 0 ? -1
-        : jobs.Sum(one => one.Done);
+        : jobs.Sum(job => job.Done);
 
     /// <summary>Builds a task's statistics. Of the remaining jobs, two are running, one is finishing, and the rest are
     /// preparing.</summary>

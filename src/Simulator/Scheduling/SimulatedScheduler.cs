@@ -79,7 +79,7 @@ internal sealed class SimulatedScheduler(SimulationState state)
         )
             ? 1
             : 0;
-        TakeUp();
+        StartNextRepair();
         Jobs.RemoveAll(jobs => GetTask(jobs.Disk) != jobs.Task);
         foreach (var disk in state.Inventory.Disks)
         {
@@ -104,7 +104,7 @@ internal sealed class SimulatedScheduler(SimulationState state)
         };
 
     /// <summary>Starts the repair of the next broken disk, unless another repair is running.</summary>
-    private void TakeUp()
+    private void StartNextRepair()
     {
         foreach (var disk in state.Inventory.Disks)
         {

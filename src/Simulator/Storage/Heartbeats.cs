@@ -7,14 +7,14 @@ namespace ClustermgrSimulator.Storage;
 internal sealed class Heartbeats(SimulationState state)
 {
     private const ulong ChoiceStream = 6,
-        PatienceStream = 7;
+        TimeoutStream = 7;
 
     /// <summary>How many future heartbeats are searched for the first one that goes to a given member.</summary>
     private const int MaxBeats = 1000;
 
     /// <summary>Blocked heartbeats by sender URL: the blocking member, and the start (possibly in the future) and
     /// end.</summary>
-    private readonly Dictionary<string, (Member By, DateTimeOffset Since, DateTimeOffset Until)> _kept = new(
+    private readonly Dictionary<string, (Member By, DateTimeOffset Since, DateTimeOffset Until)> _blocked = new(
         StringComparer.Ordinal
     );
 
@@ -22,21 +22,21 @@ internal sealed class Heartbeats(SimulationState state)
 
     /// <summary>Returns since when the sender's heartbeat has been blocked; null if it is not blocked.</summary>
     public DateTimeOffset? GetWaitingSince(string sender) =>
-        _kept.TryGetValue(sender, out var kept) && kept.Since <= state.Now && kept.Until > state.Now
-            ? kept.Since
+        _blocked.TryGetValue(sender, out var blocked) && blocked.Since <= state.Now && blocked.Until > state.Now
+            ? blocked.Since
             : null;
 
     /// <summary>Starts to block the heartbeats that go to the member. Call this when the member stops
     /// responding.</summary>
-    public void KeepFrom(Member member)
+    public void BlockAt(Member member)
     {
         foreach (var host in state.Inventory.Blobnodes)
         {
-            Keep(host.Url, member, host.GetNextHeartbeat(state.Now, Interval));
+            Block(host.Url, member, host.GetNextHeartbeat(state.Now, Interval));
         }
         foreach (var service in state.Services.FindAll(service => service.Name is "PROXY" or "SCHEDULER"))
         {
-            Keep(service.Host, member, state.Now);
+            Block(service.Host, member, state.Now);
         }
     }
 
@@ -44,22 +44,22 @@ internal sealed class Heartbeats(SimulationState state)
     /// close.</summary>
     public void Release(Member member)
     {
-        foreach (var (sender, kept) in _kept.Where(one => one.Value.By == member).ToList())
+        foreach (var (sender, blocked) in _blocked.Where(entry => entry.Value.By == member).ToList())
         {
-            if (kept.Since <= state.Now && state.Inventory.Blobnodes.Find(host => host.Url == sender) is { } host)
+            if (blocked.Since <= state.Now && state.Inventory.Blobnodes.Find(host => host.Url == sender) is { } host)
             {
                 host.LastHeartbeat = state.Now;
             }
-            _kept.Remove(sender);
+            _blocked.Remove(sender);
         }
-        KeepAgain();
+        BlockAgain();
     }
 
     /// <summary>Clears a sender's blocked heartbeat. Call this when the sender's process restarts.</summary>
     public void Begin(string sender)
     {
-        _kept.Remove(sender);
-        KeepAgain();
+        _blocked.Remove(sender);
+        BlockAgain();
     }
 
     /// <summary>Whether the member considers the disk's heartbeat expired.</summary>
@@ -72,36 +72,36 @@ internal sealed class Heartbeats(SimulationState state)
             GetWaitingSince(host.Url) is { } waiting && waiting <= member.HeardAt
                 ? waiting - TimeSpan.FromTicks(1)
                 : member.HeardAt;
-        var heard = host.GetLastHeartbeatBefore(until, Interval);
-        while (IsLost(host, heard))
+        var received = host.GetLastHeartbeatBefore(until, Interval);
+        while (IsLost(host, received))
         {
-            heard -= Interval;
+            received -= Interval;
         }
 
-        var since = heard > member.StartedAt ? heard : member.StartedAt;
+        var since = received > member.StartedAt ? received : member.StartedAt;
         return state.Now + member.ClockSkew - since > state.Options.Timings.HeartbeatExpiry;
     }
 
-    private void KeepAgain() => state.Raft.Members.FindAll(Blocks).ForEach(KeepFrom);
+    private void BlockAgain() => state.Raft.Members.FindAll(Blocks).ForEach(BlockAt);
 
     private static bool Blocks(Member member) => member.Hung || (member.Faults.BlocksHeartbeats && member.Listening);
 
     /// <param name="first">The time of the sender's first heartbeat that the member could block.</param>
-    private void Keep(string sender, Member member, DateTimeOffset first)
+    private void Block(string sender, Member member, DateTimeOffset first)
     {
         // An unreachable host accepts no new connections, so it can block only the next heartbeat on an open one.
         var beats = Enumerable.Range(0, Blocks(member) ? MaxBeats : 1).Select(beat => first + (beat * Interval));
         foreach (var since in beats.Where(beat => Choose(sender, beat) == member).Take(1))
         {
-            if (!_kept.TryGetValue(sender, out var kept) || since < kept.Since || kept.Until <= state.Now)
+            if (!_blocked.TryGetValue(sender, out var blocked) || since < blocked.Since || blocked.Until <= state.Now)
             {
-                var patience = state.CreateRandom(PatienceStream, (ulong)GetNumber(sender));
-                _kept[sender] = (
+                var random = state.CreateRandom(TimeoutStream, (ulong)GetNumber(sender));
+                _blocked[sender] = (
                     member,
                     since,
                     Blocks(member)
                         ? DateTimeOffset.MaxValue
-                        : since + patience.NextDelay(state.Options.Timings.GiveUpSending)
+                        : since + random.NextDelay(state.Options.Timings.GiveUpSending)
                 );
             }
         }
@@ -114,12 +114,12 @@ internal sealed class Heartbeats(SimulationState state)
 
     private Member? Choose(string sender, DateTimeOffset heartbeat)
     {
-        var asked = state.Raft.Members.FindAll(member => member is { Listed: true, Listening: true });
+        var candidates = state.Raft.Members.FindAll(member => member is { Listed: true, Listening: true });
         var choice = state.CreateRandom(
             ChoiceStream,
             (ulong)(heartbeat.Ticks / TimeSpan.TicksPerSecond * 1_000_003) + (ulong)GetNumber(sender)
         );
-        return asked.Count > 0 ? asked[choice.NextInt(asked.Count)] : null;
+        return candidates.Count > 0 ? candidates[choice.NextInt(candidates.Count)] : null;
     }
 
     private int GetNumber(string sender) =>

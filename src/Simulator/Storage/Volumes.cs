@@ -186,7 +186,9 @@ internal sealed class VolumeSet
     public bool MoveOne(Disk from, DiskInventory inventory)
     {
         var volumes = GetVolumesOn(from).ToList();
-        foreach (var volume in volumes.Where(one => !(AreHeld && from.Dropping && one.Status == VolumeStatus.Active)))
+        foreach (
+            var volume in volumes.Where(volume => !(AreHeld && from.Dropping && volume.Status == VolumeStatus.Active))
+        )
         {
             if (FindTarget(volume, from, inventory) is { } to)
             {
@@ -206,7 +208,7 @@ internal sealed class VolumeSet
     /// <summary>Moves one volume unit to the disk from another disk in the same IDC.</summary>
     public void PlaceUnit(Disk to)
     {
-        var volume = All.First(one => !one.Units.Contains(to));
+        var volume = All.First(candidate => !candidate.Units.Contains(to));
         volume.Units[Array.FindIndex(volume.Units, unit => unit.Host.Idc == to.Host.Idc)] = to;
     }
 

@@ -48,8 +48,8 @@ internal static class AdminCommand
                 async Task<int> ShowAsync(ClusterView view, CancellationToken ct)
                 {
                     await view.RefreshAsync(ct);
-                    return view.UnreachableReason is { } silence
-                        ? session.Fail(silence)
+                    return view.UnreachableReason is { } reason
+                        ? session.Fail(reason)
                         : await show(session, view, json, ct);
                 }
             }
@@ -84,15 +84,22 @@ internal static class AdminCommand
                     : ([], []);
                 return async ct =>
                 {
-                    using var said = new LineRecorder(session.Error);
-                    using var failed = new LineRecorder(session.Error);
-                    var world = isJson ? session with { Out = said, Error = failed, Ask = null } : session;
+                    using var outputLines = new LineRecorder(session.Error);
+                    using var errorLines = new LineRecorder(session.Error);
+                    var writeSession = isJson
+                        ? session with
+                        {
+                            Out = outputLines,
+                            Error = errorLines,
+                            Ask = null,
+                        }
+                        : session;
                     string? cluster = null;
                     AdminOperation? operation = null;
-                    world.Fail(warnings.Select(warning => $"warning: {warning}"));
+                    writeSession.Fail(warnings.Select(warning => $"warning: {warning}"));
                     var exit = errors.IsEmpty
-                        ? await RunAsync(world, loaded, exporter, ActAsync, ct)
-                        : world.Fail(errors);
+                        ? await RunAsync(writeSession, loaded, exporter, ActAsync, ct)
+                        : writeSession.Fail(errors);
                     if (isJson)
                     {
                         var outcome = exit switch
@@ -110,8 +117,8 @@ internal static class AdminCommand
                             cluster,
                             outcome,
                             exit,
-                            said.Lines,
-                            failed.Lines
+                            outputLines.Lines,
+                            errorLines.Lines
                         ).Print(session);
                     }
                     return exit;
@@ -120,14 +127,14 @@ internal static class AdminCommand
                     {
                         cluster = view.Cluster.Name;
                         operation = new AdminOperation(
-                            world,
+                            writeSession,
                             options!,
                             loaded.Origin,
                             change.Probe,
                             change.NeedsList,
                             verb => Call(values.Parse, verb)
                         );
-                        return change.UnconditionalChecks is { } judgement && operation.ReportRefusal(judgement)
+                        return change.UnconditionalChecks is { } checks && operation.ReportRefusal(checks)
                             ? Task.FromResult(ExitCodes.Refused)
                             : operation.RunAsync(view, change.Plan, stop);
                     }

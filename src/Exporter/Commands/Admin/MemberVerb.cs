@@ -127,15 +127,15 @@ internal static class MemberVerb
     private static Plan PlanToRemove(ClusterAnalysis analysis, ulong id, ParseResult parse)
     {
         var name = PeerLookup.Describe(analysis, id);
-        var judgement = MemberGuards.Remove(analysis, id);
+        var guards = MemberGuards.Remove(analysis, id);
         if (
             PeerLookup.Find(analysis, id) is { IsLeader: true }
-            && LeaderGuards.GetTargets(analysis).FirstOrDefault() is { } heir
+            && LeaderGuards.GetTargets(analysis).FirstOrDefault() is { } successor
         )
         {
-            judgement = GuardResult.Refused(
-                $"{judgement.Objections[0].Text}; hand leadership over first: "
-                    + AdminCommand.Call(parse, $"leader transfer --peer={heir.Row.Id}")
+            guards = GuardResult.Refused(
+                $"{guards.Objections[0].Text}; hand leadership over first: "
+                    + AdminCommand.Call(parse, $"leader transfer --peer={successor.Row.Id}")
             );
         }
         return new Plan
@@ -153,7 +153,7 @@ internal static class MemberVerb
             ],
             Subject = $"to remove: {name}, {DescribeHealth(analysis, id)}",
             Writes = [WriteRequest.MemberRemove(id)],
-            Guards = judgement,
+            Guards = guards,
             Verify = async (view, ct) =>
                 await view.RefreshAsync(ct) is var now && IsListKnown(now) && PeerLookup.Find(now, id) is null
                     ? new Observation(true, $"the leader no longer lists {name}; now {PeerLookup.Summarize(now)}")

@@ -53,14 +53,14 @@ internal static class TaskVerb
                 return new RequestedChange(
                     name,
                     NeedsList: false,
-                    (view, had, _) => Task.FromResult(Plan(view.Analysis, had, name, enable)),
+                    (view, before, _) => Task.FromResult(Plan(view.Analysis, before, name, enable)),
                     TaskGuards.Set(name, enable)
                 );
             }
         );
     }
 
-    private static Plan Plan(ClusterAnalysis analysis, SwitchReading had, string key, bool enable)
+    private static Plan Plan(ClusterAnalysis analysis, SwitchReading before, string key, bool enable)
     {
         var wanted = Value(enable);
         return new Plan
@@ -68,28 +68,31 @@ internal static class TaskVerb
             Facts =
             [
                 $"{analysis.Snapshot.Cluster}: {PeerLookup.Summarize(analysis)}",
-                $"{key} is {TaskListing.Describe(key, had)}",
+                $"{key} is {TaskListing.Describe(key, before)}",
             ],
             Writes = [WriteRequest.ConfigSet(key, wanted)],
             Guards = TaskGuards
                 .Set(key, enable)
                 .WithWarning(enable ? "" : TaskGuards.DescribeWaitingDisks(key, analysis))
                 .WithWarning(TaskGuards.DescribeExpectation(key, enable, analysis)),
-            NoOpReason = had.Raw == wanted ? $"{key} is {TaskListing.Describe(key, had)} already" : null,
+            NoOpReason = before.Raw == wanted ? $"{key} is {TaskListing.Describe(key, before)} already" : null,
             Verify = async (view, ct) =>
             {
                 await view.RefreshAsync(ct); // the read goes to the leader, which may have changed
-                return Observe(key, wanted, had, await view.ReadSwitchAsync(key, ct));
+                return Observe(key, wanted, before, await view.ReadSwitchAsync(key, ct));
             },
             FollowUpVerb = "task list",
         };
     }
 
-    private static Observation Observe(string key, string wanted, SwitchReading had, Answer<SwitchReading> read) =>
-        read.Value is not { } has ? new Observation(false, $"{key} cannot be read: {read.Detail}")
-        : has.Raw == wanted
-            ? new Observation(true, $"{key} is {TaskListing.Describe(key, has)}, was {TaskListing.Describe(key, had)}")
-        : new Observation(false, $"{key} is {TaskListing.Describe(key, has)}");
+    private static Observation Observe(string key, string wanted, SwitchReading before, Answer<SwitchReading> read) =>
+        read.Value is not { } after ? new Observation(false, $"{key} cannot be read: {read.Detail}")
+        : after.Raw == wanted
+            ? new Observation(
+                true,
+                $"{key} is {TaskListing.Describe(key, after)}, was {TaskListing.Describe(key, before)}"
+            )
+        : new Observation(false, $"{key} is {TaskListing.Describe(key, after)}");
 
     /// <summary>The value to store. clustermgr accepts any text, but only "true" makes the scheduler run the
     /// task.</summary>

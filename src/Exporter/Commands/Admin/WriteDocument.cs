@@ -33,11 +33,11 @@ internal sealed record WriteDocument(
 
 /// <summary>Records output lines and also forwards them at once, so that the user sees a plan before it is
 /// executed.</summary>
-internal sealed class LineRecorder(TextWriter shown) : TextWriter
+internal sealed class LineRecorder(TextWriter target) : TextWriter
 {
     private readonly StringBuilder _text = new();
 
-    public override Encoding Encoding => shown.Encoding;
+    public override Encoding Encoding => target.Encoding;
 
     public string[] Lines =>
         _text.ToString().ReplaceLineEndings("\n").Split('\n', StringSplitOptions.RemoveEmptyEntries);
@@ -47,6 +47,6 @@ internal sealed class LineRecorder(TextWriter shown) : TextWriter
     public override void Write(string? value)
     {
         _text.Append(value);
-        shown.Write(value);
+        target.Write(value);
     }
 }

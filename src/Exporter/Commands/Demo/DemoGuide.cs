@@ -17,39 +17,42 @@ internal static class DemoGuide
         var text = new StringBuilder(
             $"\nstatus page  {new Uri(url, $"{server.RoutePrefix}/")}\nmetrics      {metrics}\n\n"
         );
-        var told = scenarios.Zip(simulated.Addresses).ToList();
-        foreach (var ((scenario, _), (name, members)) in told.Take(MaxClusters))
+        var clusters = scenarios.Zip(simulated.Addresses).ToList();
+        foreach (var ((scenario, _), (name, members)) in clusters.Take(MaxClusters))
         {
-            Story(text, $"{name}: ", scenario, members);
+            AppendScenario(text, $"{name}: ", scenario, members);
         }
-        Rest(text, [.. told.Skip(MaxClusters).Select(entry => (entry.Second.Name, entry.First.Scenario.Name))]);
+        AppendRemaining(
+            text,
+            [.. clusters.Skip(MaxClusters).Select(entry => (entry.Second.Name, entry.First.Scenario.Name))]
+        );
         var (first, firstMembers) = simulated.Addresses.First();
         text.Append($"\ntry\n  curl -s {metrics} | grep -v '^#' | grep -e _up -e has_leader\n");
         text.Append($"  curl -s {firstMembers[0]}stat\n");
-        if (scenarios.All(story => story.Scenario.Name == Healthy))
+        if (scenarios.All(entry => entry.Scenario.Name == Healthy))
         {
             text.Append("  the same command with --scenario=leader-lost; --help lists the scenarios\n");
         }
-        return text + Console(scenarios.Count > 1 ? $"{first} " : "");
+        return text + FormatCommandHints(scenarios.Count > 1 ? $"{first} " : "");
     }
 
     public static string Format(Scenario scenario, Simulation simulated)
     {
         var members = simulated.Addresses.Single().Members;
         var text = new StringBuilder("\n");
-        Story(text, "", scenario, members);
+        AppendScenario(text, "", scenario, members);
         return $"""
             {text}
             try
               curl -s {members[0]}stat
               clustermgr-exporter {Simulation.FormatFlags(members)}
-            {Console("")}
+            {FormatCommandHints("")}
             """;
     }
 
     /// <summary>Summarizes the clusters beyond the display limit in one line, naming those that play a failure
     /// scenario.</summary>
-    private static void Rest(StringBuilder text, IReadOnlyList<(string Cluster, string Scenario)> rest)
+    private static void AppendRemaining(StringBuilder text, IReadOnlyList<(string Cluster, string Scenario)> rest)
     {
         if (rest.Count == 0)
         {
@@ -67,14 +70,14 @@ internal static class DemoGuide
         );
     }
 
-    private static void Story(StringBuilder text, string name, Scenario scenario, IEnumerable<Uri> members)
+    private static void AppendScenario(StringBuilder text, string name, Scenario scenario, IEnumerable<Uri> members)
     {
         text.Append($"{name}{scenario.Name}, {scenario.Description}\n  members    {string.Join(' ', members)}\n");
         text.AppendJoin("", scenario.Describe().Select(line => $"  {line}\n"));
         text.Append($"  look for   {scenario.LookFor}\n");
     }
 
-    private static string Console(string cluster) =>
+    private static string FormatCommandHints(string cluster) =>
         $"  type here: {cluster}kill leader, {cluster}disk 5 broken, {cluster}switch balance Enable, "
         + $"{cluster}fault 2 trickle, help\n  Ctrl-C ends it\n\n";
 }

@@ -13,13 +13,13 @@ internal static class DemoVerb
             (values, session) =>
             {
                 var options = serve.Read(values);
-                var stories = simulation.Read(values);
+                var scenarios = simulation.Read(values);
                 var warnings = values.Errors.Count > 0 ? [] : FlagValues.Take(values.Warnings);
                 return async ct =>
                 {
                     await using var log = LoggingSetup.Create(options.LogLevel, options.LogFormat);
                     await using var simulated = Simulation.TryStart(
-                        stories,
+                        scenarios,
                         IPAddress.Loopback,
                         firstPort: 0,
                         log,
@@ -49,7 +49,7 @@ internal static class DemoVerb
                     {
                         return ExitCodes.Failed;
                     }
-                    ProgramConsole.Write(DemoGuide.Format(stories, simulated, running.Url, options.Server), log);
+                    ProgramConsole.Write(DemoGuide.Format(scenarios, simulated, running.Url, options.Server), log);
                     _ = simulated.RunCommandsAsync(answer => ProgramConsole.Write(answer, log), ct);
                     await ServeVerb.WaitForShutdownAsync(ct);
                     log.Information("stopping");

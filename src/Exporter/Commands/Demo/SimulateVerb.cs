@@ -18,8 +18,8 @@ internal static class SimulateVerb
             [address, .. simulation.All],
             (values, session) =>
             {
-                var stories = simulation.Read(values);
-                if (stories.Count > 1)
+                var scenarios = simulation.Read(values);
+                if (scenarios.Count > 1)
                 {
                     values.Errors.Add("--scenario is given twice; simulate runs one cluster, demo runs several");
                 }
@@ -35,18 +35,18 @@ internal static class SimulateVerb
                         $"{given.Origin}: members have an address and a port each, as --listen=127.0.0.1:9998"
                     );
                 }
-                else if (listen.Port > 0 && listen.Port + stories[0].Options.Members - 1 is var last and > 65535)
+                else if (listen.Port > 0 && listen.Port + scenarios[0].Options.Members - 1 is var last and > 65535)
                 {
                     values.Errors.Add(
-                        $"{given.Origin}: {stories[0].Options.Members} members need ports {listen.Port} to {last}; "
-                            + $"choose a port up to {65536 - stories[0].Options.Members}"
+                        $"{given.Origin}: {scenarios[0].Options.Members} members need ports {listen.Port} to {last}; "
+                            + $"choose a port up to {65536 - scenarios[0].Options.Members}"
                     );
                 }
                 return async ct =>
                 {
                     await using var log = LoggingSetup.Create(LogEventLevel.Information, LogFormat.Logfmt);
                     await using var simulated = Simulation.TryStart(
-                        stories,
+                        scenarios,
                         listen!.Any ? IPAddress.Any : listen.EndPoints[0].Address,
                         listen.Port,
                         log,
@@ -60,7 +60,7 @@ internal static class SimulateVerb
                     {
                         return ExitCodes.Failed;
                     }
-                    ProgramConsole.Write(DemoGuide.Format(stories[0].Scenario, simulated), log);
+                    ProgramConsole.Write(DemoGuide.Format(scenarios[0].Scenario, simulated), log);
                     _ = simulated.RunCommandsAsync(answer => ProgramConsole.Write(answer, log), ct);
                     await ServeVerb.WaitForShutdownAsync(ct);
                     return ExitCodes.Done;

@@ -20,10 +20,10 @@ internal sealed class Simulation(
     {
         ImmutableArray<(string Name, SimulatedCluster Cluster)> clusters =
         [
-            .. scenarios.Select(story =>
+            .. scenarios.Select(entry =>
                 (
-                    scenarios.Count == 1 ? name : $"{name}-{story.Options.ClusterId}",
-                    new SimulatedCluster(story.Options, TimeProvider.System)
+                    scenarios.Count == 1 ? name : $"{name}-{entry.Options.ClusterId}",
+                    new SimulatedCluster(entry.Options, TimeProvider.System)
                 )
             ),
         ];
@@ -33,9 +33,9 @@ internal sealed class Simulation(
             TimeProvider.System,
             firstPort
         );
-        foreach (var ((scenario, _), (own, cluster)) in scenarios.Zip(clusters))
+        foreach (var ((scenario, _), (clusterName, cluster)) in scenarios.Zip(clusters))
         {
-            scenario.Play(cluster, step => onStep(own, step));
+            scenario.Play(cluster, step => onStep(clusterName, step));
         }
         return new Simulation(clusters, server);
     }
@@ -106,10 +106,10 @@ internal sealed class Simulation(
         {
             while (await input.ReadLineAsync(ct) is { } line)
             {
-                var said = Execute(line.Trim());
-                if (said.Length > 0)
+                var output = Execute(line.Trim());
+                if (output.Length > 0)
                 {
-                    answer($"{said}\n");
+                    answer($"{output}\n");
                 }
             }
         }

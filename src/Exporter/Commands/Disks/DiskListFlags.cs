@@ -14,14 +14,14 @@ internal sealed record DiskListOptions(
 
     public ImmutableArray<ListedDisk> Select(DiskInventory inventory) =>
         [
-            .. inventory.Disks.Where(one =>
-                (Idcs.IsEmpty || Idcs.Contains(one.Disk.Idc))
-                && (Hosts.IsEmpty || Hosts.Any(host => RemovalImpact.IsHost(one.Disk.Host, host)))
+            .. inventory.Disks.Where(listed =>
+                (Idcs.IsEmpty || Idcs.Contains(listed.Disk.Idc))
+                && (Hosts.IsEmpty || Hosts.Any(host => RemovalImpact.IsHost(listed.Disk.Host, host)))
                 && (
                     States.IsEmpty
-                    || States.Contains(one.IsExpired ? "silent" : one.State.Name)
-                    || States.Contains(one.State.Name)
-                    || States.Contains(LabelNames.ToLabel(one.Measured.Health))
+                    || States.Contains(listed.IsExpired ? "silent" : listed.State.Name)
+                    || States.Contains(listed.State.Name)
+                    || States.Contains(LabelNames.ToLabel(listed.Measured.Health))
                 )
             ),
         ];

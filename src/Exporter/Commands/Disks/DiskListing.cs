@@ -16,7 +16,7 @@ internal sealed class DiskListing(string cluster, DiskInventory inventory, DiskL
         var text = new PlainLines()
             .AddTable([
                 ["", "DISKS", "STATE", "SIZE", "USED", "OFF AVERAGE", "CHUNKS USED", "FREE", "OFF AVERAGE"],
-                .. Order(_disks, one => one.Disk.Idc).SelectMany(DescribeIdc),
+                .. Order(_disks, listed => listed.Disk.Idc).SelectMany(DescribeIdc),
             ])
             .Add(Summarize());
         if (!ShowsDisks)
@@ -33,15 +33,19 @@ internal sealed class DiskListing(string cluster, DiskInventory inventory, DiskL
 
     private IEnumerable<ImmutableArray<string>> DescribeIdc(IGrouping<string, ListedDisk> idc)
     {
-        var average = DiskUse.Of(inventory.Disks.Where(one => one.Disk.Idc == idc.Key));
+        var average = DiskUse.Of(inventory.Disks.Where(listed => listed.Disk.Idc == idc.Key));
         yield return GroupRow("", idc, null);
-        foreach (var rack in Order(idc, one => one.Disk.Rack))
+        foreach (var rack in Order(idc, listed => listed.Disk.Rack))
         {
             yield return GroupRow("  ", rack, average);
-            foreach (var host in Order(rack, one => one.Disk.Host))
+            foreach (var host in Order(rack, listed => listed.Disk.Host))
             {
                 yield return GroupRow("    ", host, average);
-                foreach (var disk in ShowsDisks ? Order(host, one => $"{one.Disk.Id, 20}").SelectMany(one => one) : [])
+                foreach (
+                    var disk in ShowsDisks
+                        ? Order(host, listed => $"{listed.Disk.Id, 20}").SelectMany(group => group)
+                        : []
+                )
                 {
                     yield return Row(
                         $"      {disk.Disk.Id} {disk.Disk.Path}",
@@ -99,15 +103,19 @@ internal sealed class DiskListing(string cluster, DiskInventory inventory, DiskL
     /// heartbeats.</summary>
     private static string DescribeStates(List<ListedDisk> disks)
     {
-        var silent = disks.Where(one => one.IsExpired).Select(one => one.Disk.Host).Distinct().Count();
-        var states = disks.GroupBy(one => one.Condition).OrderByDescending(state => state.Count()).ToList();
+        var expiredHosts = disks
+            .Where(listed => listed.IsExpired)
+            .Select(listed => listed.Disk.Host)
+            .Distinct()
+            .Count();
+        var states = disks.GroupBy(listed => listed.Condition).OrderByDescending(state => state.Count()).ToList();
         var words = states is [var only]
             ? only.Key
             : string.Join(", ", states.Select(state => $"{state.Count()} {state.Key}"));
-        var hosts = disks.DistinctBy(one => one.Disk.Host).Count();
-        return silent == 0 ? words
+        var hosts = disks.DistinctBy(listed => listed.Disk.Host).Count();
+        return expiredHosts == 0 ? words
             : hosts == 1 ? $"silent; {words}"
-            : $"{silent} of {hosts} hosts expired; {words}";
+            : $"{expiredHosts} of {hosts} hosts expired; {words}";
     }
 
     /// <summary>Names the emptiest and fullest disk of each IDC, and the hosts that are low on free chunks.</summary>
@@ -115,24 +123,26 @@ internal sealed class DiskListing(string cluster, DiskInventory inventory, DiskL
     {
         foreach (
             var idc in _disks
-                .GroupBy(one => one.Disk.Idc, StringComparer.Ordinal)
+                .GroupBy(listed => listed.Disk.Idc, StringComparer.Ordinal)
                 .OrderBy(idc => idc.Key, StringComparer.Ordinal)
         )
         {
-            var byUse = idc.Where(one => one.Disk.Size > 0).OrderBy(one => DiskUse.Of([one]).Share).ToList();
+            var byUse = idc.Where(listed => listed.Disk.Size > 0)
+                .OrderBy(listed => DiskUse.Of([listed]).Share)
+                .ToList();
             if (byUse is [var emptiest, .., var fullest])
             {
                 yield return $"{idc.Key}: from {Describe(emptiest)} to {Describe(fullest)}";
             }
         }
-        foreach (var host in inventory.Hosts.Sparse.Where(host => _disks.Any(one => one.Disk.Host == host.Host)))
+        foreach (var host in inventory.Hosts.Sparse.Where(host => _disks.Any(listed => listed.Disk.Host == host.Host)))
         {
             yield return $"{host.Host} in {host.Idc} is short of chunks: {Number(host.Free)} free, the median host has "
                 + $"{Number(inventory.Hosts.Median ?? 0)}";
         }
 
-        static string Describe(ListedDisk one) =>
-            $"{Percent(DiskUse.Of([one]).Share ?? 0)} of disk {one.Disk.Id} on {one.Disk.Host}";
+        static string Describe(ListedDisk listed) =>
+            $"{Percent(DiskUse.Of([listed]).Share ?? 0)} of disk {listed.Disk.Id} on {listed.Disk.Host}";
     }
 
     private static string Percent(double share) => (100 * share).ToString("0.0", CultureInfo.InvariantCulture) + "%";

@@ -18,12 +18,12 @@ internal sealed record DiskReport(
 )
 {
     /// <param name="newer">The replacement disk, registered later with the same host and path, if any.</param>
-    /// <param name="say">Prints scan progress. If null, the volumes of a disk in use are not scanned.</param>
+    /// <param name="printProgress">Prints scan progress. If null, the volumes of a disk in use are not scanned.</param>
     public static async Task<DiskReport> CreateAsync(
         ListedDisk listed,
         ListedDisk? newer,
         ClusterCollector collector,
-        Action<string>? say,
+        Action<string>? printProgress,
         CancellationToken ct
     )
     {
@@ -61,8 +61,8 @@ internal sealed record DiskReport(
             (_, 0) => (true, $"no unit of any volume is on it; {beforeStart}"),
             (DiskState.Broken or DiskState.Repairing, _) => (false, "its repair has not ended"),
             (DiskState.Dropping, _) => (false, "its units are still being moved"),
-            _ when say is null => (false, "it is in use"),
-            _ => await JudgeRemovalAsync(),
+            _ when printProgress is null => (false, "it is in use"),
+            _ => await EvaluateRemovalAsync(),
         };
         return new(
             CommandJson.AdminVersion,
@@ -80,9 +80,9 @@ internal sealed record DiskReport(
         );
 
         // Scans the volumes of a disk that is in use, to report the impact of removing it.
-        async Task<(bool? MayBePulled, string Reason)> JudgeRemovalAsync()
+        async Task<(bool? MayBePulled, string Reason)> EvaluateRemovalAsync()
         {
-            var scan = new StatusScan(collector, new Removal([], [id], []), say);
+            var scan = new StatusScan(collector, new Removal([], [id], []), printProgress);
             await scan.RunAsync(ct);
             if (scan.Impact is not { } impact || scan.IsInconclusive)
             {

@@ -55,7 +55,10 @@ internal static class DiskShowVerb
             return ExitCodes.CannotTell;
         }
         inventory = await DiskVerb.AddHealthAsync(inventory, session, view, needsLatency: false, ct);
-        var found = inventory.Disks.Where(listed => subject.Means(listed.Disk)).OrderBy(one => one.Disk.Id).ToList();
+        var found = inventory
+            .Disks.Where(listed => subject.Matches(listed.Disk))
+            .OrderBy(listed => listed.Disk.Id)
+            .ToList();
         if (found.Count == 0)
         {
             return session.Fail(
@@ -66,11 +69,12 @@ internal static class DiskShowVerb
         }
         await view.Collector.Switches.CollectAsync(ct);
         var reports = new List<DiskReport>();
-        foreach (var one in found)
+        foreach (var current in found)
         {
             var newer = inventory
                 .Disks.Where(other =>
-                    other.Disk.Id > one.Disk.Id && (other.Disk.Host, other.Disk.Path) == (one.Disk.Host, one.Disk.Path)
+                    other.Disk.Id > current.Disk.Id
+                    && (other.Disk.Host, other.Disk.Path) == (current.Disk.Host, current.Disk.Path)
                 )
                 .MaxBy(other => other.Disk.Id);
             // When showing a whole host, skip disks that have been replaced.
@@ -78,7 +82,7 @@ internal static class DiskShowVerb
             {
                 reports.Add(
                     await DiskReport.CreateAsync(
-                        one,
+                        current,
                         newer,
                         view.Collector,
                         subject.Disk is null ? null : session.WriteError,
@@ -106,7 +110,7 @@ internal static class DiskShowVerb
 /// <param name="Host">A URL, host:port or host name; empty if a single disk is selected.</param>
 internal sealed record DiskSubject(ulong? Disk, string Host)
 {
-    public bool Means(DiskReading disk) => Disk is { } id ? disk.Id == id : RemovalImpact.IsHost(disk.Host, Host);
+    public bool Matches(DiskReading disk) => Disk is { } id ? disk.Id == id : RemovalImpact.IsHost(disk.Host, Host);
 
     public override string ToString() => Disk is { } id ? $"disk {id}" : $"blobnode {Host}";
 }
@@ -125,13 +129,13 @@ internal sealed record HostDisksReport(int Version, string Cluster, string Host,
             )
             .AddTable([
                 ["DISK", "PATH", "STATE", "UNITS", "MAY BE PULLED"],
-                .. Disks.Select(one =>
+                .. Disks.Select(report =>
                     ImmutableArray.Create(
-                        $"{one.Disk.Id}",
-                        one.Disk.Path,
-                        one.Disk.State,
-                        ReportCell.Count(one.Units).Text,
-                        one.DescribeVerdict()
+                        $"{report.Disk.Id}",
+                        report.Disk.Path,
+                        report.Disk.State,
+                        ReportCell.Count(report.Units).Text,
+                        report.DescribeVerdict()
                     )
                 ),
             ])

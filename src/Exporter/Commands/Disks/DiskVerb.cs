@@ -99,14 +99,14 @@ internal static class DiskVerb
         CancellationToken ct
     )
     {
-        var said = 0;
+        var linesPrinted = 0;
         var inventory = await view.Collector.NormalDisks.ListDisksAsync(
             share,
             listed =>
             {
-                if (listed / DisksPerLine > said)
+                if (listed / DisksPerLine > linesPrinted)
                 {
-                    said = listed / DisksPerLine;
+                    linesPrinted = listed / DisksPerLine;
                     session.WriteError($"{view.Cluster.Name}: {listed} disks listed");
                 }
             },

@@ -52,10 +52,10 @@ internal sealed class DiskWatch(AdminSession session, ClusterView view, DiskSubj
         var analysis = view.Analysis;
         var disks = analysis.Snapshot.Disks;
         var waiting = disks
-            .All.Where(one =>
-                one.IsUnderWay
-                && subject.Means(one.Disk)
-                && disks.Progress.GetValueOrDefault(one.Disk.Id) is not { IsDone: true }
+            .All.Where(entry =>
+                entry.IsUnderWay
+                && subject.Matches(entry.Disk)
+                && disks.Progress.GetValueOrDefault(entry.Disk.Id) is not { IsDone: true }
             )
             .ToList();
         if (waiting.Count == 0)
@@ -67,8 +67,8 @@ internal sealed class DiskWatch(AdminSession session, ClusterView view, DiskSubj
             return null;
         }
         // Show the disk whose units are currently being moved.
-        var record = waiting.MaxBy(one =>
-            (one.State == DiskState.Repairing, disks.Progress.GetValueOrDefault(one.Disk.Id)?.Done > 0)
+        var record = waiting.MaxBy(entry =>
+            (entry.State == DiskState.Repairing, disks.Progress.GetValueOrDefault(entry.Disk.Id)?.Done > 0)
         )!;
         _disk = record.Disk.Id;
         var others = subject.Disk is null ? $"{Pluralizer.Count(waiting.Count, "disk")} left; " : "";

@@ -83,7 +83,7 @@ internal static class DiskWriteVerbs
             name,
             description,
             isBroken ? [disk, host, nodeType, lost] : [disk, host],
-            (values, say) =>
+            (values, printProgress) =>
             {
                 var (id, address) = (values.Parse.GetValue(disk), values.Text(host)?.Text ?? "");
                 if (id is null == (address.Length == 0))
@@ -95,7 +95,7 @@ internal static class DiskWriteVerbs
                     IsOfShardnode = isBroken && values.Word(nodeType) is { } type ? type == "shardnode" : null,
                     LostVolumes = isBroken ? ReadVolumes(values, lost) : [],
                 };
-                var planner = new DiskPlanner(order, verb => AdminCommand.Call(values.Parse, verb), say);
+                var planner = new DiskPlanner(order, verb => AdminCommand.Call(values.Parse, verb), printProgress);
                 return new RequestedChange(order.Task, NeedsList: false, planner.PlanAsync);
             }
         );

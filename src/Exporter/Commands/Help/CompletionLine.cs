@@ -22,7 +22,7 @@ internal static class CompletionLine
             // The word after a flag that takes a value is that value, even if it looks like a command name.
             var isValue = flag is not null;
             flag = isValue ? null : FindFlag(tree, word);
-            verb = isValue ? verb : tree.FirstOrDefault(one => one.Path == $"{verb.Path} {word}".Trim(), verb);
+            verb = isValue ? verb : tree.FirstOrDefault(command => command.Path == $"{verb.Path} {word}".Trim(), verb);
         }
         var before = "";
         if (flag is null && cursor.StartsWith("--", StringComparison.Ordinal) && cursor.IndexOf('=') is var end and > 0)
@@ -48,7 +48,9 @@ internal static class CompletionLine
             offered = verb.Verbs.Concat(verb.AllowedValues.Select(word => (word, "")));
             if (cursor.StartsWith('-') || !offered.Any())
             {
-                offered = verb.Flags.Select(one => ($"{one.Name}{(one.Value is null ? "" : "=")}", one.Summary));
+                offered = verb.Flags.Select(option =>
+                    ($"{option.Name}{(option.Value is null ? "" : "=")}", option.Summary)
+                );
             }
         }
         return offered

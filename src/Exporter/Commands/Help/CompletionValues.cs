@@ -21,11 +21,11 @@ internal static partial class CompletionValues
         CancellationToken ct
     )
     {
-        using var patience = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        patience.CancelAfter(LookupTimeout);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        timeout.CancelAfter(LookupTimeout);
         try
         {
-            var values = Flags.Contains(flag) ? await ValuesAsync(flag, line, session, patience.Token) : [];
+            var values = Flags.Contains(flag) ? await ValuesAsync(flag, line, session, timeout.Token) : [];
             // A shell expands completions, so only words without special characters are printed.
             return values.Where(value => Plain().IsMatch(value)).Take(MaxValues).ToList();
         }

@@ -22,11 +22,12 @@ internal sealed record ExpectedAlert(Rule Rule, TimeSpan FiresAt, TimeSpan Notif
         [
             .. first.Select(alert =>
             {
-                var told = alert.At + routes.GetRoute(alert.Rule.Name, isPage(alert.Rule)).Wait;
-                var by = first.Find(other =>
-                    other.At <= told && routes.Inhibitions.Any(rule => rule.Applies(other.Rule.Name, alert.Rule.Name))
+                var notifiedAt = alert.At + routes.GetRoute(alert.Rule.Name, isPage(alert.Rule)).Wait;
+                var inhibitor = first.Find(other =>
+                    other.At <= notifiedAt
+                    && routes.Inhibitions.Any(rule => rule.Applies(other.Rule.Name, alert.Rule.Name))
                 );
-                return new ExpectedAlert(alert.Rule, alert.At, told, by.Rule?.ShortName);
+                return new ExpectedAlert(alert.Rule, alert.At, notifiedAt, inhibitor.Rule?.ShortName);
             }),
         ];
     }

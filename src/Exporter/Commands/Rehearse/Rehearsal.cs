@@ -18,14 +18,14 @@ internal sealed class Rehearsal(
     Func<ClusterAnalysis> analysis,
     RehearsedRules rules,
     RehearsalOutbox? outbox,
-    Action<string> say,
+    Action<string> print,
     TimeProvider time
 )
 {
     /// <summary>The maximum number of attempts to deliver the resolved alerts at the end of the rehearsal.</summary>
-    private const int MaxEndings = 3;
+    private const int MaxResolveAttempts = 3;
 
-    private static readonly TimeSpan EndingInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan ResolveRetryInterval = TimeSpan.FromSeconds(1);
 
     private readonly long _began = time.GetTimestamp();
     private readonly List<RehearsedAlert> _all = [];
@@ -38,7 +38,9 @@ internal sealed class Rehearsal(
 
     /// <summary>Whether Alertmanager accepted at least one instance of every expected alert.</summary>
     public bool HasSent(ImmutableArray<ExpectedAlert> expected) =>
-        expected.All(one => _all.Exists(alert => alert.Sent is not null && alert.Rule.Name == one.Rule.Name));
+        expected.All(predicted =>
+            _all.Exists(alert => alert.Sent is not null && alert.Rule.Name == predicted.Rule.Name)
+        );
 
     public TimeSpan Age => time.GetElapsedTime(_began);
 
@@ -50,7 +52,7 @@ internal sealed class Rehearsal(
             while (true)
             {
                 var isLast = Age >= duration;
-                Note(rules.Evaluate(analysis(), Age, time.GetUtcNow()));
+                RecordAlerts(rules.Evaluate(analysis(), Age, time.GetUtcNow()));
                 await SendAsync(scenario);
                 if (isLast)
                 {
@@ -69,29 +71,29 @@ internal sealed class Rehearsal(
             return;
         }
         // Resolve all alerts, even after an early stop, so that none outlives the simulation.
-        Note([]);
+        RecordAlerts([]);
         for (var tries = 1; ; tries++)
         {
             await SendAsync(scenario);
-            if (outbox.HasDeliveredAll || tries == MaxEndings)
+            if (outbox.HasDeliveredAll || tries == MaxResolveAttempts)
             {
                 return;
             }
-            await Task.Delay(EndingInterval, time, CancellationToken.None);
+            await Task.Delay(ResolveRetryInterval, time, CancellationToken.None);
         }
     }
 
     /// <summary>Formats elapsed time as minutes and seconds, such as 1:05.</summary>
     public static string Clock(TimeSpan time) => $"{(int)time.TotalMinutes}:{time.Seconds:00}";
 
-    private void Note(ImmutableArray<(Rule Rule, AlertMessage Message)> firing)
+    private void RecordAlerts(ImmutableArray<(Rule Rule, AlertMessage Message)> firing)
     {
         for (var i = 0; i < _all.Count; i++)
         {
             if (_all[i].Ended is null && !firing.Any(alert => alert.Message.Key == _all[i].Message.Key))
             {
                 _all[i] = _all[i] with { Ended = Age };
-                say($"{Clock(Age)}  {_all[i].Rule.ShortName} ends");
+                print($"{Clock(Age)}  {_all[i].Rule.ShortName} ends");
             }
         }
         foreach (var (rule, message) in firing)
@@ -103,7 +105,7 @@ internal sealed class Rehearsal(
                 continue;
             }
             _all.Add(new(rule, message, Age));
-            say(
+            print(
                 $"{Clock(Age)}  {rule.ShortName} ({rule.Severity}) {(outbox is null ? "should fire" : "fires")}: "
                     + message.Summary
             );

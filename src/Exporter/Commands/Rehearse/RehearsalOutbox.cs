@@ -11,10 +11,10 @@ internal sealed class RehearsalOutbox : IAsyncDisposable
     private readonly Logger _log;
     private readonly AlertmanagerSender _sender;
 
-    public RehearsalOutbox(AlertmanagerConfig config, Action<string> say, TimeProvider time)
+    public RehearsalOutbox(AlertmanagerConfig config, Action<string> print, TimeProvider time)
     {
         _time = time;
-        _log = new LoggerConfiguration().WriteTo.Sink(new Screen(say)).CreateLogger();
+        _log = new LoggerConfiguration().WriteTo.Sink(new PrintSink(print)).CreateLogger();
         _sender = new(config, new NameResolver(), _telemetry, time, _log);
     }
 
@@ -26,7 +26,7 @@ internal sealed class RehearsalOutbox : IAsyncDisposable
     public async Task SendAsync(IEnumerable<AlertMessage> firing, string scenario, TimeSpan age)
     {
         var now = _time.GetUtcNow();
-        var messages = firing.Select(message => SayWhatItIs(message, scenario));
+        var messages = firing.Select(message => AddRehearsalNotice(message, scenario));
         _sender.Send(new(messages.ToDictionary(message => message.Key), age.TotalSeconds, now));
         while (!_sender.Idle.IsCompleted)
         {
@@ -40,7 +40,7 @@ internal sealed class RehearsalOutbox : IAsyncDisposable
         await _log.DisposeAsync();
     }
 
-    private static AlertMessage SayWhatItIs(AlertMessage message, string scenario) =>
+    private static AlertMessage AddRehearsalNotice(AlertMessage message, string scenario) =>
         message with
         {
             Annotations =
@@ -60,8 +60,8 @@ internal sealed class RehearsalOutbox : IAsyncDisposable
             ],
         };
 
-    private sealed class Screen(Action<string> say) : ILogEventSink
+    private sealed class PrintSink(Action<string> print) : ILogEventSink
     {
-        public void Emit(LogEvent logEvent) => say(logEvent.RenderMessage(CultureInfo.InvariantCulture));
+        public void Emit(LogEvent logEvent) => print(logEvent.RenderMessage(CultureInfo.InvariantCulture));
     }
 }

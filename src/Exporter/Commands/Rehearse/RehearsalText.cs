@@ -58,21 +58,23 @@ internal static class RehearsalText
 
     public static string Summary(Rehearsal rehearsal, ImmutableArray<ExpectedAlert> expected, bool sent)
     {
-        var told = expected.Where(alert => rehearsal.Alerts.Any(one => one.Rule.Name == alert.Rule.Name)).ToList();
+        var confirmed = expected
+            .Where(alert => rehearsal.Alerts.Any(fired => fired.Rule.Name == alert.Rule.Name))
+            .ToList();
         var text = new PlainLines()
             .Add("", $"over after {Rehearsal.Clock(rehearsal.Age)}; what should have reached its receiver:")
-            .Add(told.Count == 0 ? ["  nothing"] : [])
-            .AddTable([.. told.Select(alert => Row(alert, rehearsal, sent))]);
-        var unforeseen = rehearsal
-            .Alerts.Select(one => one.Rule.ShortName)
+            .Add(confirmed.Count == 0 ? ["  nothing"] : [])
+            .AddTable([.. confirmed.Select(alert => Row(alert, rehearsal, sent))]);
+        var unexpected = rehearsal
+            .Alerts.Select(fired => fired.Rule.ShortName)
             .Distinct()
-            .Except(told.Select(alert => alert.Rule.ShortName))
+            .Except(confirmed.Select(alert => alert.Rule.ShortName))
             .ToList();
-        if (unforeseen.Count > 0)
+        if (unexpected.Count > 0)
         {
-            text.Add($"  and, unexpectedly: {string.Join(", ", unforeseen)}");
+            text.Add($"  and, unexpectedly: {string.Join(", ", unexpected)}");
         }
-        var missing = expected.Except(told).Select(alert => alert.Rule.ShortName).ToList();
+        var missing = expected.Except(confirmed).Select(alert => alert.Rule.ShortName).ToList();
         if (missing.Count > 0)
         {
             text.Add($"  and not {string.Join(", ", missing)}, although it was to fire by then");
@@ -98,10 +100,10 @@ internal static class RehearsalText
 
     private static ImmutableArray<string> Row(ExpectedAlert alert, Rehearsal rehearsal, bool sent)
     {
-        var own = rehearsal.Alerts.First(one => one.Rule.Name == alert.Rule.Name);
+        var actual = rehearsal.Alerts.First(fired => fired.Rule.Name == alert.Rule.Name);
         var when =
-            !sent ? $"fires from {Rehearsal.Clock(own.Fired)}"
-            : own.Sent is { } at ? $"sent at {Rehearsal.Clock(at)}"
+            !sent ? $"fires from {Rehearsal.Clock(actual.Fired)}"
+            : actual.Sent is { } at ? $"sent at {Rehearsal.Clock(at)}"
             : "not sent";
         return
         [

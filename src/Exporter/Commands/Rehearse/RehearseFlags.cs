@@ -68,9 +68,9 @@ internal sealed partial class RehearseFlags
                 "no cluster is named; choose the name under which it happens, such as --cluster=prod-z0-rehearsal"
             );
         }
-        else if (ClusterReader.ValidateName(cluster.Text) is { Length: > 0 } objection)
+        else if (ClusterReader.ValidateName(cluster.Text) is { Length: > 0 } error)
         {
-            values.Errors.Add($"{cluster.Origin} {objection}");
+            values.Errors.Add($"{cluster.Origin} {error}");
         }
         // Prometheus would merge the simulated series with those of a real cluster of the same name. Half of the real
         // members would then look down, or a real page would be lost.
@@ -83,7 +83,7 @@ internal sealed partial class RehearseFlags
                     + $"it where no real one is scraped"
             );
         }
-        var lasts = values.Read<TimeSpan?>(_duration, DurationText.Parse);
+        var duration = values.Read<TimeSpan?>(_duration, DurationText.Parse);
         var login = _login.Read(values);
         return values.Errors.Count > 0
             ? null
@@ -91,7 +91,7 @@ internal sealed partial class RehearseFlags
                 scenario!,
                 cluster!.Text,
                 alertmanager is null ? null : new(alertmanager) { Login = login, Timeout = TimeSpan.FromSeconds(3) },
-                lasts,
+                duration,
                 force
             );
     }

@@ -63,28 +63,25 @@ internal static class RehearseVerb
         public async Task<int> RunAsync(ServeOptions options, CancellationToken ct)
         {
             var config = plan.Alertmanager is { } named ? site.FindAlertmanager(named) : null;
-            if (config is not null && await FindProblemAsync(config, ct) is { } objection)
+            if (config is not null && await FindProblemAsync(config, ct) is { } problem)
             {
-                session.Fail(objection);
+                session.Fail(problem);
                 return ExitCodes.Failed;
             }
             var simulator = SimulationFlags.CreateOptions(_scenario);
             var horizon = plan.Duration > MinHorizon ? plan.Duration.Value : MinHorizon;
             var fired = await Forecast.PredictAsync(_scenario, simulator, plan.Cluster, site, horizon);
             var routes = AlertmanagerRouting.LoadShipped();
-            var foreseen = Expected(_ => true);
-            var duration = plan.Duration ?? GetDefaultDuration(foreseen);
+            var predicted = Expected(_ => true);
+            var duration = plan.Duration ?? GetDefaultDuration(predicted);
             var expected = Expected(at => at < duration);
 
-            var played = _scenario with
-            {
-                Steps = [.. _scenario.Steps.Where(step => step.At < duration)],
-            };
+            var played = _scenario with { Steps = [.. _scenario.Steps.Where(step => step.At < duration)] };
             await using var simulated = Simulation.Start(
                 [(played, simulator)],
                 IPAddress.Loopback,
                 firstPort: 0,
-                Say,
+                PrintStep,
                 plan.Cluster
             );
             Write(
@@ -93,7 +90,7 @@ internal static class RehearseVerb
                     played,
                     duration,
                     expected,
-                    [.. foreseen.Where(alert => alert.FiresAt >= duration)]
+                    [.. predicted.Where(alert => alert.FiresAt >= duration)]
                 )
             );
             return config is null
@@ -107,18 +104,19 @@ internal static class RehearseVerb
                     site.IsPage
                 );
 
-            void Say(string cluster, ScenarioStep step) => Write($"{Rehearsal.Clock(step.At)}  {step.Description}\n");
+            void PrintStep(string cluster, ScenarioStep step) =>
+                Write($"{Rehearsal.Clock(step.At)}  {step.Description}\n");
         }
 
         /// <summary>Returns a duration that covers all pages or, if there are none, all tickets and scenario
         /// steps.</summary>
-        private TimeSpan GetDefaultDuration(ImmutableArray<ExpectedAlert> foreseen)
+        private TimeSpan GetDefaultDuration(ImmutableArray<ExpectedAlert> predicted)
         {
-            var pages = foreseen
+            var pages = predicted
                 .Where(alert => site.IsPage(alert.Rule))
                 .Select(alert => alert.InhibitedBy is null ? alert.NotifiedAt : alert.FiresAt)
                 .ToList();
-            var tickets = foreseen.Select(alert => alert.FiresAt);
+            var tickets = predicted.Select(alert => alert.FiresAt);
             return (
                     pages.Count > 0
                         ? pages.Max()
@@ -167,8 +165,8 @@ internal static class RehearseVerb
             await rehearsal.RunAsync(_scenario.Name, duration, ct);
             await registry.StopAsync();
             Write(RehearsalText.Summary(rehearsal, expected, sent: true));
-            var isWhole = ct.IsCancellationRequested || rehearsal.HasSent(expected);
-            return rehearsal.Delivered && isWhole ? ExitCodes.Done : ExitCodes.Failed;
+            var isComplete = ct.IsCancellationRequested || rehearsal.HasSent(expected);
+            return rehearsal.Delivered && isComplete ? ExitCodes.Done : ExitCodes.Failed;
         }
 
         private async Task<int> ServeAsync(

@@ -29,7 +29,7 @@ internal static partial class DashboardsVerb
             "JSON that Grafana imports, or ConfigMaps that the side container of its chart finds (default: grafana). "
                 + "Example: --format=grafana-configmap"
         );
-        var folder = Flag.Text(
+        var directory = Flag.Text(
             "--output=DIR",
             "Write a file for each dashboard there, in place of stdout. Example: --output=/var/lib/grafana/dashboards"
         );
@@ -44,11 +44,11 @@ internal static partial class DashboardsVerb
 
             Exit code: 0 printed or written, 1 a file could not be written, 2 a flag is invalid.
             """,
-            [name, .. flags.All, folder],
+            [name, .. flags.All, directory],
             (values, session) =>
             {
                 var options = flags.Read(values);
-                var (chosen, target) = (values.Parse.GetValue(name), values.Parse.GetValue(folder));
+                var (chosen, target) = (values.Parse.GetValue(name), values.Parse.GetValue(directory));
                 if (chosen is not null && !Names.Contains(chosen))
                 {
                     values.Errors.Add(
@@ -65,38 +65,38 @@ internal static partial class DashboardsVerb
         );
     }
 
-    /// <param name="folder">The output directory; null to print to stdout.</param>
-    private static int Print(string[] names, ShippedOptions options, string? folder, AdminSession session)
+    /// <param name="directory">The output directory; null to print to stdout.</param>
+    private static int Print(string[] names, ShippedOptions options, string? directory, AdminSession session)
     {
         var texts = names.ToDictionary(
             name => options.Kubernetes is null ? $"{name}.json" : $"clustermgr-dashboard-{name}.yaml",
             name => Render(name, options)
         );
-        if (folder is null)
+        if (directory is null)
         {
             session.Out.Write(string.Join("---\n", texts.Values));
             return ExitCodes.Done;
         }
         try
         {
-            if (Path.GetDirectoryName(Path.GetFullPath(folder)) is { } parent && !Directory.Exists(parent))
+            if (Path.GetDirectoryName(Path.GetFullPath(directory)) is { } parent && !Directory.Exists(parent))
             {
-                session.WriteError($"--output {folder}: there is no directory {parent}");
+                session.WriteError($"--output {directory}: there is no directory {parent}");
                 return ExitCodes.Failed;
             }
-            Directory.CreateDirectory(folder);
+            Directory.CreateDirectory(directory);
             foreach (var (file, text) in texts)
             {
-                File.WriteAllText(Path.Combine(folder, file), text);
+                File.WriteAllText(Path.Combine(directory, file), text);
             }
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            var advice = e is UnauthorizedAccessException ? "; name a directory that this user may write to" : "";
-            session.WriteError($"--output {folder}: {e.Message.TrimEnd('.')}{advice}");
+            var hint = e is UnauthorizedAccessException ? "; name a directory that this user may write to" : "";
+            session.WriteError($"--output {directory}: {e.Message.TrimEnd('.')}{hint}");
             return ExitCodes.Failed;
         }
-        session.WriteError($"written to {folder}: {string.Join(", ", texts.Keys)}");
+        session.WriteError($"written to {directory}: {string.Join(", ", texts.Keys)}");
         return ExitCodes.Done;
     }
 
@@ -149,17 +149,17 @@ internal static partial class DashboardsVerb
     /// removed first, because one severity's new name may be another's old name.</summary>
     private static void Rename(JsonObject mapping, IReadOnlyDictionary<string, string> severities)
     {
-        var looks = severities
+        var entries = severities
             .Where(severity =>
-                mapping[severity.Key] is JsonObject look && look["text"]?.GetValue<string>() == severity.Key
+                mapping[severity.Key] is JsonObject style && style["text"]?.GetValue<string>() == severity.Key
             )
-            .Select(severity => (severity.Key, severity.Value, Evaluate: (JsonObject)mapping[severity.Key]!))
+            .Select(severity => (severity.Key, severity.Value, Style: (JsonObject)mapping[severity.Key]!))
             .ToList();
-        looks.ForEach(one => mapping.Remove(one.Key));
-        foreach (var (_, severity, look) in looks)
+        entries.ForEach(entry => mapping.Remove(entry.Key));
+        foreach (var (_, severity, style) in entries)
         {
-            look["text"] = severity;
-            mapping[severity] = look;
+            style["text"] = severity;
+            mapping[severity] = style;
         }
     }
 

@@ -201,9 +201,9 @@ internal static class RulesVerb
             (key, value) = ("seconds", (hours * 3600).ToString(CultureInfo.InvariantCulture));
         }
         var thresholds = RuleThresholds.All.Where(threshold => threshold.Alert == alert).ToList();
-        if (thresholds.Find(one => one.Name == key) is not { } threshold)
+        if (thresholds.Find(candidate => candidate.Name == key) is not { } threshold)
         {
-            string[] known = ["for", "keep_firing_for", "severity", .. thresholds.Select(one => one.Name)];
+            string[] known = ["for", "keep_firing_for", "severity", .. thresholds.Select(candidate => candidate.Name)];
             values.Errors.Add(
                 $"--set {Quoted.From(set)}: {alert} has no {Quoted.From(key)}{WordSuggestion.Hint(key, known)}"
             );

@@ -18,17 +18,17 @@ internal sealed partial class SelectorText(string plain)
             var inner = text.Trim() is ['{', .. var within, '}'] ? within : text.Trim();
             // The matches are contiguous (\G), so their lengths add up to the whole text only if all of it is valid.
             var matchers = Matcher().Matches(inner).Select(matcher => matcher.Value).ToList();
-            if (matchers.Count == 0 || matchers.Sum(one => one.Length) != inner.Length)
+            if (matchers.Count == 0 || matchers.Sum(matcher => matcher.Length) != inner.Length)
             {
                 error =
                     $" is {Quoted.From(text)}; write matchers as in PromQL, their values without quotes, backslashes, "
                     + "braces, %, colons and number signs: --selector='job=\"clustermgr\"'";
                 return null;
             }
-            matchers = matchers.ConvertAll(one => one.Trim(' ', ','));
+            matchers = matchers.ConvertAll(matcher => matcher.Trim(' ', ','));
             all.RemoveAll(old =>
                 Equality().Match(old) is { Success: true } label
-                && matchers.Exists(one => Equality().Match(one).Value == label.Value)
+                && matchers.Exists(matcher => Equality().Match(matcher).Value == label.Value)
             );
             all.AddRange(matchers);
         }

@@ -11,10 +11,10 @@ internal static class BindFailure
     {
         // The failed address is available only in the exception's message.
         var listen =
-            all.FirstOrDefault(one => failure.Message.Contains($"{one}", StringComparison.Ordinal))
-            ?? all.FirstOrDefault(one =>
-                one.EndPoints.Any(point => failure.Message.Contains($"{point}", StringComparison.Ordinal))
-                || (one.SocketPath is { } socket && failure.Message.Contains(socket, StringComparison.Ordinal))
+            all.FirstOrDefault(candidate => failure.Message.Contains($"{candidate}", StringComparison.Ordinal))
+            ?? all.FirstOrDefault(candidate =>
+                candidate.EndPoints.Any(point => failure.Message.Contains($"{point}", StringComparison.Ordinal))
+                || (candidate.SocketPath is { } socket && failure.Message.Contains(socket, StringComparison.Ordinal))
             )
             ?? all[0];
         var address = all.Count == 1 || failure is IOException ? listen.ToString() : string.Join(" or ", all);

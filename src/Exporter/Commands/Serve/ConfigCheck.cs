@@ -58,7 +58,7 @@ internal static class ConfigCheck
         if (result.Alerting is { } alerting)
         {
             output.WriteLine(
-                $"  sends alerts to {string.Join(", ", alerting.Alertmanagers.Select(one => one.Url))} "
+                $"  sends alerts to {string.Join(", ", alerting.Alertmanagers.Select(alertmanager => alertmanager.Url))} "
                     + (
                         alerting.SendAlways
                             ? "always"

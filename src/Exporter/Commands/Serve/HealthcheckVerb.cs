@@ -41,11 +41,11 @@ internal static class HealthcheckVerb
             (values, session) =>
             {
                 var json = output.Json(values);
-                var asked = values.Parse.GetValue(url) ?? FindUrl(ReadArguments(), session.Environment);
-                var address = ExporterAddress.Parse(asked, out var wrong);
+                var target = values.Parse.GetValue(url) ?? FindUrl(ReadArguments(), session.Environment);
+                var address = ExporterAddress.Parse(target, out var error);
                 if (address is null)
                 {
-                    values.Errors.Add($"--url {wrong}");
+                    values.Errors.Add($"--url {error}");
                 }
                 TlsOptions? tls = null;
                 try
@@ -59,14 +59,14 @@ internal static class HealthcheckVerb
                 }
                 return async ct =>
                 {
-                    var (ready, said) = await AskAsync(address! with { Tls = tls }, ct);
+                    var (ready, message) = await CheckAsync(address! with { Tls = tls }, ct);
                     if (json)
                     {
-                        session.Out.Write(CommandJson.Format(new HealthDocument($"{address.Url}", ready, said)));
+                        session.Out.Write(CommandJson.Format(new HealthDocument($"{address.Url}", ready, message)));
                     }
                     else
                     {
-                        (ready ? session.Out : session.Error).WriteLine(said);
+                        (ready ? session.Out : session.Error).WriteLine(message);
                     }
                     return ready ? ExitCodes.Done : ExitCodes.Failed;
                 };
@@ -93,8 +93,8 @@ internal static class HealthcheckVerb
         return $"http{(hasTls ? "s" : "")}://{host}{listen[colon..]}{prefix?.TrimEnd('/')}";
 
         string? Find(string flag) =>
-            arguments.FirstOrDefault(one => one.StartsWith($"{flag}=", StringComparison.Ordinal))?[(flag.Length + 1)..]
-            ?? arguments.SkipWhile(one => one != flag).Skip(1).FirstOrDefault()
+            arguments.FirstOrDefault(arg => arg.StartsWith($"{flag}=", StringComparison.Ordinal))?[(flag.Length + 1)..]
+            ?? arguments.SkipWhile(arg => arg != flag).Skip(1).FirstOrDefault()
             ?? (environment.GetValueOrDefault(EnvironmentNames.GetName(flag)) is { Length: > 0 } value ? value : null);
     }
 
@@ -115,7 +115,7 @@ internal static class HealthcheckVerb
         }
     }
 
-    private static async Task<(bool Ready, string Said)> AskAsync(ExporterAddress address, CancellationToken ct)
+    private static async Task<(bool Ready, string Said)> CheckAsync(ExporterAddress address, CancellationToken ct)
     {
         using var http = address.Connect(RequestTimeout, MaxBytes);
         try
@@ -125,12 +125,12 @@ internal static class HealthcheckVerb
             {
                 return (true, "ready");
             }
-            var said = TextSanitizer.Clean((await answer.Content.ReadAsStringAsync(ct)).Trim());
+            var message = TextSanitizer.Clean((await answer.Content.ReadAsStringAsync(ct)).Trim());
             return (
                 false,
                 answer.StatusCode == HttpStatusCode.Unauthorized
                     ? "not known: it asks for a password; serve with --web.health-without-auth"
-                    : $"not ready: {(int)answer.StatusCode} {said}"
+                    : $"not ready: {(int)answer.StatusCode} {message}"
             );
         }
         catch (Exception e) when (address.DescribeFailure(e, RequestTimeout, "--tls.ca-file") is { } reason)

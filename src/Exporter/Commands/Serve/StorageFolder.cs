@@ -8,7 +8,7 @@ internal static partial class StorageFolder
 {
     /// <summary>AT_FDCWD, STATX_UID, sizeof(struct statx) and the offset of stx_uid; the same on every
     /// architecture.</summary>
-    private const int WorkingFolder = -100,
+    private const int WorkingDirectory = -100,
         OwnerMask = 8,
         StatSize = 256,
         OwnerOffset = 20;
@@ -30,11 +30,11 @@ internal static partial class StorageFolder
         }
     }
 
-    private static string Explain(string folder, Exception e)
+    private static string Explain(string directory, Exception e)
     {
-        var (name, user) = (ShellText.Quote(folder), FindOwner("/proc/self"));
-        return !Directory.Exists(folder) ? $"is not a directory; make it: mkdir -p {name}"
-            : e is UnauthorizedAccessException && user is not null && FindOwner(folder) is { } owner && owner != user
+        var (name, user) = (ShellText.Quote(directory), FindOwner("/proc/self"));
+        return !Directory.Exists(directory) ? $"is not a directory; make it: mkdir -p {name}"
+            : e is UnauthorizedAccessException && user is not null && FindOwner(directory) is { } owner && owner != user
                 ? $"belongs to user {owner}, and this program runs as user {user}; as root: chown {user} {name}"
             : $"cannot be written to: {TextSanitizer.Clean(e.Message)}";
     }
@@ -42,12 +42,12 @@ internal static partial class StorageFolder
     private static uint? FindOwner(string path)
     {
         var stat = new byte[StatSize];
-        return OperatingSystem.IsLinux() && GetStat(WorkingFolder, path, 0, OwnerMask, stat) == 0
+        return OperatingSystem.IsLinux() && GetStat(WorkingDirectory, path, 0, OwnerMask, stat) == 0
             ? BinaryPrimitives.ReadUInt32LittleEndian(stat.AsSpan(OwnerOffset))
             : null;
     }
 
     [LibraryImport("libc", EntryPoint = "statx", StringMarshalling = StringMarshalling.Utf8)]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static partial int GetStat(int folder, string path, int flags, uint mask, byte[] stat);
+    private static partial int GetStat(int directory, string path, int flags, uint mask, byte[] stat);
 }

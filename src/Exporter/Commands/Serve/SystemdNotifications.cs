@@ -14,7 +14,7 @@ internal sealed class SystemdNotifications(
 ) : IAsyncDisposable
 {
     /// <summary>Watchdog pings per WatchdogSec interval, so that one or two late pings do no harm.</summary>
-    private const int SignsPerInterval = 4;
+    private const int PingsPerInterval = 4;
 
     private readonly CancellationTokenSource _stopped = new();
     private Task _watchdog = Task.CompletedTask;
@@ -39,7 +39,7 @@ internal sealed class SystemdNotifications(
         NotifyReady();
         if (watchdog is { } due && notifier.IsEnabled)
         {
-            _watchdog = RunWatchdogAsync(due / SignsPerInterval, polls);
+            _watchdog = RunWatchdogAsync(due / PingsPerInterval, polls);
         }
     }
 

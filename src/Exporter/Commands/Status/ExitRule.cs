@@ -21,7 +21,7 @@ internal readonly record struct ExitRule(
     /// state.</summary>
     public int GetCode(IEnumerable<IClusterReport> reports) => reports.Max(GetCode);
 
-    public int GetCode(IClusterReport report) => GetCode(Judge(report));
+    public int GetCode(IClusterReport report) => GetCode(GetState(report));
 
     private int GetCode(ClusterState state) =>
         ForNagios
@@ -33,10 +33,10 @@ internal readonly record struct ExitRule(
                 _ => ExitCodes.Findings,
             };
 
-    private ClusterState Judge(IClusterReport report)
+    private ClusterState GetState(IClusterReport report)
     {
-        var asksRemoval = report.Impact is not null || report.IsImpactUnknown;
-        if (report.Kind == VerdictKind.Unknown && (asksRemoval || !OnlyFiring))
+        var simulatesRemoval = report.Impact is not null || report.IsImpactUnknown;
+        if (report.Kind == VerdictKind.Unknown && (simulatesRemoval || !OnlyFiring))
         {
             return ClusterState.Unknown;
         }

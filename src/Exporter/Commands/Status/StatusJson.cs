@@ -47,7 +47,7 @@ internal sealed class StatusCluster : ClusterDetail
         page.Evaluated is { } alerts
             ? page with
             {
-                Evaluated = alerts with { Alerts = [.. alerts.Alerts.Select(one => one with { FiresAt = null })] },
+                Evaluated = alerts with { Alerts = [.. alerts.Alerts.Select(alert => alert with { FiresAt = null })] },
             }
             : page;
 

@@ -64,7 +64,7 @@ internal sealed class StatusPoll(
         using var view = new ClusterView(cluster, config, transport(cluster), _collectors, time, _ => { })
         {
             AssumesPeersDown = false,
-            AskExporterAsync = async (asked, stop) => Exporter is null ? null : await Exporter.AskAsync(asked, stop),
+            AskExporterAsync = async (target, stop) => Exporter is null ? null : await Exporter.AskAsync(target, stop),
         };
         // The deadline allows one timeout for the parallel /stat requests, one per member for a read that fails over
         // through all members, and one spare.
@@ -87,14 +87,14 @@ internal sealed class StatusPoll(
 
         _progress[cluster.Name] = collector.State.Snapshot.Disks.Progress;
         for (
-            var look = 1;
-            look < MaxPolls
+            var round = 1;
+            round < MaxPolls
                 && (
                     !collector.State.Analysis.CanDecide
                     || Handicaps.IsAnyInTransition(collector.State.Analysis)
-                    || (look == 1 && ForeignMembers.DescribeDoubt(collector.State.Snapshot) is not null)
+                    || (round == 1 && ForeignMembers.DescribeDoubt(collector.State.Snapshot) is not null)
                 );
-            look++
+            round++
         )
         {
             // Poll again to rule out transient effects. Members may merely spell the leader's address differently,
@@ -116,7 +116,7 @@ internal sealed class StatusPoll(
                 .. new[]
                 {
                     ForeignMembers.DescribeDoubt(analysis.Snapshot),
-                    DescribeStock(analysis.Snapshot),
+                    DescribeUnknownAllocatable(analysis.Snapshot),
                 }.OfType<string>(),
             ]
         );
@@ -134,7 +134,7 @@ internal sealed class StatusPoll(
         }
     }
 
-    private static string? DescribeStock(ClusterSnapshot snapshot) =>
+    private static string? DescribeUnknownAllocatable(ClusterSnapshot snapshot) =>
         snapshot.VolumeStock?.IsUndecided(snapshot.CodeModes) is true
             ? "whether clients get a volume is unknown: the newest ones cannot be allocated, and there was no time to "
                 + "read all; a running exporter reads on"

@@ -72,15 +72,15 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
                 "whether enough hosts would remain for writes is not known: the disks or code modes cannot be read"
             );
         }
-        foreach (var unseen in impact.Unmatched)
+        foreach (var unmatched in impact.Unmatched)
         {
-            if (_registered.Contains(unseen))
+            if (_registered.Contains(unmatched))
             {
-                Remarks.Add($"no unit of any volume is on {unseen}");
+                Remarks.Add($"no unit of any volume is on {unmatched}");
             }
             else
             {
-                Notes.Add($"no unit of any volume is on {unseen}, and it is not registered: is it misspelled?");
+                Notes.Add($"no unit of any volume is on {unmatched}, and it is not registered: is it misspelled?");
             }
         }
         if (impact.UnknownCodeMode > 0)
@@ -111,23 +111,23 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
                 .Select(address => address[..Math.Max(0, address.LastIndexOf(':'))])
         );
         _registered.UnionWith(disks.Select(disk => $"disk {disk.Id}"));
-        List<string> gone =
+        List<string> removedHosts =
         [
             .. removal.Hosts.SelectMany(FindHost),
             .. removal.Idcs.SelectMany(FindIdc),
             .. removal.Racks.SelectMany(FindRack),
         ];
-        var names = gone.Select(RemovalImpact.NormalizeHost).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        var names = removedHosts.Select(RemovalImpact.NormalizeHost).ToHashSet(StringComparer.OrdinalIgnoreCase);
         return (
-            new(analysis, gone, removal.Disks),
+            new(analysis, removedHosts, removal.Disks),
             [
                 .. removal.Disks,
                 .. disks.Where(disk => names.Contains(RemovalImpact.NormalizeHost(disk.Host))).Select(disk => disk.Id),
             ]
         );
 
-        IEnumerable<string> FindHost(string asked) =>
-            blobnodes.Select(host => host.Url).Where(url => RemovalImpact.IsHost(url, asked)).DefaultIfEmpty(asked);
+        IEnumerable<string> FindHost(string name) =>
+            blobnodes.Select(host => host.Url).Where(url => RemovalImpact.IsHost(url, name)).DefaultIfEmpty(name);
 
         IEnumerable<string> FindIdc(string idc) =>
             Require(idc, [.. blobnodes.Where(host => host.Idc == idc).Select(host => host.Url)]);

@@ -3,7 +3,7 @@ namespace ClustermgrExporter.Commands.Status;
 /// <summary>Renders the output of status, once or repeatedly for --watch.</summary>
 /// <param name="terminal">Returns the terminal size, or null if stdout is not a terminal.</param>
 internal sealed class StatusScreen(
-    StatusOptions view,
+    StatusOptions options,
     Func<(int Columns, int Lines)?> terminal,
     IReadOnlyDictionary<string, string> environment
 )
@@ -20,23 +20,25 @@ internal sealed class StatusScreen(
     {
         var size = terminal();
         var before = _before;
-        _before = reports = [.. reports.Select(report => report is StatusReport look ? WithStartTimes(look) : report)];
-        if (view.Json)
+        _before = reports = [
+            .. reports.Select(report => report is StatusReport polled ? WithStartTimes(polled) : report),
+        ];
+        if (options.Json)
         {
-            return StatusJson.Format(reports, view.Exit, indented: view.Watch is null);
+            return StatusJson.Format(reports, options.Exit, indented: options.Watch is null);
         }
-        var format = TerminalFormat.FromEnvironment(size?.Columns, view.Colour, environment) with
+        var format = TerminalFormat.FromEnvironment(size?.Columns, options.Colour, environment) with
         {
-            KeepsColumns = view.Wide,
+            KeepsColumns = options.Wide,
         };
         var text = StatusText.Format(
             reports,
             format,
             before,
-            watched: view.Watch is not null,
-            brief: reports.Length > 1 && !view.Wide && !view.Volumes
+            watched: options.Watch is not null,
+            brief: reports.Length > 1 && !options.Wide && !options.Volumes
         );
-        if (view.Watch is null)
+        if (options.Watch is null)
         {
             return text;
         }
@@ -62,7 +64,7 @@ internal sealed class StatusScreen(
     private StatusReport WithStartTimes(StatusReport report)
     {
         var before = _before?.OfType<StatusReport>().FirstOrDefault(other => other.Cluster == report.Cluster);
-        if (report.Page.Evaluated is not { } alerts || view.Watch is null)
+        if (report.Page.Evaluated is not { } alerts || options.Watch is null)
         {
             return report;
         }
@@ -70,7 +72,7 @@ internal sealed class StatusScreen(
             alert => (alert.Name, alert.Severity, alert.Key),
             alert => alert.Since
         );
-        var told = alerts.Alerts.Select(alert =>
+        var updated = alerts.Alerts.Select(alert =>
             alert with
             {
                 Since =
@@ -79,6 +81,6 @@ internal sealed class StatusScreen(
                     : alert.Since,
             }
         );
-        return report with { Page = report.Page with { Evaluated = alerts with { Alerts = [.. told] } } };
+        return report with { Page = report.Page with { Evaluated = alerts with { Alerts = [.. updated] } } };
     }
 }

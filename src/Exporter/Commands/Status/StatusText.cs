@@ -44,23 +44,23 @@ internal static class StatusText
     {
         var essentials = whole.FindTable(StatusDocument.Essentials)!;
         var notes = essentials.Rows.Where(row => row.Cells[0].Text == StatusDocument.Note);
-        var wrong = whole.Tables.TakeWhile(grid => grid.Name != StatusDocument.Essentials);
-        return whole with { Tables = [.. wrong, essentials with { Rows = [.. notes] }] };
+        var problems = whole.Tables.TakeWhile(grid => grid.Name != StatusDocument.Essentials);
+        return whole with { Tables = [.. problems, essentials with { Rows = [.. notes] }] };
     }
 
     private static string Counts(List<IClusterReport> reports)
     {
         var unknown = reports.Count(report => report.Kind == VerdictKind.Unknown);
-        var well = reports.Where(report => report.Kind == VerdictKind.Healthy).ToList();
-        var healthy = well.Count(report => report.Gap is null);
+        var withoutFindings = reports.Where(report => report.Kind == VerdictKind.Healthy).ToList();
+        var healthy = withoutFindings.Count(report => report.Gap is null);
         var parts = new (int Count, string Words)[]
         {
             (unknown, "cannot be judged"),
-            (reports.Count - unknown - well.Count, "not healthy"),
-            (well.Count - healthy, "with nothing wrong in a one-off check"),
+            (reports.Count - unknown - withoutFindings.Count, "not healthy"),
+            (withoutFindings.Count - healthy, "with nothing wrong in a one-off check"),
             (healthy, "healthy"),
         };
-        var told = parts.Where(part => part.Count > 0).Select(part => $"{part.Count} {part.Words}");
-        return $"{Pluralizer.Count(reports.Count, "cluster")}: {string.Join(", ", told)}\n";
+        var counts = parts.Where(part => part.Count > 0).Select(part => $"{part.Count} {part.Words}");
+        return $"{Pluralizer.Count(reports.Count, "cluster")}: {string.Join(", ", counts)}\n";
     }
 }

@@ -31,8 +31,8 @@ internal static class StatusVerb
             (values, session) =>
             {
                 var loaded = clusters.Load(values);
-                var view = flags.Read(values, loaded.Config?.Links.Exporter);
-                values.UsageCode = view.Exit.Unknown;
+                var options = flags.Read(values, loaded.Config?.Links.Exporter);
+                values.UsageCode = options.Exit.Unknown;
                 return async ct =>
                 {
                     // Log only internal errors: the report already shows the cluster problems that serve would log.
@@ -40,23 +40,23 @@ internal static class StatusVerb
                     try
                     {
                         var config = await ClusterFlags.ResolveAsync(loaded, session, strict: false, ct);
-                        return await PollAsync(config!, view, session, log, ct);
+                        return await PollAsync(config!, options, session, log, ct);
                     }
                     catch (InvalidDataException e)
                     {
                         session.Fail(e.Message);
-                        return view.Exit.Unknown;
+                        return options.Exit.Unknown;
                     }
                     catch (OperationCanceledException) when (ct.IsCancellationRequested)
                     {
                         ProgramConsole.Error.WriteLine("stopped before every member had answered");
-                        return view.Exit.Unknown;
+                        return options.Exit.Unknown;
                     }
                     catch (Exception e) when (e is not OutputLostException)
                     {
                         // An unhandled exception would exit with 1, which means that the cluster is unhealthy.
                         log.Error(e, "a bug in this program; please report it");
-                        return view.Exit.Unknown;
+                        return options.Exit.Unknown;
                     }
                 };
             }
@@ -66,22 +66,22 @@ internal static class StatusVerb
     /// <summary>Polls and prints once, or repeatedly with --watch. Returns the exit code for the last report.</summary>
     private static async Task<int> PollAsync(
         ExporterConfig config,
-        StatusOptions view,
+        StatusOptions options,
         AdminSession session,
         Logger log,
         CancellationToken ct
     )
     {
-        var screen = new StatusScreen(view, ProgramConsole.Size, session.Environment);
+        var screen = new StatusScreen(options, ProgramConsole.Size, session.Environment);
         var poll = new StatusPoll(config, session.CreateReadTransport, session.Time, log)
         {
             Exporter = new(
-                view.Exporter
-                    ?? (view.AsksLocalExporter && session.LocalExporter is { } local ? new(local, null) : null),
+                options.Exporter
+                    ?? (options.AsksLocalExporter && session.LocalExporter is { } local ? new(local, null) : null),
                 session
             ),
-            Volumes = view.ScansAll,
-            SimulatedRemoval = view.SimulatedRemoval,
+            Volumes = options.ScansAll,
+            SimulatedRemoval = options.SimulatedRemoval,
             Progress = text => ProgramConsole.Error.WriteLine(text),
         };
         int? last = null;
@@ -89,18 +89,18 @@ internal static class StatusVerb
         {
             while (true)
             {
-                var (told, looks) = await AskAsync(config, view, PollAsync, ct);
+                var (exporterAlerts, polled) = await FetchAsync(config, options, PollAsync, ct);
                 IClusterReport[] reports =
                 [
                     .. config.Clusters.Select(cluster =>
-                        looks.TryGetValue(cluster.Name, out var look)
-                            ? AddAlerts(look, told?.ForCluster(cluster.Name))
-                            : (IClusterReport)told!.Reports[cluster.Name]
+                        polled.TryGetValue(cluster.Name, out var report)
+                            ? AddAlerts(report, exporterAlerts?.ForCluster(cluster.Name))
+                            : (IClusterReport)exporterAlerts!.Reports[cluster.Name]
                     ),
                 ];
                 ProgramConsole.Out.Write(screen.Next(reports));
-                last = view.Exit.GetCode(reports);
-                if (view.Watch is not { } interval)
+                last = options.Exit.GetCode(reports);
+                if (options.Watch is not { } interval)
                 {
                     return last.Value;
                 }
@@ -113,12 +113,12 @@ internal static class StatusVerb
         }
 
         Task<IReadOnlyDictionary<string, StatusReport>> PollAsync(
-            ImmutableArray<ClusterConfig> asked,
+            ImmutableArray<ClusterConfig> targets,
             CancellationToken stop
         ) =>
             SlowWork.TellAsync(
-                poll.PollAsync(asked.Contains, stop),
-                $"asking {Pluralizer.Count(asked.Sum(cluster => cluster.Members.Length), "member")} …",
+                poll.PollAsync(targets.Contains, stop),
+                $"asking {Pluralizer.Count(targets.Sum(cluster => cluster.Members.Length), "member")} …",
                 last is null && ProgramConsole.Size() is not null ? ProgramConsole.Error.WriteLine : _ => { },
                 TimeProvider.System
             );
@@ -126,34 +126,37 @@ internal static class StatusVerb
 
     /// <summary>Queries the exporter, then polls the clusters that it has no report for. If the exporter is slow,
     /// polling starts in parallel, because a Nagios check times out after ten seconds.</summary>
-    private static async Task<(ExporterAlerts? Told, IReadOnlyDictionary<string, StatusReport> Looks)> AskAsync(
+    private static async Task<(ExporterAlerts? Alerts, IReadOnlyDictionary<string, StatusReport> Polled)> FetchAsync(
         ExporterConfig config,
-        StatusOptions view,
+        StatusOptions options,
         Func<ImmutableArray<ClusterConfig>, CancellationToken, Task<IReadOnlyDictionary<string, StatusReport>>> poll,
         CancellationToken ct
     )
     {
-        if (view.Exporter is not { } exporter)
+        if (options.Exporter is not { } exporter)
         {
             return (null, await poll(config.Clusters, ct));
         }
-        var asking = ExporterAlerts.FetchAsync(
+        var fetching = ExporterAlerts.FetchAsync(
             exporter,
             config.PageSeverities,
-            view.Scans ? [] : config.Clusters.Select(cluster => cluster.Name),
+            options.Scans ? [] : config.Clusters.Select(cluster => cluster.Name),
             ct
         );
-        using var needless = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        var isQuick = await Task.WhenAny(asking, Task.Delay(ExporterAnswersWithin, ct)) == asking;
-        var meanwhile = isQuick ? null : poll(config.Clusters, needless.Token);
-        var told = await asking;
-        if (meanwhile is not null && told.Reports.Count == 0)
+        using var cancelPolling = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        var isQuick = await Task.WhenAny(fetching, Task.Delay(ExporterAnswersWithin, ct)) == fetching;
+        var meanwhile = isQuick ? null : poll(config.Clusters, cancelPolling.Token);
+        var exporterAlerts = await fetching;
+        if (meanwhile is not null && exporterAlerts.Reports.Count == 0)
         {
-            return (told, await meanwhile);
+            return (exporterAlerts, await meanwhile);
         }
-        await needless.CancelAsync();
+        await cancelPolling.CancelAsync();
         await (meanwhile ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        return (told, await poll(config.Clusters.RemoveAll(cluster => told.Reports.ContainsKey(cluster.Name)), ct));
+        return (
+            exporterAlerts,
+            await poll(config.Clusters.RemoveAll(cluster => exporterAlerts.Reports.ContainsKey(cluster.Name)), ct)
+        );
     }
 
     private static StatusReport AddAlerts(StatusReport report, ExporterAlerts? alerts) =>
