@@ -105,7 +105,7 @@ public sealed class ManualClock(DateTimeOffset start) : TimeProvider
     public async Task Delay(TimeSpan by, CancellationToken ct)
     {
         var done = new TaskCompletionSource();
-        await using var timer = CreateTimer(_ => done.TrySetResult(), null, by, Timeout.InfiniteTimeSpan);
+        await using var timer = Schedule(by, () => done.TrySetResult());
         await using var cancelled = ct.UnsafeRegister(_ => done.TrySetCanceled(ct), null);
         await done.Task;
     }
@@ -135,13 +135,7 @@ public sealed class ManualClock(DateTimeOffset start) : TimeProvider
             return true;
         }
 
-        public void Dispose()
-        {
-            lock (clock._gate)
-            {
-                Due = null;
-            }
-        }
+        public void Dispose() => Change(Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
 
         public ValueTask DisposeAsync()
         {

@@ -126,10 +126,6 @@ public static class MemberActions
     public static void SetReadOnly(this SimulatedCluster cluster, ulong member, bool readOnly) =>
         cluster.UpdateMember(member, m => m.ReadOnly = readOnly);
 
-    /// <summary>Shifts the member's clock, which changes when the member considers heartbeats expired.</summary>
-    public static void SkewClock(this SimulatedCluster cluster, ulong member, TimeSpan ahead) =>
-        cluster.UpdateMember(member, m => m.ClockSkew = ahead);
-
     /// <summary>Keeps the member's raft log this many entries behind the leader's.</summary>
     public static void Lag(this SimulatedCluster cluster, ulong member, ulong entries) =>
         cluster.UpdateMember(member, m => m.LagEntries = entries);

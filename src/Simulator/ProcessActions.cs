@@ -75,34 +75,30 @@ public static class ProcessActions
         || (state.Firewall == Firewall.Reject && service.Name != SimulatedAccess.Service);
 
     /// <summary>Builds a blobnode's response to GET /stat, which lists the disks that it has loaded.</summary>
-    internal static SimulatedAnswer ListLoadedDisks(this SimulationState state, SimulatedService blobnode) =>
-        SimulatedAnswer.Json(
-            new JsonArray([
-                .. state
-                    .Inventory.Disks.Where(disk =>
-                        disk.Host.Url == blobnode.Host
-                        && disk is { UnmountedAt: null, Status: < SimulatedDiskStatus.Repaired }
-                    )
-                    .Select(disk => new JsonObject
-                    {
-                        ["cluster_id"] = state.Options.ClusterId,
-                        ["host"] = blobnode.Host,
-                        ["path"] = disk.Path,
-                        ["status"] = (int)(
-                            disk.Device.Fault == DiskFault.Failing ? SimulatedDiskStatus.Broken : disk.Status
-                        ),
-                        ["disk_id"] = disk.Id,
-                    }),
-            ])
-        );
+    internal static SimulatedAnswer ListLoadedDisks(this SimulationState state, SimulatedService blobnode)
+    {
+        var disks = state
+            .GetMountedDisks(blobnode)
+            .Where(disk => disk.Status < SimulatedDiskStatus.Repaired)
+            .Select(disk => new JsonObject
+            {
+                ["cluster_id"] = state.Options.ClusterId,
+                ["host"] = blobnode.Host,
+                ["path"] = disk.Path,
+                ["status"] = (int)(disk.Device.Fault == DiskFault.Failing ? SimulatedDiskStatus.Broken : disk.Status),
+                ["disk_id"] = disk.Id,
+            });
+        return SimulatedAnswer.Json(new JsonArray([.. disks]));
+    }
+
+    private static IEnumerable<Disk> GetMountedDisks(this SimulationState state, SimulatedService blobnode) =>
+        state.Inventory.Disks.Where(disk => disk.Host.Url == blobnode.Host && disk.UnmountedAt is null);
 
     /// <summary>Builds a blobnode's response to GET /metrics. A repaired disk keeps its series.</summary>
     internal static SimulatedAnswer ListMetrics(this SimulationState state, SimulatedService blobnode)
     {
         var text = new StringBuilder();
-        foreach (
-            var disk in state.Inventory.Disks.Where(disk => disk.Host.Url == blobnode.Host && disk.UnmountedAt is null)
-        )
+        foreach (var disk in state.GetMountedDisks(blobnode))
         {
             var labels = $"cluster_id=\"{state.Options.ClusterId}\",disk_id=\"{disk.Id}\"";
             disk.Device.WriteMetrics(text, labels, blobnode.Host, state.Now);

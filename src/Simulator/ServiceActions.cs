@@ -25,11 +25,6 @@ public static class ServiceActions
     public static void SetRepairStalled(this SimulatedCluster cluster, bool stalled) =>
         cluster.Update(() => cluster.State.Scheduler.Stalled = stalled);
 
-    /// <summary>Sets whether proxies hold on to their active volumes, whose units a disk drop then cannot
-    /// move.</summary>
-    public static void SetVolumesHeld(this SimulatedCluster cluster, bool areHeld) =>
-        cluster.Update(() => cluster.State.Volumes.AreHeld = areHeld);
-
     public static void SetRepairErrors(this SimulatedCluster cluster, double perSecond) =>
         cluster.Update(() => cluster.State.Scheduler.ErrorsPerSecond = perSecond);
 

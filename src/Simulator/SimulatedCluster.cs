@@ -7,7 +7,7 @@ public sealed class SimulatedCluster : IDisposable
     private const ulong LatencyStream = 10;
 
     private readonly Lock _gate = new();
-    private readonly TimeProvider _clock;
+
     private readonly Router _router;
     private readonly List<PendingRequest> _open = [];
     private readonly List<Action> _callbacks = [];
@@ -20,7 +20,7 @@ public sealed class SimulatedCluster : IDisposable
     public SimulatedCluster(SimulatorOptions options, TimeProvider clock)
     {
         Options = options;
-        _clock = clock;
+        Clock = clock;
         StartedAt = clock.GetUtcNow();
         State = new SimulationState(options, StartedAt);
         Latency = State.CreateRandom(LatencyStream);
@@ -43,7 +43,7 @@ public sealed class SimulatedCluster : IDisposable
     /// <summary>The number of blobs that clients have written and not deleted.</summary>
     public int StoredBlobs => Update(() => State.Access.BlobCount);
 
-    public TimeSpan Age => _clock.GetUtcNow() - StartedAt;
+    public TimeSpan Age => Clock.GetUtcNow() - StartedAt;
 
     /// <summary>All members in the order in which they were added, including removed members whose id was not
     /// reused.</summary>
@@ -85,7 +85,7 @@ public sealed class SimulatedCluster : IDisposable
 
     internal RandomSource Latency { get; }
 
-    internal TimeProvider Clock => _clock;
+    internal TimeProvider Clock { get; }
 
     /// <summary>Handles a request as the member would: at once, after a simulated delay, or never (until
     /// cancelled).</summary>
@@ -180,7 +180,7 @@ public sealed class SimulatedCluster : IDisposable
         Action[] after;
         lock (_gate)
         {
-            var now = _clock.GetUtcNow();
+            var now = Clock.GetUtcNow();
             while (State.Clock.Step(now))
             {
                 AnswerOpen();
@@ -195,7 +195,7 @@ public sealed class SimulatedCluster : IDisposable
             NotifyListening();
             after = [.. _callbacks];
             _callbacks.Clear();
-            if (!_disposed && State.Clock.NextDue - _clock.GetUtcNow() is { } wait)
+            if (!_disposed && State.Clock.NextDue - Clock.GetUtcNow() is { } wait)
             {
                 _timer.Change(wait > TimeSpan.Zero ? wait : TimeSpan.Zero, Timeout.InfiniteTimeSpan);
             }

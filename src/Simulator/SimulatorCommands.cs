@@ -6,6 +6,7 @@ public static class SimulatorCommands
 {
     private const double MaxSkewSeconds = 86_400;
     private const double MaxGibPerSecond = 100_000;
+    private static readonly string[] ServiceNames = ["SCHEDULER", "PROXY", "ACCESS", "WORKER", "BLOBNODE", "SHARDNODE"];
 
     private static readonly (string Name, string Usage, Func<SimulatedCluster, string[], string> Run)[] Commands =
     [
@@ -99,17 +100,14 @@ public static class SimulatorCommands
     public static string Execute(SimulatedCluster cluster, string line)
     {
         var words = line.Split(' ', StringSplitOptions.RemoveEmptyEntries);
-        if (words.Length == 0)
+        switch (words)
         {
-            return "";
-        }
-        if (words[0] is "help" or "?")
-        {
-            return Help;
-        }
-        if (words[0] is "quit" or "exit")
-        {
-            return "Ctrl-C ends it";
+            case []:
+                return "";
+            case ["help" or "?", ..]:
+                return Help;
+            case ["quit" or "exit", ..]:
+                return "Ctrl-C ends it";
         }
         var command = Commands.FirstOrDefault(c => c.Name == words[0]);
         if (command.Run is null)
@@ -134,30 +132,27 @@ public static class SimulatorCommands
     /// switch changes are not committed, and the call must be repeated.</summary>
     public static void Restore(SimulatedCluster cluster)
     {
-        foreach (
-            var command in (string[])
-                [
-                    "fault all none",
-                    "firewall off",
-                    "process all none",
-                    "heal all",
-                    "resume all",
-                    "start all",
-                    .. cluster.DiskIds.SelectMany(disk =>
-                        (string[])[$"disk {disk} normal", $"mount {disk} on", $"io {disk} none"]
-                    ),
-                    .. cluster.Blobnodes.Select((_, i) => $"host {i + 1} on"),
-                    .. ((string[])["SCHEDULER", "PROXY", "ACCESS", "WORKER", "BLOBNODE", "SHARDNODE"]).Select(name =>
-                        $"service {name} on"
-                    ),
-                    "switch disk_repair true",
-                    "switch balance true",
-                    "switch disk_drop true",
-                    "switch vol_inspect -",
-                    "fill -341.3",
-                    "repair normal",
-                ]
-        )
+        string[] commands =
+        [
+            "fault all none",
+            "firewall off",
+            "process all none",
+            "heal all",
+            "resume all",
+            "start all",
+            .. cluster.DiskIds.SelectMany(disk =>
+                (string[])[$"disk {disk} normal", $"mount {disk} on", $"io {disk} none"]
+            ),
+            .. cluster.Blobnodes.Select((_, i) => $"host {i + 1} on"),
+            .. ServiceNames.Select(name => $"service {name} on"),
+            "switch disk_repair true",
+            "switch balance true",
+            "switch disk_drop true",
+            "switch vol_inspect -",
+            "fill -341.3",
+            "repair normal",
+        ];
+        foreach (var command in commands)
         {
             Execute(cluster, command);
         }
@@ -254,13 +249,14 @@ public static class SimulatorCommands
     private static string Clock(SimulatedCluster cluster, string[] args)
     {
         var member = FindMember(cluster, args[0]).Id;
-        cluster.SkewClock(member, TimeSpan.FromSeconds(Number(args[1], -MaxSkewSeconds, MaxSkewSeconds, "seconds")));
+        var skew = TimeSpan.FromSeconds(Number(args[1], -MaxSkewSeconds, MaxSkewSeconds, "seconds"));
+        cluster.UpdateMember(member, skewed => skewed.ClockSkew = skew);
         return $"done: member {member}, its clock by {args[1]} s";
     }
 
     private static string Disk(SimulatedCluster cluster, string[] args)
     {
-        var disk = uint.Parse(args[0], NumberStyles.None, CultureInfo.InvariantCulture);
+        var disk = ParseDisk(args[0]);
         var known = cluster.DiskIds;
         if (!known.Contains(disk))
         {
@@ -279,16 +275,13 @@ public static class SimulatorCommands
 
     private static string Mount(SimulatedCluster cluster, string[] args)
     {
-        cluster.SetDiskMounted(uint.Parse(args[0], NumberStyles.None, CultureInfo.InvariantCulture), IsOn(args[1]));
+        cluster.SetDiskMounted(ParseDisk(args[0]), IsOn(args[1]));
         return $"done: disk {args[0]} {args[1]}";
     }
 
     private static string ChangeDevice(SimulatedCluster cluster, string[] args)
     {
-        cluster.SetDiskFault(
-            uint.Parse(args[0], NumberStyles.None, CultureInfo.InvariantCulture),
-            Parse<DiskFault>(args[1])
-        );
+        cluster.SetDiskFault(ParseDisk(args[0]), Parse<DiskFault>(args[1]));
         return $"done: disk {args[0]} {args[1]}";
     }
 
@@ -297,6 +290,8 @@ public static class SimulatorCommands
         Enum.TryParse<T>(word, ignoreCase: true, out var value) && Enum.IsDefined(value)
             ? value
             : throw new FormatException();
+
+    private static uint ParseDisk(string word) => uint.Parse(word, NumberStyles.None, CultureInfo.InvariantCulture);
 
     private static bool IsOn(string word) => word is "on" or "off" ? word == "on" : throw new FormatException();
 
@@ -324,7 +319,7 @@ public static class SimulatorCommands
             throw new FormatException();
         }
         cluster.SetRepairStalled(args[0] == "stalled");
-        cluster.SetVolumesHeld(args[0] == "held");
+        cluster.Update(() => cluster.State.Volumes.AreHeld = args[0] == "held");
         cluster.SetRepairErrors(args[0] == "failing" ? 0.5 : 0);
         cluster.Update(() => cluster.State.Scheduler.LosesBlobs = args[0] == "losing");
         return $"done: {args[0]}";
@@ -339,7 +334,7 @@ public static class SimulatorCommands
     private static string Service(SimulatedCluster cluster, string[] args)
     {
         var name = args[0].ToUpperInvariant();
-        if (name is not ("SCHEDULER" or "PROXY" or "ACCESS" or "WORKER" or "BLOBNODE" or "SHARDNODE"))
+        if (!ServiceNames.Contains(name))
         {
             throw new FormatException();
         }
@@ -401,7 +396,7 @@ public static class SimulatorCommands
         {
             return $"{scenario.Name} shapes a new cluster and cannot be played in a running one";
         }
-        scenario.PlayFrom(cluster.Age, cluster);
+        scenario.Play(cluster, from: cluster.Age);
         return string.Join('\n', scenario.Describe().Select(line => $"  {line}, counted from now"));
     }
 

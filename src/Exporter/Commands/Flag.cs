@@ -18,6 +18,9 @@ internal static class Flag
     public static Option<bool> Switch(string name, string description) =>
         new(name) { Description = $"{description}. Example: {name}" };
 
+    public static Argument<string> OptionalArgument(string name, string description) =>
+        new(name) { Arity = ArgumentArity.ZeroOrOne, Description = description };
+
     private static string GetName(string flag) => flag.Split('=')[0];
 
     private static T Describe<T>(T option, string flag, string description)

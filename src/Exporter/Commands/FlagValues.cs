@@ -33,8 +33,11 @@ internal sealed class FlagValues(
     /// <summary>Whether the flag is on the command line, as opposed to set by an environment variable.</summary>
     public bool IsGiven(Option option) => parse.GetResult(option) is { Implicit: false };
 
-    public FlagValue? Text(Option<string> option) =>
-        IsGiven(option) ? new(parse.GetValue(option) ?? "", option.Name, ByFlag: true) : Variable(option);
+    /// <summary>Returns the flag's value from the command line, ignoring its environment variable.</summary>
+    public FlagValue? Given(Option<string> option) =>
+        IsGiven(option) ? new(parse.GetValue(option) ?? "", option.Name, ByFlag: true) : null;
+
+    public FlagValue? Text(Option<string> option) => Given(option) ?? Variable(option);
 
     /// <summary>Returns each value of a repeated flag, or the value of its variable, without splitting at
     /// commas.</summary>
@@ -135,6 +138,17 @@ internal sealed class FlagValues(
         }
         var words = string.Join(", ", option.Words[..^1]);
         Errors.Add($"{given.Origin} is {Quoted.From(given.Text)}; write {words} or {option.Words[^1]}");
+        return null;
+    }
+
+    /// <summary>Parses a disk or volume id. Adds the error and returns null if the text is not a number.</summary>
+    public ulong? Id(string text, string error)
+    {
+        if (ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var id))
+        {
+            return id;
+        }
+        Errors.Add(error);
         return null;
     }
 

@@ -9,11 +9,10 @@ internal static class HistoryVerb
 
     public static Command Create()
     {
-        var id = new Argument<string>("ID")
-        {
-            Arity = ArgumentArity.ZeroOrOne,
-            Description = "Incident to print as a Markdown timeline; without one, all are listed. Example: 3fa85f64",
-        };
+        var id = Flag.OptionalArgument(
+            "ID",
+            "Incident to print as a Markdown timeline; without one, all are listed. Example: 3fa85f64"
+        );
         var cluster = Flag.Text(
             "--cluster=NAME",
             "Only incidents of this cluster (default: all). Example: --cluster=prod-z0"

@@ -6,14 +6,11 @@ internal static partial class RunbookVerb
     public static Command Create()
     {
         var entries = new Lazy<Dictionary<string, string>>(() => RunbookText.GetEntries(RunbookText.Read(false)));
-        var name = new Argument<string>("ALERT")
-        {
-            Arity = ArgumentArity.ZeroOrOne,
-            Description = "Name of the alert; without one, all names are printed. Example: NoLeader",
-        };
-        name.CompletionSources.Add(_ =>
-            entries.Value.Keys.Select(key => new System.CommandLine.Completions.CompletionItem(GetName(key)))
+        var name = Flag.OptionalArgument(
+            "ALERT",
+            "Name of the alert; without one, all names are printed. Example: NoLeader"
         );
+        name.CompletionSources.Add(_ => entries.Value.Keys.Select(GetName));
         var language = Flag.Word(
             "--lang=LANGUAGE",
             "en, or zh: Chinese, for the alerts that page (default: en). Example: --lang=zh",

@@ -105,10 +105,7 @@ internal sealed class SourceFlags
     /// <summary>Returns --config.file and --rules.file from the command line only: environment variables may be meant
     /// for other commands.</summary>
     public (FlagValue? Config, FlagValue? Rules) GetSiteFiles(FlagValues values) =>
-        (
-            values.IsGiven(_configFile) ? values.Text(_configFile) : null,
-            values.IsGiven(_rules) ? values.Text(_rules) : null
-        );
+        (values.Given(_configFile), values.Given(_rules));
 
     /// <summary>Returns null if no source is given, or if the flags conflict.</summary>
     /// <param name="defaultFile">The file to use if it exists and no other source is given.</param>

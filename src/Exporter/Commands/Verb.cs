@@ -64,17 +64,25 @@ internal sealed class Verb : Command
         );
     }
 
-    public static Verb Print(string name, string description, Func<ParseResult, string> text) =>
+    public static Verb Print(
+        string name,
+        string description,
+        Func<FlagValues, string> format,
+        params Symbol[] symbols
+    ) =>
         new(
             name,
             description,
-            [],
+            symbols,
             (values, session) =>
-                _ =>
+            {
+                var text = format(values);
+                return _ =>
                 {
-                    session.Out.Write(text(values.Parse));
+                    session.Out.Write(text);
                     return Task.FromResult(ExitCodes.Done);
-                }
+                };
+            }
         );
 }
 

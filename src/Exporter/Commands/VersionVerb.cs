@@ -12,35 +12,25 @@ internal static class VersionVerb
     public static Command Create()
     {
         var output = OutputFlag.Create();
-        return new Verb(
+        return Verb.Print(
             "version",
             """
             Print the version, the commit that it was built from, and what it runs on.
 
             Example: clustermgr-exporter version -o json
             """,
-            [output],
-            (values, session) =>
+            values =>
             {
-                var json = output.Json(values);
                 var (version, revision) = BuildVersion.Current;
-                var document = new VersionDocument(
-                    version,
-                    revision,
+                var (runtime, platform) = (
                     RuntimeInformation.FrameworkDescription,
                     RuntimeInformation.RuntimeIdentifier
                 );
-                return _ =>
-                {
-                    session.Out.Write(
-                        json
-                            ? CommandJson.Format(document)
-                            : $"clustermgr-exporter {version}\nrevision  {revision}\nruntime   {document.Runtime}\n"
-                                + $"platform  {document.Platform}\n"
-                    );
-                    return Task.FromResult(ExitCodes.Done);
-                };
-            }
+                return output.Json(values)
+                    ? CommandJson.Format(new VersionDocument(version, revision, runtime, platform))
+                    : $"clustermgr-exporter {version}\nrevision  {revision}\nruntime   {runtime}\nplatform  {platform}\n";
+            },
+            output
         );
     }
 }

@@ -4,17 +4,19 @@ namespace ClustermgrSimulator.Faults;
 
 internal static class BodyFaults
 {
-    public static SimulatedAnswer Apply(MemberFaults faults, SimulatedAnswer answer) =>
+    private const int HugeBytes = 16 << 20;
+
+    public static SimulatedAnswer Apply(BodyFault fault, SimulatedAnswer answer) =>
         answer.Status != 200 || answer.Body.IsEmpty
             ? answer
-            : faults.Body switch
+            : fault switch
             {
                 BodyFault.Half => answer with { Delivery = Delivery.Half },
                 BodyFault.Trickle => answer with { Delivery = Delivery.Trickle },
                 BodyFault.Garbage => answer with { Body = Encoding.UTF8.GetBytes("<html>\0\u00ff{\"leader_host\":}<") },
                 BodyFault.Huge => SimulatedAnswer.Json(
                     200,
-                    $$"""{"leader_host":"{{new string('x', faults.HugeBytes - 18)}}"}"""
+                    $$"""{"leader_host":"{{new string('x', HugeBytes - 18)}}"}"""
                 ),
                 BodyFault.WrongTypes => Rewrite(answer, SpoilTypes),
                 BodyFault.MissingFields => Rewrite(answer, Drop),

@@ -11,7 +11,7 @@ public enum BodyFault
     /// <summary>The response has status 200, but its body is not JSON.</summary>
     Garbage,
 
-    /// <summary>The body is valid JSON of <see cref="MemberFaults.HugeBytes"/> bytes.</summary>
+    /// <summary>The body is 16 MiB of valid JSON.</summary>
     Huge,
 
     /// <summary>The body is sent at one byte per second.</summary>
@@ -57,8 +57,6 @@ public sealed record MemberFaults
     public BodyFault Body { get; init; }
 
     public WriteFault Writes { get; init; }
-
-    public int HugeBytes { get; init; } = 16 << 20;
 
     /// <summary>Whether the member forwards every request, even GETs, to the leader, as clustermgr does while its own
     /// status is not normal.</summary>

@@ -1,19 +1,14 @@
 namespace ClustermgrSimulator.Http;
 
 /// <summary>The POST endpoints that take disks out of use. They run only on a leader with a quorum.</summary>
-internal sealed class DiskEndpoints(SimulationState state)
+internal static class DiskEndpoints
 {
     private static readonly SimulatedAnswer Unknown = SimulatedAnswer.Error(911, "disk not exist");
     private static readonly SimulatedAnswer Done = SimulatedAnswer.Empty(200);
 
     /// <summary>Handles /disk/set. Like clustermgr, it marks even a healthy disk as broken and never reverts a
     /// status.</summary>
-    public SimulatedAnswer Set(Member leader, SimulatedRequest request) => Set(state.Inventory.Disks, request);
-
-    public SimulatedAnswer SetOfShardnode(Member leader, SimulatedRequest request) =>
-        Set(state.Inventory.ShardnodeDisks, request);
-
-    private static SimulatedAnswer Set(List<Disk> disks, SimulatedRequest request)
+    public static SimulatedAnswer Set(List<Disk> disks, SimulatedRequest request)
     {
         var status = (SimulatedDiskStatus?)request.Fields.GetNumber("status");
         return Find(disks, request) is not { } disk ? Unknown
@@ -24,14 +19,14 @@ internal sealed class DiskEndpoints(SimulationState state)
             : Do(() => disk.Status = status.Value);
     }
 
-    public SimulatedAnswer Access(Member leader, SimulatedRequest request) =>
-        Find(state.Inventory.Disks, request) is not { } disk ? Unknown
+    public static SimulatedAnswer Access(List<Disk> disks, SimulatedRequest request) =>
+        Find(disks, request) is not { } disk ? Unknown
         : request.Fields.GetFlag("readonly") is not { } isReadonly ? SimulatedAnswer.IllegalArguments
         : disk.Dropping ? SimulatedAnswer.Error(932, "disk is dropping")
         : Do(() => disk.Readonly = isReadonly);
 
-    public SimulatedAnswer Drop(Member leader, SimulatedRequest request) =>
-        Find(state.Inventory.Disks, request) is not { } disk ? Unknown
+    public static SimulatedAnswer Drop(List<Disk> disks, SimulatedRequest request) =>
+        Find(disks, request) is not { } disk ? Unknown
         : disk.Dropping ? Done
         : disk is { Status: SimulatedDiskStatus.Normal, Readonly: true } ? Do(() => disk.Dropping = true)
         : SimulatedAnswer.Error(926, "disk is not normal or not read-only");

@@ -43,7 +43,7 @@ internal sealed class ReadEndpoints(SimulationState state)
     public SimulatedAnswer Stat(Member receiver, Member member) =>
         SimulatedAnswer.Json(StatBody.Create(state, member, CreateOrder(receiver.Id)));
 
-    public SimulatedAnswer ConfigGet(Member member, SimulatedRequest request) =>
+    public SimulatedAnswer ConfigGet(SimulatedRequest request) =>
         request.Text("key") == "code_mode" ? SimulatedAnswer.Json(JsonValue.Create(DescribeCodeModes()))
         : state.Switches.TryGetValue(request.Text("key"), out var value) ? SimulatedAnswer.Json(JsonValue.Create(value))
         : SimulatedAnswer.Error(404, "Not Found");
@@ -58,16 +58,9 @@ internal sealed class ReadEndpoints(SimulationState state)
             $$"""{"mode_name":"{{name}}","min_size":{{min}},"max_size":{{max}},"size_ratio":0.5,"enable":{{(isEnabled ? "true" : "false")}}}""";
     }
 
-    public SimulatedAnswer DiskList(Member member, SimulatedRequest request) =>
-        ListDisks(state.Inventory.Disks, request);
+    public SimulatedAnswer DroppingList() => CreateDiskBatch(state.Inventory.Disks.FindAll(d => d.Dropping), 0);
 
-    public SimulatedAnswer ShardnodeDiskList(Member member, SimulatedRequest request) =>
-        ListDisks(state.Inventory.ShardnodeDisks, request);
-
-    public SimulatedAnswer DroppingList(Member member, SimulatedRequest request) =>
-        CreateDiskBatch(state.Inventory.Disks.FindAll(d => d.Dropping), 0);
-
-    public SimulatedAnswer ServiceList(Member member, SimulatedRequest request) =>
+    public SimulatedAnswer ServiceList() =>
         ListServices(state.Services.Where(service => service.Name != SimulatedAccess.Service && service.IsRegistered));
 
     public SimulatedAnswer ServiceGet(Member member, SimulatedRequest request) =>
@@ -81,7 +74,7 @@ internal sealed class ReadEndpoints(SimulationState state)
         );
 
     /// <summary>Handles /volume/unit/list, which returns the volume units on one disk.</summary>
-    public SimulatedAnswer UnitList(Member member, SimulatedRequest request)
+    public SimulatedAnswer UnitList(SimulatedRequest request)
     {
         var disk = request.Number("disk_id");
         var units =
@@ -118,7 +111,7 @@ internal sealed class ReadEndpoints(SimulationState state)
             : CreateVolumeBatch(member, state.Volumes.All.FindAll(v => v.Status == status), 0);
     }
 
-    private SimulatedAnswer ListDisks(List<Disk> disks, SimulatedRequest request)
+    public SimulatedAnswer DiskList(List<Disk> disks, SimulatedRequest request)
     {
         var status = request.Number("status");
         var idc = request.Text("idc");

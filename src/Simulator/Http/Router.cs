@@ -6,7 +6,6 @@ internal sealed class Router(SimulationState state)
 {
     private readonly ReadEndpoints _reads = new(state);
     private readonly WriteEndpoints _writes = new(state);
-    private readonly DiskEndpoints _disks = new(state);
 
     private Timings Timings => state.Options.Timings;
 
@@ -54,39 +53,48 @@ internal sealed class Router(SimulationState state)
             forwards && member.Role != Role.Leader
                 ? Forward(pending, leader => Route(pending, leader))
                 : Route(pending, member);
-        return answer is null ? null : BodyFaults.Apply(member.Faults, answer);
+        return answer is null ? null : BodyFaults.Apply(member.Faults.Body, answer);
     }
 
-    private SimulatedAnswer? Route(PendingRequest pending, Member member) =>
-        (pending.Request.Method, pending.Request.Path) switch
+    private SimulatedAnswer? Route(PendingRequest pending, Member member)
+    {
+        var (request, inventory) = (pending.Request, state.Inventory);
+        return (request.Method, request.Path) switch
         {
             ("GET", "/stat") => Stat(pending, member),
-            ("GET", "/config/get") => Read(pending, member, _reads.ConfigGet),
-            ("GET", "/disk/list") => Read(pending, member, _reads.DiskList),
-            ("GET", "/disk/droppinglist") => Read(pending, member, _reads.DroppingList),
-            ("GET", "/service/list") => Read(pending, member, _reads.ServiceList),
-            ("GET", "/service/get") => Read(pending, member, _reads.ServiceGet),
-            ("GET", "/volume/unit/list") => Read(pending, member, _reads.UnitList),
-            ("GET", "/volume/list") => Read(pending, member, _reads.VolumeList),
-            ("GET", "/v2/volume/list") => Read(pending, member, _reads.VolumeListV2),
-            ("GET", "/shardnode/disk/list") when state.Options.Version == ServerVersion.Master => Read(
-                pending,
-                member,
-                _reads.ShardnodeDiskList
+            ("GET", "/config/get") => Read(() => _reads.ConfigGet(request)),
+            ("GET", "/disk/list") => Read(() => _reads.DiskList(inventory.Disks, request)),
+            ("GET", "/disk/droppinglist") => Read(_reads.DroppingList),
+            ("GET", "/service/list") => Read(_reads.ServiceList),
+            ("GET", "/service/get") => Read(() => _reads.ServiceGet(member, request)),
+            ("GET", "/volume/unit/list") => Read(() => _reads.UnitList(request)),
+            ("GET", "/volume/list") => Read(() => _reads.VolumeList(member, request)),
+            ("GET", "/v2/volume/list") => Read(() => _reads.VolumeListV2(member, request)),
+            ("GET", "/shardnode/disk/list") when state.Options.Version == ServerVersion.Master => Read(() =>
+                _reads.DiskList(inventory.ShardnodeDisks, request)
             ),
-            ("POST", "/config/set") => Write(pending, member, _writes.ConfigSet),
-            ("POST", "/config/delete") => Write(pending, member, _writes.ConfigDelete),
-            ("POST", "/service/unregister") => Write(pending, member, _writes.ServiceUnregister),
-            ("POST", "/volume/unlock") => Write(pending, member, _writes.VolumeUnlock),
-            ("POST", "/disk/set") => Write(pending, member, _disks.Set),
-            ("POST", "/disk/access") => Write(pending, member, _disks.Access),
-            ("POST", "/disk/drop") => Write(pending, member, _disks.Drop),
-            ("POST", "/shardnode/disk/set") => Write(pending, member, _disks.SetOfShardnode),
-            ("POST", "/member/add") => Write(pending, member, _writes.MemberAdd),
-            ("POST", "/member/remove") => Write(pending, member, _writes.MemberRemove),
-            ("POST", "/leadership/transfer") => Write(pending, member, _writes.LeadershipTransfer),
+            ("POST", "/config/set") => Write(_ => _writes.ConfigSet(request)),
+            ("POST", "/config/delete") => Write(_ => _writes.ConfigDelete(request)),
+            ("POST", "/service/unregister") => Write(_ => _writes.ServiceUnregister(request)),
+            ("POST", "/volume/unlock") => Write(_ => _writes.VolumeUnlock(request)),
+            ("POST", "/disk/set") => Write(_ => DiskEndpoints.Set(inventory.Disks, request)),
+            ("POST", "/disk/access") => Write(_ => DiskEndpoints.Access(inventory.Disks, request)),
+            ("POST", "/disk/drop") => Write(_ => DiskEndpoints.Drop(inventory.Disks, request)),
+            ("POST", "/shardnode/disk/set") => Write(_ => DiskEndpoints.Set(inventory.ShardnodeDisks, request)),
+            ("POST", "/member/add") => Write(_ => _writes.MemberAdd(request)),
+            ("POST", "/member/remove") => Write(leader => _writes.MemberRemove(leader, request)),
+            ("POST", "/leadership/transfer") => Write(_ => _writes.LeadershipTransfer(request)),
             _ => SimulatedAnswer.UnknownPath,
         };
+
+        SimulatedAnswer? Read(Func<SimulatedAnswer> read) =>
+            ReadEndpoints.Validate(request) ?? ReadWithQuorum(pending, member, read);
+
+        SimulatedAnswer? Write(Func<Member, SimulatedAnswer> write) =>
+            member.Role == Role.Leader
+                ? Commit(pending, member, write)
+                : Forward(pending, leader => Commit(pending, leader, write));
+    }
 
     /// <summary>Handles /stat from the member's local state. A new leader first confirms its leadership, once for all
     /// waiting requests. If that times out, they fail with status 908 and later requests succeed.</summary>
@@ -99,20 +107,12 @@ internal sealed class Router(SimulationState state)
     }
 
     /// <summary>Handles a linearizable read, which waits for a quorum or times out.</summary>
-    private SimulatedAnswer? Read(
-        PendingRequest pending,
-        Member member,
-        Func<Member, SimulatedRequest, SimulatedAnswer> read
-    )
+    private SimulatedAnswer? ReadWithQuorum(PendingRequest pending, Member member, Func<SimulatedAnswer> read)
     {
-        if (ReadEndpoints.Validate(pending.Request) is { } invalid)
-        {
-            return invalid;
-        }
         var quorum = state.Raft.ServingLeader is { } leader && member.Follows(leader);
         if (quorum && state.Now >= member.ReadsFrom)
         {
-            return read(member, pending.Request);
+            return read();
         }
         var end = pending.Begun + Timings.ReadTimeout;
         if (state.Now < end)
@@ -124,21 +124,12 @@ internal sealed class Router(SimulationState state)
             : SimulatedAnswer.Error(908, "raft read index error");
     }
 
-    private SimulatedAnswer? Write(
-        PendingRequest pending,
-        Member member,
-        Func<Member, SimulatedRequest, SimulatedAnswer> write
-    )
+    private SimulatedAnswer? Commit(PendingRequest pending, Member leader, Func<Member, SimulatedAnswer> write)
     {
-        return member.Role == Role.Leader ? Commit(member) : Forward(pending, Commit);
-
-        SimulatedAnswer? Commit(Member leader)
-        {
-            var end = pending.Begun + Timings.ReadTimeout;
-            return state.Raft.HasQuorum(leader) ? write(leader, pending.Request)
-                : state.Now < end ? Wait(pending, end)
-                : SimulatedAnswer.Error(906, "raft propose error");
-        }
+        var end = pending.Begun + Timings.ReadTimeout;
+        return state.Raft.HasQuorum(leader) ? write(leader)
+            : state.Now < end ? Wait(pending, end)
+            : SimulatedAnswer.ProposeError;
     }
 
     private SimulatedAnswer? Forward(PendingRequest pending, Func<Member, SimulatedAnswer?> then)

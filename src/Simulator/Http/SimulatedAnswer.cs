@@ -41,6 +41,8 @@ public sealed record SimulatedAnswer(int Status, string? ContentType, ReadOnlyMe
 
     internal static SimulatedAnswer IllegalArguments { get; } = Error(400, "Illegal Arguments");
 
+    internal static SimulatedAnswer ProposeError { get; } = Error(906, "raft propose error");
+
     internal static SimulatedAnswer UnknownPath { get; } = new(404, "text/plain", "404 page not found\n"u8.ToArray());
 
     internal static SimulatedAnswer Empty(int status) => new(status, null, default);

@@ -4,24 +4,12 @@ using Microsoft.Extensions.Primitives;
 
 namespace ClustermgrSimulator.Http;
 
-internal sealed class SimulatedRequest
+internal sealed record SimulatedRequest(string Method, string PathAndQuery, string? Token, ReadOnlyMemory<byte> Body)
 {
-    private readonly Dictionary<string, StringValues> _query;
+    public string Path { get; } = PathAndQuery.Split('?', 2)[0];
+    public string RawQuery { get; } = PathAndQuery.Split('?', 2) is [_, var query] ? query : "";
 
-    public SimulatedRequest(string method, string pathAndQuery, string? token, ReadOnlyMemory<byte> body)
-    {
-        Method = method;
-        Token = token;
-        Body = body;
-        (Path, RawQuery) = pathAndQuery.Split('?', 2) is [var path, var query] ? (path, query) : (pathAndQuery, "");
-        _query = QueryHelpers.ParseQuery(RawQuery);
-    }
-
-    public string Method { get; }
-    public string Path { get; }
-    public string RawQuery { get; }
-    public string? Token { get; }
-    public ReadOnlyMemory<byte> Body { get; }
+    private Dictionary<string, StringValues> Query => field ??= QueryHelpers.ParseQuery(RawQuery);
 
     /// <summary>The body as a JSON object; null if it is not one, which endpoints treat like missing fields.</summary>
     public JsonObject? Fields
@@ -40,7 +28,7 @@ internal sealed class SimulatedRequest
     }
 
     /// <summary>Returns a query parameter by its case-insensitive name; empty if it is absent.</summary>
-    public string Text(string name) => _query.GetValueOrDefault(name).ToString();
+    public string Text(string name) => Query.GetValueOrDefault(name).ToString();
 
     /// <summary>Returns a numeric query parameter: 0 if it is absent, as in clustermgr, and null if it is not a
     /// number.</summary>

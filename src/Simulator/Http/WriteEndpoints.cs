@@ -7,16 +7,16 @@ internal sealed class WriteEndpoints(SimulationState state)
         NormalType = 2;
 
     /// <summary>Stores any value: clustermgr does not check that a task switch is true or false.</summary>
-    public SimulatedAnswer ConfigSet(Member leader, SimulatedRequest request)
+    public SimulatedAnswer ConfigSet(SimulatedRequest request)
     {
         var body = request.Fields;
         return body.GetText("key") is not { Length: > 0 } key || body.GetText("value") is not { } value
                 ? SimulatedAnswer.IllegalArguments
             : state.SetSwitch(key, value) ? SimulatedAnswer.Empty(200)
-            : SimulatedAnswer.Error(906, "raft propose error");
+            : SimulatedAnswer.ProposeError;
     }
 
-    public SimulatedAnswer MemberAdd(Member leader, SimulatedRequest request)
+    public SimulatedAnswer MemberAdd(SimulatedRequest request)
     {
         var body = request.Fields;
         var type = body.GetNumber("member_type");
@@ -56,7 +56,7 @@ internal sealed class WriteEndpoints(SimulationState state)
     }
 
     /// <summary>Starts a leadership transfer. Status 200 does not mean that the transfer has completed.</summary>
-    public SimulatedAnswer LeadershipTransfer(Member leader, SimulatedRequest request)
+    public SimulatedAnswer LeadershipTransfer(SimulatedRequest request)
     {
         if (FindPeer(request) is not { } target)
         {
@@ -66,12 +66,10 @@ internal sealed class WriteEndpoints(SimulationState state)
         return SimulatedAnswer.Empty(200);
     }
 
-    public SimulatedAnswer ConfigDelete(Member leader, SimulatedRequest request) =>
-        state.SetSwitch(request.Text("key"), null)
-            ? SimulatedAnswer.Empty(200)
-            : SimulatedAnswer.Error(906, "raft propose error");
+    public SimulatedAnswer ConfigDelete(SimulatedRequest request) =>
+        state.SetSwitch(request.Text("key"), null) ? SimulatedAnswer.Empty(200) : SimulatedAnswer.ProposeError;
 
-    public SimulatedAnswer ServiceUnregister(Member leader, SimulatedRequest request)
+    public SimulatedAnswer ServiceUnregister(SimulatedRequest request)
     {
         var (name, host) = (request.Fields.GetText("name"), request.Fields.GetText("host"));
         var index = state.Services.FindIndex(service => service.Name == name && service.Host == host);
@@ -84,7 +82,7 @@ internal sealed class WriteEndpoints(SimulationState state)
     }
 
     /// <summary>Handles /volume/unlock, which here changes only a volume in the unlocking state.</summary>
-    public SimulatedAnswer VolumeUnlock(Member leader, SimulatedRequest request)
+    public SimulatedAnswer VolumeUnlock(SimulatedRequest request)
     {
         if (state.Volumes.All.Find(volume => volume.Id == request.Fields.GetNumber("vid")) is not { } volume)
         {

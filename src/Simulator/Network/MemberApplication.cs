@@ -18,7 +18,17 @@ internal sealed class MemberApplication(TimeProvider clock) : IHttpApplication<I
         var aborted = context.GetRequiredFeature<IHttpRequestLifetimeFeature>().RequestAborted;
         try
         {
-            var answer = await AnswerAsync(member, context.GetRequiredFeature<IHttpRequestFeature>(), aborted);
+            var request = context.GetRequiredFeature<IHttpRequestFeature>();
+            using var body = new MemoryStream();
+            await request.Body.CopyToAsync(body, aborted);
+            var answer = await member.Cluster.AnswerAsync(
+                member.Id,
+                request.Method,
+                request.Path + request.QueryString,
+                request.Headers[Authentication.Header],
+                body.GetBuffer().AsMemory(0, (int)body.Length),
+                aborted
+            );
             if (answer.Delivery is Delivery.Refused or Delivery.Reset)
             {
                 context.GetRequiredFeature<IHttpRequestLifetimeFeature>().Abort();
@@ -31,24 +41,6 @@ internal sealed class MemberApplication(TimeProvider clock) : IHttpApplication<I
         {
             // The client disconnected, or the member was killed.
         }
-    }
-
-    private static async Task<SimulatedAnswer> AnswerAsync(
-        ServerEndpoint member,
-        IHttpRequestFeature request,
-        CancellationToken aborted
-    )
-    {
-        using var body = new MemoryStream();
-        await request.Body.CopyToAsync(body, aborted);
-        return await member.Cluster.AnswerAsync(
-            member.Id,
-            request.Method,
-            request.Path + request.QueryString,
-            request.Headers[Authentication.Header],
-            body.GetBuffer().AsMemory(0, (int)body.Length),
-            aborted
-        );
     }
 
     private static void SendHead(IHttpResponseFeature response, SimulatedAnswer answer)

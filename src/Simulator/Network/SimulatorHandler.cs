@@ -1,5 +1,3 @@
-using System.Net.Http.Headers;
-
 namespace ClustermgrSimulator.Network;
 
 /// <summary>Connects an HttpClient to simulated clusters without a network. Responses complete inline on the timers of
@@ -65,17 +63,13 @@ public sealed class SimulatorHandler(IReadOnlyList<SimulatedCluster> clusters, T
                 ? new ReadOnlyMemoryContent(answer.Body)
                 : new StreamContent(new FaultyStream(answer, clock), bufferSize: 1);
         content.Headers.ContentLength = answer.Body.Length;
-        if (answer.ContentType is { } type)
-        {
-            content.Headers.ContentType = new MediaTypeHeaderValue(type);
-        }
-        var response = new HttpResponseMessage((HttpStatusCode)answer.Status)
+        content.Headers.ContentType = answer.ContentType is { } type ? new(type) : null;
+        return new((HttpStatusCode)answer.Status)
         {
             RequestMessage = request,
             Content = content,
+            Headers = { Location = answer.Location is { } elsewhere ? new Uri(elsewhere) : null },
         };
-        response.Headers.Location = answer.Location is { } elsewhere ? new Uri(elsewhere) : null;
-        return response;
     }
 
     private (SimulatedCluster Cluster, ulong Member) Find(string host)

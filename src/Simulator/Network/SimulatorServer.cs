@@ -50,14 +50,8 @@ public sealed class SimulatorServer : IAsyncDisposable
         {
             foreach (var member in clusters.SelectMany(c => c.Members.Select(m => new ServerEndpoint(c, m.Id))))
             {
-                if (onHosts)
-                {
-                    server.Bind(member, new IPEndPoint(new IPAddress([127, 0, 0, (byte)member.Id]), firstPort));
-                }
-                else
-                {
-                    server.Bind(member, new IPEndPoint(address, firstPort == 0 ? 0 : firstPort++));
-                }
+                var host = onHosts ? new IPAddress([127, 0, 0, (byte)member.Id]) : address;
+                server.Bind(member, new IPEndPoint(host, onHosts || firstPort == 0 ? firstPort : firstPort++));
             }
         }
         catch
@@ -90,18 +84,12 @@ public sealed class SimulatorServer : IAsyncDisposable
     /// <summary>Returns the base URL of each member of a cluster, by node id.</summary>
     public IReadOnlyDictionary<ulong, Uri> GetUrls(SimulatedCluster cluster)
     {
-        var urls = new Dictionary<ulong, Uri>();
-        foreach (var member in cluster.Members)
+        lock (_gate)
         {
-            lock (_gate)
-            {
-                if (_listeners.TryGetValue(new ServerEndpoint(cluster, member.Id), out var listener))
-                {
-                    urls[member.Id] = new Uri($"http://{listener.EndPoint}");
-                }
-            }
+            return _listeners
+                .Where(port => port.Key.Cluster == cluster && !ServiceActions.IsService(port.Key.Id))
+                .ToDictionary(port => port.Key.Id, port => new Uri($"http://{port.Value.EndPoint}"));
         }
-        return urls;
     }
 
     /// <summary>Resets all connections and waits until the server has stopped.</summary>

@@ -5,18 +5,7 @@ namespace ClustermgrSimulator.Scenarios;
 /// <param name="Commands">The <see cref="SimulatorCommands"/> to run, separated by semicolons.</param>
 /// <param name="Description">The text for the user, such as "the leader is killed".</param>
 /// <param name="IsRecovery">True if the step undoes earlier steps.</param>
-public sealed record ScenarioStep(TimeSpan At, string Commands, string Description, bool IsRecovery)
-{
-    /// <summary>Runs the step's commands. Failed commands are ignored, so that a scenario continues in a cluster that
-    /// the user has already broken.</summary>
-    public void Apply(SimulatedCluster cluster)
-    {
-        foreach (var command in Commands.Split("; "))
-        {
-            SimulatorCommands.Execute(cluster, command);
-        }
-    }
-}
+public sealed record ScenarioStep(TimeSpan At, string Commands, string Description, bool IsRecovery);
 
 /// <summary>A timed sequence of failures in a simulated cluster, defined in scenarios.txt. The cluster starts healthy,
 /// so that the user sees the change.</summary>
@@ -64,13 +53,11 @@ public sealed record Scenario(string Name, string Description, string LookFor, I
             .. RepeatEvery is { } period ? [$"every {Format(period)} it begins again"] : Array.Empty<string>(),
         ];
 
-    /// <summary>Schedules the steps, relative to the start of the simulation.</summary>
+    /// <summary>Schedules the steps. Failed commands are ignored, so that a scenario continues in a cluster that the
+    /// user has already broken.</summary>
     /// <param name="onStep">Called after each step is applied.</param>
-    public void Play(SimulatedCluster cluster, Action<ScenarioStep>? onStep = null) =>
-        PlayFrom(TimeSpan.Zero, cluster, onStep);
-
-    /// <param name="from">The offset from the start of the simulation that is added to each step's time.</param>
-    internal void PlayFrom(TimeSpan from, SimulatedCluster cluster, Action<ScenarioStep>? onStep = null)
+    /// <param name="from">When the scenario starts, relative to the start of the simulation.</param>
+    public void Play(SimulatedCluster cluster, Action<ScenarioStep>? onStep = null, TimeSpan from = default)
     {
         foreach (var step in Steps)
         {
@@ -78,14 +65,17 @@ public sealed record Scenario(string Name, string Description, string LookFor, I
                 from + step.At,
                 c =>
                 {
-                    step.Apply(c);
+                    foreach (var command in step.Commands.Split("; "))
+                    {
+                        SimulatorCommands.Execute(c, command);
+                    }
                     onStep?.Invoke(step);
                 }
             );
         }
         if (RepeatEvery is { } period)
         {
-            cluster.Schedule(from + period, c => PlayFrom(from + period, c, onStep));
+            cluster.Schedule(from + period, c => Play(c, onStep, from + period));
         }
     }
 

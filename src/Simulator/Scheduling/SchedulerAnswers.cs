@@ -37,35 +37,40 @@ internal static class SchedulerAnswers
     /// <summary>Builds the /stats response. Only the leading scheduler reports disk and volume tasks.</summary>
     private static SimulatedAnswer CreateStats(SimulatedScheduler scheduler, bool leads)
     {
-        var blobnode = new JsonObject
+        var blobnode = new JsonObject();
+        if (leads)
         {
-            ["disk_repair"] = leads
-                ? CreateDiskTask(scheduler, SimulatedScheduler.Repair, "repairing_disks", "repaired_tasks_cnt")
-                : null,
-            ["disk_drop"] = leads
-                ? CreateDiskTask(scheduler, SimulatedScheduler.Drop, "dropping_disks", "dropped_tasks_cnt")
-                : null,
-            ["balance"] = leads ? CreateTask(scheduler.IsEnabled("balance"), 0) : null,
-            ["manual_migrate"] = leads ? CreateTask(null, 0) : null,
-            ["volume_inspect"] = leads
-                ? new JsonObject
-                {
-                    ["enable"] = scheduler.IsEnabled("volume_inspect"),
-                    ["finished_per_min"] = NoCounts,
-                    ["time_out_per_min"] = NoCounts,
-                }
-                : null,
-            ["shard_repair"] = CreateMessageTask(
-                scheduler.IsEnabled("shard_repair"),
-                (long)scheduler.Errors,
-                (long)Math.Ceiling(scheduler.LostBlobErrors)
-            ),
-            ["blob_delete"] = CreateMessageTask(scheduler.IsEnabled("blob_delete"), scheduler.DeletionErrors),
-        };
+            blobnode["disk_repair"] = CreateDiskTask(
+                scheduler,
+                SimulatedScheduler.Repair,
+                "repairing_disks",
+                "repaired_tasks_cnt"
+            );
+            blobnode["disk_drop"] = CreateDiskTask(
+                scheduler,
+                SimulatedScheduler.Drop,
+                "dropping_disks",
+                "dropped_tasks_cnt"
+            );
+            blobnode["balance"] = CreateTask(scheduler.IsEnabled("balance"), 0);
+            blobnode["manual_migrate"] = CreateTask(null, 0);
+            blobnode["volume_inspect"] = new JsonObject
+            {
+                ["enable"] = scheduler.IsEnabled("volume_inspect"),
+                ["finished_per_min"] = NoCounts,
+                ["time_out_per_min"] = NoCounts,
+            };
+        }
+        blobnode["shard_repair"] = CreateMessageTask(
+            scheduler.IsEnabled("shard_repair"),
+            (long)scheduler.Errors,
+            (long)Math.Ceiling(scheduler.LostBlobErrors)
+        );
+        blobnode["blob_delete"] = CreateMessageTask(scheduler.IsEnabled("blob_delete"), scheduler.DeletionErrors);
         return SimulatedAnswer.Json(
             new JsonObject
             {
-                ["blobnode"] = blobnode.OmitNulls(),
+                ["blobnode"] = blobnode,
                 ["shard"] = new JsonObject { ["shard_disk_repair"] = null },
             }
         );

@@ -146,23 +146,17 @@ internal sealed class VolumeSet
     /// <summary>Makes the volumes for large blobs idle (On) or locked (Empty), or removes them (Off).</summary>
     public void SetLargeMode(LargeMode mode)
     {
-        var first = All.Count > 0 && mode != LargeMode.Off ? All.Max(volume => volume.Id) + 1 : 0;
         if (mode == LargeMode.Off)
         {
             All.RemoveAll(volume => volume.CodeMode == LargeCodeMode);
         }
         else if (!All.Exists(volume => volume.CodeMode == LargeCodeMode))
         {
-            All.AddRange([
-                .. All.Take(LargeVolumes)
-                    .Select(
-                        (volume, index) =>
-                            new Volume(first + (uint)index, VolumeStatus.Idle, 1, [.. volume.Units])
-                            {
-                                CodeMode = LargeCodeMode,
-                            }
-                    ),
-            ]);
+            foreach (var model in All.Take(LargeVolumes).ToList())
+            {
+                var id = All.Max(volume => volume.Id) + 1;
+                All.Add(new Volume(id, VolumeStatus.Idle, 1, [.. model.Units]) { CodeMode = LargeCodeMode });
+            }
         }
         foreach (var volume in All.Where(volume => volume.CodeMode == LargeCodeMode))
         {
@@ -220,8 +214,7 @@ internal sealed class VolumeSet
                 && !volume.Units.Contains(disk)
                 && !(inventory.IsHostAware && volume.Units.Any(unit => unit.Host == disk.Host))
             )
-            .OrderBy(disk => disk.Used)
-            .FirstOrDefault();
+            .MinBy(disk => disk.Used);
 
     public int Count(VolumeStatus status) => All.Count(v => v.Status == status);
 }

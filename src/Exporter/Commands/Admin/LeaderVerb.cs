@@ -76,15 +76,12 @@ internal static class LeaderVerb
                     : PeerLookup.Summarize(now)
             );
         }
-        var transferee = now.Leader?.Reading?.Raft.Transferee;
-        return new Observation(
-            false,
-            PeerLookup.Summarize(now)
-                + (
-                    transferee is { } to and not 0 ? $"; it is still handing over to {PeerLookup.Describe(now, to)}"
-                    : transferee is 0 ? "; no transfer is under way"
-                    : ""
-                )
-        );
+        var transfer = now.Leader?.Reading?.Raft.Transferee switch
+        {
+            null => "",
+            0 => "; no transfer is under way",
+            { } to => $"; it is still handing over to {PeerLookup.Describe(now, to)}",
+        };
+        return new Observation(false, PeerLookup.Summarize(now) + transfer);
     }
 }

@@ -45,20 +45,14 @@ internal static class AlertingVerb
                     return ct => RunAsync(path, values.Parse.GetValue(severity) ?? "ticket", json, session, ct);
                 }
             ),
-            new Verb(
+            Verb.Print(
                 "template",
                 """
                 Print the notification template for Alertmanager; receivers.example.yaml shows how receivers use it.
 
                 Example: clustermgr-exporter alerting template > /etc/alertmanager/clustermgr.tmpl
                 """,
-                [],
-                (_, session) =>
-                    _ =>
-                    {
-                        session.Out.Write(Assets.ReadText("clustermgr.tmpl", typeof(AlertingVerb)));
-                        return Task.FromResult(ExitCodes.Done);
-                    }
+                _ => Assets.ReadText("clustermgr.tmpl", typeof(AlertingVerb))
             ),
         };
     }

@@ -49,9 +49,8 @@ internal static class DemoVerb
                     {
                         return ExitCodes.Failed;
                     }
-                    ProgramConsole.Write(DemoGuide.Format(scenarios, simulated, running.Url, options.Server), log);
-                    _ = simulated.RunCommandsAsync(answer => ProgramConsole.Write(answer, log), ct);
-                    await ServeVerb.WaitForShutdownAsync(ct);
+                    var guide = DemoGuide.Format(scenarios, simulated, running.Url, options.Server);
+                    await simulated.RunInteractiveAsync(guide, log, ct);
                     log.Information("stopping");
                     return ExitCodes.Done;
                 };

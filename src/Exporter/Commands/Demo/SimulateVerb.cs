@@ -60,9 +60,7 @@ internal static class SimulateVerb
                     {
                         return ExitCodes.Failed;
                     }
-                    ProgramConsole.Write(DemoGuide.Format(scenarios[0].Scenario, simulated), log);
-                    _ = simulated.RunCommandsAsync(answer => ProgramConsole.Write(answer, log), ct);
-                    await ServeVerb.WaitForShutdownAsync(ct);
+                    await simulated.RunInteractiveAsync(DemoGuide.Format(scenarios[0].Scenario, simulated), log, ct);
                     return ExitCodes.Done;
                 };
             }

@@ -96,26 +96,24 @@ internal sealed class Simulation(
     public IEnumerable<(string Name, ImmutableArray<Uri> Members)> Addresses =>
         clusters.Select(entry => (entry.Name, GetUrls(entry.Cluster)));
 
-    /// <summary>Executes simulator commands from stdin until end of input. With several clusters, each line starts with
-    /// a cluster name.</summary>
-    /// <param name="answer">Receives the output of each command, including the final line feed.</param>
-    public async Task RunCommandsAsync(Action<string> answer, CancellationToken ct)
+    /// <summary>Prints the guide, then executes simulator commands from stdin until shutdown. With several clusters,
+    /// each line starts with a cluster name.</summary>
+    public async Task RunInteractiveAsync(string guide, ILogger log, CancellationToken ct)
     {
-        using var input = ProgramConsole.OpenIn();
-        try
+        ProgramConsole.Write(guide, log);
+        _ = ReadCommandsAsync();
+        await ServeVerb.WaitForShutdownAsync(ct);
+
+        async Task ReadCommandsAsync()
         {
+            using var input = ProgramConsole.OpenIn();
             while (await input.ReadLineAsync(ct) is { } line)
             {
-                var output = Execute(line.Trim());
-                if (output.Length > 0)
+                if (Execute(line.Trim()) is { Length: > 0 } output)
                 {
-                    answer($"{output}\n");
+                    ProgramConsole.Write($"{output}\n", log);
                 }
             }
-        }
-        catch (OperationCanceledException) when (ct.IsCancellationRequested)
-        {
-            // Normal shutdown.
         }
     }
 

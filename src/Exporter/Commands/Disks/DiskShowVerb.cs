@@ -4,11 +4,7 @@ internal static class DiskShowVerb
 {
     public static Command Create()
     {
-        var id = new Argument<string>("ID")
-        {
-            Description = "Id of the disk, as disk list shows it. Example: 5",
-            Arity = ArgumentArity.ZeroOrOne,
-        };
+        var id = Flag.OptionalArgument("ID", "Id of the disk, as disk list shows it. Example: 5");
         var host = Flag.Text(
             "--host=HOST",
             "All disks of this blobnode, in place of ID. Example: --host=10.1.0.1:8889"
@@ -27,7 +23,7 @@ internal static class DiskShowVerb
             [id, host, watch],
             values =>
             {
-                var (given, name) = (values.Parse.GetValue(id), values.IsGiven(host) ? values.Text(host)?.Text : null);
+                var (given, name) = (values.Parse.GetValue(id), values.Given(host)?.Text);
                 if (given is null == name is null)
                 {
                     values.Errors.Add($"name either a disk, such as 5, or a blobnode with {host.Name}");
@@ -50,11 +46,11 @@ internal static class DiskShowVerb
         CancellationToken ct
     )
     {
-        if (await DiskVerb.ReadAsync(session, view, ScanShare.Urgent, ct) is not { } inventory)
+        if (await DiskVerb.ReadAsync(session, view, ScanShare.Urgent, needsLatency: false, ct) is not { } inventory)
         {
             return ExitCodes.CannotTell;
         }
-        inventory = await DiskVerb.AddHealthAsync(inventory, session, view, needsLatency: false, ct);
+
         var found = inventory
             .Disks.Where(listed => subject.Matches(listed.Disk))
             .OrderBy(listed => listed.Disk.Id)
@@ -80,15 +76,8 @@ internal static class DiskShowVerb
             // When showing a whole host, skip disks that have been replaced.
             if (subject.Disk is not null || newer is null)
             {
-                reports.Add(
-                    await DiskReport.CreateAsync(
-                        current,
-                        newer,
-                        view.Collector,
-                        subject.Disk is null ? null : session.WriteError,
-                        ct
-                    )
-                );
+                Action<string>? printProgress = subject.Disk is null ? null : session.WriteError;
+                reports.Add(await DiskReport.CreateAsync(current, newer, view.Collector, printProgress, ct));
             }
         }
         var all = new HostDisksReport(CommandJson.AdminVersion, view.Cluster.Name, subject.Host, [.. reports]);

@@ -15,14 +15,8 @@ internal static class DiskVerb
             DiskWriteVerbs.Drop(),
         };
 
-    public static ulong ReadId(FlagValues values, string text)
-    {
-        if (!ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var disk))
-        {
-            values.Errors.Add($"{Quoted.From(text)} is no disk; write its id, such as 5");
-        }
-        return disk;
-    }
+    public static ulong ReadId(FlagValues values, string text) =>
+        values.Id(text, $"{Quoted.From(text)} is no disk; write its id, such as 5") ?? 0;
 
     private static Command List()
     {
@@ -45,17 +39,12 @@ internal static class DiskVerb
                 var options = flags.Read(values);
                 return async (session, view, json, ct) =>
                 {
-                    if (await ReadAsync(session, view, ScanShare.Patient, ct) is not { } inventory)
+                    var needsLatency = options.States.Contains("slow");
+                    if (await ReadAsync(session, view, ScanShare.Patient, needsLatency, ct) is not { } inventory)
                     {
                         return ExitCodes.CannotTell;
                     }
-                    inventory = await AddHealthAsync(
-                        inventory,
-                        session,
-                        view,
-                        needsLatency: options.States.Contains("slow"),
-                        ct
-                    );
+
                     var listing = new DiskListing(view.Cluster.Name, inventory, options);
                     session.Out.Write(json ? listing.ToJson() : listing.ToText());
                     return ExitCodes.Done;
@@ -64,38 +53,14 @@ internal static class DiskVerb
         );
     }
 
-    /// <summary>Adds disk health from a running exporter, or else measures it directly. Measuring latency takes
-    /// minutes, so it is done only on request.</summary>
-    public static async Task<DiskInventory> AddHealthAsync(
-        DiskInventory inventory,
-        AdminSession session,
-        ClusterView view,
-        bool needsLatency,
-        CancellationToken ct
-    )
-    {
-        if (await view.AskExporterAsync(view.Cluster, ct) is { Disks: { } known })
-        {
-            return inventory.WithHealth(disk => known.GetValueOrDefault($"{disk.Id}"));
-        }
-        if (view.Collector is not { Probes: { } probes, DiskIo: { } io })
-        {
-            return inventory;
-        }
-        if (needsLatency)
-        {
-            session.WriteError("measuring latencies for 2 minutes; a running exporter knows them: --exporter=URL");
-        }
-        await probes.SweepAsync(ct);
-        await io.MeasureAsync(needsLatency ? DiskHealthRules.SlowAfter : TimeSpan.Zero, session.WriteError, ct);
-        return inventory.WithHealth(view.Analysis.Health.Measure);
-    }
-
-    /// <summary>Lists all disks. Prints an error and returns null if they cannot be listed.</summary>
+    /// <summary>Lists all disks, with their health from a running exporter or else measured directly. Prints an error
+    /// and returns null if the disks cannot be listed.</summary>
+    /// <param name="needsLatency">True to measure latency too, which takes minutes.</param>
     public static async Task<DiskInventory?> ReadAsync(
         AdminSession session,
         ClusterView view,
         double share,
+        bool needsLatency,
         CancellationToken ct
     )
     {
@@ -117,11 +82,26 @@ internal static class DiskVerb
             session.Fail(
                 $"{view.Cluster.Name}: the disks cannot be listed: no quorum answers, or the list does not end"
             );
+            return null;
         }
-        else if (!inventory.IsComplete)
+        if (!inventory.IsComplete)
         {
             session.WriteError($"{view.Cluster.Name}: not all broken, repaired or dropped disks could be listed");
         }
-        return inventory;
+        if (await view.AskExporterAsync(view.Cluster, ct) is { Disks: { } known })
+        {
+            return inventory.WithHealth(disk => known.GetValueOrDefault($"{disk.Id}"));
+        }
+        if (view.Collector is not { Probes: { } probes, DiskIo: { } io })
+        {
+            return inventory;
+        }
+        if (needsLatency)
+        {
+            session.WriteError("measuring latencies for 2 minutes; a running exporter knows them: --exporter=URL");
+        }
+        await probes.SweepAsync(ct);
+        await io.MeasureAsync(needsLatency ? DiskHealthRules.SlowAfter : TimeSpan.Zero, session.WriteError, ct);
+        return inventory.WithHealth(view.Analysis.Health.Measure);
     }
 }

@@ -62,11 +62,7 @@ internal static class DiskWriteVerbs
 
     private static Command Create(string name, DiskChange change, string description)
     {
-        var disk = new Argument<string>("DISK")
-        {
-            Arity = ArgumentArity.ZeroOrOne,
-            Description = "Id of the disk, as disk list shows it. Example: 5",
-        };
+        var disk = Flag.OptionalArgument("DISK", "Id of the disk, as disk list shows it. Example: 5");
         var host = Flag.Text("--host=HOST", "All disks of this host, in place of DISK. Example: --host=10.1.0.1:8889");
         var nodeType = Flag.Word(
             "--node-type=TYPE",
@@ -101,20 +97,12 @@ internal static class DiskWriteVerbs
         );
     }
 
-    private static ImmutableHashSet<ulong> ReadVolumes(FlagValues values, Option<string> flag)
-    {
-        var volumes = ImmutableHashSet.CreateBuilder<ulong>();
-        foreach (var text in values.Text(flag)?.Text.Split(',') ?? [])
-        {
-            if (ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var volume))
-            {
-                volumes.Add(volume);
-            }
-            else
-            {
-                values.Errors.Add($"{flag.Name}: {Quoted.From(text)} is no volume; write ids, such as 7,9");
-            }
-        }
-        return volumes.ToImmutable();
-    }
+    private static ImmutableHashSet<ulong> ReadVolumes(FlagValues values, Option<string> flag) =>
+        [
+            .. (values.Text(flag)?.Text.Split(',') ?? [])
+                .Select(text =>
+                    values.Id(text, $"{flag.Name}: {Quoted.From(text)} is no volume; write ids, such as 7,9")
+                )
+                .OfType<ulong>(),
+        ];
 }

@@ -9,6 +9,9 @@ internal static class CommandTree
     public static ImmutableArray<VerbText> FromRoot(RootCommand root) =>
         [.. List(root).Select(verb => Describe(verb, root.Options.Where(option => option.Recursive)))];
 
+    public static ImmutableArray<VerbText> FromParse(ParseResult parse) =>
+        FromRoot((RootCommand)parse.RootCommandResult.Command);
+
     private static IEnumerable<Command> List(Command verb) => GetVisibleVerbs(verb).SelectMany(List).Prepend(verb);
 
     private static VerbText Describe(Command verb, IEnumerable<Option> everywhere) =>

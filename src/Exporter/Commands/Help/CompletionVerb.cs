@@ -45,7 +45,7 @@ internal static class CompletionVerb
             (values, session) =>
                 async ct =>
                 {
-                    var tree = CommandTree.FromRoot((RootCommand)values.Parse.RootCommandResult.Command);
+                    var tree = CommandTree.FromParse(values.Parse);
                     foreach (var line in await list(tree, values.Parse.GetValue(typed) ?? [], session, ct))
                     {
                         session.Out.WriteLine(line);

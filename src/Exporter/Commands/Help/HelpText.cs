@@ -129,9 +129,7 @@ internal static class HelpText
         public override int Invoke(ParseResult parseResult)
         {
             var path = CommandLine.GetPath(parseResult.CommandResult.Command);
-            var verb = CommandTree
-                .FromRoot((RootCommand)parseResult.RootCommandResult.Command)
-                .First(verb => verb.Path == path);
+            var verb = CommandTree.FromParse(parseResult).First(verb => verb.Path == path);
             ProgramConsole.Out.Write(Generate(verb, ProgramConsole.Size()?.Columns));
             return ExitCodes.Done;
         }

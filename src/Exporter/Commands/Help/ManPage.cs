@@ -18,30 +18,27 @@ internal static class ManPage
     /// <param name="verbs">All commands, starting with the root command.</param>
     public static string Generate(ImmutableArray<VerbText> verbs, string version)
     {
-        var page = new StringBuilder();
-        Line(page, $".TH CLUSTERMGR\\-EXPORTER 1 \"\" \"clustermgr\\-exporter {Escape(version)}\" \"User Commands\"");
-        Line(page, ".ad l\n.nh"); // no hyphenation: a hyphenated flag cannot be copied and pasted
-        Line(page, ".SH NAME");
-        Line(page, "clustermgr\\-exporter \\- metrics, alerts and administration of the CubeFS blobstore clustermgr");
-        Line(page, ".SH SYNOPSIS");
-        Line(page, ".B clustermgr\\-exporter\n[\\fICOMMAND\\fR] [\\fIFLAG\\fR...]");
-        Line(page, ".SH DESCRIPTION");
+        var page = new List<string>();
+        page.Add($".TH CLUSTERMGR\\-EXPORTER 1 \"\" \"clustermgr\\-exporter {Escape(version)}\" \"User Commands\"");
+        page.Add(".ad l\n.nh"); // no hyphenation: a hyphenated flag cannot be copied and pasted
+        page.Add(".SH NAME");
+        page.Add("clustermgr\\-exporter \\- metrics, alerts and administration of the CubeFS blobstore clustermgr");
+        page.Add(".SH SYNOPSIS");
+        page.Add(".B clustermgr\\-exporter\n[\\fICOMMAND\\fR] [\\fIFLAG\\fR...]");
+        page.Add(".SH DESCRIPTION");
         Paragraphs(page, verbs[0].Description);
-        Line(page, ".SH COMMANDS");
+        page.Add(".SH COMMANDS");
         foreach (var verb in verbs.Skip(1).Where(verb => verb.Verbs.Length == 0))
         {
-            Line(page, $".SS {Escape(verb.Path)}{(verb.Argument is { } argument ? $" {Escape(argument)}" : "")}");
+            page.Add($".SS {Escape(verb.Path)}{(verb.Argument is { } argument ? $" {Escape(argument)}" : "")}");
             Paragraphs(page, verb.Description);
             if (verb.AllowedValues.Length > 0)
             {
-                Line(
-                    page,
-                    $".PP\n{Escape(verb.Argument!)} is one of: {Escape(string.Join(", ", verb.AllowedValues))}."
-                );
+                page.Add($".PP\n{Escape(verb.Argument!)} is one of: {Escape(string.Join(", ", verb.AllowedValues))}.");
             }
-            Line(page, $".PP\nFlags: {Escape(string.Join(", ", verb.Flags.Select(flag => flag.Name)))}.");
+            page.Add($".PP\nFlags: {Escape(string.Join(", ", verb.Flags.Select(flag => flag.Name)))}.");
         }
-        Line(page, ".SH FLAGS");
+        page.Add(".SH FLAGS");
         foreach (
             var flags in verbs
                 .SelectMany(verb => verb.Flags.Select(flag => (Flag: flag, verb.Path)))
@@ -52,30 +49,29 @@ internal static class ManPage
             var flag = flags.First().Flag;
             var names = flag.Aliases.Prepend(flag.Name).Select(name => $"\\fB{Escape(name)}\\fR");
             var value = flag.Value is null ? "" : $"=\\fI{Escape(flag.Value)}\\fR";
-            Line(page, $".TP\n{string.Join(", ", names)}{value}");
-            Line(page, Escape(flag.Description.ReplaceLineEndings(" ")));
+            page.Add($".TP\n{string.Join(", ", names)}{value}");
+            page.Add(Escape(flag.Description.ReplaceLineEndings(" ")));
             var paths = flags.Select(entry => entry.Path).Where(path => path.Length > 0).ToList();
             if (paths.Count > 0 && paths.Count < verbs.Length - 1)
             {
-                Line(page, $"Of {Escape(string.Join(", ", paths))}.");
+                page.Add($"Of {Escape(string.Join(", ", paths))}.");
             }
         }
-        Line(page, ".SH EXIT STATUS");
+        page.Add(".SH EXIT STATUS");
         foreach (var (code, meaning) in ExitStatuses)
         {
-            Line(page, $".TP\n.B {code}\n{Escape(meaning)}");
+            page.Add($".TP\n.B {code}\n{Escape(meaning)}");
         }
-        Line(page, ".SH ENVIRONMENT");
-        Line(
-            page,
+        page.Add(".SH ENVIRONMENT");
+        page.Add(
             "Flags can also be set by environment variables, for example \\fB\\-\\-config.file\\fR by "
                 + $"{Escape(EnvironmentNames.GetName("--config.file"))}. Flags take precedence. \\fB\\-\\-yes\\fR and "
                 + "\\fB\\-\\-force\\fR have no variable."
         );
-        return page.ToString();
+        return string.Join('\n', page) + "\n";
     }
 
-    private static void Paragraphs(StringBuilder page, string text)
+    private static void Paragraphs(List<string> page, string text)
     {
         foreach (var paragraph in text.Split("\n\n"))
         {
@@ -86,19 +82,14 @@ internal static class ManPage
                     line.Contains("   ", StringComparison.Ordinal)
                     || line.Contains("  clustermgr-", StringComparison.Ordinal)
                 );
-            Line(page, byHand ? ".PP\n.nf" : ".PP");
-            foreach (var line in paragraph.Split('\n'))
-            {
-                Line(page, Escape(line));
-            }
+            page.Add(byHand ? ".PP\n.nf" : ".PP");
+            page.AddRange(paragraph.Split('\n').Select(Escape));
             if (byHand)
             {
-                Line(page, ".fi");
+                page.Add(".fi");
             }
         }
     }
-
-    private static void Line(StringBuilder page, string line) => page.Append(line).Append('\n');
 
     /// <summary>Escapes text for roff, which treats a line that starts with a dot or an apostrophe as a
     /// directive.</summary>
@@ -115,10 +106,6 @@ internal static class ManVerb
         Verb.Print(
             "man",
             "Print the manual page. Example: clustermgr-exporter man | man -l -",
-            parse =>
-                ManPage.Generate(
-                    CommandTree.FromRoot((RootCommand)parse.RootCommandResult.Command),
-                    BuildVersion.Current.Version
-                )
+            values => ManPage.Generate(CommandTree.FromParse(values.Parse), BuildVersion.Current.Version)
         );
 }

@@ -19,25 +19,11 @@ internal static class Forecast
         using var simulated = new SimulatedCluster(options, clock);
         scenario.Play(simulated);
         var registry = new ClusterRegistry((_, _) => new SimulatorHandler([simulated], clock), clock, Logger.None);
-        await registry.ApplyAsync(
-            new ExporterConfig
-            {
-                Clusters =
-                [
-                    new ClusterConfig
-                    {
-                        Name = cluster,
-                        Members =
-                        [
-                            .. simulated.Members.Select(member => new MemberConfig(
-                                member.HttpHost,
-                                new Uri($"http://{member.HttpHost}")
-                            )),
-                        ],
-                    },
-                ],
-            }
-        );
+        var members = simulated.Members.Select(member => new MemberConfig(
+            member.HttpHost,
+            new($"http://{member.HttpHost}")
+        ));
+        await registry.ApplyAsync(new ExporterConfig { Clusters = [new() { Name = cluster, Members = [.. members] }] });
         var rules = new RehearsedRules(site);
         var fired = new Dictionary<string, (Rule, AlertMessage, TimeSpan)>(StringComparer.Ordinal);
         for (var at = RehearsedRules.Interval; at <= horizon; at += RehearsedRules.Interval)

@@ -46,16 +46,15 @@ internal sealed class RehearsalOutbox : IAsyncDisposable
             Annotations =
             [
                 .. message.Annotations.Select(text =>
-                    KeyValuePair.Create(
-                        text.Key,
-                        text.Key switch
-                        {
-                            "summary" => $"REHEARSAL: {text.Value}",
-                            "description" => $"{text.Value} This is a rehearsal of the scenario {scenario}: nothing is "
-                                + "broken.",
-                            _ => text.Value,
-                        }
-                    )
+                    text.Key switch
+                    {
+                        "summary" => new(text.Key, $"REHEARSAL: {text.Value}"),
+                        "description" => new(
+                            text.Key,
+                            $"{text.Value} This is a rehearsal of the scenario {scenario}: nothing is broken."
+                        ),
+                        _ => text,
+                    }
                 ),
             ],
         };

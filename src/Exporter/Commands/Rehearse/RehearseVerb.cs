@@ -81,7 +81,7 @@ internal static class RehearseVerb
                 [(played, simulator)],
                 IPAddress.Loopback,
                 firstPort: 0,
-                PrintStep,
+                (_, step) => Write($"{Rehearsal.Clock(step.At)}  {step.Description}\n"),
                 plan.Cluster
             );
             Write(
@@ -103,9 +103,6 @@ internal static class RehearseVerb
                     routes,
                     site.IsPage
                 );
-
-            void PrintStep(string cluster, ScenarioStep step) =>
-                Write($"{Rehearsal.Clock(step.At)}  {step.Description}\n");
         }
 
         /// <summary>Returns a duration that covers all pages or, if there are none, all tickets and scenario
@@ -157,8 +154,11 @@ internal static class RehearseVerb
             CancellationToken ct
         )
         {
-            var names = new NameResolver();
-            var registry = new ClusterRegistry(new SharedTransports(names).Acquire, TimeProvider.System, log);
+            var registry = new ClusterRegistry(
+                new SharedTransports(new NameResolver()).Acquire,
+                TimeProvider.System,
+                log
+            );
             await registry.ApplyAsync(new ExporterConfig { Clusters = simulated.Clusters });
             await using var outbox = new RehearsalOutbox(alertmanager, line => Write($"{line}\n"), TimeProvider.System);
             var rehearsal = CreateRehearsal(registry, outbox, page);

@@ -17,13 +17,11 @@ internal static partial class DashboardsVerb
 
     public static Command Create()
     {
-        var name = new Argument<string>("NAME")
-        {
-            Arity = ArgumentArity.ZeroOrOne,
-            Description =
-                $"{string.Join(", ", Names)}; all by default, with --output or --format=grafana-configmap. "
-                + "Example: cluster",
-        };
+        var name = Flag.OptionalArgument(
+            "NAME",
+            $"{string.Join(", ", Names)}; all by default, with --output or --format=grafana-configmap. "
+                + "Example: cluster"
+        );
         var flags = new ShippedFlags(
             ["grafana", "grafana-configmap"],
             "JSON that Grafana imports, or ConfigMaps that the side container of its chart finds (default: grafana). "

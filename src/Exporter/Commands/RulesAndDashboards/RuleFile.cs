@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Commands.RulesAndDashboards;
 
 /// <summary>Edits an alert rules file as text, so that comments and unchanged lines are preserved.</summary>
-internal sealed class RuleFile(ImmutableList<RuleBlock> blocks)
+internal sealed partial class RuleFile(ImmutableList<RuleBlock> blocks)
 {
     private ImmutableList<RuleBlock> _blocks = blocks;
 
@@ -12,34 +12,11 @@ internal sealed class RuleFile(ImmutableList<RuleBlock> blocks)
 
     /// <summary>Splits the text into blocks. Each rule or group header starts a block, which includes the comments
     /// directly above it.</summary>
-    public static RuleFile Parse(string text)
-    {
-        var blocks = ImmutableList.CreateBuilder<RuleBlock>();
-        int began = 0,
-            at = 0;
-        int? comment = null;
-        foreach (var line in text.Split('\n'))
-        {
-            if (IsHead(line))
-            {
-                var start = comment ?? at;
-                blocks.Add(RuleBlock.From(text[began..start]));
-                began = start;
-            }
-            comment = IsOwnComment(line) ? comment ?? at : null;
-            at += line.Length + 1;
-        }
-        blocks.Add(RuleBlock.From(text[began..]));
-        return new(blocks.ToImmutable());
-    }
+    public static RuleFile Parse(string text) => new([.. BlockStart().Split(text).Select(RuleBlock.From)]);
 
-    private static bool IsHead(string line) =>
-        line.StartsWith("  - alert:", StringComparison.Ordinal)
-        || line.StartsWith("  - record:", StringComparison.Ordinal)
-        || line.StartsWith("- name:", StringComparison.Ordinal);
-
-    private static bool IsOwnComment(string line) =>
-        line.StartsWith("  #", StringComparison.Ordinal) || line.StartsWith('#');
+    // Matches before the first of the comment lines above a rule or group header, or before the header itself.
+    [GeneratedRegex(@"(?m)^(?<!^(?:  )?#.*\n)(?=(?:(?:  )?#.*\n)*(?:  - alert:|  - record:|- name:))")]
+    private static partial Regex BlockStart();
 
     /// <summary>Finds an alert by its name, with or without the "Clustermgr" prefix.</summary>
     public string? Find(string alert) =>

@@ -142,10 +142,6 @@ internal static class ServeVerb
     }
 
     /// <summary>Waits for SIGTERM or Ctrl-C, which cancel the token.</summary>
-    public static Task WaitForShutdownAsync(CancellationToken ct)
-    {
-        var ended = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        ct.UnsafeRegister(_ => ended.SetResult(), null);
-        return ended.Task;
-    }
+    public static async Task WaitForShutdownAsync(CancellationToken ct) =>
+        await Task.Delay(Timeout.Infinite, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 }

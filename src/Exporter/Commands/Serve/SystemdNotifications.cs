@@ -16,7 +16,7 @@ internal sealed class SystemdNotifications(
     /// <summary>Watchdog pings per WatchdogSec interval, so that one or two late pings do no harm.</summary>
     private const int PingsPerInterval = 4;
 
-    private readonly CancellationTokenSource _stopped = new();
+    private PeriodicTimer? _timer;
     private Task _watchdog = Task.CompletedTask;
     private int _failed;
 
@@ -39,7 +39,8 @@ internal sealed class SystemdNotifications(
         NotifyReady();
         if (watchdog is { } due && notifier.IsEnabled)
         {
-            _watchdog = RunWatchdogAsync(due / PingsPerInterval, polls);
+            _timer = new PeriodicTimer(due / PingsPerInterval, time);
+            _watchdog = RunWatchdogAsync(_timer, polls);
         }
     }
 
@@ -63,28 +64,19 @@ internal sealed class SystemdNotifications(
 
     public async ValueTask DisposeAsync()
     {
-        await _stopped.CancelAsync();
+        _timer?.Dispose(); // ends the watchdog loop
         await _watchdog;
-        _stopped.Dispose();
     }
 
-    private async Task RunWatchdogAsync(TimeSpan between, PollWatchdog polls)
+    private async Task RunWatchdogAsync(PeriodicTimer timer, PollWatchdog polls)
     {
-        using var timer = new PeriodicTimer(between, time);
-        try
+        do
         {
-            do
+            if (polls.CheckProgress())
             {
-                if (polls.CheckProgress())
-                {
-                    Notify("WATCHDOG=1");
-                }
-            } while (await timer.WaitForNextTickAsync(_stopped.Token));
-        }
-        catch (OperationCanceledException)
-        {
-            // Normal shutdown.
-        }
+                Notify("WATCHDOG=1");
+            }
+        } while (await timer.WaitForNextTickAsync());
     }
 
     private void NotifyReady(string remark = "") => Notify($"READY=1\nSTATUS={status()}{remark}");

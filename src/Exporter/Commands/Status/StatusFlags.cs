@@ -165,13 +165,6 @@ internal sealed class StatusFlags
         && args.Append(Environment.GetEnvironmentVariable("CLUSTERMGR_EXPORTER_EXIT_CODES"))
             .Any(word => word is "nagios" or "--exit-codes=nagios");
 
-    private static ulong? Disk(FlagValue given, FlagValues values)
-    {
-        if (ulong.TryParse(given.Text, NumberStyles.None, CultureInfo.InvariantCulture, out var disk))
-        {
-            return disk;
-        }
-        values.Errors.Add($"{given.Origin} is {Quoted.From(given.Text)}; write a disk's id, such as 5");
-        return null;
-    }
+    private static ulong? Disk(FlagValue given, FlagValues values) =>
+        values.Id(given.Text, $"{given.Origin} is {Quoted.From(given.Text)}; write a disk's id, such as 5");
 }

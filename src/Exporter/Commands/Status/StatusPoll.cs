@@ -72,7 +72,7 @@ internal sealed class StatusPoll(
             config.Timeout * (cluster.Sidecar ? PollsToFindAll : cluster.Members.Length + 2),
             time
         );
-        using var caller = ct.UnsafeRegister(static source => ((CancellationTokenSource)source!).Cancel(), deadline);
+        using var caller = ct.Register(deadline.Cancel);
         // Only a sidecar discovers peers. A configuration with a single member describes a one-member cluster.
         await RunGuardedAsync(cluster.Sidecar ? view.RefreshAsync : view.PollAsync, deadline.Token, ct);
         var collector = view.Collector;
@@ -109,17 +109,12 @@ internal sealed class StatusPoll(
         }
         collector.State.Apply(SnapshotUpdates.EndOneOffCheck);
         var analysis = collector.State.Analysis;
-        var report = new StatusReport(
-            new(analysis),
-            [
-                .. view.Missing,
-                .. new[]
-                {
-                    ForeignMembers.DescribeDoubt(analysis.Snapshot),
-                    DescribeUnknownAllocatable(analysis.Snapshot),
-                }.OfType<string>(),
-            ]
-        );
+        string?[] doubts =
+        [
+            ForeignMembers.DescribeDoubt(analysis.Snapshot),
+            DescribeUnknownAllocatable(analysis.Snapshot),
+        ];
+        var report = new StatusReport(new(analysis), [.. view.Missing, .. doubts.OfType<string>()]);
         if (Volumes || !SimulatedRemoval.IsEmpty)
         {
             report = await ScanAsync(collector, report, ct);

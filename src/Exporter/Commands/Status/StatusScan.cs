@@ -168,7 +168,12 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
                     {
                         timeout.CancelAfter(BatchTimeout);
                         impact.Add(batch);
-                        ReportProgress(batch, sofar);
+                        _seen += batch.Volumes.Length;
+                        if (sofar.Batches % BatchesPerLine == 0)
+                        {
+                            var total = collector.State.Analysis.Leader?.Reading?.Volumes?.Total;
+                            progress?.Invoke($"{collector.State.Snapshot.Cluster}: {DescribeProgress(_seen, total)}");
+                        }
                     },
                     timeout.Token
                 );
@@ -184,17 +189,5 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
             );
         }
         return Scan is not null;
-    }
-
-    private void ReportProgress(VolumeBatch batch, VolumeScan scan)
-    {
-        _seen += batch.Volumes.Length;
-        if (scan.Batches % BatchesPerLine != 0)
-        {
-            return;
-        }
-        var snapshot = collector.State.Snapshot;
-        var total = collector.State.Analysis.Leader?.Reading?.Volumes?.Total;
-        progress?.Invoke($"{snapshot.Cluster}: {DescribeProgress(_seen, total)}");
     }
 }
