@@ -9,11 +9,10 @@ internal static class HistoryVerb
 
     public static Command Create()
     {
-        var id = new Argument<string>("ID")
-        {
-            Arity = ArgumentArity.ZeroOrOne,
-            Description = "Incident to print as a Markdown timeline; without one, all are listed. Example: 3fa85f64",
-        };
+        var id = Flag.OptionalArgument(
+            "ID",
+            "Incident to print as a Markdown timeline; without one, all are listed. Example: 3fa85f64"
+        );
         var cluster = Flag.Text(
             "--cluster=NAME",
             "Only incidents of this cluster (default: all). Example: --cluster=prod-z0"
@@ -38,12 +37,12 @@ internal static class HistoryVerb
             [id, cluster, since, output, .. exporter.All],
             (values, session) =>
             {
-                var one = values.Parse.GetValue(id);
+                var incidentId = values.Parse.GetValue(id);
                 var span = DurationText.Format(
                     values.Read<TimeSpan?>(since, IncidentEndpoint.ParseSince) ?? TimeSpan.FromDays(7)
                 );
                 var query =
-                    one is not null ? $"id={Uri.EscapeDataString(one)}"
+                    incidentId is not null ? $"id={Uri.EscapeDataString(incidentId)}"
                     : values.Text(cluster) is { } name ? $"since={span}&cluster={Uri.EscapeDataString(name.Text)}"
                     : $"since={span}";
                 var address = exporter.Read(values, new(ExporterAddress.DefaultUrl));
@@ -57,7 +56,7 @@ internal static class HistoryVerb
                             CommandJson.Format(
                                 JsonSerializer.SerializeToNode(list, HistoryJson.Default.IncidentList)!.AsObject()
                             )
-                    : one is not null ? list => string.Concat(list.Incidents.Select(IncidentMarkdown.Format))
+                    : incidentId is not null ? list => string.Concat(list.Incidents.Select(IncidentMarkdown.Format))
                     : list => FormatTable(list, span);
                 return ct => RunAsync(address!, query, format, session, ct);
             }

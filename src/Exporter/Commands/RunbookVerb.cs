@@ -1,19 +1,16 @@
 namespace ClustermgrExporter.Commands;
 
-/// <summary>Prints what to do about an alert, also where no exporter runs that would serve it.</summary>
+/// <summary>Prints the runbook of an alert, without needing a running exporter.</summary>
 internal static partial class RunbookVerb
 {
     public static Command Create()
     {
         var entries = new Lazy<Dictionary<string, string>>(() => RunbookText.GetEntries(RunbookText.Read(false)));
-        var name = new Argument<string>("ALERT")
-        {
-            Arity = ArgumentArity.ZeroOrOne,
-            Description = "Name of the alert; without one, all names are printed. Example: NoLeader",
-        };
-        name.CompletionSources.Add(_ =>
-            entries.Value.Keys.Select(key => new System.CommandLine.Completions.CompletionItem(GetName(key)))
+        var name = Flag.OptionalArgument(
+            "ALERT",
+            "Name of the alert; without one, all names are printed. Example: NoLeader"
         );
+        name.CompletionSources.Add(_ => entries.Value.Keys.Select(GetName));
         var language = Flag.Word(
             "--lang=LANGUAGE",
             "en, or zh: Chinese, for the alerts that page (default: en). Example: --lang=zh",
@@ -33,18 +30,18 @@ internal static partial class RunbookVerb
             (values, session) =>
             {
                 var isChinese = values.Word(language) == "zh";
-                var asked = values.Parse.GetValue(name) ?? "";
-                var title = asked.StartsWith(DirectRules.Prefix, StringComparison.OrdinalIgnoreCase)
-                    ? asked
-                    : DirectRules.Prefix + asked;
-                if (asked.Length > 0 && !entries.Value.ContainsKey(title))
+                var requested = values.Parse.GetValue(name) ?? "";
+                var title = requested.StartsWith(DirectRules.Prefix, StringComparison.OrdinalIgnoreCase)
+                    ? requested
+                    : DirectRules.Prefix + requested;
+                if (requested.Length > 0 && !entries.Value.ContainsKey(title))
                 {
                     var hint = WordSuggestion.Hint(GetName(title), [.. entries.Value.Keys.Select(GetName)]);
-                    values.Errors.Add($"there is no alert {Quoted.From(asked)}{hint}");
+                    values.Errors.Add($"there is no alert {Quoted.From(requested)}{hint}");
                 }
                 return async ct =>
                 {
-                    if (asked.Length == 0)
+                    if (requested.Length == 0)
                     {
                         session.Out.Write(string.Concat(entries.Value.Keys.Select(key => $"{GetName(key)}\n")));
                         return ExitCodes.Done;
@@ -63,7 +60,7 @@ internal static partial class RunbookVerb
 
     private static string GetName(string title) => title[DirectRules.Prefix.Length..];
 
-    /// <summary>Adds the long work to which an entry links.</summary>
+    /// <summary>Appends the sections of the operations guide that the runbook entry links to.</summary>
     private static string AddOperations(string entry) =>
         $"{entry.TrimEnd()}\n"
         + string.Concat(
@@ -75,7 +72,7 @@ internal static partial class RunbookVerb
                 .Select(section => $"\n{section.Value.TrimEnd()}\n")
         );
 
-    /// <summary>Fills in what is known of the cluster: by its configuration, and by the members that answer.</summary>
+    /// <summary>Fills the cluster's name and member addresses into the commands of a runbook entry.</summary>
     private static async Task<string> FillAsync(
         string entry,
         ConfigResult loaded,
@@ -97,7 +94,7 @@ internal static partial class RunbookVerb
         return filler.IsPlain ? filler.Fill(entry) : entry;
     }
 
-    /// <summary>Without the marks of Markdown, which a terminal does not understand.</summary>
+    /// <summary>Strips Markdown syntax for display in a terminal.</summary>
     private static string ToPlainText(string markdown) =>
         Fence().Replace(Link().Replace(markdown, "$1"), "").Replace("**", "", StringComparison.Ordinal);
 

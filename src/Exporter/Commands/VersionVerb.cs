@@ -2,9 +2,9 @@ using System.Runtime.InteropServices;
 
 namespace ClustermgrExporter.Commands;
 
-/// <summary>The build, and what it runs on.</summary>
-/// <param name="Runtime">".NET 10.0.12".</param>
-/// <param name="Platform">"linux-x64".</param>
+/// <summary>The output of the version command.</summary>
+/// <param name="Runtime">For example ".NET 10.0.12".</param>
+/// <param name="Platform">For example "linux-x64".</param>
 internal sealed record VersionDocument(string Version, string Revision, string Runtime, string Platform);
 
 internal static class VersionVerb
@@ -12,35 +12,25 @@ internal static class VersionVerb
     public static Command Create()
     {
         var output = OutputFlag.Create();
-        return new Verb(
+        return Verb.Print(
             "version",
             """
             Print the version, the commit that it was built from, and what it runs on.
 
             Example: clustermgr-exporter version -o json
             """,
-            [output],
-            (values, session) =>
+            values =>
             {
-                var json = output.Json(values);
                 var (version, revision) = BuildVersion.Current;
-                var document = new VersionDocument(
-                    version,
-                    revision,
+                var (runtime, platform) = (
                     RuntimeInformation.FrameworkDescription,
                     RuntimeInformation.RuntimeIdentifier
                 );
-                return _ =>
-                {
-                    session.Out.Write(
-                        json
-                            ? CommandJson.Format(document)
-                            : $"clustermgr-exporter {version}\nrevision  {revision}\nruntime   {document.Runtime}\n"
-                                + $"platform  {document.Platform}\n"
-                    );
-                    return Task.FromResult(ExitCodes.Done);
-                };
-            }
+                return output.Json(values)
+                    ? CommandJson.Format(new VersionDocument(version, revision, runtime, platform))
+                    : $"clustermgr-exporter {version}\nrevision  {revision}\nruntime   {runtime}\nplatform  {platform}\n";
+            },
+            output
         );
     }
 }

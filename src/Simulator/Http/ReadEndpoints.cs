@@ -3,8 +3,8 @@ using ClustermgrSimulator.Access;
 
 namespace ClustermgrSimulator.Http;
 
-/// <summary>The GET endpoints, when there is a quorum. The member is the one whose view is returned: the leader when a
-/// sick member forwards.</summary>
+/// <summary>The GET endpoints of clustermgr. The member parameter is the member whose state is returned, which is the
+/// leader if the request was forwarded.</summary>
 internal sealed class ReadEndpoints(SimulationState state)
 {
     private const ulong OrderStream = 20;
@@ -25,7 +25,8 @@ internal sealed class ReadEndpoints(SimulationState state)
 
     private readonly Dictionary<ulong, ulong> _answers = [];
 
-    /// <summary>The error for invalid arguments, which are checked before the quorum; null for valid ones.</summary>
+    /// <summary>Returns the error response for invalid query parameters, or null. clustermgr checks them before the
+    /// quorum.</summary>
     public static SimulatedAnswer? Validate(SimulatedRequest request)
     {
         var error =
@@ -38,11 +39,11 @@ internal sealed class ReadEndpoints(SimulationState state)
             : SimulatedAnswer.Json(new JsonObject { ["error"] = error, ["code"] = "Argument" }, 400);
     }
 
-    /// <param name="asked">The member whose random numbers order the rows.</param>
-    public SimulatedAnswer Stat(Member asked, Member member) =>
-        SimulatedAnswer.Json(StatBody.Create(state, member, CreateOrder(asked.Id)));
+    /// <param name="receiver">The member that received the request. Its id seeds the random order of the rows.</param>
+    public SimulatedAnswer Stat(Member receiver, Member member) =>
+        SimulatedAnswer.Json(StatBody.Create(state, member, CreateOrder(receiver.Id)));
 
-    public SimulatedAnswer ConfigGet(Member member, SimulatedRequest request) =>
+    public SimulatedAnswer ConfigGet(SimulatedRequest request) =>
         request.Text("key") == "code_mode" ? SimulatedAnswer.Json(JsonValue.Create(DescribeCodeModes()))
         : state.Switches.TryGetValue(request.Text("key"), out var value) ? SimulatedAnswer.Json(JsonValue.Create(value))
         : SimulatedAnswer.Error(404, "Not Found");
@@ -58,16 +59,9 @@ internal sealed class ReadEndpoints(SimulationState state)
             $$"""{"mode_name":"{{name}}","min_size":{{min}},"max_size":{{max}},"size_ratio":0.5,"enable":{{(isEnabled ? "true" : "false")}}}""";
     }
 
-    public SimulatedAnswer DiskList(Member member, SimulatedRequest request) =>
-        ListDisks(state.Inventory.Disks, request);
+    public SimulatedAnswer DroppingList() => CreateDiskBatch(state.Inventory.Disks.FindAll(d => d.Dropping), 0);
 
-    public SimulatedAnswer ShardnodeDiskList(Member member, SimulatedRequest request) =>
-        ListDisks(state.Inventory.ShardnodeDisks, request);
-
-    public SimulatedAnswer DroppingList(Member member, SimulatedRequest request) =>
-        CreateDiskBatch(state.Inventory.Disks.FindAll(d => d.Dropping), 0);
-
-    public SimulatedAnswer ServiceList(Member member, SimulatedRequest request) =>
+    public SimulatedAnswer ServiceList() =>
         ListServices(state.Services.Where(service => service.Name != SimulatedAccess.Service && service.IsRegistered));
 
     public SimulatedAnswer ServiceGet(Member member, SimulatedRequest request) =>
@@ -80,8 +74,8 @@ internal sealed class ReadEndpoints(SimulationState state)
             )
         );
 
-    /// <summary>The units that are on a disk.</summary>
-    public SimulatedAnswer UnitList(Member member, SimulatedRequest request)
+    /// <summary>Handles /volume/unit/list, which returns the volume units on one disk.</summary>
+    public SimulatedAnswer UnitList(SimulatedRequest request)
     {
         var disk = request.Number("disk_id");
         var units =
@@ -118,7 +112,7 @@ internal sealed class ReadEndpoints(SimulationState state)
             : CreateVolumeBatch(member, state.Volumes.All.FindAll(v => v.Status == status), 0);
     }
 
-    private SimulatedAnswer ListDisks(List<Disk> disks, SimulatedRequest request)
+    public SimulatedAnswer DiskList(List<Disk> disks, SimulatedRequest request)
     {
         var status = request.Number("status");
         var idc = request.Text("idc");
@@ -137,7 +131,7 @@ internal sealed class ReadEndpoints(SimulationState state)
                 && (host.Length == 0 || d.Host.Url == host)
             )
         );
-        // An index of the filter is read in the order of its keys, which are text: 10 comes before 9.
+        // With a filter, clustermgr reads an index whose keys sort as text, so disk 10 comes before disk 9.
         var ordered =
             status != 0 || idc.Length > 0 || host.Length > 0
                 ? found.OrderBy(d => d.Id.ToString(CultureInfo.InvariantCulture), StringComparer.Ordinal)
@@ -149,7 +143,7 @@ internal sealed class ReadEndpoints(SimulationState state)
     private SimulatedAnswer CreateDiskBatch(List<Disk> disks, ulong marker)
     {
         state.Inventory.FillTo(state.Now);
-        // v3.3 was seen to answer an empty list, master null.
+        // For an empty result, v3.3 was observed to return an empty list, and master null.
         var isNull = disks.Count == 0 && state.Options.Version > ServerVersion.V33;
         return SimulatedAnswer.Json(
             new JsonObject
@@ -187,21 +181,22 @@ internal sealed class ReadEndpoints(SimulationState state)
         }.OmitNulls();
     }
 
-    /// <summary>No volume: 200 with a body of no bytes and no content type.</summary>
+    /// <summary>Builds a page of volumes. Without volumes, clustermgr returns 200 with no body and no content
+    /// type.</summary>
     private SimulatedAnswer CreateVolumeBatch(Member member, List<Volume> volumes, ulong marker)
     {
         if (volumes.Count == 0)
         {
             return SimulatedAnswer.Empty(200);
         }
-        var silence = state.GetSilence(member);
+        var isExpired = state.GetExpiryTest(member);
         var rows = volumes.Select(volume => new JsonObject
         {
             ["units"] = new JsonArray([.. volume.Units.Select((disk, i) => CreateUnit(volume, disk, i))]),
             ["vid"] = volume.Id,
             ["code_mode"] = volume.CodeMode,
             ["status"] = (int)volume.Status,
-            ["health_score"] = volume.GetHealthScore(silence),
+            ["health_score"] = volume.GetHealthScore(isExpired),
             ["total"] = Volume.Size,
             ["free"] = Volume.Size - volume.Used,
             ["used"] = volume.Used,
@@ -220,7 +215,7 @@ internal sealed class ReadEndpoints(SimulationState state)
 
     private SimulatedAnswer ListServices(IEnumerable<SimulatedService> services)
     {
-        // The server keeps them by name in a map: services come in random order, the instances of one in their own.
+        // clustermgr keeps services in a Go map: service names come in random order, their instances in stable order.
         var byName = CreateOrder(0).Shuffle(services.GroupBy(s => s.Name));
         var nodes = byName
             .SelectMany(group => group)
@@ -236,8 +231,8 @@ internal sealed class ReadEndpoints(SimulationState state)
         );
     }
 
-    private RandomSource CreateOrder(ulong asked) =>
-        state.CreateRandom(OrderStream + asked, _answers[asked] = _answers.GetValueOrDefault(asked) + 1);
+    private RandomSource CreateOrder(ulong receiver) =>
+        state.CreateRandom(OrderStream + receiver, _answers[receiver] = _answers.GetValueOrDefault(receiver) + 1);
 
     private static ulong GetUnitId(Volume volume, int index) => ((ulong)volume.Id << 32) | ((ulong)index << 24) | 1;
 }

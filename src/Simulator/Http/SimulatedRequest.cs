@@ -4,26 +4,14 @@ using Microsoft.Extensions.Primitives;
 
 namespace ClustermgrSimulator.Http;
 
-internal sealed class SimulatedRequest
+internal sealed record SimulatedRequest(string Method, string PathAndQuery, string? Token, ReadOnlyMemory<byte> Body)
 {
-    private readonly Dictionary<string, StringValues> _query;
+    public string Path { get; } = PathAndQuery.Split('?', 2)[0];
+    public string RawQuery { get; } = PathAndQuery.Split('?', 2) is [_, var query] ? query : "";
 
-    public SimulatedRequest(string method, string pathAndQuery, string? token, ReadOnlyMemory<byte> body)
-    {
-        Method = method;
-        Token = token;
-        Body = body;
-        (Path, RawQuery) = pathAndQuery.Split('?', 2) is [var path, var query] ? (path, query) : (pathAndQuery, "");
-        _query = QueryHelpers.ParseQuery(RawQuery);
-    }
+    private Dictionary<string, StringValues> Query => field ??= QueryHelpers.ParseQuery(RawQuery);
 
-    public string Method { get; }
-    public string Path { get; }
-    public string RawQuery { get; }
-    public string? Token { get; }
-    public ReadOnlyMemory<byte> Body { get; }
-
-    /// <summary>Null for a body that is not JSON: it is refused like one without fields.</summary>
+    /// <summary>The body as a JSON object; null if it is not one, which endpoints treat like missing fields.</summary>
     public JsonObject? Fields
     {
         get
@@ -39,10 +27,11 @@ internal sealed class SimulatedRequest
         }
     }
 
-    /// <summary>"" when it is absent; the case of the name does not count.</summary>
-    public string Text(string name) => _query.GetValueOrDefault(name).ToString();
+    /// <summary>Returns a query parameter by its case-insensitive name; empty if it is absent.</summary>
+    public string Text(string name) => Query.GetValueOrDefault(name).ToString();
 
-    /// <summary>0 when it is absent, as the server reads it; null when it is not a number.</summary>
+    /// <summary>Returns a numeric query parameter: 0 if it is absent, as in clustermgr, and null if it is not a
+    /// number.</summary>
     public long? Number(string name) =>
         Text(name) is not { Length: > 0 } text ? 0
         : long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var value) ? value

@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace ClustermgrSimulator.Network;
 
-/// <summary>Answers Kestrel's requests as the member that accepted the connection.</summary>
+/// <summary>Dispatches each Kestrel request to the simulated member that accepted the connection.</summary>
 internal sealed class MemberApplication(TimeProvider clock) : IHttpApplication<IFeatureCollection>
 {
     public IFeatureCollection CreateContext(IFeatureCollection contextFeatures) => contextFeatures;
@@ -14,41 +14,33 @@ internal sealed class MemberApplication(TimeProvider clock) : IHttpApplication<I
     public async Task ProcessRequestAsync(IFeatureCollection context)
     {
         var items = context.GetRequiredFeature<IConnectionItemsFeature>().Items;
-        var member = (AskedMember)items[typeof(AskedMember)]!;
-        var left = context.GetRequiredFeature<IHttpRequestLifetimeFeature>().RequestAborted;
+        var member = (ServerEndpoint)items[typeof(ServerEndpoint)]!;
+        var aborted = context.GetRequiredFeature<IHttpRequestLifetimeFeature>().RequestAborted;
         try
         {
-            var answer = await AnswerAsync(member, context.GetRequiredFeature<IHttpRequestFeature>(), left);
+            var request = context.GetRequiredFeature<IHttpRequestFeature>();
+            using var body = new MemoryStream();
+            await request.Body.CopyToAsync(body, aborted);
+            var answer = await member.Cluster.AnswerAsync(
+                member.Id,
+                request.Method,
+                request.Path + request.QueryString,
+                request.Headers[Authentication.Header],
+                body.GetBuffer().AsMemory(0, (int)body.Length),
+                aborted
+            );
             if (answer.Delivery is Delivery.Refused or Delivery.Reset)
             {
                 context.GetRequiredFeature<IHttpRequestLifetimeFeature>().Abort();
                 return;
             }
             SendHead(context.GetRequiredFeature<IHttpResponseFeature>(), answer);
-            await SendBodyAsync(context.GetRequiredFeature<IHttpResponseBodyFeature>().Stream, answer, left);
+            await SendBodyAsync(context.GetRequiredFeature<IHttpResponseBodyFeature>().Stream, answer, aborted);
         }
-        catch (Exception e) when (e is OperationCanceledException or IOException && left.IsCancellationRequested)
+        catch (Exception e) when (e is OperationCanceledException or IOException && aborted.IsCancellationRequested)
         {
-            // the client left, or the member was killed
+            // The client disconnected, or the member was killed.
         }
-    }
-
-    private static async Task<SimulatedAnswer> AnswerAsync(
-        AskedMember member,
-        IHttpRequestFeature request,
-        CancellationToken left
-    )
-    {
-        using var body = new MemoryStream();
-        await request.Body.CopyToAsync(body, left);
-        return await member.Cluster.AnswerAsync(
-            member.Id,
-            request.Method,
-            request.Path + request.QueryString,
-            request.Headers[Authentication.Header],
-            body.GetBuffer().AsMemory(0, (int)body.Length),
-            left
-        );
     }
 
     private static void SendHead(IHttpResponseFeature response, SimulatedAnswer answer)
@@ -60,15 +52,15 @@ internal sealed class MemberApplication(TimeProvider clock) : IHttpApplication<I
         response.Headers.ContentLength = answer.Body.Length;
     }
 
-    private async Task SendBodyAsync(Stream response, SimulatedAnswer answer, CancellationToken left)
+    private async Task SendBodyAsync(Stream response, SimulatedAnswer answer, CancellationToken aborted)
     {
         if (answer.Delivery == Delivery.Whole)
         {
-            await response.WriteAsync(answer.Body, left);
+            await response.WriteAsync(answer.Body, aborted);
             return;
         }
-        await response.FlushAsync(left);
-        // Of half a body less is sent than was announced: Kestrel then cuts the connection.
-        await new FaultyStream(answer, clock).CopyToAsync(response, left);
+        await response.FlushAsync(aborted);
+        // For Delivery.Half, fewer bytes are sent than announced, which makes Kestrel close the connection.
+        await new FaultyStream(answer, clock).CopyToAsync(response, aborted);
     }
 }

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace ClustermgrSimulator.Scheduling;
 
-/// <summary>The endpoints of a scheduler.</summary>
+/// <summary>The HTTP endpoints of a simulated scheduler.</summary>
 internal static class SchedulerAnswers
 {
     private const int Minutes = 20;
@@ -10,9 +10,9 @@ internal static class SchedulerAnswers
     private static readonly string NoCounts = $"[{string.Join(' ', Enumerable.Repeat("0", Minutes))}]";
     private static readonly string NoBytes = $"[{string.Join(' ', Enumerable.Repeat("0.000B", Minutes))}]";
 
-    /// <summary>Returns null when no answer ever comes.</summary>
-    /// <param name="leads">Whether the scheduler that is asked leads.</param>
-    /// <param name="version">v3.2 has the second path by another name.</param>
+    /// <summary>Builds a scheduler's response. Returns null if the scheduler is hung.</summary>
+    /// <param name="leads">Whether the queried scheduler is the leader.</param>
+    /// <param name="version">v3.2 serves /stats/leader as /leader/stats.</param>
     public static SimulatedAnswer? Create(
         SimulatedScheduler scheduler,
         SimulatedRequest request,
@@ -34,38 +34,43 @@ internal static class SchedulerAnswers
             _ => SimulatedAnswer.Empty(502),
         };
 
-    /// <summary>Only the one that leads has the tasks of disks and volumes.</summary>
+    /// <summary>Builds the /stats response. Only the leading scheduler reports disk and volume tasks.</summary>
     private static SimulatedAnswer CreateStats(SimulatedScheduler scheduler, bool leads)
     {
-        var blobnode = new JsonObject
+        var blobnode = new JsonObject();
+        if (leads)
         {
-            ["disk_repair"] = leads
-                ? CreateDiskTask(scheduler, SimulatedScheduler.Repair, "repairing_disks", "repaired_tasks_cnt")
-                : null,
-            ["disk_drop"] = leads
-                ? CreateDiskTask(scheduler, SimulatedScheduler.Drop, "dropping_disks", "dropped_tasks_cnt")
-                : null,
-            ["balance"] = leads ? CreateTask(scheduler.IsEnabled("balance"), 0) : null,
-            ["manual_migrate"] = leads ? CreateTask(null, 0) : null,
-            ["volume_inspect"] = leads
-                ? new JsonObject
-                {
-                    ["enable"] = scheduler.IsEnabled("volume_inspect"),
-                    ["finished_per_min"] = NoCounts,
-                    ["time_out_per_min"] = NoCounts,
-                }
-                : null,
-            ["shard_repair"] = CreateMessageTask(
-                scheduler.IsEnabled("shard_repair"),
-                (long)scheduler.Errors,
-                (long)Math.Ceiling(scheduler.LostBlobErrors)
-            ),
-            ["blob_delete"] = CreateMessageTask(scheduler.IsEnabled("blob_delete"), scheduler.DeletionErrors),
-        };
+            blobnode["disk_repair"] = CreateDiskTask(
+                scheduler,
+                SimulatedScheduler.Repair,
+                "repairing_disks",
+                "repaired_tasks_cnt"
+            );
+            blobnode["disk_drop"] = CreateDiskTask(
+                scheduler,
+                SimulatedScheduler.Drop,
+                "dropping_disks",
+                "dropped_tasks_cnt"
+            );
+            blobnode["balance"] = CreateTask(scheduler.IsEnabled("balance"), 0);
+            blobnode["manual_migrate"] = CreateTask(null, 0);
+            blobnode["volume_inspect"] = new JsonObject
+            {
+                ["enable"] = scheduler.IsEnabled("volume_inspect"),
+                ["finished_per_min"] = NoCounts,
+                ["time_out_per_min"] = NoCounts,
+            };
+        }
+        blobnode["shard_repair"] = CreateMessageTask(
+            scheduler.IsEnabled("shard_repair"),
+            (long)scheduler.Errors,
+            (long)Math.Ceiling(scheduler.LostBlobErrors)
+        );
+        blobnode["blob_delete"] = CreateMessageTask(scheduler.IsEnabled("blob_delete"), scheduler.DeletionErrors);
         return SimulatedAnswer.Json(
             new JsonObject
             {
-                ["blobnode"] = blobnode.OmitNulls(),
+                ["blobnode"] = blobnode,
                 ["shard"] = new JsonObject { ["shard_disk_repair"] = null },
             }
         );
@@ -73,24 +78,25 @@ internal static class SchedulerAnswers
 
     private static JsonObject CreateDiskTask(SimulatedScheduler scheduler, string task, string disks, string done)
     {
-        var jobs = scheduler.Jobs.FindAll(one => one.Task == task);
+        var jobs = scheduler.Jobs.FindAll(job => job.Task == task);
         return CreateTask(
             scheduler.IsEnabled(task),
-            jobs.Sum(one => one.Total - one.Done),
-            new(disks, new JsonArray([.. jobs.Select(one => (JsonNode)one.Disk.Id)])),
-            new("total_tasks_cnt", jobs.Sum(one => one.Total)),
+            jobs.Sum(job => job.Total - job.Done),
+            new(disks, new JsonArray([.. jobs.Select(job => (JsonNode)job.Disk.Id)])),
+            new("total_tasks_cnt", jobs.Sum(job => job.Total)),
             new(done, CountDone(task, jobs))
         );
     }
 
-    /// <summary>What the server counts as done: of a drop also every job that does not exist yet; of a repair one too
-    /// few at its start.</summary>
+    /// <summary>Imitates the scheduler's miscounts: all jobs of a queued drop count as done, and a repair starts at
+    /// -1.</summary>
     private static int CountDone(string task, List<DiskJobs> jobs) =>
-        task == SimulatedScheduler.Drop ? jobs.Sum(one => one == jobs[0] ? one.Done : one.Total)
+        task == SimulatedScheduler.Drop ? jobs.Sum(job => job == jobs[0] ? job.Done : job.Total)
         : jobs.Count > 0 && jobs[0].Done == 0 ? -1
-        : jobs.Sum(one => one.Done);
+        : jobs.Sum(job => job.Done);
 
-    /// <summary>Of the jobs that are left two are at work and one is at its end; the others wait.</summary>
+    /// <summary>Builds a task's statistics. Of the remaining jobs, two are running, one is finishing, and the rest are
+    /// preparing.</summary>
     private static JsonObject CreateTask(bool? enabled, int left, params KeyValuePair<string, JsonNode?>[] disks)
     {
         var working = Math.Min(left, 2);

@@ -13,13 +13,13 @@ internal static class DemoVerb
             (values, session) =>
             {
                 var options = serve.Read(values);
-                var stories = simulation.Read(values);
+                var scenarios = simulation.Read(values);
                 var warnings = values.Errors.Count > 0 ? [] : FlagValues.Take(values.Warnings);
                 return async ct =>
                 {
                     await using var log = LoggingSetup.Create(options.LogLevel, options.LogFormat);
                     await using var simulated = Simulation.TryStart(
-                        stories,
+                        scenarios,
                         IPAddress.Loopback,
                         firstPort: 0,
                         log,
@@ -37,7 +37,7 @@ internal static class DemoVerb
                     var config = new ExporterConfig
                     {
                         Clusters = simulated.Clusters,
-                        VolumeScanInterval = TimeSpan.FromMinutes(1), // a scan of a hundred volumes costs little
+                        VolumeScanInterval = TimeSpan.FromMinutes(1), // scanning 100 simulated volumes is cheap
                     };
                     ServeVerb.LogStarting(log, "demo", config);
                     foreach (var warning in warnings)
@@ -49,9 +49,8 @@ internal static class DemoVerb
                     {
                         return ExitCodes.Failed;
                     }
-                    ProgramConsole.Write(DemoGuide.Format(stories, simulated, running.Url, options.Server), log);
-                    _ = simulated.RunCommandsAsync(answer => ProgramConsole.Write(answer, log), ct);
-                    await ServeVerb.WaitForShutdownAsync(ct);
+                    var guide = DemoGuide.Format(scenarios, simulated, running.Url, options.Server);
+                    await simulated.RunInteractiveAsync(guide, log, ct);
                     log.Information("stopping");
                     return ExitCodes.Done;
                 };

@@ -4,11 +4,7 @@ internal static class DiskShowVerb
 {
     public static Command Create()
     {
-        var id = new Argument<string>("ID")
-        {
-            Description = "Id of the disk, as disk list shows it. Example: 5",
-            Arity = ArgumentArity.ZeroOrOne,
-        };
+        var id = Flag.OptionalArgument("ID", "Id of the disk, as disk list shows it. Example: 5");
         var host = Flag.Text(
             "--host=HOST",
             "All disks of this blobnode, in place of ID. Example: --host=10.1.0.1:8889"
@@ -27,7 +23,7 @@ internal static class DiskShowVerb
             [id, host, watch],
             values =>
             {
-                var (given, name) = (values.Parse.GetValue(id), values.IsGiven(host) ? values.Text(host)?.Text : null);
+                var (given, name) = (values.Parse.GetValue(id), values.Given(host)?.Text);
                 if (given is null == name is null)
                 {
                     values.Errors.Add($"name either a disk, such as 5, or a blobnode with {host.Name}");
@@ -50,12 +46,15 @@ internal static class DiskShowVerb
         CancellationToken ct
     )
     {
-        if (await DiskVerb.ReadAsync(session, view, ScanShare.Urgent, ct) is not { } inventory)
+        if (await DiskVerb.ReadAsync(session, view, ScanShare.Urgent, needsLatency: false, ct) is not { } inventory)
         {
             return ExitCodes.CannotTell;
         }
-        inventory = await DiskVerb.AddHealthAsync(inventory, session, view, needsLatency: false, ct);
-        var found = inventory.Disks.Where(listed => subject.Means(listed.Disk)).OrderBy(one => one.Disk.Id).ToList();
+
+        var found = inventory
+            .Disks.Where(listed => subject.Matches(listed.Disk))
+            .OrderBy(listed => listed.Disk.Id)
+            .ToList();
         if (found.Count == 0)
         {
             return session.Fail(
@@ -66,25 +65,19 @@ internal static class DiskShowVerb
         }
         await view.Collector.Switches.CollectAsync(ct);
         var reports = new List<DiskReport>();
-        foreach (var one in found)
+        foreach (var current in found)
         {
             var newer = inventory
                 .Disks.Where(other =>
-                    other.Disk.Id > one.Disk.Id && (other.Disk.Host, other.Disk.Path) == (one.Disk.Host, one.Disk.Path)
+                    other.Disk.Id > current.Disk.Id
+                    && (other.Disk.Host, other.Disk.Path) == (current.Disk.Host, current.Disk.Path)
                 )
                 .MaxBy(other => other.Disk.Id);
-            // Of a host, only the disks that are there now.
+            // When showing a whole host, skip disks that have been replaced.
             if (subject.Disk is not null || newer is null)
             {
-                reports.Add(
-                    await DiskReport.CreateAsync(
-                        one,
-                        newer,
-                        view.Collector,
-                        subject.Disk is null ? null : session.WriteError,
-                        ct
-                    )
-                );
+                Action<string>? printProgress = subject.Disk is null ? null : session.WriteError;
+                reports.Add(await DiskReport.CreateAsync(current, newer, view.Collector, printProgress, ct));
             }
         }
         var all = new HostDisksReport(CommandJson.AdminVersion, view.Cluster.Name, subject.Host, [.. reports]);
@@ -102,19 +95,19 @@ internal static class DiskShowVerb
     }
 }
 
-/// <summary>One disk, or all of a host.</summary>
-/// <param name="Host">A URL, host:port or the host alone; "" for one disk.</param>
+/// <summary>Selects either one disk by id, or all disks of a host.</summary>
+/// <param name="Host">A URL, host:port or host name; empty if a single disk is selected.</param>
 internal sealed record DiskSubject(ulong? Disk, string Host)
 {
-    public bool Means(DiskReading disk) => Disk is { } id ? disk.Id == id : RemovalImpact.IsHost(disk.Host, Host);
+    public bool Matches(DiskReading disk) => Disk is { } id ? disk.Id == id : RemovalImpact.IsHost(disk.Host, Host);
 
     public override string ToString() => Disk is { } id ? $"disk {id}" : $"blobnode {Host}";
 }
 
-/// <summary>What disk show prints of a host; its fields are those of the JSON.</summary>
+/// <summary>The output of <c>disk show --host</c>. The properties are the JSON fields.</summary>
 internal sealed record HostDisksReport(int Version, string Cluster, string Host, ImmutableArray<DiskReport> Disks)
 {
-    /// <summary>Whether all of them may be; null if that is not known.</summary>
+    /// <summary>Whether every disk of the host can be physically removed; null if unknown.</summary>
     public bool? MayBePulled => Disks.Aggregate((bool?)true, (all, disk) => all & disk.MayBePulled);
 
     public string ToText() =>
@@ -125,13 +118,13 @@ internal sealed record HostDisksReport(int Version, string Cluster, string Host,
             )
             .AddTable([
                 ["DISK", "PATH", "STATE", "UNITS", "MAY BE PULLED"],
-                .. Disks.Select(one =>
+                .. Disks.Select(report =>
                     ImmutableArray.Create(
-                        $"{one.Disk.Id}",
-                        one.Disk.Path,
-                        one.Disk.State,
-                        ReportCell.Count(one.Units).Text,
-                        one.DescribeVerdict()
+                        $"{report.Disk.Id}",
+                        report.Disk.Path,
+                        report.Disk.State,
+                        ReportCell.Count(report.Units).Text,
+                        report.DescribeVerdict()
                     )
                 ),
             ])

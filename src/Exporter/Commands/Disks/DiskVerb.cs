@@ -2,7 +2,7 @@ namespace ClustermgrExporter.Commands.Disks;
 
 internal static class DiskVerb
 {
-    /// <summary>Disks from one line of progress to the next.</summary>
+    /// <summary>A progress line is printed each time this many more disks have been listed.</summary>
     private const int DisksPerLine = 2000;
 
     public static Command Create() =>
@@ -15,15 +15,8 @@ internal static class DiskVerb
             DiskWriteVerbs.Drop(),
         };
 
-    /// <summary>Adds an error if the text is no id.</summary>
-    public static ulong ReadId(FlagValues values, string text)
-    {
-        if (!ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var disk))
-        {
-            values.Errors.Add($"{Quoted.From(text)} is no disk; write its id, such as 5");
-        }
-        return disk;
-    }
+    public static ulong ReadId(FlagValues values, string text) =>
+        values.Id(text, $"{Quoted.From(text)} is no disk; write its id, such as 5") ?? 0;
 
     private static Command List()
     {
@@ -46,17 +39,12 @@ internal static class DiskVerb
                 var options = flags.Read(values);
                 return async (session, view, json, ct) =>
                 {
-                    if (await ReadAsync(session, view, ScanShare.Patient, ct) is not { } inventory)
+                    var needsLatency = options.States.Contains("slow");
+                    if (await ReadAsync(session, view, ScanShare.Patient, needsLatency, ct) is not { } inventory)
                     {
                         return ExitCodes.CannotTell;
                     }
-                    inventory = await AddHealthAsync(
-                        inventory,
-                        session,
-                        view,
-                        needsLatency: options.States.Contains("slow"),
-                        ct
-                    );
+
                     var listing = new DiskListing(view.Cluster.Name, inventory, options);
                     session.Out.Write(json ? listing.ToJson() : listing.ToText());
                     return ExitCodes.Done;
@@ -65,16 +53,41 @@ internal static class DiskVerb
         );
     }
 
-    /// <summary>Takes the health of the disks from a running exporter, or measures it. Only the latency takes
-    /// minutes to measure.</summary>
-    public static async Task<DiskInventory> AddHealthAsync(
-        DiskInventory inventory,
+    /// <summary>Lists all disks, with their health from a running exporter or else measured directly. Prints an error
+    /// and returns null if the disks cannot be listed.</summary>
+    /// <param name="needsLatency">True to measure latency too, which takes minutes.</param>
+    public static async Task<DiskInventory?> ReadAsync(
         AdminSession session,
         ClusterView view,
+        double share,
         bool needsLatency,
         CancellationToken ct
     )
     {
+        var linesPrinted = 0;
+        var inventory = await view.Collector.NormalDisks.ListDisksAsync(
+            share,
+            listed =>
+            {
+                if (listed / DisksPerLine > linesPrinted)
+                {
+                    linesPrinted = listed / DisksPerLine;
+                    session.WriteError($"{view.Cluster.Name}: {listed} disks listed");
+                }
+            },
+            ct
+        );
+        if (inventory is null)
+        {
+            session.Fail(
+                $"{view.Cluster.Name}: the disks cannot be listed: no quorum answers, or the list does not end"
+            );
+            return null;
+        }
+        if (!inventory.IsComplete)
+        {
+            session.WriteError($"{view.Cluster.Name}: not all broken, repaired or dropped disks could be listed");
+        }
         if (await view.AskExporterAsync(view.Cluster, ct) is { Disks: { } known })
         {
             return inventory.WithHealth(disk => known.GetValueOrDefault($"{disk.Id}"));
@@ -90,39 +103,5 @@ internal static class DiskVerb
         await probes.SweepAsync(ct);
         await io.MeasureAsync(needsLatency ? DiskHealthRules.SlowAfter : TimeSpan.Zero, session.WriteError, ct);
         return inventory.WithHealth(view.Analysis.Health.Measure);
-    }
-
-    /// <summary>Returns null after saying why the disks are not known.</summary>
-    public static async Task<DiskInventory?> ReadAsync(
-        AdminSession session,
-        ClusterView view,
-        double share,
-        CancellationToken ct
-    )
-    {
-        var said = 0;
-        var inventory = await view.Collector.NormalDisks.ListDisksAsync(
-            share,
-            listed =>
-            {
-                if (listed / DisksPerLine > said)
-                {
-                    said = listed / DisksPerLine;
-                    session.WriteError($"{view.Cluster.Name}: {listed} disks listed");
-                }
-            },
-            ct
-        );
-        if (inventory is null)
-        {
-            session.Fail(
-                $"{view.Cluster.Name}: the disks cannot be listed: no quorum answers, or the list does not end"
-            );
-        }
-        else if (!inventory.IsComplete)
-        {
-            session.WriteError($"{view.Cluster.Name}: not all broken, repaired or dropped disks could be listed");
-        }
-        return inventory;
     }
 }

@@ -1,6 +1,5 @@
 namespace ClustermgrExporter.Commands.Disks;
 
-/// <summary>The verbs that take disks out of use.</summary>
 internal static class DiskWriteVerbs
 {
     private const string Source = "--config.file=exporter.yaml --cluster=prod-z0";
@@ -63,11 +62,7 @@ internal static class DiskWriteVerbs
 
     private static Command Create(string name, DiskChange change, string description)
     {
-        var disk = new Argument<string>("DISK")
-        {
-            Arity = ArgumentArity.ZeroOrOne,
-            Description = "Id of the disk, as disk list shows it. Example: 5",
-        };
+        var disk = Flag.OptionalArgument("DISK", "Id of the disk, as disk list shows it. Example: 5");
         var host = Flag.Text("--host=HOST", "All disks of this host, in place of DISK. Example: --host=10.1.0.1:8889");
         var nodeType = Flag.Word(
             "--node-type=TYPE",
@@ -84,7 +79,7 @@ internal static class DiskWriteVerbs
             name,
             description,
             isBroken ? [disk, host, nodeType, lost] : [disk, host],
-            (values, say) =>
+            (values, printProgress) =>
             {
                 var (id, address) = (values.Parse.GetValue(disk), values.Text(host)?.Text ?? "");
                 if (id is null == (address.Length == 0))
@@ -96,26 +91,18 @@ internal static class DiskWriteVerbs
                     IsOfShardnode = isBroken && values.Word(nodeType) is { } type ? type == "shardnode" : null,
                     LostVolumes = isBroken ? ReadVolumes(values, lost) : [],
                 };
-                var planner = new DiskPlanner(order, verb => AdminCommand.Call(values.Parse, verb), say);
+                var planner = new DiskPlanner(order, verb => AdminCommand.Call(values.Parse, verb), printProgress);
                 return new RequestedChange(order.Task, NeedsList: false, planner.PlanAsync);
             }
         );
     }
 
-    private static ImmutableHashSet<ulong> ReadVolumes(FlagValues values, Option<string> flag)
-    {
-        var volumes = ImmutableHashSet.CreateBuilder<ulong>();
-        foreach (var text in values.Text(flag)?.Text.Split(',') ?? [])
-        {
-            if (ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var volume))
-            {
-                volumes.Add(volume);
-            }
-            else
-            {
-                values.Errors.Add($"{flag.Name}: {Quoted.From(text)} is no volume; write ids, such as 7,9");
-            }
-        }
-        return volumes.ToImmutable();
-    }
+    private static ImmutableHashSet<ulong> ReadVolumes(FlagValues values, Option<string> flag) =>
+        [
+            .. (values.Text(flag)?.Text.Split(',') ?? [])
+                .Select(text =>
+                    values.Id(text, $"{flag.Name}: {Quoted.From(text)} is no volume; write ids, such as 7,9")
+                )
+                .OfType<ulong>(),
+        ];
 }

@@ -18,7 +18,7 @@ internal static class CompletionVerb
                 "What may stand at the end of a command line, for completion scripts. Example: completion line -- task en",
                 CompletionLine.CompleteAsync
             ),
-            // The scripts of older releases call it.
+            // Kept because the completion scripts of older releases call "completion values".
             CreateHidden(
                 "values",
                 "What a flag may be, for completion scripts. "
@@ -45,7 +45,7 @@ internal static class CompletionVerb
             (values, session) =>
                 async ct =>
                 {
-                    var tree = CommandTree.FromRoot((RootCommand)values.Parse.RootCommandResult.Command);
+                    var tree = CommandTree.FromParse(values.Parse);
                     foreach (var line in await list(tree, values.Parse.GetValue(typed) ?? [], session, ct))
                     {
                         session.Out.WriteLine(line);

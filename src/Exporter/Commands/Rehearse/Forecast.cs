@@ -2,11 +2,11 @@ using Serilog.Core;
 
 namespace ClustermgrExporter.Commands.Rehearse;
 
-/// <summary>Predicts which alerts a scenario raises and when: runs the same simulation, polled by the same collectors,
-/// on a fast-forwarded clock.</summary>
+/// <summary>Predicts which alerts a scenario fires and when, by running the simulation and the real collectors on a
+/// fast-forwarded clock.</summary>
 internal static class Forecast
 {
-    /// <summary>Each alert as it first fires, with the time from the beginning, in their order.</summary>
+    /// <summary>Returns each alert with the time at which it first fires, in chronological order.</summary>
     public static async Task<ImmutableArray<(Rule Rule, AlertMessage Message, TimeSpan At)>> PredictAsync(
         Scenario scenario,
         SimulatorOptions options,
@@ -19,25 +19,11 @@ internal static class Forecast
         using var simulated = new SimulatedCluster(options, clock);
         scenario.Play(simulated);
         var registry = new ClusterRegistry((_, _) => new SimulatorHandler([simulated], clock), clock, Logger.None);
-        await registry.ApplyAsync(
-            new ExporterConfig
-            {
-                Clusters =
-                [
-                    new ClusterConfig
-                    {
-                        Name = cluster,
-                        Members =
-                        [
-                            .. simulated.Members.Select(member => new MemberConfig(
-                                member.HttpHost,
-                                new Uri($"http://{member.HttpHost}")
-                            )),
-                        ],
-                    },
-                ],
-            }
-        );
+        var members = simulated.Members.Select(member => new MemberConfig(
+            member.HttpHost,
+            new($"http://{member.HttpHost}")
+        ));
+        await registry.ApplyAsync(new ExporterConfig { Clusters = [new() { Name = cluster, Members = [.. members] }] });
         var rules = new RehearsedRules(site);
         var fired = new Dictionary<string, (Rule, AlertMessage, TimeSpan)>(StringComparer.Ordinal);
         for (var at = RehearsedRules.Interval; at <= horizon; at += RehearsedRules.Interval)

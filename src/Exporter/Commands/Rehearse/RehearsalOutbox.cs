@@ -3,7 +3,7 @@ using Serilog.Events;
 
 namespace ClustermgrExporter.Commands.Rehearse;
 
-/// <summary>Sends the alerts of a rehearsal as an exporter sends its own, and prints what goes wrong.</summary>
+/// <summary>Sends the alerts of a rehearsal with the exporter's normal sender, and prints delivery errors.</summary>
 internal sealed class RehearsalOutbox : IAsyncDisposable
 {
     private readonly AlertingTelemetry _telemetry = new();
@@ -11,23 +11,22 @@ internal sealed class RehearsalOutbox : IAsyncDisposable
     private readonly Logger _log;
     private readonly AlertmanagerSender _sender;
 
-    public RehearsalOutbox(AlertmanagerConfig config, Action<string> say, TimeProvider time)
+    public RehearsalOutbox(AlertmanagerConfig config, Action<string> print, TimeProvider time)
     {
         _time = time;
-        _log = new LoggerConfiguration().WriteTo.Sink(new Screen(say)).CreateLogger();
+        _log = new LoggerConfiguration().WriteTo.Sink(new PrintSink(print)).CreateLogger();
         _sender = new(config, new NameResolver(), _telemetry, time, _log);
     }
 
-    /// <summary>Whether Alertmanager accepted all that was sent to it.</summary>
     public bool HasDeliveredAll => _telemetry.Dropped.IsEmpty && _telemetry.Waiting.Values.All(count => count == 0);
 
-    /// <summary>Completes when Alertmanager has accepted them, or has not.</summary>
-    /// <param name="firing">All of them: one that is missing has ended.</param>
-    /// <param name="age">Steady time since the start.</param>
+    /// <summary>Sends the alerts and waits until the delivery attempt has succeeded or failed.</summary>
+    /// <param name="firing">All firing alerts. A previously sent alert that is missing here is resolved.</param>
+    /// <param name="age">Monotonic time since the start of the rehearsal.</param>
     public async Task SendAsync(IEnumerable<AlertMessage> firing, string scenario, TimeSpan age)
     {
         var now = _time.GetUtcNow();
-        var messages = firing.Select(message => SayWhatItIs(message, scenario));
+        var messages = firing.Select(message => AddRehearsalNotice(message, scenario));
         _sender.Send(new(messages.ToDictionary(message => message.Key), age.TotalSeconds, now));
         while (!_sender.Idle.IsCompleted)
         {
@@ -41,28 +40,27 @@ internal sealed class RehearsalOutbox : IAsyncDisposable
         await _log.DisposeAsync();
     }
 
-    private static AlertMessage SayWhatItIs(AlertMessage message, string scenario) =>
+    private static AlertMessage AddRehearsalNotice(AlertMessage message, string scenario) =>
         message with
         {
             Annotations =
             [
                 .. message.Annotations.Select(text =>
-                    KeyValuePair.Create(
-                        text.Key,
-                        text.Key switch
-                        {
-                            "summary" => $"REHEARSAL: {text.Value}",
-                            "description" => $"{text.Value} This is a rehearsal of the scenario {scenario}: nothing is "
-                                + "broken.",
-                            _ => text.Value,
-                        }
-                    )
+                    text.Key switch
+                    {
+                        "summary" => new(text.Key, $"REHEARSAL: {text.Value}"),
+                        "description" => new(
+                            text.Key,
+                            $"{text.Value} This is a rehearsal of the scenario {scenario}: nothing is broken."
+                        ),
+                        _ => text,
+                    }
                 ),
             ],
         };
 
-    private sealed class Screen(Action<string> say) : ILogEventSink
+    private sealed class PrintSink(Action<string> print) : ILogEventSink
     {
-        public void Emit(LogEvent logEvent) => say(logEvent.RenderMessage(CultureInfo.InvariantCulture));
+        public void Emit(LogEvent logEvent) => print(logEvent.RenderMessage(CultureInfo.InvariantCulture));
     }
 }

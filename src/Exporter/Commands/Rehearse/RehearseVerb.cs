@@ -18,7 +18,7 @@ internal static class RehearseVerb
         Example: clustermgr-exporter rehearse quorum-lost --cluster=prod-z0 --alertmanager.url=http://127.0.0.1:9093
         """;
 
-    /// <summary>Longer than the time that any rule for pages requires, and what comes before it.</summary>
+    /// <summary>The minimum time span to forecast. It is long enough for every paging alert to fire.</summary>
     private static readonly TimeSpan MinHorizon = TimeSpan.FromMinutes(30);
 
     private static readonly TimeSpan ExtraDuration = TimeSpan.FromMinutes(1);
@@ -63,29 +63,25 @@ internal static class RehearseVerb
         public async Task<int> RunAsync(ServeOptions options, CancellationToken ct)
         {
             var config = plan.Alertmanager is { } named ? site.FindAlertmanager(named) : null;
-            if (config is not null && await FindProblemAsync(config, ct) is { } objection)
+            if (config is not null && await FindProblemAsync(config, ct) is { } problem)
             {
-                session.Fail(objection);
+                session.Fail(problem);
                 return ExitCodes.Failed;
             }
             var simulator = SimulationFlags.CreateOptions(_scenario);
             var horizon = plan.Duration > MinHorizon ? plan.Duration.Value : MinHorizon;
             var fired = await Forecast.PredictAsync(_scenario, simulator, plan.Cluster, site, horizon);
             var routes = AlertmanagerRouting.LoadShipped();
-            var foreseen = Expected(_ => true);
-            var duration = plan.Duration ?? GetDefaultDuration(foreseen);
+            var predicted = Expected(_ => true);
+            var duration = plan.Duration ?? GetDefaultDuration(predicted);
             var expected = Expected(at => at < duration);
 
-            // Steps after the end are left out.
-            var played = _scenario with
-            {
-                Steps = [.. _scenario.Steps.Where(step => step.At < duration)],
-            };
+            var played = _scenario with { Steps = [.. _scenario.Steps.Where(step => step.At < duration)] };
             await using var simulated = Simulation.Start(
                 [(played, simulator)],
                 IPAddress.Loopback,
                 firstPort: 0,
-                Say,
+                (_, step) => Write($"{Rehearsal.Clock(step.At)}  {step.Description}\n"),
                 plan.Cluster
             );
             Write(
@@ -94,7 +90,7 @@ internal static class RehearseVerb
                     played,
                     duration,
                     expected,
-                    [.. foreseen.Where(alert => alert.FiresAt >= duration)]
+                    [.. predicted.Where(alert => alert.FiresAt >= duration)]
                 )
             );
             return config is null
@@ -107,18 +103,17 @@ internal static class RehearseVerb
                     routes,
                     site.IsPage
                 );
-
-            void Say(string cluster, ScenarioStep step) => Write($"{Rehearsal.Clock(step.At)}  {step.Description}\n");
         }
 
-        /// <summary>The time until all pages have fired, or else all tickets, or else all steps are done.</summary>
-        private TimeSpan GetDefaultDuration(ImmutableArray<ExpectedAlert> foreseen)
+        /// <summary>Returns a duration that covers all pages or, if there are none, all tickets and scenario
+        /// steps.</summary>
+        private TimeSpan GetDefaultDuration(ImmutableArray<ExpectedAlert> predicted)
         {
-            var pages = foreseen
+            var pages = predicted
                 .Where(alert => site.IsPage(alert.Rule))
                 .Select(alert => alert.InhibitedBy is null ? alert.NotifiedAt : alert.FiresAt)
                 .ToList();
-            var tickets = foreseen.Select(alert => alert.FiresAt);
+            var tickets = predicted.Select(alert => alert.FiresAt);
             return (
                     pages.Count > 0
                         ? pages.Max()
@@ -159,16 +154,19 @@ internal static class RehearseVerb
             CancellationToken ct
         )
         {
-            var names = new NameResolver();
-            var registry = new ClusterRegistry(new SharedTransports(names).Acquire, TimeProvider.System, log);
+            var registry = new ClusterRegistry(
+                new SharedTransports(new NameResolver()).Acquire,
+                TimeProvider.System,
+                log
+            );
             await registry.ApplyAsync(new ExporterConfig { Clusters = simulated.Clusters });
             await using var outbox = new RehearsalOutbox(alertmanager, line => Write($"{line}\n"), TimeProvider.System);
             var rehearsal = CreateRehearsal(registry, outbox, page);
             await rehearsal.RunAsync(_scenario.Name, duration, ct);
             await registry.StopAsync();
             Write(RehearsalText.Summary(rehearsal, expected, sent: true));
-            var isWhole = ct.IsCancellationRequested || rehearsal.HasSent(expected);
-            return rehearsal.Delivered && isWhole ? ExitCodes.Done : ExitCodes.Failed;
+            var isComplete = ct.IsCancellationRequested || rehearsal.HasSent(expected);
+            return rehearsal.Delivered && isComplete ? ExitCodes.Done : ExitCodes.Failed;
         }
 
         private async Task<int> ServeAsync(
@@ -211,8 +209,8 @@ internal static class RehearseVerb
                 TimeProvider.System
             );
 
-        /// <summary>The pages of the exporter that normally runs on this machine: a rehearsal that sends alerts serves
-        /// none.</summary>
+        /// <summary>Returns the base URL for links in alerts. It points to the regular exporter, because a rehearsal
+        /// that sends alerts serves no web pages.</summary>
         private Uri GetExporterPage(ServerOptions server) =>
             site.Exporter ?? server.GetPageUrl(new UriBuilder("http", "localhost", server.Listen[0].Port).Uri);
 

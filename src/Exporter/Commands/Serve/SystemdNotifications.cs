@@ -2,10 +2,10 @@ using Microsoft.Extensions.Hosting.Systemd;
 
 namespace ClustermgrExporter.Commands.Serve;
 
-/// <summary>Notifies systemd when the exporter serves, reloads and stops (sd_notify), and sends the watchdog's signal
-/// while it polls (WatchdogSec). Does nothing when systemd did not start the process.</summary>
-/// <param name="status">Returns the text that systemctl status shows.</param>
-/// <param name="onFailure">Called once, with the reason, when systemd cannot be notified; the exporter goes on.</param>
+/// <summary>Sends sd_notify messages: ready, reloading, stopping, and watchdog pings while polling makes progress. Does
+/// nothing unless systemd started the process.</summary>
+/// <param name="status">Returns the text that <c>systemctl status</c> shows.</param>
+/// <param name="onFailure">Called once with the reason if a notification fails. The exporter keeps running.</param>
 internal sealed class SystemdNotifications(
     ISystemdNotifier notifier,
     Func<string> status,
@@ -13,14 +13,15 @@ internal sealed class SystemdNotifications(
     TimeProvider time
 ) : IAsyncDisposable
 {
-    /// <summary>Signals per interval of the watchdog: one or two may be late.</summary>
-    private const int SignsPerInterval = 4;
+    /// <summary>Watchdog pings per WatchdogSec interval, so that one or two late pings do no harm.</summary>
+    private const int PingsPerInterval = 4;
 
-    private readonly CancellationTokenSource _stopped = new();
+    private PeriodicTimer? _timer;
     private Task _watchdog = Task.CompletedTask;
     private int _failed;
 
-    /// <summary>The interval of the watchdog, from WATCHDOG_USEC; null without a watchdog.</summary>
+    /// <summary>Returns the watchdog interval from WATCHDOG_USEC; null if no watchdog is set for this
+    /// process.</summary>
     public static TimeSpan? Watchdog(IReadOnlyDictionary<string, string> environment, int processId) =>
         long.TryParse(
             environment.GetValueOrDefault("WATCHDOG_USEC"),
@@ -38,11 +39,12 @@ internal sealed class SystemdNotifications(
         NotifyReady();
         if (watchdog is { } due && notifier.IsEnabled)
         {
-            _watchdog = RunWatchdogAsync(due / SignsPerInterval, polls);
+            _timer = new PeriodicTimer(due / PingsPerInterval, time);
+            _watchdog = RunWatchdogAsync(_timer, polls);
         }
     }
 
-    /// <summary>Reloads, and notifies systemd of the start and the end.</summary>
+    /// <summary>Runs the reload, and notifies systemd before and after it.</summary>
     public async Task<bool> ReloadAsync(Func<Task<bool>> reload)
     {
         var now = time.GetTimestamp() * (1_000_000.0 / time.TimestampFrequency);
@@ -62,28 +64,19 @@ internal sealed class SystemdNotifications(
 
     public async ValueTask DisposeAsync()
     {
-        await _stopped.CancelAsync();
+        _timer?.Dispose(); // ends the watchdog loop
         await _watchdog;
-        _stopped.Dispose();
     }
 
-    private async Task RunWatchdogAsync(TimeSpan between, PollWatchdog polls)
+    private async Task RunWatchdogAsync(PeriodicTimer timer, PollWatchdog polls)
     {
-        using var timer = new PeriodicTimer(between, time);
-        try
+        do
         {
-            do
+            if (polls.CheckProgress())
             {
-                if (polls.CheckProgress())
-                {
-                    Notify("WATCHDOG=1");
-                }
-            } while (await timer.WaitForNextTickAsync(_stopped.Token));
-        }
-        catch (OperationCanceledException)
-        {
-            // The exporter stops.
-        }
+                Notify("WATCHDOG=1");
+            }
+        } while (await timer.WaitForNextTickAsync());
     }
 
     private void NotifyReady(string remark = "") => Notify($"READY=1\nSTATUS={status()}{remark}");

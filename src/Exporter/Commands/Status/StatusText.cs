@@ -1,6 +1,5 @@
 namespace ClustermgrExporter.Commands.Status;
 
-/// <summary>Clusters one below the other, as status prints them.</summary>
 internal static class StatusText
 {
     private const string RunbookNote = "clustermgr-exporter runbook ALERT says what to do\n";
@@ -10,9 +9,9 @@ internal static class StatusText
         + "this was a one-off check; alerts that need a history (stalled repairs) are on\n"
         + "the exporter's page, and here with --exporter=URL\n";
 
-    /// <param name="watched">True when polls repeat, so that the start times of alerts are meaningful.</param>
-    /// <param name="before">The previous reports, to mark what differs; null for none.</param>
-    /// <param name="brief">A line for each cluster, and below it what is wrong: the worst first.</param>
+    /// <param name="before">The previous --watch reports, used to highlight changes.</param>
+    /// <param name="watched">True with --watch, where the start times of alerts are meaningful.</param>
+    /// <param name="brief">True to print only each cluster's verdict and problems, most urgent cluster first.</param>
     public static string Format(
         IEnumerable<IClusterReport> clusters,
         TerminalFormat format,
@@ -40,28 +39,28 @@ internal static class StatusText
             + $"\nfor members, disks and switches, use --wide or --cluster=NAME\n{note}";
     }
 
-    /// <summary>Keeps the findings, the alerts, what was asked for, and the notes.</summary>
+    /// <summary>Reduces a report to its findings, alerts, explicitly requested tables and notes.</summary>
     private static ReportDocument Brief(ReportDocument whole)
     {
         var essentials = whole.FindTable(StatusDocument.Essentials)!;
         var notes = essentials.Rows.Where(row => row.Cells[0].Text == StatusDocument.Note);
-        var wrong = whole.Tables.TakeWhile(grid => grid.Name != StatusDocument.Essentials);
-        return whole with { Tables = [.. wrong, essentials with { Rows = [.. notes] }] };
+        var problems = whole.Tables.TakeWhile(grid => grid.Name != StatusDocument.Essentials);
+        return whole with { Tables = [.. problems, essentials with { Rows = [.. notes] }] };
     }
 
     private static string Counts(List<IClusterReport> reports)
     {
         var unknown = reports.Count(report => report.Kind == VerdictKind.Unknown);
-        var well = reports.Where(report => report.Kind == VerdictKind.Healthy).ToList();
-        var healthy = well.Count(report => report.Gap is null);
+        var withoutFindings = reports.Where(report => report.Kind == VerdictKind.Healthy).ToList();
+        var healthy = withoutFindings.Count(report => report.Gap is null);
         var parts = new (int Count, string Words)[]
         {
             (unknown, "cannot be judged"),
-            (reports.Count - unknown - well.Count, "not healthy"),
-            (well.Count - healthy, "with nothing wrong in a one-off check"),
+            (reports.Count - unknown - withoutFindings.Count, "not healthy"),
+            (withoutFindings.Count - healthy, "with nothing wrong in a one-off check"),
             (healthy, "healthy"),
         };
-        var told = parts.Where(part => part.Count > 0).Select(part => $"{part.Count} {part.Words}");
-        return $"{Pluralizer.Count(reports.Count, "cluster")}: {string.Join(", ", told)}\n";
+        var counts = parts.Where(part => part.Count > 0).Select(part => $"{part.Count} {part.Words}");
+        return $"{Pluralizer.Count(reports.Count, "cluster")}: {string.Join(", ", counts)}\n";
     }
 }
