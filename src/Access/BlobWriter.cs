@@ -6,7 +6,7 @@ namespace ClustermgrExporter.Access;
 /// <param name="Answer">The result as of the ten-second request timeout.</param>
 /// <param name="Reason">A more specific error that may arrive later; empty if there is none.</param>
 /// <param name="Flaw">Why the write is inconclusive for this cluster; empty if it is valid.</param>
-internal sealed record BlobWrite(Answer<StoredBlob> Answer, Task<string> Reason, string Flaw = "")
+internal sealed record BlobWrite(Answer<StoredBlob> Answer, Task<string> Reason, string InconclusiveReason = "")
 {
     /// <summary>The rejected path (/alloc or /putat, which ordinary clients do not need); empty if there is
     /// none.</summary>
@@ -39,8 +39,8 @@ internal sealed class BlobWriter(AccessClient client, int size, LeftBlobs left, 
     public async Task<BlobWrite> WriteAsync(ulong cluster, CodeMode? mode, CancellationToken ct)
     {
         var write = await TryAsync(cluster, mode, ct);
-        _inconclusiveReason = write is { Answer.Value: null, Flaw: "" } ? _inconclusiveReason : write.Flaw;
-        return write with { Flaw = _inconclusiveReason };
+        _inconclusiveReason = write is { Answer.Value: null, InconclusiveReason: "" } ? _inconclusiveReason : write.InconclusiveReason;
+        return write with { InconclusiveReason = _inconclusiveReason };
     }
 
     private async Task<BlobWrite> TryAsync(ulong cluster, CodeMode? mode, CancellationToken ct)

@@ -117,7 +117,7 @@ public sealed class Canary(
         Update(canary =>
             canary with
             {
-                Flaw = write.Flaw,
+                InconclusiveReason = write.InconclusiveReason,
                 RefusedPath = write.RefusedPath,
                 CertificateExpiresAt = _client.CertificateExpiresAt,
             }

@@ -172,7 +172,7 @@ public sealed class AdminOperation(
         if (options.Yes)
         {
             return again
-                ? $"not sent: the cluster has just changed; check before sending it again: {call(plan.FollowUpVerb)}"
+                ? $"not sent: the cluster has just changed; check before sending it again: {call(plan.FollowUpCommand)}"
                 : null;
         }
         if (session.Ask is not { } ask)
@@ -235,7 +235,7 @@ public sealed class AdminOperation(
             ? "before it was stopped"
             : $"within {DurationText.Format(options.Wait)}";
         session.WriteError($"not seen {limit}: {observed.Sentence}");
-        session.WriteError($"{(accepted ? "look again" : "check before sending it again")}: {call(plan.FollowUpVerb)}");
+        session.WriteError($"{(accepted ? "look again" : "check before sending it again")}: {call(plan.FollowUpCommand)}");
         return AdminResult.Unseen;
     }
 

@@ -46,7 +46,7 @@ public sealed class ClusterView(
     public bool AssumesPeersDown { get; init; } = true;
 
     /// <summary>Queries a running exporter about the cluster. The result is null if no exporter polls it.</summary>
-    public Func<ClusterConfig, CancellationToken, Task<ExporterKnowledge?>> AskExporterAsync { get; init; } =
+    public Func<ClusterConfig, CancellationToken, Task<ExporterKnowledge?>> QueryExporterAsync { get; init; } =
         (_, _) => Task.FromResult<ExporterKnowledge?>(null);
 
     /// <summary>The configured cluster, extended by the discovered leader and a sidecar's discovered peers.</summary>
@@ -168,7 +168,7 @@ public sealed class ClusterView(
     /// <summary>Gets the member list from the running sidecar, because no member reports it without a leader.</summary>
     private async Task IncludeMembersOfExporterAsync(CancellationToken ct)
     {
-        if (await AskExporterAsync(_configured, ct) is { Members.Length: > 1 } known)
+        if (await QueryExporterAsync(_configured, ct) is { Members.Length: > 1 } known)
         {
             await UseAsync(known.Members, isComplete: true, ct);
             await IncludeLeaderAsync(ct);
@@ -204,7 +204,7 @@ public sealed class ClusterView(
     public async Task<ClusterAnalysis> PollBeforeRemovalAsync(ulong peer, CancellationToken ct)
     {
         var analysis = await PollTwiceAsync(ct);
-        if (time.GetUtcNow() - _failuresDetectedAt < DetectionTime || !MemberGuards.DependsOnUnseen(analysis, peer))
+        if (time.GetUtcNow() - _failuresDetectedAt < DetectionTime || !MemberGuards.DependsOnUnreachableVoters(analysis, peer))
         {
             return analysis;
         }

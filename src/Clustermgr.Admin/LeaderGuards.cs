@@ -18,7 +18,7 @@ public static class LeaderGuards
             : !peer.IsHeard
                 ? $"the leader does not hear {name}, and would accept no writes until it gives up the transfer. After "
                     + "an election this can last 10 s"
-            : peer.Handicap is { } handicap ? $"{name} {handicap}: it must not lead"
+            : peer.IneligibleReason is { } handicap ? $"{name} {handicap}: it must not lead"
             : null;
         if (refusal is not null)
         {

@@ -134,7 +134,7 @@ public static class MemberGuards
 
     /// <summary>Whether a removal's safety depends on voters that only the leader reports as alive. The leader reports
     /// a dead voter as active for up to 20 s.</summary>
-    public static bool DependsOnUnseen(ClusterAnalysis analysis, ulong id)
+    public static bool DependsOnUnreachableVoters(ClusterAnalysis analysis, ulong id)
     {
         if (PeerLookup.Find(analysis, id) is { } peer && peer.IsHeard && !IsReached(analysis, peer))
         {

@@ -47,7 +47,7 @@ public sealed record Plan
     public string NextStep { get; init; } = "";
 
     /// <summary>The subcommand with which the user can check the result, such as "member list".</summary>
-    public required string FollowUpVerb { get; init; }
+    public required string FollowUpCommand { get; init; }
 }
 
 /// <param name="Reached">Whether the write has taken effect.</param>

@@ -31,7 +31,7 @@ public static class QuorumGuard
         {
             return null;
         }
-        if (analysis.NamedLeader is 0)
+        if (analysis.ReportedLeader is 0)
         {
             return new Objection("no leader is known; wait until one is elected, 10 to 20 s after a loss");
         }

@@ -7,7 +7,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
 {
     private const int MaxNames = 20;
 
-    private readonly DiskOrder _order = survey.Order;
+    private readonly DiskChangeRequest _order = survey.Order;
     private readonly ImmutableArray<ListedDisk> _targets = survey.Targets;
 
     private DiskReading First => _targets[0].Disk;
@@ -48,7 +48,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
 
     /// <param name="task">The switch of the background task that would move the disks' units.</param>
     /// <param name="units">The effect on volumes; null if the scan failed or was not needed.</param>
-    public GuardResult Check(SwitchReading task, UnitOutlook? units)
+    public GuardResult Check(SwitchReading task, VolumeImpactForecast? units)
     {
         string?[] forcible =
         [
@@ -226,7 +226,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
             ? $"disks are broken in {string.Join(" and ", idcs)} too: wait until they are repaired"
             : null;
 
-    private IEnumerable<Objection> CheckUnits(UnitOutlook? units)
+    private IEnumerable<Objection> CheckUnits(VolumeImpactForecast? units)
     {
         if (units is null)
         {
@@ -261,7 +261,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
     }
 
     /// <summary>What would keep the units from being moved.</summary>
-    private IEnumerable<Objection> FindDelays(SwitchReading task, UnitOutlook? units)
+    private IEnumerable<Objection> FindDelays(SwitchReading task, VolumeImpactForecast? units)
     {
         if (TaskSwitches.GetState(_order.Task, task) is not SwitchState.Enabled and var state)
         {

@@ -3,7 +3,7 @@ namespace Clustermgr.Admin.Disks;
 /// <summary>Plans a disk change, with one write request per disk.</summary>
 /// <param name="call">Builds the full command line for a subcommand on the same cluster.</param>
 /// <param name="reportProgress">Receives progress messages during the volume scan.</param>
-public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Action<string> reportProgress)
+public sealed class DiskPlanner(DiskChangeRequest order, Func<string, string> call, Action<string> reportProgress)
 {
     /// <summary>A host that has been down for less than this may just be rebooting.</summary>
     private static readonly TimeSpan RebootTime = TimeSpan.FromMinutes(15);
@@ -21,7 +21,7 @@ public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Acti
             Writes = [],
             Guards = GuardResult.Allowed,
             Verify = (_, _) => Task.FromResult(new Observation(false, "nothing was sent")),
-            FollowUpVerb = "disk list",
+            FollowUpCommand = "disk list",
         };
         if (await DiskSurvey.ReadAsync(order, view, reportProgress, ct) is not { } survey)
         {
@@ -47,12 +47,12 @@ public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Acti
             };
         }
         var units = order is { MovesUnits: true, IsOfShardnode: not true }
-            ? await UnitOutlook.ReadAsync(survey, view.Collector, reportProgress, ct)
+            ? await VolumeImpactForecast.ReadAsync(survey, view.Collector, reportProgress, ct)
             : null;
         var host = RemovalImpact.NormalizeHost(targets[0].Disk.Host);
         var (downtime, warning) =
             order.Change == DiskChange.Broken && survey.Analysis.Hosts.UnusableBlobnodes.Contains(targets[0].Disk.Host)
-                ? DescribeDowntime(targets[0].Disk.Host, await (_exporter ??= view.AskExporterAsync(view.Cluster, ct)))
+                ? DescribeDowntime(targets[0].Disk.Host, await (_exporter ??= view.QueryExporterAsync(view.Cluster, ct)))
                 : ([], "");
         return plan with
         {
@@ -64,7 +64,7 @@ public sealed class DiskPlanner(DiskOrder order, Func<string, string> call, Acti
             Guards = guards.Check(task, units).WithWarning(warning),
             Verify = (now, stop) => ObserveAsync(now, targets, stop),
             NextStep = DescribeNextStep(targets),
-            FollowUpVerb = order.IsOfShardnode is true ? "status" : $"disk list --host={ShellText.Quote(host)}",
+            FollowUpCommand = order.IsOfShardnode is true ? "status" : $"disk list --host={ShellText.Quote(host)}",
         };
     }
 

@@ -3,7 +3,7 @@ namespace Clustermgr.Admin.Disks;
 /// <summary>The disks of a cluster, read in preparation for a disk change.</summary>
 /// <param name="Analysis">The cluster's analysis, including its services and code modes.</param>
 public sealed record DiskSurvey(
-    DiskOrder Order,
+    DiskChangeRequest Order,
     ClusterAnalysis Analysis,
     ImmutableArray<ListedDisk> OfBlobnodes,
     ImmutableArray<ListedDisk> OfShardnodes
@@ -24,7 +24,7 @@ public sealed record DiskSurvey(
 
     /// <returns>Null if the disk lists or the service list could not be read completely.</returns>
     public static async Task<DiskSurvey?> ReadAsync(
-        DiskOrder order,
+        DiskChangeRequest order,
         ClusterView view,
         Action<string> reportProgress,
         CancellationToken ct

@@ -83,7 +83,7 @@ public sealed class AffectedVolumes
     private bool MayBeAtRisk(IGrouping<uint, ulong> disks) =>
         disks.Any(_leaving.Contains)
         && (
-            _map.Doubt is not null
+            _map.UnknownReason is not null
             || _modes.All.Any(mode => mode!.WritesLeft(disks.Count()) < 0 || mode.IsHalfLost(disks.Count()))
         );
 

@@ -90,10 +90,10 @@ public sealed class ListScanner<TBatch, TScan>(
 public static class ScanShare
 {
     /// <summary>For background scans.</summary>
-    public const double Gentle = 0.02;
+    public const double Background = 0.02;
 
     /// <summary>For scans that a user waits for, and during incidents.</summary>
-    public const double Patient = 0.2;
+    public const double Interactive = 0.2;
 
     /// <summary>No pauses between batches: for short lists that a user waits for.</summary>
     public const double Urgent = 1;

@@ -8,7 +8,7 @@ public sealed class NormalDiskCollector(ClusterCollector cluster)
     /// <param name="isUrgent">True to read without pauses, and to abort at the first failure.</param>
     public async Task<bool> CollectAsync(bool isUrgent, CancellationToken ct)
     {
-        var (share, failures) = isUrgent ? (ScanShare.Urgent, 1) : (ScanShare.Gentle, MaxDiskFailures);
+        var (share, failures) = isUrgent ? (ScanShare.Urgent, 1) : (ScanShare.Background, MaxDiskFailures);
         if (await CreateHostScanner(share, failures).ScanAsync(null, ct) is not { } hosts)
         {
             return false;

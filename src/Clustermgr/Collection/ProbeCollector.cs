@@ -118,7 +118,7 @@ public sealed class ProbeCollector(
         var due = hosts.FindAll(host =>
             IsSuspect(host)
                 ? now - host.Probes.Since < SettledAfter
-                    || !analysis.Hosts.GetLiveness(host).IsOut
+                    || !analysis.Hosts.GetLiveness(host).IsUnavailable
                     || IsOlder(host, SettledInterval)
                 : !host.IsBlobnode && IsOlder(host, config.SchedulerInterval)
         );
@@ -151,7 +151,7 @@ public sealed class ProbeCollector(
         var failures = (
             Clients: analysis.Writes?.Obstacle is not null
                 || analysis.Snapshot.Canaries.Any(canary => canary.Tries.Any(tries => tries.Put.IsInDoubt)),
-            Members: analysis.AreHeartbeatsDistorted(now)
+            Members: analysis.AreHeartbeatsUnreliable(now)
                 || analysis.Snapshot.Members.Any(member => member is { Outcome: not null, Up: false })
         );
         var hasBegun = (failures.Clients && !_failures.Clients) || (failures.Members && !_failures.Members);

@@ -27,7 +27,7 @@ public sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig config
     /// <summary>While the quorum is in doubt, the switches are read at every tick to detect its loss and recovery.
     /// Other early reads are held back, since they would time out.</summary>
     private bool IsQuorumInDoubt =>
-        Analysis is { Snapshot.LinearizableReadUp: false } or { NamedLeader: 0 } or { QuorumMargin: < 0 };
+        Analysis is { Snapshot.LinearizableReadUp: false } or { ReportedLeader: 0 } or { QuorumMargin: < 0 };
 
     /// <summary>The exporter's periodic reads, in startup order. Each runs in its own loop.</summary>
     public IEnumerable<RepeatedRead> GetRepeatedReads()
@@ -174,7 +174,7 @@ public sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig config
     /// left.</summary>
     private bool IsStockDue()
     {
-        var (snapshot, statistics) = (Snapshot, Snapshot.RecentFigures);
+        var (snapshot, statistics) = (Snapshot, Snapshot.RecentStatistics);
         if (!VolumeStock.IsNeeded(snapshot) || snapshot.CodeModes.Known.IsEmpty)
         {
             return false;

@@ -42,7 +42,7 @@ public sealed class SchedulerCollector(
         state
             .Analysis.Hosts.Unhealthy.Where(host =>
                 host.Service == ServiceRecord.Scheduler
-                && (host.Liveness.IsOut || host.Liveness == Liveness.NotAccepting)
+                && (host.Liveness.IsUnavailable || host.Liveness == Liveness.NotAccepting)
             )
             .Select(host => host.Url);
 
@@ -93,7 +93,7 @@ public sealed class SchedulerCollector(
         {
             var client = _last?.Url == host ? _last : connect(host);
             var answer = Complete(client, await client.GetStatsAsync(ct));
-            if (answer.Value is { IsLeaders: true } reading)
+            if (answer.Value is { IsFromLeader: true } reading)
             {
                 _last = client;
                 var others = hosts.Where(other => other != host).Select(other => ReadAsync(connect(other), ct));

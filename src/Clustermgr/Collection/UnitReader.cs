@@ -22,7 +22,7 @@ public sealed class UnitReader(ClusterCollector cluster)
             {
                 Lists[disk] = list.Units;
             }
-            await cluster.Clock.DelayAsync(ScanShare.GetPause(read.Took, ScanShare.Patient), ct);
+            await cluster.Clock.DelayAsync(ScanShare.GetPause(read.Took, ScanShare.Interactive), ct);
         }
         return disks.All(Lists.ContainsKey);
     }
@@ -53,7 +53,7 @@ public sealed class UnitReader(ClusterCollector cluster)
                 return false;
             }
             onBatch(batch with { Volumes = [.. batch.Volumes.Where(volume => left.Remove(volume.Id))] });
-            await cluster.Clock.DelayAsync(ScanShare.GetPause(took, ScanShare.Patient), ct);
+            await cluster.Clock.DelayAsync(ScanShare.GetPause(took, ScanShare.Interactive), ct);
         }
         return true;
     }

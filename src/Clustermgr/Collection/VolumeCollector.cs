@@ -9,7 +9,7 @@ public sealed class VolumeCollector(ClusterCollector cluster)
     /// <summary>Scans all volumes into the snapshot. Returns false if the scan was aborted.</summary>
     public async Task<bool> CollectAsync(CancellationToken ct)
     {
-        var scanner = CreateScanner(units: false, ScanShare.Gentle);
+        var scanner = CreateScanner(units: false, ScanShare.Background);
         if (await scanner.ScanAsync(null, ct) is not { } scan)
         {
             return false;
@@ -31,7 +31,7 @@ public sealed class VolumeCollector(ClusterCollector cluster)
             }
             return true;
         }
-        var statistics = cluster.State.Snapshot.RecentFigures;
+        var statistics = cluster.State.Snapshot.RecentStatistics;
         var stock = VolumeStock.Create(cluster.Clock.Now) with { WasNoneLeft = VolumeStock.IsNoneLeft(statistics) };
         var round = new ReadRound();
         // Volume IDs start at 1 and volumes are never deleted, so the total is also the highest ID.
@@ -63,7 +63,7 @@ public sealed class VolumeCollector(ClusterCollector cluster)
                 cluster.State.Apply(before => before with { VolumeStock = stock });
             }
             last = from;
-            await cluster.Clock.DelayAsync(ScanShare.GetPause(took, isOld ? ScanShare.Gentle : ScanShare.Patient), ct);
+            await cluster.Clock.DelayAsync(ScanShare.GetPause(took, isOld ? ScanShare.Background : ScanShare.Interactive), ct);
         }
 
         cluster.State.Apply(before => before with { VolumeStock = stock });
@@ -72,7 +72,7 @@ public sealed class VolumeCollector(ClusterCollector cluster)
         // Stop if volumes were created during the search: the next search will start with them.
         bool IsStillNeeded() =>
             stock.IsUndecided(cluster.State.Snapshot.CodeModes)
-            && cluster.State.Snapshot.RecentFigures is var now
+            && cluster.State.Snapshot.RecentStatistics is var now
             && now?.Volumes?.Total == statistics?.Volumes?.Total
             && !stock.IsOutdated(now);
     }
@@ -90,7 +90,7 @@ public sealed class VolumeCollector(ClusterCollector cluster)
                 // While a member blocks heartbeats, health scores count working disks as lost, so read the units
                 // instead.
                 var analysis = cluster.State.Analysis;
-                var isDistorted = share == ScanShare.Gentle && analysis.AreHeartbeatsDistorted(cluster.Clock.Now);
+                var isDistorted = share == ScanShare.Background && analysis.AreHeartbeatsUnreliable(cluster.Clock.Now);
                 var needsUnits = units || isDistorted || !analysis.DiskMap.AreAllWritable;
                 var answer = await cluster.AskAsync<VolumeBatch>(
                     member,

@@ -53,7 +53,7 @@ internal sealed class JsonFields(JsonElement json, string path, SchemaLog log)
         {
             return number;
         }
-        log.AddOdd(GetPath(name, default));
+        log.AddInvalid(GetPath(name, default));
         return null;
     }
 

@@ -29,7 +29,7 @@ internal sealed class SchemaLog(bool strict)
     }
 
     /// <summary>Records a field that is present but has an impossible value. Never throws, even if strict.</summary>
-    public void AddOdd(string path) => Add(new SchemaFinding(SchemaFindingKind.MissingField, path));
+    public void AddInvalid(string path) => Add(new SchemaFinding(SchemaFindingKind.MissingField, path));
 
     public void AddUnknown(string parent, string name)
     {

@@ -56,7 +56,7 @@ public sealed record ClusterSnapshot
 
     /// <summary>True if canary deletes fail, which means that the proxies cannot write to Kafka. Null if the canaries
     /// are inconclusive.</summary>
-    public bool? IsKafkaAway =>
+    public bool? IsKafkaUnavailable =>
         Canaries.Any(canary => canary.Delete is { IsFailing: true, Last.IsAnswered: true }) ? true
         : Canaries.Any(canary => canary.Delete.IsFailing is false) ? false
         : null;
@@ -64,7 +64,7 @@ public sealed record ClusterSnapshot
     /// <summary>The results of all conclusive canaries. A canary that has not run yet has one empty entry.</summary>
     public IEnumerable<CanaryTries> CanaryTries =>
         Canaries
-            .Where(canary => canary.Flaw.Length == 0)
+            .Where(canary => canary.InconclusiveReason.Length == 0)
             .SelectMany(canary => canary.Tries.IsEmpty ? [new(canary.Access, null)] : canary.Tries);
 
     public HostRecords Hosts { get; init; } = HostRecords.None;
@@ -93,12 +93,12 @@ public sealed record ClusterSnapshot
     public CodeMode? WidestCodeMode => CodeModes.Widest;
 
     /// <summary>The last /stat response from a leader, kept for its disk and volume statistics.</summary>
-    public StatReading? LastFigures { get; init; }
+    public StatReading? LastStatistics { get; init; }
 
-    public DateTimeOffset LastFiguresAt { get; init; }
+    public DateTimeOffset LastStatisticsAt { get; init; }
 
     /// <summary>The leader's last statistics, which stay available during an election; null once stale.</summary>
-    public StatReading? RecentFigures => At - LastFiguresAt < Thresholds.StatisticsStaleAfter ? LastFigures : null;
+    public StatReading? RecentStatistics => At - LastStatisticsAt < Thresholds.StatisticsStaleAfter ? LastStatistics : null;
 
     /// <summary>The voters in the last leader's peer list. Still valid without a leader, since only a leader can change
     /// the membership.</summary>
@@ -151,7 +151,7 @@ public sealed record ClusterSnapshot
     public ImmutableDictionary<ulong, Inactivity> Inactive { get; init; } = [];
 
     /// <summary>True if the last poll of every member failed. The exporter itself may be partitioned.</summary>
-    public bool IsBlind => Members.All(member => member is { Outcome: not null, Up: false });
+    public bool AreAllMembersDown => Members.All(member => member is { Outcome: not null, Up: false });
 
     /// <summary>True if at least half of the members are unreachable, so that the exporter's own host may be the one
     /// that is partitioned.</summary>

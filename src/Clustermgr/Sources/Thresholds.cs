@@ -23,10 +23,10 @@ public static class Thresholds
     public static readonly TimeSpan StatisticsStaleAfter = TimeSpan.FromMinutes(5);
 
     /// <summary>Members recompute their disk statistics every five minutes; this adds a margin.</summary>
-    public static readonly TimeSpan RefreshesWithin = TimeSpan.FromMinutes(6);
+    public static readonly TimeSpan StatisticsRefreshDelay = TimeSpan.FromMinutes(6);
 
     /// <summary>TCP takes 15 minutes to abandon a heartbeat sent to a powered-off host; this adds a margin.</summary>
-    public static readonly TimeSpan HeartbeatsWaitFor = TimeSpan.FromMinutes(16);
+    public static readonly TimeSpan HeartbeatTcpTimeout = TimeSpan.FromMinutes(16);
 
     /// <summary>A member is stalled if it applies none of its committed entries for this long.</summary>
     public static readonly TimeSpan AppliesWithin = TimeSpan.FromMinutes(2);

@@ -231,7 +231,7 @@ internal sealed record ConfigSource(string? File, UrlSource? Urls)
     public ConfigResult Load(IReadOnlyDictionary<string, string> environment)
     {
         var loaded = File is not null ? ConfigLoader.Load(File, environment) : Urls!.Load(environment);
-        loaded = SiteRules.Check(Rules is { } rules ? RulesReader.Override(loaded, rules) : loaded);
+        loaded = CustomRules.Check(Rules is { } rules ? RulesReader.Override(loaded, rules) : loaded);
         return Shard?.SelectClusters(loaded) ?? loaded;
     }
 }

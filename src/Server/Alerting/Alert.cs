@@ -65,7 +65,7 @@ internal sealed record Alert(string Name, Severity Severity, string Subject, str
 
     /// <summary>Whether the alert stays pending for longer than <see cref="Outlook"/>. For example, a repaired disk may
     /// wait days for its replacement while the cluster is healthy.</summary>
-    public bool IsDistant(DateTimeOffset now) => FiresAt - now > Outlook;
+    public bool IsLongPending(DateTimeOffset now) => FiresAt - now > Outlook;
 }
 
 /// <summary>The result of evaluating the rules for one cluster.</summary>

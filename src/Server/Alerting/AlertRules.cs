@@ -43,14 +43,14 @@ internal sealed record Rule(
 
     /// <summary>The metrics that the expression reads, each with its lookback and whether older samples
     /// matter.</summary>
-    public ImmutableArray<(string Metric, double LookbackSeconds, bool NeedsPast)> Reads { get; } =
+    public ImmutableArray<(string Metric, double LookbackSeconds, bool NeedsHistory)> Reads { get; } =
     [
         .. Expression
             .All()
             .SelectMany<Expression, (string, double, bool)>(part =>
                 part switch
                 {
-                    RangeExpression range => [(range.Metric, range.LookbackSeconds, range.NeedsPast)],
+                    RangeExpression range => [(range.Metric, range.LookbackSeconds, range.NeedsHistory)],
                     Selector selector => [(selector.Metric, selector.OffsetSeconds, selector.OffsetSeconds > 0)],
                     _ => [],
                 }
@@ -171,7 +171,7 @@ internal sealed class AlertRules
     /// <exception cref="FormatException">The text is not a rules file, or uses an unsupported feature.</exception>
     public static AlertRules Parse(string text, string name)
     {
-        var root = ShippedYaml.Parse(text, name);
+        var root = TrustedYaml.Parse(text, name);
         return Create(
             root.Get("groups")
                 .Items.SelectMany(group => group.Get("rules").Items.Select(rule => ReadNamed(rule, group)))

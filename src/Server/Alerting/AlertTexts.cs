@@ -6,13 +6,13 @@ namespace ClustermgrExporter.Alerting;
 /// <summary>The deployment-wide values that alert templates can use.</summary>
 /// <param name="ExternalLabels">The configured external labels, plus docs_url if the exporter serves pages.</param>
 /// <param name="Page">The external URL of this exporter; null if it serves no pages.</param>
-internal sealed record AlertSite(ImmutableSortedDictionary<string, string> ExternalLabels, Uri? Page)
+internal sealed record AlertTemplateGlobals(ImmutableSortedDictionary<string, string> ExternalLabels, Uri? Page)
 {
     private const string DocsUrl = "docs_url";
 
-    public static readonly AlertSite None = new(ImmutableSortedDictionary.Create<string, string>(), null);
+    public static readonly AlertTemplateGlobals None = new(ImmutableSortedDictionary.Create<string, string>(), null);
 
-    public static AlertSite Create(AlertingConfig? config, Uri? page)
+    public static AlertTemplateGlobals Create(AlertingConfig? config, Uri? page)
     {
         var labels = config?.ExternalLabels ?? None.ExternalLabels;
         return new(
@@ -53,7 +53,7 @@ internal sealed record AlertTexts(ImmutableArray<KeyValuePair<string, string>> A
                 )
             );
 
-    public static AlertTexts Render(ActiveAlert alert, Instant at, AlertSite site)
+    public static AlertTexts Render(ActiveAlert alert, Instant at, AlertTemplateGlobals site)
     {
         var context = CreateContext(alert.Labels.Pairs.ToDictionary(), alert.Value, at, site.ExternalLabels) with
         {

@@ -51,7 +51,7 @@ internal sealed class ClusterRuleEvaluator
 
     public SeriesStore Store { get; }
 
-    public AlertSite Site { get; set; } = AlertSite.None;
+    public AlertTemplateGlobals Site { get; set; } = AlertTemplateGlobals.None;
 
     public AlertRules Rules { get; private set; }
 
@@ -226,7 +226,7 @@ internal sealed class ClusterRuleEvaluator
         }
         var past = active
             .SelectMany(rule => rule.Reads)
-            .Where(read => read.NeedsPast)
+            .Where(read => read.NeedsHistory)
             .Select(read => read.Metric)
             .ToHashSet(StringComparer.Ordinal);
         return active

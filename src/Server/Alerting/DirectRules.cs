@@ -39,7 +39,7 @@ internal static class DirectRules
     public static AlertRules Load(ExporterConfig config, out int skipped)
     {
         var problems = new ConfigProblems(config.Rules?.Path ?? "");
-        var rules = config.Rules is { } site ? SiteRules.Parse(site.Text, problems) : LoadShipped();
+        var rules = config.Rules is { } site ? CustomRules.Parse(site.Text, problems) : LoadShipped();
         skipped = problems.ToResult(null).Warnings.Length;
         return rules.WithPageSeverities(config.PageSeverities);
     }

@@ -57,7 +57,7 @@ internal sealed class ActiveAlert(Rule rule, LabelSet labels, double activeAt)
     public bool WasSent { get; set; }
 
     /// <summary>Returns the alert's texts, and renders them again if the expression currently matches.</summary>
-    public AlertTexts GetTexts(Instant at, AlertSite site)
+    public AlertTexts GetTexts(Instant at, AlertTemplateGlobals site)
     {
         if (Texts is null || (IsActiveNow && _renderedAt != at.MonotonicSeconds))
         {

@@ -51,7 +51,7 @@ internal sealed class RuleMonitor : IAsyncDisposable
     /// <summary>The number of progress checks since the last completed evaluation.</summary>
     private int _checks;
 
-    private AlertSite _site;
+    private AlertTemplateGlobals _site;
     private RuleSelection _rules;
     private string _failures = "";
 
@@ -64,7 +64,7 @@ internal sealed class RuleMonitor : IAsyncDisposable
         _rules = new RuleSelection(config);
         _exporter = new ClusterRuleEvaluator(_rules.ExporterRules, _times, null, _rules.All);
         _outbox = new AlertOutbox(services, file);
-        _site = AlertSite.Create(null, Page);
+        _site = AlertTemplateGlobals.Create(null, Page);
     }
 
     /// <summary>The external URL of this exporter, used for links in alerts.</summary>
@@ -74,7 +74,7 @@ internal sealed class RuleMonitor : IAsyncDisposable
         set
         {
             field = value;
-            _site = AlertSite.Create(_outbox.Config, value);
+            _site = AlertTemplateGlobals.Create(_outbox.Config, value);
         }
     } = new($"http://{Environment.MachineName}/");
 
@@ -120,7 +120,7 @@ internal sealed class RuleMonitor : IAsyncDisposable
                 Restore(config, senders);
             }
             await _outbox.UseAsync(config, senders);
-            _site = AlertSite.Create(config, Page);
+            _site = AlertTemplateGlobals.Create(config, Page);
         }
         finally
         {

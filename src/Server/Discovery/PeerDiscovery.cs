@@ -28,7 +28,7 @@ internal sealed class PeerDiscovery(
 
     /// <summary>This exporter's base URL, or null if it serves no pages. Other sidecars are assumed to use the same
     /// port and path.</summary>
-    public Uri? OwnPages { get; set; }
+    public Uri? OwnUrl { get; set; }
 
     /// <summary>Returns the configuration with the discovered members added to the sidecar's cluster.</summary>
     public ExporterConfig Expand(ExporterConfig config)
@@ -84,7 +84,7 @@ internal sealed class PeerDiscovery(
             return;
         }
         var known = GetKnown(own);
-        if (QuorumRules.IsOnlyViewImpaired(poller.Publication.Analysis))
+        if (QuorumRules.IsOnlySidecarBlocked(poller.Publication.Analysis))
         {
             await UseAsync(own, [], Describe(known.Select(peer => (peer.Node, peer.Name))));
         }
@@ -174,7 +174,7 @@ internal sealed class PeerDiscovery(
 
         async Task<FoundPeer> NameAsync(FoundPeer peer)
         {
-            if (OwnPages is not { } pages)
+            if (OwnUrl is not { } pages)
             {
                 return peer;
             }

@@ -7,7 +7,7 @@ internal static partial class CommandText
 {
     private const string Program = "clustermgr-exporter";
 
-    private static readonly string Call = GetCall(Environment.GetEnvironmentVariable, Environment.MachineName);
+    private static readonly string Call = GetInvocation(Environment.GetEnvironmentVariable, Environment.MachineName);
 
     /// <summary>Returns the alert's suggested command, or the status command if the alert has none.</summary>
     public static string GetNextStep(Alert alert, ClusterSnapshot snapshot)
@@ -15,7 +15,7 @@ internal static partial class CommandText
         var cluster = $"--cluster={ShellText.Quote(snapshot.Cluster)}";
         var command = alert.Command.Length > 0 ? alert.Command : $"{Program} status {cluster}";
         var flags = snapshot.Settings.CommandFlags;
-        return AddCall(flags.Length > 0 ? command.Replace(cluster, flags, StringComparison.Ordinal) : command);
+        return AddInvocation(flags.Length > 0 ? command.Replace(cluster, flags, StringComparison.Ordinal) : command);
     }
 
     /// <summary>Returns the command that performs a remediation step, or an empty string if there is none.</summary>
@@ -26,7 +26,7 @@ internal static partial class CommandText
             snapshot.Settings.CommandFlags.Length > 0
                 ? snapshot.Settings.CommandFlags
                 : $"--cluster={ShellText.Quote(snapshot.Cluster)}";
-        return GetVerb(remedy, analysis) is { } verb ? AddCall($"{Program} {verb} {cluster}") : "";
+        return GetVerb(remedy, analysis) is { } verb ? AddInvocation($"{Program} {verb} {cluster}") : "";
     }
 
     /// <summary>Returns the subcommand and arguments for a remediation step, or null if there is no command.
@@ -51,7 +51,7 @@ internal static partial class CommandText
         };
 
         bool IsInIdc(string host) =>
-            analysis.Hosts.GetOut(ServiceRecord.Blobnode).Any(blobnode => blobnode.Idc == idc && blobnode.Name == host);
+            analysis.Hosts.GetUnavailable(ServiceRecord.Blobnode).Any(blobnode => blobnode.Idc == idc && blobnode.Name == host);
     }
 
     /// <summary>Whether the alert's command fixes the problem and is not already among the remediation steps.</summary>
@@ -63,11 +63,11 @@ internal static partial class CommandText
 
     /// <summary>Replaces the program name at the start of each line with the way to invoke it, such as kubectl
     /// exec.</summary>
-    public static string AddCall(string commands) => ProgramAtStart().Replace(commands, _ => Call);
+    public static string AddInvocation(string commands) => ProgramAtStart().Replace(commands, _ => Call);
 
     /// <summary>Returns how to invoke this program: through kubectl exec in Kubernetes, and by name
     /// elsewhere.</summary>
-    public static string GetCall(Func<string, string?> environment, string machineName)
+    public static string GetInvocation(Func<string, string?> environment, string machineName)
     {
         if (environment("KUBERNETES_SERVICE_HOST") is null)
         {

@@ -4,7 +4,7 @@ namespace ClustermgrExporter.Documents;
 internal sealed class RiskDocument(VolumeRisk risk)
 {
     /// <summary>Why the risk cannot be determined; empty if it is known.</summary>
-    public string Unknown => $"{risk.Doubt}";
+    public string Unknown => $"{risk.UnknownReason}";
 
     public int UnavailableDisks => risk.Disks.Count;
 
@@ -13,7 +13,7 @@ internal sealed class RiskDocument(VolumeRisk risk)
     public int? UnitsLeft => risk.Worst?.Left;
 
     public long Volumes => risk.Worst?.Volumes ?? 0;
-    public bool Bound => risk.Worst?.IsBound is true;
+    public bool Bound => risk.Worst?.IsWorstCase is true;
 }
 
 /// <summary>The result of the last complete volume scan.</summary>

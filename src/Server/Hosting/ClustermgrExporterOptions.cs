@@ -59,7 +59,7 @@ public sealed class ClustermgrExporterOptions
             errors.Add("ExternalUrl is not an http or https URL without query and login");
         }
         var loaded =
-            ConfigurationFile is { } file ? SiteRules.Check(ConfigLoader.Load(file, ProcessEnvironment.Read()))
+            ConfigurationFile is { } file ? CustomRules.Check(ConfigLoader.Load(file, ProcessEnvironment.Read()))
             : Members.Count > 0 ? MembersSource().Load(ProcessEnvironment.Read())
             : new ConfigResult(null, [], []);
         return errors.Count == 0 ? loaded : loaded with { Config = null, Errors = [.. errors.Union(loaded.Errors)] };

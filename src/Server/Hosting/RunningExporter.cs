@@ -123,7 +123,7 @@ internal sealed class RunningExporter : IAsyncDisposable
         _telemetry.CertificateExpiry = () => access.Config.Tls?.Certificate.TargetCertificate.NotAfter;
         _config.WatchWebConfig(options.WebConfigFile, access);
         _server = await ExporterServer.StartAsync(options, Site, _telemetry, access, connections, log);
-        _config.Peers.OwnPages = new(_server.Url, $"{options.RoutePrefix}/");
+        _config.Peers.OwnUrl = new(_server.Url, $"{options.RoutePrefix}/");
         return options.GetPageUrl(_server.Url);
     }
 

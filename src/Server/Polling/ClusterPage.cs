@@ -74,7 +74,7 @@ internal sealed record ClusterPage(ClusterAnalysis Analysis, RenderFault? Fault 
         [
             .. Alerts.Where(alert =>
                 alert.Severity == Severity.Ticket
-                && alert.IsDistant(Snapshot.WallClockAt)
+                && alert.IsLongPending(Snapshot.WallClockAt)
                 && Analysis.FindIncident(alert.FindCondition(Analysis)) is null
             ),
         ];

@@ -45,7 +45,7 @@ internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory h
         }
         lock (_publishing)
         {
-            var isPartitioned = after.Snapshot.IsBlind && IsExporterPartitioned();
+            var isPartitioned = after.Snapshot.AreAllMembersDown && IsExporterPartitioned();
             _page = _page with
             {
                 Analysis = isPartitioned

@@ -27,7 +27,7 @@ internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
         var sidecar = analysis.Snapshot.Settings.Sidecar;
         var rules = page.Evaluated ?? AlertList.None;
         var alerts = rules.Alerts.RemoveAll(alert =>
-            !rules.IsOneOffCheck && alert.IsDistant(analysis.Snapshot.WallClockAt)
+            !rules.IsOneOffCheck && alert.IsLongPending(analysis.Snapshot.WallClockAt)
         );
         var worst = analysis.Incidents is [var first, ..] ? first.Headline.WithEnglish(first.InSentence) : null;
         if (FindUnknownReason(page, sidecar, alerts.IsEmpty) is { } reason)
@@ -71,7 +71,7 @@ internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
 
     /// <summary>Returns why the cluster's status cannot be determined, or null if it can.</summary>
     private static Message? FindUnknownReason(ClusterPage page, bool sidecar, bool isNothingFound) =>
-        page.Analysis.Snapshot.IsBlind ? (sidecar ? Messages.MemberDoesNotAnswer : Messages.NoMemberAnswers)
+        page.Analysis.Snapshot.AreAllMembersDown ? (sidecar ? Messages.MemberDoesNotAnswer : Messages.NoMemberAnswers)
         : !page.Snapshot.PolledOnce ? Messages.NotPolledInTime
         : page.Evaluated is not { } rules ? Messages.RulesNotEvaluated
         : rules.Failure.Length > 0 ? Messages.RuleFailed(rules.Failure)

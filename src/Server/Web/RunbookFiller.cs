@@ -24,7 +24,7 @@ internal sealed partial class RunbookFiller(ClusterAnalysis analysis, ClusterCon
             analysis.Snapshot.Disks.Disks.Where(disk => disk.IsUnderWay).Select(disk => $"{disk.Disk.Id}")
         ),
         ["BLOBNODE"] = GetOnly(
-            analysis.Hosts.GetOut(ServiceRecord.Blobnode).Select(host => RemovalImpact.NormalizeHost(host.Url))
+            analysis.Hosts.GetUnavailable(ServiceRecord.Blobnode).Select(host => RemovalImpact.NormalizeHost(host.Url))
         )
             is { } unavailable
             ? FindAddress(unavailable, [])
@@ -48,7 +48,7 @@ internal sealed partial class RunbookFiller(ClusterAnalysis analysis, ClusterCon
     /// <param name="commands">The commands as plain text, not HTML.</param>
     public string Fill(string commands)
     {
-        var call = CommandText.AddCall(commands);
+        var call = CommandText.AddInvocation(commands);
         return Placeholder()
             .Replace(
                 cluster.CommandFlags.Length > 0

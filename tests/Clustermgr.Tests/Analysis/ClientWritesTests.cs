@@ -300,7 +300,7 @@ public sealed class ClientWritesTests
     public void MemberWithoutSpaceCountsAsALastingFaultAfterTheRefreshInterval()
     {
         var away = Full(Following(2));
-        var within = Thresholds.RefreshesWithin.TotalSeconds;
+        var within = Thresholds.StatisticsRefreshDelay.TotalSeconds;
         var fresh = Of("a", "b", "c").Says(0, Leading()).Says(1, away);
         var hung = Of("a", "b", "c").Says(0, Leading()).Says(1, Following(2)).Says(1, away, at: 5);
 

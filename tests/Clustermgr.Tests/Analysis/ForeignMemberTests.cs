@@ -26,7 +26,7 @@ public sealed class ForeignMemberTests
             "these members belong to different clusters: a, b (term 5, commit 100) and x (term 900, commit 100)",
             snapshot.Members[2].Detail
         );
-        Assert.Equal(("a", 1, 1UL), (analysis.Leader?.Name, analysis.Leaders, analysis.NamedLeader));
+        Assert.Equal(("a", 1, 1UL), (analysis.Leader?.Name, analysis.Leaders, analysis.ReportedLeader));
         Assert.Null(analysis.QuorumMargin); // node 3 is not polled
     }
 

@@ -104,5 +104,5 @@ public sealed class HandicapTests
     }
 
     private static string? Find(ClusterSnapshot snapshot, MemberRecord member) =>
-        Handicaps.FindHandicap(snapshot, snapshot.Members[0], member);
+        Handicaps.FindIneligibleReason(snapshot, snapshot.Members[0], member);
 }

@@ -27,7 +27,7 @@ public sealed class LeadershipTests
         var analysis = ClusterAnalysis.FromSnapshot(blocked);
         Assert.Null(analysis.Leader);
         Assert.Empty(analysis.Peers);
-        Assert.Equal(2UL, analysis.NamedLeader);
+        Assert.Equal(2UL, analysis.ReportedLeader);
     }
 
     [Fact]
@@ -36,7 +36,7 @@ public sealed class LeadershipTests
         var dead = Healthy().Fails(0, Outcome.Refused, times: 3);
         var analysis = ClusterAnalysis.FromSnapshot(dead);
         Assert.Null(analysis.Leader);
-        Assert.Equal(1UL, analysis.NamedLeader);
+        Assert.Equal(1UL, analysis.ReportedLeader);
         Assert.False(analysis.DescribeLeader()!.Answers);
     }
 
@@ -78,7 +78,7 @@ public sealed class LeadershipTests
     public void DeadMemberWithTheHighestTermStaysLeaderUntilItsResponseIsStale()
     {
         var died = Healthy().Says(1, Leader(2, 6, [1, 2, 3])).Fails(1, Outcome.Refused);
-        Assert.Null(ClusterAnalysis.FromSnapshot(died).NamedLeader); // the others are still in the previous term
+        Assert.Null(ClusterAnalysis.FromSnapshot(died).ReportedLeader); // the others are still in the previous term
         Assert.Equal(2UL, died.LastNamedLeader);
         // The higher term counts until the dead member's last response is stale.
         Assert.Equal("b", ClusterAnalysis.FromSnapshot(died).Leader?.Name);

@@ -32,7 +32,7 @@ public sealed class SilentHostsTests
         static (long?, long?) CountExpiredAndSilent(ClusterSnapshot snapshot)
         {
             var analysis = ClusterAnalysis.FromSnapshot(snapshot);
-            return (DiskFacts.Sum(analysis, (_, idc) => idc.Expired), DiskFacts.Sum(analysis, analysis.CountSilent));
+            return (DiskFacts.Sum(analysis, (_, idc) => idc.Expired), DiskFacts.Sum(analysis, analysis.CountExpired));
         }
     }
 

@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 
 namespace Clustermgr.Tests.Client;
 
-public sealed class AuthTokenTests : AskingTests
+public sealed class AuthTokenTests : ClientTestBase
 {
     [Theory]
     [InlineData("/stat", "APFTZQAAAACHT8VHY5ieS7Py-0BWC1tt")]

@@ -1,7 +1,7 @@
 namespace Clustermgr.Tests.Client;
 
 /// <summary>A single deadline covers connecting, the headers and the body. The caller may cancel earlier.</summary>
-public sealed class DeadlineTests : AskingTests
+public sealed class DeadlineTests : ClientTestBase
 {
     [Fact]
     public async Task AConnectThatHangsTimesOut()

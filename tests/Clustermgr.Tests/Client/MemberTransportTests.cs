@@ -1,7 +1,7 @@
 namespace Clustermgr.Tests.Client;
 
 /// <summary>The transport sends only GET requests to members, and a hung request delays no other.</summary>
-public sealed class MemberTransportTests : AskingTests
+public sealed class MemberTransportTests : ClientTestBase
 {
     private static readonly string Stat = RawServer.Response(200, SmallStat);
     private static readonly string Enabled = RawServer.Response(200, "\"true\"");

@@ -3,7 +3,7 @@ using System.Collections.Concurrent;
 namespace Clustermgr.Tests.Client;
 
 /// <summary>Name resolution when the DNS server is down, slow or returns errors.</summary>
-public sealed class NameResolverTests : AskingTests
+public sealed class NameResolverTests : ClientTestBase
 {
     private static readonly IPAddress[] Loopback = [IPAddress.Loopback];
 

@@ -3,7 +3,7 @@ using System.Net.NetworkInformation;
 namespace Clustermgr.Tests.Client;
 
 /// <summary>Network faults and the resulting outcomes.</summary>
-public sealed class NetworkTests : AskingTests
+public sealed class NetworkTests : ClientTestBase
 {
     [Fact]
     public async Task ClosedPortHasTheOutcomeRefused()

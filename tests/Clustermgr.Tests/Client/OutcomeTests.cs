@@ -1,7 +1,7 @@
 namespace Clustermgr.Tests.Client;
 
 /// <summary>Complete responses of a server and the resulting outcomes.</summary>
-public sealed class OutcomeTests : AskingTests
+public sealed class OutcomeTests : ClientTestBase
 {
     [Theory]
     [InlineData(907, """{"Status":907,"Code":"","Err":{}}""", Outcome.NoLeader)]

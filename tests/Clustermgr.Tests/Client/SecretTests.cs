@@ -3,7 +3,7 @@ using System.Diagnostics;
 namespace Clustermgr.Tests.Client;
 
 /// <summary>The secret, and the token derived from it, must not leak into messages or exceptions.</summary>
-public sealed class SecretTests : AskingTests
+public sealed class SecretTests : ClientTestBase
 {
     private const string Secret = "hunter2-очень-тайно";
 

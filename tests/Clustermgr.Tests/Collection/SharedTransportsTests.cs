@@ -4,7 +4,7 @@ using Clustermgr.Configuration;
 namespace Clustermgr.Tests.Collection;
 
 /// <summary>Which clusters share connections, and how long a connection is kept.</summary>
-public sealed class SharedTransportsTests : AskingTests
+public sealed class SharedTransportsTests : ClientTestBase
 {
     private static readonly TlsConfig Unverified = new(null, null, null, null, InsecureSkipVerify: true);
 

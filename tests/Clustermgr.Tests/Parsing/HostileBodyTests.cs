@@ -1,7 +1,7 @@
 namespace Clustermgr.Tests.Parsing;
 
 /// <summary>Malformed and malicious response bodies, which a healthy clustermgr never sends.</summary>
-public sealed class HostileBodyTests : AskingTests
+public sealed class HostileBodyTests : ClientTestBase
 {
     private const string Raft = "\"raft_status\":{\"node_id\":1,\"term\":2,\"raft_state\":\"StateLeader\",\"leader\":1";
 

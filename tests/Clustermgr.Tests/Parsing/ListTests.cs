@@ -1,7 +1,7 @@
 namespace Clustermgr.Tests.Parsing;
 
 /// <summary>Reading switches, disks and services with the client.</summary>
-public sealed class ListTests : AskingTests
+public sealed class ListTests : ClientTestBase
 {
     private const string Row =
         """{"disk_id":7,"host":"http://b:1","path":"/d","idc":"z0","rack":"r","status":2,"readonly":false,"new":[1]}""";

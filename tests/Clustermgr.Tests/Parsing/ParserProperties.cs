@@ -8,7 +8,7 @@ using Outcome = Clustermgr.Client.Outcome;
 namespace Clustermgr.Tests.Parsing;
 
 /// <summary>Property-based tests of the parsers, with random bodies and with mutations of valid bodies.</summary>
-public sealed partial class ParserProperties : AskingTests
+public sealed partial class ParserProperties : ClientTestBase
 {
     private static readonly Gen<byte> AnyByte = Gen.Choose(0, 255).Select(i => (byte)i);
 

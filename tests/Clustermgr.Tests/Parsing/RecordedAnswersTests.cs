@@ -1,7 +1,7 @@
 namespace Clustermgr.Tests.Parsing;
 
 /// <summary>The parsers handle every response that was recorded from real clusters.</summary>
-public sealed class RecordedAnswersTests : AskingTests
+public sealed class RecordedAnswersTests : ClientTestBase
 {
     [Fact]
     public void EveryRecordedStatParsesWithoutSchemaFindings()

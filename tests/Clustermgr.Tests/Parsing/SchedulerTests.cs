@@ -5,7 +5,7 @@ using WireMock.Server;
 namespace Clustermgr.Tests.Parsing;
 
 /// <summary>The scheduler client with recorded responses, responses of older releases, and invalid responses.</summary>
-public sealed class SchedulerTests : AskingTests
+public sealed class SchedulerTests : ClientTestBase
 {
     private static JsonArray Recorded =>
         JsonNode
@@ -21,7 +21,7 @@ public sealed class SchedulerTests : AskingTests
             .Given(Request.Create().WithPath("/leader/stats"))
             .RespondWith(Response.Create().WithBody(BodyOf("leader, idle, asked of the leader")));
         var answer = await Bounded(Scheduler(new Uri(server.Url!)).GetLeaderStatsAsync(Ct));
-        Assert.True(answer.Value!.IsLeaders);
+        Assert.True(answer.Value!.IsFromLeader);
     }
 
     [Fact]
@@ -61,7 +61,7 @@ public sealed class SchedulerTests : AskingTests
         Assert.Equal((9, 0), (repair.Total, repair.Done)); // the scheduler reports -1 just after a repair starts
         var follower = await StatsOfAsync(BodyOf("a follower's own"));
         Assert.Equal(["shard_repair", "blob_delete"], follower.Value!.Tasks.Select(task => task.Task));
-        Assert.False(follower.Value.IsLeaders);
+        Assert.False(follower.Value.IsFromLeader);
     }
 
     [Theory]

@@ -247,13 +247,13 @@ public sealed class CanaryTests : IDisposable
         {
             await _canary.TryAsync(Ct);
         }
-        Assert.Equal((4, ""), (Tries.Put.Successes.Length, Record.Flaw));
+        Assert.Equal((4, ""), (Tries.Put.Successes.Length, Record.InconclusiveReason));
 
         _cluster.SetAccessTrait(AccessTraits.Old, true);
         await _canary.TryAsync(Ct);
         await _canary.TryAsync(Ct);
 
-        Assert.StartsWith("it serves several clusters, and is too old", Record.Flaw, StringComparison.Ordinal);
+        Assert.StartsWith("it serves several clusters, and is too old", Record.InconclusiveReason, StringComparison.Ordinal);
         Assert.Empty(_state.Snapshot.CanaryTries);
     }
 
@@ -264,7 +264,7 @@ public sealed class CanaryTests : IDisposable
 
         await _canary.TryAsync(Ct);
 
-        Assert.Equal("it serves cluster 1, and not 7", Record.Flaw);
+        Assert.Equal("it serves cluster 1, and not 7", Record.InconclusiveReason);
         Assert.Null(_state.Analysis.Writes);
     }
 

@@ -32,7 +32,7 @@ internal sealed class AdminCliFixture : IDisposable
 
     /// <summary>Runs while the confirmation prompt is open. The callback may set the answer to the next
     /// prompt.</summary>
-    public Action MeanwhileAsked { get; set; } = () => { };
+    public Action DuringPrompt { get; set; } = () => { };
 
     /// <summary>Runs after all checks, just before the write is sent.</summary>
     public Action BeforeSending { get; set; } = () => { };
@@ -94,7 +94,7 @@ internal sealed class AdminCliFixture : IDisposable
                 {
                     var typed = Typed;
                     screen.WriteLine(question + typed);
-                    MeanwhileAsked();
+                    DuringPrompt();
                     return Task.FromResult<string?>(typed);
                 },
             _environment

@@ -36,7 +36,7 @@ public sealed class ChangedMeanwhileTests : IDisposable
     public void ForcePromptsAgainWhenANewObjectionAppearsDuringConfirmation(string second, int expected, int sent)
     {
         _acted.Typed = "y";
-        _acted.MeanwhileAsked = () =>
+        _acted.DuringPrompt = () =>
         {
             LetTwoLag();
             _acted.Typed = second;
@@ -77,7 +77,7 @@ public sealed class ChangedMeanwhileTests : IDisposable
     public void MemberRemovePromptsAgainWhenTheVoterCountChanges()
     {
         _acted.Typed = "y";
-        _acted.MeanwhileAsked = () =>
+        _acted.DuringPrompt = () =>
         {
             _acted.Cluster.RemoveMember(4);
             _acted.Typed = "n";
@@ -93,7 +93,7 @@ public sealed class ChangedMeanwhileTests : IDisposable
     public void TaskDisableSendsNothingWhenTheSwitchIsSetDuringConfirmation()
     {
         _acted.Typed = "y";
-        _acted.MeanwhileAsked = () => _acted.Break("switch balance false");
+        _acted.DuringPrompt = () => _acted.Break("switch balance false");
 
         var (exit, output, _) = _acted.Run($"task disable balance {Members}");
 
@@ -107,7 +107,7 @@ public sealed class ChangedMeanwhileTests : IDisposable
     {
         _acted.Cluster.Lag(2, 2000);
         _acted.Typed = "y";
-        _acted.MeanwhileAsked = () => _acted.Cluster.Lag(2, 3000);
+        _acted.DuringPrompt = () => _acted.Cluster.Lag(2, 3000);
 
         _acted.Run($"leader transfer --peer=2 --force {Members}");
 

@@ -365,7 +365,7 @@ public class DiskWriteTests : IDisposable
         _acted.Break("host 1 off");
         _acted.Pass(90);
         _acted.Typed = "y";
-        _acted.MeanwhileAsked = () =>
+        _acted.DuringPrompt = () =>
         {
             _acted.Break("host 1 on");
             _acted.Pass(60);

@@ -283,7 +283,7 @@ public sealed class TaskVerbTests : IDisposable
     public void WriteIsRefusedWhenTheQuorumIsLostDuringConfirmation()
     {
         _acted.Typed = "y";
-        _acted.MeanwhileAsked = () => _acted.Break("kill 2; kill 3");
+        _acted.DuringPrompt = () => _acted.Break("kill 2; kill 3");
         var (exit, _, error) = _acted.Run("task disable balance");
         Assert.Equal(AdminResult.Refused, exit);
         Assert.StartsWith("refused: without a quorum nothing can be stored", error, StringComparison.Ordinal);

@@ -16,7 +16,7 @@ public sealed class NewerRulesTests
     {
         var problems = new ConfigProblems("site.yaml");
 
-        var rules = SiteRules.Parse(Edit(old, edited), problems);
+        var rules = CustomRules.Parse(Edit(old, edited), problems);
 
         Assert.Equal(DirectRules.LoadShipped().All.Length, rules.All.Length);
         Assert.Contains("_future", Assert.Single(problems.ToResult(null).Warnings), StringComparison.Ordinal);

@@ -34,11 +34,11 @@ internal sealed record AlertIncident(string Name, string Lasts, string[] Raises,
 
     /// <summary>True if no task switch changes and all members respond. The switches are then polled only every five
     /// minutes, which speeds up the test.</summary>
-    public bool SwitchesRest { get; init; }
+    public bool SwitchesAreStatic { get; init; }
 
     /// <summary>True if disks, services and schedulers do not change. They are then polled only every five
     /// minutes.</summary>
-    public bool StorageRests { get; init; }
+    public bool StorageIsStatic { get; init; }
 
     /// <summary>Number of members in the exporters' configuration.</summary>
     public int Members { get; init; } = 3;
@@ -53,7 +53,7 @@ internal sealed record AlertIncident(string Name, string Lasts, string[] Raises,
 
     /// <summary>The alerts expected when each member has a sidecar exporter. If null, they equal
     /// <see cref="Raises"/>.</summary>
-    public string[]? RaisesBesideMembers { get; init; }
+    public string[]? RaisesWithSidecars { get; init; }
 
     /// <summary>How exporters are deployed when <see cref="Matrix"/> simulates this incident.</summary>
     public ExporterPlacement Watching { get; init; }
@@ -84,7 +84,7 @@ internal sealed record AlertIncident(string Name, string Lasts, string[] Raises,
     public bool Condensed => StepSeconds > 30 && !Raises.Contains("ScrapeTooSlow");
 
     /// <summary>True if no blobnode or service process fails. Hosts are then probed only every five minutes.</summary>
-    public bool HostsRest { get; init; }
+    public bool HostsAreStatic { get; init; }
 
     /// <summary>The cause for which IncidentTests uses this incident as the example. Empty for all other
     /// incidents.</summary>

@@ -54,9 +54,9 @@ internal static class IncidentTable
         )
         {
             JustBelow = alerts.FirstOrDefault(alert => alert[0] == '<')?[1..],
-            SwitchesRest = IncidentPace.LeavesSwitches(columns[3]),
-            HostsRest = IncidentPace.LeavesHosts(columns[3]),
-            StorageRests = IncidentPace.LeavesStorage(columns[3]),
+            SwitchesAreStatic = IncidentPace.LeavesSwitches(columns[3]),
+            HostsAreStatic = IncidentPace.LeavesHosts(columns[3]),
+            StorageIsStatic = IncidentPace.LeavesStorage(columns[3]),
         };
         return Words(columns.ElementAtOrDefault(4) ?? "").Aggregate(incident, Set);
     }
@@ -124,7 +124,7 @@ internal static class IncidentTable
             "both" => incident with { Watching = ExporterPlacement.Both },
             "sidecars" => incident with
             {
-                RaisesBesideMembers = AlertIncident.AddOutage(value.Split(',', StringSplitOptions.RemoveEmptyEntries)),
+                RaisesWithSidecars = AlertIncident.AddOutage(value.Split(',', StringSplitOptions.RemoveEmptyEntries)),
             },
             "clash" => incident with
             {

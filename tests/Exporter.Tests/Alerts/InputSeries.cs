@@ -155,7 +155,7 @@ internal sealed class InputSeries(TimeSpan interval)
 
         void AddTitles(ClusterRuleEvaluator evaluator, Instant at)
         {
-            evaluator.Site = AlertSite.Create(new() { Alertmanagers = [] }, new("http://exporter:19998/"));
+            evaluator.Site = AlertTemplateGlobals.Create(new() { Alertmanagers = [] }, new("http://exporter:19998/"));
             var messages = new AlertDispatcher().GetMessages(
                 evaluator,
                 at,

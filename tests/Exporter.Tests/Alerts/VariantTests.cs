@@ -33,7 +33,7 @@ public sealed class VariantTests
 
         Assert.Equal("", timeline.Errors);
         Assert.Equal(
-            [.. (incident.RaisesBesideMembers ?? incident.Raises).Order(StringComparer.Ordinal)],
+            [.. (incident.RaisesWithSidecars ?? incident.Raises).Order(StringComparer.Ordinal)],
             timeline.Alerts
         );
         AssertAlertsResolve(incident, timeline);

@@ -13,7 +13,7 @@ public sealed class SlowWorkTests
         var work = new TaskCompletionSource<int>();
         var messages = new List<string>();
 
-        var result = SlowWork.TellAsync(work.Task, "asking 3 members …", messages.Add, clock);
+        var result = SlowWork.AwaitWithNoticeAsync(work.Task, "asking 3 members …", messages.Add, clock);
         clock.Advance(TimeSpan.FromSeconds(seconds));
         work.SetResult(5);
 

@@ -53,7 +53,7 @@ public sealed class StatusScenarioTests
         var reported = report.Page.Evaluated!.Alerts.Select(finding => finding.Name).ToList();
         due.RemoveAll(alert =>
             !reported.Contains(alert.Rule.ShortName)
-            && !rules.GetChain(alert.Rule).All(rule => rule.Reads.All(read => !read.NeedsPast))
+            && !rules.GetChain(alert.Rule).All(rule => rule.Reads.All(read => !read.NeedsHistory))
         );
         // Ignore extra alerts whose rules read ALERTS: a single poll has no firing alerts that would suppress them.
         reported.RemoveAll(name =>

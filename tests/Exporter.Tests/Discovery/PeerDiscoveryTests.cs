@@ -54,7 +54,7 @@ public sealed class PeerDiscoveryTests : IDisposable
         await using var _ = third;
         var (first, besideFirst) = await StartAsync(1, besideThird);
         await using var __ = first;
-        first.Peers.OwnPages = new("http://here:19998/");
+        first.Peers.OwnUrl = new("http://here:19998/");
 
         await RunUntilAsync(
             besideFirst,
@@ -97,7 +97,7 @@ public sealed class PeerDiscoveryTests : IDisposable
         await RunUntilAsync(registry, analysis => analysis.QuorumMargin == 1);
 
         _cluster.Isolate(3);
-        await RunUntilAsync(registry, analysis => analysis.QuorumMargin < 0 && analysis.NamedLeader == 0);
+        await RunUntilAsync(registry, analysis => analysis.QuorumMargin < 0 && analysis.ReportedLeader == 0);
 
         var page = Encoding.UTF8.GetString(Samples.Bytes(new MetricsBody(registry.Pages, Samples.NoOwnLines)));
         Assert.Contains("cm-3:9998 answers but knows no leader.", page, StringComparison.Ordinal);
@@ -248,7 +248,7 @@ public sealed class PeerDiscoveryTests : IDisposable
         _intercept = url => url.Port == 19998 ? new(HttpStatusCode.Unauthorized) : null;
         var (config, registry) = await StartAsync(1);
         await using var _ = config;
-        config.Peers.OwnPages = new("http://here:19998/");
+        config.Peers.OwnUrl = new("http://here:19998/");
 
         await RunUntilAsync(registry, _ => _cluster.Age > TimeSpan.FromSeconds(80));
 

@@ -15,14 +15,14 @@ internal sealed class Recovery
     private const double ElectionLasts = 60;
 
     private readonly ExploredCluster _cluster;
-    private readonly ExploredJudge _judge;
+    private readonly AlertInvariantChecker _judge;
     private readonly Operator _operator;
     private readonly Durations _durations = new();
     private Moment? _now;
     private (Moment Moment, bool IsLed)? _before;
     private (double At, bool NeededOnSiteWork)? _episode;
 
-    public Recovery(ExploredCluster cluster, ExploredJudge judge)
+    public Recovery(ExploredCluster cluster, AlertInvariantChecker judge)
     {
         (_cluster, _judge) = (cluster, judge);
         _operator = new(cluster, Impact);

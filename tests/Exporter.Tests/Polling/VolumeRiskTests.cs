@@ -83,13 +83,13 @@ public sealed class VolumeRiskTests : SimulatedPolling
 
         Play("host z0 off", seconds: 200);
 
-        Assert.Equal((0, true), (Risk.Worst?.Left, Risk.Worst?.IsBound));
+        Assert.Equal((0, true), (Risk.Worst?.Left, Risk.Worst?.IsWorstCase));
         Assert.False(Analysis.Holds(ConditionKind.VolumeAtRisk));
 
         Network.Intercept = (_, _) => null;
         Polled.Run(70);
 
-        Assert.Equal((2, false), (Risk.Worst?.Left, Risk.Worst?.IsBound));
+        Assert.Equal((2, false), (Risk.Worst?.Left, Risk.Worst?.IsWorstCase));
     }
 
     [Fact]
@@ -102,7 +102,7 @@ public sealed class VolumeRiskTests : SimulatedPolling
 
         Play("host z0 off", seconds: 200);
 
-        Assert.Equal((2, 20_400, false), (Risk.Worst?.Left, Risk.Worst?.Volumes, Risk.Worst?.IsBound));
+        Assert.Equal((2, 20_400, false), (Risk.Worst?.Left, Risk.Worst?.Volumes, Risk.Worst?.IsWorstCase));
     }
 
     [Fact]
@@ -136,7 +136,7 @@ public sealed class VolumeRiskTests : SimulatedPolling
 
         Play("host 1 off", seconds: 30);
 
-        Assert.Equal((5, false, 0), (Risk.Worst?.Left, Risk.Worst?.IsBound, Network.Count("/volume/list")));
+        Assert.Equal((5, false, 0), (Risk.Worst?.Left, Risk.Worst?.IsWorstCase, Network.Count("/volume/list")));
     }
 
     [Fact]
@@ -162,7 +162,7 @@ public sealed class VolumeRiskTests : SimulatedPolling
 
         Play(commands, seconds: 300);
 
-        Assert.Equal((0, doubt), (Risk.Disks.Count, $"{Risk.Doubt}"));
+        Assert.Equal((0, doubt), (Risk.Disks.Count, $"{Risk.UnknownReason}"));
         Assert.False(Analysis.Holds(ConditionKind.VolumeAtRisk));
     }
 

@@ -38,7 +38,7 @@ public sealed class IncidentTests
             FirstLeader = 3,
             Switches = SwitchValues,
             Before = OneRepairingOneDropping,
-        }.MustHappenAlike();
+        }.AssertMatchesRecording();
 
     [Fact]
     public void SimulatedHealthyV35ClusterMatchesTheRecording() =>
@@ -55,7 +55,7 @@ public sealed class IncidentTests
                 "shard_repair",
                 "volume_inspect",
             }.ToDictionary(key => key, _ => "true"),
-        }.MustHappenAlike();
+        }.AssertMatchesRecording();
 
     [Fact]
     public void SimulatedLeaderKillAndRestartMatchesTheRecording() =>
@@ -72,7 +72,7 @@ public sealed class IncidentTests
                 FollowerReads = Delay.Exactly(9.6),
             },
             Acts = new() { ["kill -9"] = c => c.Kill(3), ["restart"] = c => c.Start(3) },
-        }.MustHappenAlike();
+        }.AssertMatchesRecording();
 
     [Fact]
     public void SimulatedHungLeaderMatchesTheRecording() =>
@@ -90,7 +90,7 @@ public sealed class IncidentTests
                 FollowerReads = Delay.Exactly(0),
             },
             Acts = new() { ["SIGSTOP"] = c => c.Hang(2), ["SIGCONT"] = c => c.Resume(2) },
-        }.MustHappenAlike();
+        }.AssertMatchesRecording();
 
     [Fact]
     public void SimulatedHungFollowerMatchesTheRecording() =>
@@ -101,7 +101,7 @@ public sealed class IncidentTests
             Before = OneRepairingOneDropping,
             Timings = QuickTimings with { FirstCheck = Delay.Exactly(25.8) },
             Acts = new() { ["SIGSTOP"] = c => c.Hang(1), ["SIGCONT"] = c => c.Resume(1) },
-        }.MustHappenAlike();
+        }.AssertMatchesRecording();
 
     [Fact]
     public void SimulatedQuorumLossMatchesTheRecording() =>
@@ -129,7 +129,7 @@ public sealed class IncidentTests
                 ["restart node 1"] = c => c.Start(1),
                 ["restart node 3"] = c => c.Start(3),
             },
-        }.MustHappenAlike();
+        }.AssertMatchesRecording();
 
     /// <summary>The tolerance is wider because the recorded leader ran its first quorum check after 8.4 s instead of 10
     /// s.</summary>
@@ -143,7 +143,7 @@ public sealed class IncidentTests
             Before = AfterDisksAndSwitches,
             Timings = QuickTimings,
             Acts = new() { ["leadership transfer"] = c => c.TransferLeadership(1) },
-        }.MustHappenAlike();
+        }.AssertMatchesRecording();
 
     [Fact]
     public void SimulatedDiskAndSwitchChangesMatchTheRecording() =>
@@ -166,7 +166,7 @@ public sealed class IncidentTests
                 ["disk_repair=true"] = c => c.SetSwitch("disk_repair", "true"),
                 ["balance=true"] = c => c.SetSwitch("balance", "true"),
             },
-        }.MustHappenAlike();
+        }.AssertMatchesRecording();
 
     [Fact]
     public void SimulatedDiskExpiryMatchesTheRecording() =>
@@ -177,7 +177,7 @@ public sealed class IncidentTests
             Before = AfterDisksAndSwitches,
             Timings = QuickTimings,
             Acts = new() { ["blobnode killed"] = c => c.KillBlobnode(c.Blobnodes[0]) },
-        }.MustHappenAlike();
+        }.AssertMatchesRecording();
 
     [Fact]
     public void SimulatedV33LeaderKillWithAuthenticationMatchesTheRecording() =>
@@ -199,7 +199,7 @@ public sealed class IncidentTests
                 FollowerReads = Delay.Exactly(10),
             },
             Acts = new() { ["kill -9"] = c => c.Kill(2), ["restart"] = c => c.Start(2) },
-        }.MustHappenAlike();
+        }.AssertMatchesRecording();
 
     [Fact]
     public void SimulatedWrongSecretMatchesTheRecording() =>
@@ -211,7 +211,7 @@ public sealed class IncidentTests
             FirstLeader = 2,
             Disks = false,
             Switches = [],
-        }.MustHappenAlike();
+        }.AssertMatchesRecording();
 
     private static void OneRepairingOneDropping(SimulatedCluster cluster)
     {

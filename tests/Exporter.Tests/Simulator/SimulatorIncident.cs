@@ -39,7 +39,7 @@ internal sealed class SimulatorIncident(string recording)
     /// description.</summary>
     public Dictionary<string, Action<SimulatedCluster>> Acts { get; init; } = [];
 
-    public void MustHappenAlike()
+    public void AssertMatchesRecording()
     {
         var members = _recorded.Members;
         using var cluster = new SimulatedCluster(

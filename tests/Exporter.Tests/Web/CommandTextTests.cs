@@ -44,18 +44,18 @@ public sealed class CommandTextTests
         var environment = new Dictionary<string, string> { ["KUBERNETES_SERVICE_HOST"] = "10.0.0.1" };
         Assert.Equal(
             "kubectl exec -it pod-1 -- clustermgr-exporter",
-            CommandText.GetCall(environment.GetValueOrDefault, "pod-1")
+            CommandText.GetInvocation(environment.GetValueOrDefault, "pod-1")
         );
         environment["POD_NAMESPACE"] = "monitoring";
         Assert.Equal(
             "kubectl exec -it -n monitoring pod-1 -- clustermgr-exporter",
-            CommandText.GetCall(environment.GetValueOrDefault, "pod-1")
+            CommandText.GetInvocation(environment.GetValueOrDefault, "pod-1")
         );
         (environment["POD_NAME"], environment["CONTAINER_NAME"]) = ("clustermgr-0", "exporter");
         Assert.Equal(
             "kubectl exec -it -n monitoring -c exporter clustermgr-0 -- clustermgr-exporter",
-            CommandText.GetCall(environment.GetValueOrDefault, "node-7")
+            CommandText.GetInvocation(environment.GetValueOrDefault, "node-7")
         );
-        Assert.Equal("clustermgr-exporter", CommandText.GetCall(_ => null, "host"));
+        Assert.Equal("clustermgr-exporter", CommandText.GetInvocation(_ => null, "host"));
     }
 }

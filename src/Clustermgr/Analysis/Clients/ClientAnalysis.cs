@@ -11,7 +11,7 @@ public class ClientAnalysis : VolumeAnalysis
     }
 
     /// <summary>Whether clients can write, based only on the members' responses, without canary results.</summary>
-    public ClientAnswer? ConcludedWrites => field ??= Explain(ClientAnswers.FromMembers(this));
+    public ClientAnswer? InferredWrites => field ??= Explain(ClientAnswers.FromMembers(this));
 
     /// <summary>Whether clients can write, based on the members' responses and the canary results.</summary>
     public ClientAnswer? Writes
@@ -28,16 +28,16 @@ public class ClientAnalysis : VolumeAnalysis
 
     /// <inheritdoc cref="ClusterMemory.RejectingSince"/>
     internal DateTimeOffset? RejectingSince =>
-        ConcludedWrites?.Obstacle is null ? null : Memory.RejectingSince ?? Snapshot.At;
+        InferredWrites?.Obstacle is null ? null : Memory.RejectingSince ?? Snapshot.At;
 
     /// <summary>Whether all blobnodes are up again while members still count some disks as expired.</summary>
     private bool AreHostsRecovering =>
-        !Hosts.GetOut(ServiceRecord.Blobnode).Any()
+        !Hosts.GetUnavailable(ServiceRecord.Blobnode).Any()
         && (
             Snapshot.Services.GetReturnedBlobnodes(Snapshot.At).Count > 0
             || Snapshot
                 .Members.SelectMany(member => member.Reading?.Blobnodes?.Idcs ?? [])
-                .Any(idc => idc.Expired > CountSilent(ServiceRecord.Blobnode, idc))
+                .Any(idc => idc.Expired > CountExpired(ServiceRecord.Blobnode, idc))
         );
 
     /// <summary>Replaces the obstacle with its root cause, if a faulty member or outdated disk statistics only make

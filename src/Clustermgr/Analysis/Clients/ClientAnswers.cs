@@ -11,7 +11,7 @@ internal static class ClientAnswers
     /// <summary>Combines canary results with the members' responses. Null if neither gives a result yet.</summary>
     public static ClientAnswer? Write(ClientAnalysis analysis)
     {
-        var (snapshot, concluded) = (analysis.Snapshot, analysis.ConcludedWrites);
+        var (snapshot, concluded) = (analysis.Snapshot, analysis.InferredWrites);
         var canaries = snapshot.CanaryTries.ToList();
         if (FindLast(canaries, canary => canary.Put) is not { } tried)
         {

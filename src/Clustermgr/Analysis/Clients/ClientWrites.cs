@@ -86,8 +86,8 @@ public sealed record ClientWrites(WriteObstacle? Obstacle, ImmutableArray<string
         var isCertain =
             reading.Raft is { State: RaftState.Leader } or { Leader: 0 }
             || writes.Obstacle is WriteObstacle.Volumes or WriteObstacle.Removed
-            || analysis.Hosts.GetOut(ServiceRecord.Blobnode).Any(host => writes.Idcs.Contains(host.Idc))
-            || analysis.Snapshot.At - member.Record.NoSpaceSince >= Thresholds.RefreshesWithin;
+            || analysis.Hosts.GetUnavailable(ServiceRecord.Blobnode).Any(host => writes.Idcs.Contains(host.Idc))
+            || analysis.Snapshot.At - member.Record.NoSpaceSince >= Thresholds.StatisticsRefreshDelay;
         return writes.IsFault && !isCertain && !member.Record.HadSpace
             ? writes
             : writes with
@@ -140,7 +140,7 @@ public sealed record ClientWrites(WriteObstacle? Obstacle, ImmutableArray<string
         }
 
         var expired = idcs.Where(idc =>
-                analysis.CountUnheard(idc) is > 0 and var disks && disks >= idc.Available * ManyExpiredShare
+                analysis.CountUnusable(idc) is > 0 and var disks && disks >= idc.Available * ManyExpiredShare
             )
             .ToList();
         if (volumes.Total > 0 && expired.Count > 0)
@@ -160,7 +160,7 @@ public sealed record ClientWrites(WriteObstacle? Obstacle, ImmutableArray<string
     /// <summary>The IDCs with expired disks; if there are none, those with read-only or failed disks.</summary>
     private static ImmutableArray<string> FindIdcsWithoutHosts(DiskAnalysis analysis, SpaceReading space)
     {
-        var expired = space.Idcs.Where(idc => analysis.CountUnheard(idc) > 0).ToList();
+        var expired = space.Idcs.Where(idc => analysis.CountUnusable(idc) > 0).ToList();
         var idcs =
             expired.Count > 0
                 ? expired

@@ -14,7 +14,7 @@ internal static class ClientConditions
     public static IEnumerable<Condition> FindCanaries(ClientAnalysis analysis)
     {
         var snapshot = analysis.Snapshot;
-        var inconclusive = snapshot.Canaries.RemoveAll(canary => canary.Flaw.Length == 0);
+        var inconclusive = snapshot.Canaries.RemoveAll(canary => canary.InconclusiveReason.Length == 0);
         var refused = snapshot.Canaries.RemoveAll(canary => canary.RefusedPath.Length == 0);
         var substituted = snapshot.CanaryTries.Where(tries => tries.Substitute is not null).ToList();
         return
@@ -23,12 +23,12 @@ internal static class ClientConditions
             FindFailing(ConditionKind.ClientsCannotRead, tries => tries.Get, analysis.Reads, "Reads"),
             // If no member responds either, the exporter's own network may be down.
             ConditionKind.AccessUnresponsive.Decide(
-                !snapshot.IsBlind && snapshot.Canaries.Any(canary => canary.IsUnresponsive),
+                !snapshot.AreAllMembersDown && snapshot.Canaries.Any(canary => canary.IsUnresponsive),
                 () => ["An access service is not responding."]
             ),
             ConditionKind.CanaryProvesNothing.Decide(
                 Verdicts.Of(!inconclusive.IsEmpty, isKnown: !snapshot.Canaries.Any(canary => canary.Tries.IsEmpty)),
-                () => inconclusive.Select(canary => $"The canary at {canary.Access} proves nothing: {canary.Flaw}.")
+                () => inconclusive.Select(canary => $"The canary at {canary.Access} proves nothing: {canary.InconclusiveReason}.")
             ),
             ConditionKind.CanaryPathRefused.Decide(
                 !refused.IsEmpty,
@@ -49,7 +49,7 @@ internal static class ClientConditions
                     ]
             ),
             ConditionKind.DeletionsFail.Decide(
-                snapshot.Canaries.IsEmpty ? false : snapshot.IsKafkaAway,
+                snapshot.Canaries.IsEmpty ? false : snapshot.IsKafkaUnavailable,
                 () =>
                     [
                         "Deletions fail: the proxies reach no Kafka.",
@@ -109,7 +109,7 @@ internal static class ClientConditions
                 [
                     .. DescribeFailing(writes!, "Writes"),
                     .. writes!.Conclusion is { } cause ? [$"Cause: {cause}."] : Array.Empty<string>(),
-                    .. HostConditions.Describe(analysis.Hosts.GetOut(ServiceRecord.Blobnode)),
+                    .. HostConditions.Describe(analysis.Hosts.GetUnavailable(ServiceRecord.Blobnode)),
                 ]
         );
     }

@@ -63,7 +63,7 @@ internal static class DiskConditions
         return ConditionKind.DisksSilent.DecideEach(
             isKnown: analysis.Figures is not null && !analysis.Hosts.IsAnyUnknown(ServiceRecord.Blobnode),
             from row in DiskFacts.Idcs(analysis.Figures)
-            let disks = analysis.CountSilent(row.Type, row.Idc) ?? 0
+            let disks = analysis.CountExpired(row.Type, row.Idc) ?? 0
             let idc = row.Idc.Idc
             where disks > 0
             select new Finding(
@@ -82,7 +82,7 @@ internal static class DiskConditions
                 .Select(lost => $"{lost.Host.Url} runs without disk {lost.Disk.Id} ({lost.Disk.Path}).")
                 .Concat(
                     HostConditions.Describe(
-                        analysis.Hosts.GetOut(ServiceRecord.Blobnode).Where(host => host.Idc == idc)
+                        analysis.Hosts.GetUnavailable(ServiceRecord.Blobnode).Where(host => host.Idc == idc)
                     )
                 );
 

@@ -30,7 +30,7 @@ internal static class HostConditions
     private static IEnumerable<Condition> FindProxiesDown(HostAnalysis analysis)
     {
         // If no member responds, the exporter's own network may be down.
-        if (analysis.Snapshot.IsBlind)
+        if (analysis.Snapshot.AreAllMembersDown)
         {
             return [ConditionKind.ProxiesDown.Unknown];
         }
@@ -65,7 +65,7 @@ internal static class HostConditions
         ConditionKind.ServiceOffline.DecideEach(
             isKnown: !analysis.Snapshot.Services.Services.IsEmpty
                 && analysis.Hosts.Get(Liveness.Unknown).All(host => host.IsBlobnode),
-            ByServiceAndIdc(analysis.Hosts.Unhealthy.Where(host => !host.IsBlobnode && host.Liveness.IsOut))
+            ByServiceAndIdc(analysis.Hosts.Unhealthy.Where(host => !host.IsBlobnode && host.Liveness.IsUnavailable))
         );
 
     /// <summary>One condition per host, so that a silence can match it. Hosts of a dead IDC are left out.</summary>

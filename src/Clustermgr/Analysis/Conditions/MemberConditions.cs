@@ -121,7 +121,7 @@ internal static class MemberConditions
             Func<MemberRecord, string[]> describe
         ) =>
             kind.DecideEach(
-                isKnown: !snapshot.IsBlind && snapshot.Members.All(member => holds(member) is not null),
+                isKnown: !snapshot.AreAllMembersDown && snapshot.Members.All(member => holds(member) is not null),
                 snapshot
                     .Members.Where(member => holds(member) is true)
                     .Select(member => new Finding(new(Member: member.Name), describe(member)))
@@ -204,7 +204,7 @@ internal static class MemberConditions
     private static IEnumerable<Condition> FindHung(MemberAnalysis analysis) =>
         ConditionKind
             .MemberHangs.DecideEach(
-                isKnown: !analysis.Snapshot.IsBlind,
+                isKnown: !analysis.Snapshot.AreAllMembersDown,
                 from member in analysis.Members
                 where member.IsHung
                 select new Finding(

@@ -24,9 +24,9 @@ internal static class QuorumConditions
 
     private static Condition FindBlind(ClusterSnapshot snapshot) =>
         ConditionKind.ClusterBlind.Decide(
-            snapshot is { IsBlind: true, Settings.Sidecar: true, LastVoters: not { Voters.Length: 1 } }
+            snapshot is { AreAllMembersDown: true, Settings.Sidecar: true, LastVoters: not { Voters.Length: 1 } }
                 ? null
-                : snapshot.IsBlind,
+                : snapshot.AreAllMembersDown,
             () =>
                 [
                     snapshot.Members.All(member => member.Outcome == Outcome.Auth)
@@ -38,9 +38,9 @@ internal static class QuorumConditions
     private static Condition FindQuorumLost(ClientAnalysis analysis)
     {
         var snapshot = analysis.Snapshot;
-        if (snapshot.IsBlind || snapshot.LinearizableReadUp is true)
+        if (snapshot.AreAllMembersDown || snapshot.LinearizableReadUp is true)
         {
-            return snapshot.IsBlind ? ConditionKind.QuorumLost.Unknown : ConditionKind.QuorumLost.No;
+            return snapshot.AreAllMembersDown ? ConditionKind.QuorumLost.Unknown : ConditionKind.QuorumLost.No;
         }
 
         var (following, voters) = CountVoters(analysis, NewLeaderRespondsWithin);
@@ -80,12 +80,12 @@ internal static class QuorumConditions
     private static bool? IsLeaderless(MemberAnalysis analysis, bool isQuorumLost) =>
         analysis switch
         {
-            { Snapshot.IsBlind: true } => null,
+            { Snapshot.AreAllMembersDown: true } => null,
             _ when analysis.Leader is { Up: true } || isQuorumLost => false,
-            { NamedLeader: null or 0 } => true,
+            { ReportedLeader: null or 0 } => true,
             // The leader that the sidecar's member reports may be dead; only a quorum read proves otherwise.
             { Snapshot: { Settings.Sidecar: true, LinearizableReadUp: var isUp } } => isUp is true ? false : null,
-            _ when Leadership.FindMember(analysis.Snapshot, analysis.NamedLeader.Value) is not null => true,
+            _ when Leadership.FindMember(analysis.Snapshot, analysis.ReportedLeader.Value) is not null => true,
             // The members report a leader that this exporter does not poll, and that may be healthy.
             _ => CountVoters(analysis).Following is not null
                 && (analysis.Snapshot.LinearizableReadUp is not true || analysis.FindUnlistedLeader() is null),
@@ -96,7 +96,7 @@ internal static class QuorumConditions
         var snapshot = analysis.Snapshot;
         var works =
             snapshot.LinearizableReadUp is true
-            && analysis.NamedLeader is not (null or 0)
+            && analysis.ReportedLeader is not (null or 0)
             && (
                 analysis.Leader is not { } silent
                 || snapshot.LinearizableReadAt - silent.Since > NewLeaderRespondsWithin
@@ -128,7 +128,7 @@ internal static class QuorumConditions
             peer is { Active: false, IsVoter: true, Follows: true, LagEntries: > 0 }
         );
         // The leader also counts members that reject the exporter's secret, or are not polled here.
-        var following = Math.Max((answering ?? 0) - unheard, QuorumRules.CountHeard(analysis.Peers));
+        var following = Math.Max((answering ?? 0) - unheard, QuorumRules.CountActiveVoters(analysis.Peers));
         var isKnown = analysis.Leader is { Up: true };
         var (isBare, areTwo) = (following == Leadership.MajorityOf(voters), following == 2 && voters == 2);
         var isReduced = areTwo && members > voters;
@@ -159,7 +159,7 @@ internal static class QuorumConditions
             .GroupBy(member => member.Reading!.Raft.Term)
             .FirstOrDefault(term => term.Select(member => member.NodeId).Distinct().Count() > 1);
         return ConditionKind.TwoLeadersInOneTerm.Decide(
-            snapshot.Settings.Sidecar || snapshot.IsBlind ? null : rivals is not null,
+            snapshot.Settings.Sidecar || snapshot.AreAllMembersDown ? null : rivals is not null,
             () =>
                 [
                     $"{string.Join(" and ", rivals!.Select(member => member.Name))} lead in term {rivals!.Key}.",
@@ -195,7 +195,7 @@ internal static class QuorumConditions
             );
         }
 
-        if (snapshot.Settings.Sidecar || snapshot.LastVoters is not { } list || snapshot.IsBlind)
+        if (snapshot.Settings.Sidecar || snapshot.LastVoters is not { } list || snapshot.AreAllMembersDown)
         {
             return ConditionKind.VoterMismatch.Unknown;
         }

@@ -90,12 +90,12 @@ internal static class TaskConditions
     /// to list them as offline, and the condition is unknown during that time.</summary>
     private static Condition FindSchedulerDown(HostAnalysis analysis)
     {
-        var (snapshot, failed) = (analysis.Snapshot, analysis.Hosts.GetOut(ServiceRecord.Scheduler).ToList());
+        var (snapshot, failed) = (analysis.Snapshot, analysis.Hosts.GetUnavailable(ServiceRecord.Scheduler).ToList());
         bool? isDown = snapshot.Scheduler switch
         {
             { LeaderAnswers: { } answers } => !answers,
             _ when analysis.Hosts.IsAnyUnknown(ServiceRecord.Scheduler) => null,
-            { IsLeaderSilent: true } when failed.Count > 0 => true,
+            { WasLeaderDown: true } when failed.Count > 0 => true,
             _ when failed.Count > 0 && failed.Count == analysis.Hosts.Get(ServiceRecord.Scheduler).Count() => true,
             { SilentSince: var since } when failed.Count > 0 && snapshot.At - since < ListedAsLiveFor => null,
             _ => snapshot.Services.Services.IsEmpty ? null : false,

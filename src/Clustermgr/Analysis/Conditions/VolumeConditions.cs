@@ -22,11 +22,11 @@ internal static class VolumeConditions
         var areWritesThreatened =
             analysis.Writes?.Obstacle is WriteObstacle.Hosts or WriteObstacle.Volumes or WriteObstacle.CodeModes
             || (risk.Disks.Count > 0 && DiskFacts.GetSpareHosts(analysis).Any(idc => idc.Hosts < 0));
-        var isHidden = snapshot.LinearizableReadUp is not true || analysis.AreHeartbeatsDistorted(snapshot.At);
+        var isHidden = snapshot.LinearizableReadUp is not true || analysis.AreHeartbeatsUnreliable(snapshot.At);
         return ConditionKind.RiskHigh.Decide(
             Verdicts.Of(
-                risk.IsHigh || areWritesThreatened || (risk.Doubt is not null && !isHidden),
-                isKnown: risk.Doubt is null
+                risk.IsHigh || areWritesThreatened || (risk.UnknownReason is not null && !isHidden),
+                isKnown: risk.UnknownReason is null
             )
         );
     }
@@ -42,7 +42,7 @@ internal static class VolumeConditions
             .Select(loss => (loss.Mode.Name, Left: loss.BestLeft))
             .ToList();
         // Fall back to the volume scan: its health scores include disks that the exporter cannot identify.
-        if (near.Count == 0 && risk.Doubt is not null && analysis.Snapshot.VolumeScan is { } scan)
+        if (near.Count == 0 && risk.UnknownReason is not null && analysis.Snapshot.VolumeScan is { } scan)
         {
             near =
             [
@@ -55,7 +55,7 @@ internal static class VolumeConditions
         return kind.Decide(
             Verdicts.Of(
                 near.Count > 0,
-                isKnown: risk.Doubt is null && !risk.Losses.Any(loss => loss.IsBound && loss.Left <= 1)
+                isKnown: risk.UnknownReason is null && !risk.Losses.Any(loss => loss.IsWorstCase && loss.Left <= 1)
             ),
             () =>
                 [

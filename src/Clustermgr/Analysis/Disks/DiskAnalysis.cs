@@ -13,7 +13,7 @@ public class DiskAnalysis : HostAnalysis
     public StatReading? LeaderStat => field ??= AddOmittedDisks(Leader?.Reading);
 
     /// <summary>The leader's /stat response, or that of the previous leader during an election.</summary>
-    public StatReading? Figures => field ??= AddOmittedDisks(Snapshot.RecentFigures);
+    public StatReading? Figures => field ??= AddOmittedDisks(Snapshot.RecentStatistics);
 
     /// <summary>The chunks that a repair can use in each IDC; empty until the disk list has been read.</summary>
     public ImmutableArray<IdcReserve> Reserves =>
@@ -23,7 +23,7 @@ public class DiskAnalysis : HostAnalysis
     private HashSet<string> ReturnedBlobnodes =>
         field ??= [
             .. Snapshot.Services.GetReturnedBlobnodes(Snapshot.At).Except(Hosts.UnusableBlobnodes),
-            .. AreHeartbeatsDistorted(Snapshot.At) ? [] : Hosts.Get(Liveness.Running).Select(host => host.Url),
+            .. AreHeartbeatsUnreliable(Snapshot.At) ? [] : Hosts.Get(Liveness.Running).Select(host => host.Url),
         ];
 
     /// <summary>The repair capacity of an IDC; null until its disks have been listed.</summary>
@@ -38,7 +38,7 @@ public class DiskAnalysis : HostAnalysis
         CountAvailable(idc, Hosts.UnusableBlobnodes, Hosts.LostDisks.Count(lost => lost.Host.Idc == idc.Idc));
 
     /// <summary>Counts disks that clustermgr cannot use, including healthy disks whose heartbeats are lost.</summary>
-    public long? CountUnheard(IdcReading idc)
+    public long? CountUnusable(IdcReading idc)
     {
         var unlisted =
             Snapshot.Services.Services.GetValueOrDefault(ServiceRecord.Blobnode)?.OfflineHosts.Except(ReturnedBlobnodes)
@@ -53,7 +53,7 @@ public class DiskAnalysis : HostAnalysis
 
     /// <summary>Counts the disks that send no heartbeat. Host states correct clustermgr's count, which is refreshed
     /// only every five minutes, and is 0 right after a member starts.</summary>
-    public long? CountSilent(string type, IdcReading idc)
+    public long? CountExpired(string type, IdcReading idc)
     {
         if (idc.Expired is not { } expired)
         {
@@ -66,7 +66,7 @@ public class DiskAnalysis : HostAnalysis
         }
 
         // Until the disk list is read, only clustermgr's count covers the disks of a host that is down.
-        var isUncounted = Snapshot.HostChunks is null && Hosts.GetOut(type).Any(host => host.Idc == idc.Idc);
+        var isUncounted = Snapshot.HostChunks is null && Hosts.GetUnavailable(type).Any(host => host.Idc == idc.Idc);
         expired = Math.Min(
             expired - CountAvailable(idc, ReturnedBlobnodes),
             isUncounted ? long.MaxValue : GetExpiredLimit(type, idc)
@@ -77,12 +77,12 @@ public class DiskAnalysis : HostAnalysis
     /// <inheritdoc cref="ClusterMemory.ExpiredDisks"/>
     internal ImmutableDictionary<(string Type, string Idc), long> FindUnexplainedExpiry() =>
         DiskFacts
-            .Idcs(Snapshot.LastFigures)
+            .Idcs(Snapshot.LastStatistics)
             .Where(row =>
                 row.Idc.Expired > 0
-                && CountSilent(row.Type, row.Idc) > (row.Type == ServiceRecord.Blobnode ? CountOffline(row.Idc) : 0)
+                && CountExpired(row.Type, row.Idc) > (row.Type == ServiceRecord.Blobnode ? CountOffline(row.Idc) : 0)
             )
-            .ToImmutableDictionary(row => (row.Type, row.Idc.Idc), row => CountSilent(row.Type, row.Idc)!.Value);
+            .ToImmutableDictionary(row => (row.Type, row.Idc.Idc), row => CountExpired(row.Type, row.Idc)!.Value);
 
     /// <inheritdoc cref="ClusterMemory.HungDisks"/>
     internal ImmutableDictionary<ulong, (DateTimeOffset Began, DateTimeOffset LastSeen)> FindHungDisks()
@@ -103,7 +103,7 @@ public class DiskAnalysis : HostAnalysis
     /// <summary>Caps the count of expired disks at its value from before a member fault, until the members have
     /// refreshed their statistics. Such a fault makes healthy disks expire.</summary>
     private long GetExpiredLimit(string type, IdcReading idc) =>
-        MemberFault is not { } fault || Snapshot.At - fault.LastSeen >= Thresholds.RefreshesWithin ? long.MaxValue
+        MemberFault is not { } fault || Snapshot.At - fault.LastSeen >= Thresholds.StatisticsRefreshDelay ? long.MaxValue
         : fault.Began > DateTimeOffset.MinValue ? Memory.ExpiredDisks.GetValueOrDefault((type, idc.Idc))
         : 0;
 

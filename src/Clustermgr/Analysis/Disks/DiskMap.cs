@@ -69,7 +69,7 @@ public sealed class DiskMap
             }
         }
 
-        Doubt = FindDoubt(analysis);
+        UnknownReason = FindDoubt(analysis);
 
         void AddLost(ulong disk, string idc) => (_disks[disk], _unavailable[disk]) = (UnitState.Lost, idc);
     }
@@ -79,7 +79,7 @@ public sealed class DiskMap
     public IReadOnlyDictionary<ulong, string> Unavailable => _unavailable;
 
     /// <summary>The reason why the set of unavailable disks may be incomplete; null if it is complete.</summary>
-    public Message? Doubt { get; }
+    public Message? UnknownReason { get; }
 
     public bool AreAllWritable => _hosts.Count + _disks.Count + _readOnly.Count == 0;
 
@@ -99,14 +99,14 @@ public sealed class DiskMap
             { Liveness: Liveness.Disconnected or Liveness.Unknown } => UnitState.Doubtful,
             // While the heartbeat is live, the host may be unreachable only for the exporter.
             { Liveness: Liveness.HostDown or Liveness.Starting, ExpiredSince: null } => UnitState.Doubtful,
-            { Liveness.IsOut: true } or { Liveness: Liveness.Retired } => UnitState.Lost,
+            { Liveness.IsUnavailable: true } or { Liveness: Liveness.Retired } => UnitState.Lost,
             _ => UnitState.Writable,
         };
 
     private static Message? FindDoubt(DiskAnalysis analysis)
     {
         var (snapshot, hosts) = (analysis.Snapshot, analysis.Hosts);
-        var failed = hosts.GetOut(ServiceRecord.Blobnode).ToList();
+        var failed = hosts.GetUnavailable(ServiceRecord.Blobnode).ToList();
         if (
             analysis.Figures?.Blobnodes is not { } figures
             || !snapshot.Disks.IsWhole(DiskState.Broken)
@@ -122,7 +122,7 @@ public sealed class DiskMap
             return Messages.HostStatesUnknown;
         }
 
-        return figures.Idcs.Any(idc => analysis.CountSilent(ServiceRecord.Blobnode, idc) > CountExplained(idc.Idc))
+        return figures.Idcs.Any(idc => analysis.CountExpired(ServiceRecord.Blobnode, idc) > CountExplained(idc.Idc))
             ? Messages.ExpiredDisksUnknown
             : null;
 

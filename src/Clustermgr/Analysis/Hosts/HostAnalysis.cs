@@ -13,7 +13,7 @@ public class HostAnalysis : MemberAnalysis
     /// count, and no IDC counts if all are down: those cases are reported as failed hosts.</summary>
     public ImmutableArray<string> FindDeadIdcs()
     {
-        if (!Hosts.GetOut(ServiceRecord.Blobnode).Any())
+        if (!Hosts.GetUnavailable(ServiceRecord.Blobnode).Any())
         {
             return [];
         }
@@ -23,7 +23,7 @@ public class HostAnalysis : MemberAnalysis
             .Where(host => host.Liveness != Liveness.Retired)
             .GroupBy(host => host.Idc, StringComparer.Ordinal)
             .ToList();
-        var dead = idcs.FindAll(idc => idc.All(host => host.Liveness.IsOut));
+        var dead = idcs.FindAll(idc => idc.All(host => host.Liveness.IsUnavailable));
         return dead.Count == idcs.Count
             ? []
             : [.. dead.Where(idc => idc.Count() > 1).Select(idc => idc.Key).Order(StringComparer.Ordinal)];
@@ -33,7 +33,7 @@ public class HostAnalysis : MemberAnalysis
     {
         var dead = FindDeadIdcs();
         return Hosts
-            .GetOut(ServiceRecord.Blobnode)
+            .GetUnavailable(ServiceRecord.Blobnode)
             .Where(host => !dead.Contains(host.Idc))
             .Concat(Hosts.Get(Liveness.Starting));
     }
@@ -66,7 +66,7 @@ public class HostAnalysis : MemberAnalysis
                 // A proxy that never accepted the exporter's connections may accept those of clients.
                 Liveness.NotAccepting => proxy.Probes.HasAnswered,
                 Liveness.Unknown => orUnknown,
-                var liveness => liveness.IsOut,
+                var liveness => liveness.IsUnavailable,
             };
     }
 
@@ -74,7 +74,7 @@ public class HostAnalysis : MemberAnalysis
     public IEnumerable<HostState> FindLeadingSchedulers() =>
         Snapshot.Scheduler is { Host: not "", IsForwarded: false } known
             ? Hosts.Get(ServiceRecord.Scheduler).Where(host => host.Url == known.Host)
-            : Hosts.GetOut(ServiceRecord.Scheduler);
+            : Hosts.GetUnavailable(ServiceRecord.Scheduler);
 
     /// <summary>Whether a failed probe of this host can be trusted. A firewall may reject or drop probes, so a probe
     /// must have reached this service in this IDC before. An IDC often has only one proxy or scheduler; for those, it
@@ -106,7 +106,7 @@ public class HostAnalysis : MemberAnalysis
         // A missing disk counts as lost only if clustermgr also reports expired disks in the IDC. Read-only disks are
         // exempt, because clustermgr never counts them as expired.
         var isAnyExpired =
-            Snapshot.RecentFigures?.Blobnodes?.Idcs.Any(idc => idc.Idc == host.Idc && idc.Expired > 0) is true;
+            Snapshot.RecentStatistics?.Blobnodes?.Idcs.Any(idc => idc.Idc == host.Idc && idc.Expired > 0) is true;
         var lost = host.Probes.MissingDisks.RemoveAll(disk =>
             retired.Contains(disk.Id) || !(isAnyExpired || disk.IsReadonly)
         );
@@ -116,7 +116,7 @@ public class HostAnalysis : MemberAnalysis
                 IsVerified = IsVerified(host),
                 ProbeAge = Snapshot.At - host.Probes.Since,
                 ProbeAgeAtListing = listedAt - host.Probes.Since,
-                IsMemberFaulty = AreHeartbeatsDistorted(listedAt),
+                IsMemberFaulty = AreHeartbeatsUnreliable(listedAt),
                 PredatesMemberFault = host.ExpiredSince < MemberFault?.Began,
                 MayBePartitioned = Snapshot.MayBePartitioned,
                 IsSlow = host.Probes.Latency.IsSlow,

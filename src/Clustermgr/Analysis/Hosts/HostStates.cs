@@ -26,7 +26,7 @@ public sealed class HostStates(HostRecords records, ImmutableArray<HostState> de
     public ImmutableHashSet<string> UnusableBlobnodes =>
         field ??= [
             .. Unhealthy
-                .Where(host => host.IsBlobnode && (host.Liveness.IsOut || host.Liveness == Liveness.Retired))
+                .Where(host => host.IsBlobnode && (host.Liveness.IsUnavailable || host.Liveness == Liveness.Retired))
                 .Select(host => host.Url),
         ];
 
@@ -40,9 +40,9 @@ public sealed class HostStates(HostRecords records, ImmutableArray<HostState> de
 
     public IEnumerable<HostState> Get(Liveness liveness) => Unhealthy.Where(host => host.Liveness == liveness);
 
-    public IEnumerable<HostState> GetOut(string service) =>
+    public IEnumerable<HostState> GetUnavailable(string service) =>
         Unhealthy
-            .Where(host => host.Service == service && host.Liveness.IsOut)
+            .Where(host => host.Service == service && host.Liveness.IsUnavailable)
             .OrderBy(host => host.Idc, StringComparer.Ordinal)
             .ThenBy(host => host.Url, StringComparer.Ordinal);
 

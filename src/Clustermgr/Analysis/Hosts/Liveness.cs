@@ -92,7 +92,7 @@ public static class LivenessRules
     extension(Liveness liveness)
     {
         /// <summary>Whether the process is out of service, so that its heartbeat has expired or soon will.</summary>
-        public bool IsOut =>
+        public bool IsUnavailable =>
             liveness
                 is Liveness.Down
                     or Liveness.Hung

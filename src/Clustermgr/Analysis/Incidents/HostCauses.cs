@@ -8,7 +8,7 @@ internal static class HostCauses
         {
             return [];
         }
-        var hosts = analysis.Hosts.Unhealthy.Where(host => dead.Contains(host.Idc) && host.Liveness.IsOut).ToList();
+        var hosts = analysis.Hosts.Unhealthy.Where(host => dead.Contains(host.Idc) && host.Liveness.IsUnavailable).ToList();
         // Suspect power or network only if hosts are unreachable: a host that refuses connections has both.
         var isDark = hosts.Exists(host =>
             host is { IsBlobnode: true, Liveness: Liveness.HostDown or Liveness.Unverified }
@@ -73,7 +73,7 @@ internal static class HostCauses
 
     public static IEnumerable<Fault> FindOfflineServices(ConditionAnalysis analysis) =>
         analysis
-            .Hosts.Unhealthy.Where(host => !host.IsBlobnode && host.Liveness.IsOut)
+            .Hosts.Unhealthy.Where(host => !host.IsBlobnode && host.Liveness.IsUnavailable)
             .GroupBy(host => host.Idc, StringComparer.Ordinal)
             .SelectMany(idc => Of(analysis, [.. idc]));
 
@@ -160,7 +160,7 @@ internal static class HostCauses
                     or RemediationAction.RestartProxy
                     or RemediationAction.RestartScheduler
         );
-        return (needsKafka, analysis.Snapshot.IsKafkaAway) switch
+        return (needsKafka, analysis.Snapshot.IsKafkaUnavailable) switch
         {
             (false, _) => [.. steps, .. restarts],
             (true, true) => [new(RemediationAction.StartKafka), .. steps, .. restarts],

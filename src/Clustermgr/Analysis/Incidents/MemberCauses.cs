@@ -6,7 +6,7 @@ internal static class MemberCauses
     private static readonly TimeSpan ElectionLasts = TimeSpan.FromSeconds(40);
 
     public static IEnumerable<Fault> FindPartitionedExporter(ConditionAnalysis analysis) =>
-        analysis is { IsExporterPartitioned: true, Snapshot.IsBlind: true }
+        analysis is { IsExporterPartitioned: true, Snapshot.AreAllMembersDown: true }
             ? [new(Messages.MostClustersUnreachable, new RemediationStep(RemediationAction.ConnectExporter))]
             : [];
 
@@ -182,7 +182,7 @@ internal static class MemberCauses
     private static bool CanElect(MemberAnalysis analysis) => analysis.MembersUp * 2 > analysis.Members.Length;
 
     private static bool Leads(MemberAnalysis analysis, MemberHealth member) =>
-        member.Record.NodeId == analysis.NamedLeader;
+        member.Record.NodeId == analysis.ReportedLeader;
 
     private static bool IsElecting(ConditionAnalysis analysis) =>
         CanElect(analysis)

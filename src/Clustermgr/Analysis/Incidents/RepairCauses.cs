@@ -102,7 +102,7 @@ internal static class RepairCauses
         var isRunning = analysis.FindLeadingSchedulers().Any(analysis.IsVerified);
         var steps = HostCauses.Revive(
             analysis,
-            analysis.FindLeadingSchedulers().Union(analysis.Hosts.GetOut(ServiceRecord.Scheduler))
+            analysis.FindLeadingSchedulers().Union(analysis.Hosts.GetUnavailable(ServiceRecord.Scheduler))
         );
         return
         [
@@ -140,7 +140,7 @@ internal static class RepairCauses
                 new(
                     Messages.RepairStalled,
                     [
-                        .. analysis.Snapshot.IsKafkaAway is true
+                        .. analysis.Snapshot.IsKafkaUnavailable is true
                             ? (RemediationStep[])[new(RemediationAction.StartKafka)]
                             : [],
                         new(RemediationAction.RestartScheduler),

@@ -30,7 +30,7 @@ internal static class StorageCauses
     {
         var snapshot = analysis.Snapshot;
         var isRecovering =
-            analysis.AreHeartbeatsDistorted(snapshot.At)
+            analysis.AreHeartbeatsUnreliable(snapshot.At)
             || snapshot.Canaries.Any(canary => snapshot.At - canary.UnresponsiveAt < ClientsRecoverWithin)
             || snapshot.Hosts.All.Any(host =>
                 host.Probes.Verdict == ProbeOutcome.Answers && snapshot.At - host.Probes.Since < ClientsRecoverWithin

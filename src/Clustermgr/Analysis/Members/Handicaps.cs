@@ -4,7 +4,7 @@ namespace Clustermgr.Analysis.Members;
 public static class Handicaps
 {
     /// <summary>The reason why a member must not become leader, phrased to follow its name; null if none.</summary>
-    public static string? FindHandicap(ClusterSnapshot snapshot, MemberRecord? leader, MemberRecord member) =>
+    public static string? FindIneligibleReason(ClusterSnapshot snapshot, MemberRecord? leader, MemberRecord member) =>
         member switch
         {
             _ when IsApplyStalled(member) is true => "does not apply entries that are committed",

@@ -32,7 +32,7 @@ public class MemberAnalysis
 
     /// <summary>The leader's node id as the responding members report it in the highest term: 0 for no leader, null if
     /// no member responds. Followers keep reporting a dead leader for 10 to 20 s.</summary>
-    public ulong? NamedLeader => field ??= Leadership.FindNamedLeaders(Snapshot)?.FirstOrDefault();
+    public ulong? ReportedLeader => field ??= Leadership.FindNamedLeaders(Snapshot)?.FirstOrDefault();
 
     /// <summary>The number of distinct leaders that members report; over 1 is a raft fault. Null in a
     /// sidecar.</summary>
@@ -91,7 +91,7 @@ public class MemberAnalysis
     public MemberHealth GetHealth(MemberRecord member) => Members.First(health => health.Name == member.Name);
 
     /// <summary>Whether heartbeats read at the given time may have expired because of a faulty member.</summary>
-    public bool AreHeartbeatsDistorted(DateTimeOffset readAt) => readAt - MemberFault?.LastSeen < HeartbeatsWithin;
+    public bool AreHeartbeatsUnreliable(DateTimeOffset readAt) => readAt - MemberFault?.LastSeen < HeartbeatsWithin;
 
     /// <summary>Whether the member with this node id is down or partitioned. An unmatched id counts as down if a
     /// configured member has never responded, since it may be that member's id.</summary>
@@ -116,7 +116,7 @@ public class MemberAnalysis
             return new(leader.Name, raft.NodeId, raft.Term, true);
         }
 
-        if (NamedLeader is not ({ } node and not 0))
+        if (ReportedLeader is not ({ } node and not 0))
         {
             return null;
         }
@@ -136,7 +136,7 @@ public class MemberAnalysis
     /// <summary>The leader's address, if the leader is certainly not among the configured members; otherwise null.
     /// Always null in a sidecar, which is configured with only one member.</summary>
     public string? FindUnlistedLeader() =>
-        this is { Leader: null, NamedLeader: { } named and not 0, Snapshot.Settings.Sidecar: false }
+        this is { Leader: null, ReportedLeader: { } named and not 0, Snapshot.Settings.Sidecar: false }
         && Snapshot.Members.All(member =>
             member.Outcome == Outcome.OtherCluster || (member.NodeId is { } node && node != named)
         )
@@ -148,7 +148,7 @@ public class MemberAnalysis
         var isFaulty =
             Snapshot.LinearizableReadUp is false
             || Snapshot.Members.Count(member => member.NeedsStart) * 2 > Members.Length
-            || Members.Any(member => member.MayDistortHeartbeats);
+            || Members.Any(member => member.MayDisruptHeartbeats);
         if (!isFaulty)
         {
             return Memory.MemberFault;

@@ -62,7 +62,7 @@ public sealed record MemberHealth(MemberRecord Record, HttpState Http, RaftStand
     public bool BlocksHeartbeats => MayBlockHeartbeats && Raft == RaftStanding.Unheard;
 
     /// <summary>Whether this member may make heartbeats expire, by blocking them or by losing them.</summary>
-    public bool MayDistortHeartbeats =>
+    public bool MayDisruptHeartbeats =>
         MayBlockHeartbeats || Raft is RaftStanding.Leaderless or RaftStanding.Partitioned or RaftStanding.Removed;
 
     /// <summary>Whether the member is hung, as seen by both the exporter and the other members.</summary>
@@ -76,13 +76,13 @@ public sealed record MemberHealth(MemberRecord Record, HttpState Http, RaftStand
     internal static MemberHealth Decide(MemberAnalysis analysis, MemberRecord member)
     {
         var (snapshot, http) = (analysis.Snapshot, DecideHttp(member));
-        var lastSeen = member.RanAt > member.Since ? member.RanAt : member.Since;
+        var lastSeen = member.LastRespondedAt > member.Since ? member.LastRespondedAt : member.Since;
         return new(member, http, DecideRaft(analysis, member))
         {
             IsRetired = IsUnlistedAndStopped(snapshot, member),
             MayBlockHeartbeats =
                 http == HttpState.Hung
-                || (http == HttpState.Unreachable && snapshot.At - lastSeen < Thresholds.HeartbeatsWaitFor),
+                || (http == HttpState.Unreachable && snapshot.At - lastSeen < Thresholds.HeartbeatTcpTimeout),
         };
     }
 
@@ -114,7 +114,7 @@ public sealed record MemberHealth(MemberRecord Record, HttpState Http, RaftStand
             { Outcome: not Outcome.Refused } when HasLostLeader(analysis, member) => RaftStanding.Partitioned,
             { Up: true } => member.Reading?.Raft.Leader == 0 ? RaftStanding.Leaderless : RaftStanding.Working,
             { Unresponsiveness: Unresponsiveness.Hangs }
-                when snapshot is { LinearizableReadUp: true, IsBlind: false } => RaftStanding.Stuck,
+                when snapshot is { LinearizableReadUp: true, AreAllMembersDown: false } => RaftStanding.Stuck,
             _ => RaftStanding.Unknown,
         };
 
@@ -143,7 +143,7 @@ public sealed record MemberHealth(MemberRecord Record, HttpState Http, RaftStand
             // An unresponsive member that followers report as leader may be healthy: a new leader is slow to respond to
             // polls. Followers stop reporting a dead leader within 20 s.
             var mayLead =
-                analysis.NamedLeader is { } named and not 0
+                analysis.ReportedLeader is { } named and not 0
                 && (member.NodeId is { } id ? id == named : Leadership.FindMember(snapshot, named) is null);
             return !mayLead && snapshot.Members.Any(other => other.Up);
         }
@@ -178,7 +178,7 @@ public sealed record MemberHealth(MemberRecord Record, HttpState Http, RaftStand
     private static bool IsUnlistedAndStopped(ClusterSnapshot snapshot, MemberRecord member)
     {
         return member.Outcome is Outcome.Refused or Outcome.Timeout or Outcome.Dns
-            && snapshot.LastFigures?.Raft.Peers is { IsEmpty: false } peers
+            && snapshot.LastStatistics?.Raft.Peers is { IsEmpty: false } peers
             && !peers.Any(peer => peer.Id == member.NodeId || MayBe(peer, peers));
 
         bool MayBe(PeerReading peer, ImmutableArray<PeerReading> peers) =>

@@ -19,7 +19,7 @@ public sealed record PeerView(PeerReading Row, bool IsLeader, MemberRecord? Memb
     public bool Follows { get; init; }
 
     /// <summary>The reason why the peer must not become leader, phrased to follow its name; null if none.</summary>
-    public string? Handicap { get; init; }
+    public string? IneligibleReason { get; init; }
 
     public bool IsVoter => Row.Learner is not true;
 
@@ -66,7 +66,7 @@ public sealed record PeerView(PeerReading Row, bool IsLeader, MemberRecord? Memb
                         member is { Reading.Raft: var own }
                         && analysis.GetHealth(member).IsPresent
                         && (own.Term < raft.Term || own.Leader == raft.NodeId),
-                    Handicap = member is null ? null : Handicaps.FindHandicap(analysis.Snapshot, leader, member),
+                    IneligibleReason = member is null ? null : Handicaps.FindIneligibleReason(analysis.Snapshot, leader, member),
                 };
             }),
         ];

@@ -11,7 +11,7 @@ public static class QuorumRules
     public static int? CountAnswering(MemberAnalysis analysis, VoterList list, TimeSpan grace = default)
     {
         var snapshot = analysis.Snapshot;
-        if (!snapshot.PolledOnce || snapshot.IsBlind)
+        if (!snapshot.PolledOnce || snapshot.AreAllMembersDown)
         {
             return null;
         }
@@ -34,7 +34,7 @@ public static class QuorumRules
             && MemberIdentity.FindSameMember(snapshot, member, member.Forwarded) is null
         );
 
-    public static int CountHeard(ImmutableArray<PeerView> peers) =>
+    public static int CountActiveVoters(ImmutableArray<PeerView> peers) =>
         peers.Count(peer => peer is { Active: true, IsVoter: true });
 
     /// <summary>How many more voters may fail; negative if no quorum is visible. If quorum reads still succeed long
@@ -48,12 +48,12 @@ public static class QuorumRules
             answering < quorum
             && snapshot.LinearizableReadUp is true
             && snapshot.Members.All(member => member.Up || member.Since + StaysActiveFor < snapshot.LinearizableReadAt);
-        return (isQuorumProven ? Math.Max(answering!.Value, CountHeard(peers)) : answering) - quorum;
+        return (isQuorumProven ? Math.Max(answering!.Value, CountActiveVoters(peers)) : answering) - quorum;
     }
 
     /// <summary>Whether a sidecar reaches none of the other members although quorum reads through its own member still
     /// succeed. The cluster is then healthy, and a firewall blocks the sidecar.</summary>
-    public static bool IsOnlyViewImpaired(MemberAnalysis analysis)
+    public static bool IsOnlySidecarBlocked(MemberAnalysis analysis)
     {
         var snapshot = analysis.Snapshot;
         if (
@@ -92,7 +92,7 @@ public static class QuorumRules
     public static bool? IsSafeToRestart(MemberAnalysis analysis, MemberRecord member)
     {
         var (snapshot, leader, peers) = (analysis.Snapshot, analysis.Leader, analysis.Peers);
-        if (!snapshot.PolledOnce || snapshot.IsBlind)
+        if (!snapshot.PolledOnce || snapshot.AreAllMembersDown)
         {
             return null;
         }
@@ -117,7 +117,7 @@ public static class QuorumRules
             member.Name == leader.Name
             && (
                 !peers.Any(peer => peer is { IsLeader: false, IsVoter: true, IsHealthy: not false })
-                || peers.Any(peer => peer is { IsLeader: false, IsVoter: true, Handicap: not null })
+                || peers.Any(peer => peer is { IsLeader: false, IsVoter: true, IneligibleReason: not null })
             )
         )
         {

@@ -30,7 +30,7 @@ internal static class SharedMachines
         {
             var hasSpare = analysis
                 .Hosts.Get(host.Service)
-                .Any(other => other.Idc == host.Idc && !other.Liveness.IsOut && !IsRemoved(other.Name));
+                .Any(other => other.Idc == host.Idc && !other.Liveness.IsUnavailable && !IsRemoved(other.Name));
             yield return new(
                 $"{host.Service} {host.Name}",
                 host.Service switch

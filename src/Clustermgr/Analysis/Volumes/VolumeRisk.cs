@@ -9,7 +9,7 @@ public sealed record VolumeLoss(CodeMode Mode, int Lost, long Volumes, int BestL
 
     /// <summary>Whether the loss is only a worst-case bound, because a code mode or an IDC's units are
     /// unread.</summary>
-    public bool IsBound => BestLeft > Left;
+    public bool IsWorstCase => BestLeft > Left;
 }
 
 /// <summary>How close the unavailable disks have brought volumes to data loss.</summary>
@@ -19,7 +19,7 @@ public sealed record VolumeLoss(CodeMode Mode, int Lost, long Volumes, int BestL
 public sealed record VolumeRisk(
     IReadOnlyDictionary<ulong, string> Disks,
     ImmutableArray<VolumeLoss> Losses,
-    Message? Doubt
+    Message? UnknownReason
 )
 {
     /// <summary>Whether some volume has used up half of its parity.</summary>
@@ -37,14 +37,14 @@ public sealed record VolumeRisk(
 
     internal static VolumeRisk Find(DiskAnalysis analysis)
     {
-        var (disks, doubt) = (analysis.DiskMap.Unavailable, analysis.DiskMap.Doubt);
+        var (disks, doubt) = (analysis.DiskMap.Unavailable, analysis.DiskMap.UnknownReason);
         if (disks.Count == 0)
         {
             return new(disks, [], doubt);
         }
 
         var (snapshot, counted) = (analysis.Snapshot, analysis.Snapshot.LostUnits);
-        var others = (snapshot.LastFigures?.Volumes?.Total ?? 0) - counted.Counts.Values.Sum();
+        var others = (snapshot.LastStatistics?.Volumes?.Total ?? 0) - counted.Counts.Values.Sum();
         var counts =
             counted.UnlistedIdcs.IsEmpty || others <= 0
                 ? counted.Counts
@@ -54,7 +54,7 @@ public sealed record VolumeRisk(
         // Do not report data loss while a host that fails probes still has a live heartbeat in clustermgr.
         if (
             analysis
-                .Hosts.GetOut(ServiceRecord.Blobnode)
+                .Hosts.GetUnavailable(ServiceRecord.Blobnode)
                 .Any(host => host is { ExpiredSince: null, Liveness: not Liveness.HostDown })
         )
         {
@@ -80,9 +80,9 @@ public sealed record VolumeRisk(
     /// sentence becomes a label value.</param>
     public Message? Describe(bool isRepairing)
     {
-        if (Doubt is not null)
+        if (UnknownReason is not null)
         {
-            return Messages.RiskUnknown(Doubt);
+            return Messages.RiskUnknown(UnknownReason);
         }
         if (Worst is not { } worst)
         {
@@ -91,7 +91,7 @@ public sealed record VolumeRisk(
         var step = (long)Math.Pow(10, Math.Floor(Math.Log10(worst.Volumes)));
         var volumes = worst switch
         {
-            { IsBound: true } => Messages.WorstCase,
+            { IsWorstCase: true } => Messages.WorstCase,
             { Volumes: 1 } => Messages.OneVolume,
             _ when isRepairing && step > 1 => Messages.UpToVolumes((worst.Volumes + step - 1) / step * step),
             _ => Messages.NVolumes(worst.Volumes),

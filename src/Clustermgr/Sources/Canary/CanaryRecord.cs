@@ -125,7 +125,7 @@ public sealed record CanaryRecord(string Access)
 
     /// <summary>Why the results are inconclusive for this cluster, such as blobs going to another cluster. Empty if the
     /// results are valid.</summary>
-    public string Flaw { get; init; } = "";
+    public string InconclusiveReason { get; init; } = "";
 
     /// <summary>Whether the access service refuses connections or is hung.</summary>
     public bool IsUnresponsive { get; init; }

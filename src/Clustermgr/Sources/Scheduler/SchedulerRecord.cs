@@ -23,7 +23,7 @@ public sealed record SchedulerRecord
     public bool? LeaderAnswers { get; init; }
 
     /// <summary>Whether the leading scheduler was down the last time that any scheduler responded.</summary>
-    public bool IsLeaderSilent { get; init; }
+    public bool WasLeaderDown { get; init; }
 
     /// <summary>When all schedulers stopped responding; null while any responds.</summary>
     public DateTimeOffset? SilentSince { get; init; }

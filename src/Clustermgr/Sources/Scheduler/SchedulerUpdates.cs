@@ -42,7 +42,7 @@ public static class SchedulerUpdates
             Detail = detail,
             LeaderAnswers = leaderAnswers,
             SilentSince = leaderAnswers is null ? before.Scheduler.SilentSince ?? at : null,
-            IsLeaderSilent = leaderAnswers is false || (leaderAnswers is null && before.Scheduler.IsLeaderSilent),
+            WasLeaderDown = leaderAnswers is false || (leaderAnswers is null && before.Scheduler.WasLeaderDown),
         };
         return (before with { At = at, Scheduler = scheduler }).DropStale();
     }

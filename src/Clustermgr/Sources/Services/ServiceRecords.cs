@@ -34,7 +34,7 @@ public sealed record ServiceRecords
             ?
             [
                 .. blobnodes
-                    .Returned.Where(host => at - host.Value < Thresholds.RefreshesWithin)
+                    .Returned.Where(host => at - host.Value < Thresholds.StatisticsRefreshDelay)
                     .Select(host => host.Key),
             ]
             : [];
@@ -79,7 +79,7 @@ public sealed record ServiceRecord(
                     ),
                 ],
                 Returned = before
-                    .Returned.Where(host => ReadAt - host.Value < Thresholds.RefreshesWithin)
+                    .Returned.Where(host => ReadAt - host.Value < Thresholds.StatisticsRefreshDelay)
                     .Concat(before.OfflineHosts.Select(host => KeyValuePair.Create(host, ReadAt)))
                     .Where(host => !OfflineHosts.Contains(host.Key))
                     .ToImmutableDictionary(StringComparer.Ordinal),

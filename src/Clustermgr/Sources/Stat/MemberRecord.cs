@@ -32,7 +32,7 @@ public sealed record MemberRecord
     public Latency Latency { get; init; }
 
     /// <summary>When the member's process last responded, even with an error; null if it never did.</summary>
-    public DateTimeOffset? RanAt { get; init; }
+    public DateTimeOffset? LastRespondedAt { get; init; }
 
     /// <summary>When the member last changed between up and down; null before the first poll.</summary>
     public DateTimeOffset? Since { get; init; }

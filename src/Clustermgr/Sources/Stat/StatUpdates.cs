@@ -60,7 +60,7 @@ public static class StatUpdates
             ReportedOutcome =
                 hasUpChanged || sameOutcomes >= Thresholds.ReportAfterPolls ? answer.Outcome : member.ReportedOutcome,
             Since = hasUpChanged ? answer.At : member.Since,
-            RanAt = answer.Outcome is Outcome.Refused or Outcome.Timeout or Outcome.Dns ? member.RanAt : answer.At,
+            LastRespondedAt = answer.Outcome is Outcome.Refused or Outcome.Timeout or Outcome.Dns ? member.LastRespondedAt : answer.At,
         };
         var next =
             now.Outcome == Outcome.OtherCluster
@@ -124,8 +124,8 @@ public static class StatUpdates
     {
         // After a long time without a leader, the recorded inactivity of peers is outdated.
         var isContinued =
-            snapshot.LastVoters is not null && at - snapshot.LastFiguresAt < Thresholds.ElectionEndsWithin;
-        snapshot = snapshot with { LastFigures = leader, LastFiguresAt = at };
+            snapshot.LastVoters is not null && at - snapshot.LastStatisticsAt < Thresholds.ElectionEndsWithin;
+        snapshot = snapshot with { LastStatistics = leader, LastStatisticsAt = at };
         if (leader.Raft.Peers.IsEmpty)
         {
             return snapshot;

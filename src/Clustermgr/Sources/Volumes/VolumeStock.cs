@@ -34,7 +34,7 @@ public sealed record VolumeStock(
     /// <summary>Whether the volume list must be searched: /stat reports no allocatable volume, or its count includes a
     /// disabled code mode.</summary>
     public static bool IsNeeded(ClusterSnapshot snapshot) =>
-        IsNoneLeft(snapshot.RecentFigures) || snapshot.CodeModes.HasDisabled;
+        IsNoneLeft(snapshot.RecentStatistics) || snapshot.CodeModes.HasDisabled;
 
     public static bool IsNoneLeft(StatReading? statistics) => statistics?.Volumes is { Allocatable: 0, Total: > 0 };
 

@@ -160,7 +160,7 @@ internal static class AdminCommand
             }
             using var view = new ClusterView(config.Clusters[0], config, session)
             {
-                AskExporterAsync = new ExporterQuery(exporter, session).AskAsync,
+                QueryExporterAsync = new ExporterQuery(exporter, session).AskAsync,
             };
             return await action(view, ct);
         }

@@ -60,14 +60,14 @@ internal static class LeaderVerb
             Writes = [WriteRequest.LeadershipTransfer(id)],
             Guards = LeaderGuards.Transfer(analysis, id),
             Verify = async (view, ct) => Leads(await view.RefreshAsync(ct), id),
-            FollowUpVerb = "leader show",
+            FollowUpCommand = "leader show",
         };
 
     /// <summary>Checks whether the transfer target has become leader. If the target is polled, its own /stat must
     /// confirm this, which a new leader may delay for some seconds.</summary>
     private static Observation Leads(ClusterAnalysis now, ulong id)
     {
-        if (now.NamedLeader == id && (Leadership.FindMember(now.Snapshot, id) is null || now.Leader?.NodeId == id))
+        if (now.ReportedLeader == id && (Leadership.FindMember(now.Snapshot, id) is null || now.Leader?.NodeId == id))
         {
             return new Observation(
                 true,

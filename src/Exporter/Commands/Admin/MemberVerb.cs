@@ -120,7 +120,7 @@ internal static class MemberVerb
                 + "(db_path, raft_wal_dir) and a "
                 + "raft_node_config.members of exactly the present members, itself included; watch its lag with member "
                 + "list; and add it to the exporter's configuration",
-            FollowUpVerb = "member list",
+            FollowUpCommand = "member list",
         };
     }
 
@@ -161,7 +161,7 @@ internal static class MemberVerb
             NextStep =
                 "next: stop its process, or clients' writes fail intermittently from about a minute after the removal; "
                 + "then take it out of the configuration of all services and of the exporter",
-            FollowUpVerb = "member list",
+            FollowUpCommand = "member list",
         };
     }
 

@@ -81,7 +81,7 @@ internal static class TaskVerb
                 await view.RefreshAsync(ct); // the read goes to the leader, which may have changed
                 return Observe(key, wanted, before, await view.ReadSwitchAsync(key, ct));
             },
-            FollowUpVerb = "task list",
+            FollowUpCommand = "task list",
         };
     }
 

@@ -40,7 +40,7 @@ internal static class DiskVerb
                 return async (session, view, json, ct) =>
                 {
                     var needsLatency = options.States.Contains("slow");
-                    if (await ReadAsync(session, view, ScanShare.Patient, needsLatency, ct) is not { } inventory)
+                    if (await ReadAsync(session, view, ScanShare.Interactive, needsLatency, ct) is not { } inventory)
                     {
                         return ExitCodes.CannotTell;
                     }
@@ -88,7 +88,7 @@ internal static class DiskVerb
         {
             session.WriteError($"{view.Cluster.Name}: not all broken, repaired or dropped disks could be listed");
         }
-        if (await view.AskExporterAsync(view.Cluster, ct) is { Disks: { } known })
+        if (await view.QueryExporterAsync(view.Cluster, ct) is { Disks: { } known })
         {
             return inventory.WithHealth(disk => known.GetValueOrDefault($"{disk.Id}"));
         }

@@ -86,7 +86,7 @@ internal static class DiskWriteVerbs
                 {
                     values.Errors.Add("name either one disk, such as 5, or a host, such as --host=10.1.0.1:8889");
                 }
-                var order = new DiskOrder(change, id is null ? null : DiskVerb.ReadId(values, id), address)
+                var order = new DiskChangeRequest(change, id is null ? null : DiskVerb.ReadId(values, id), address)
                 {
                     IsOfShardnode = isBroken && values.Word(nodeType) is { } type ? type == "shardnode" : null,
                     LostVolumes = isBroken ? ReadVolumes(values, lost) : [],

@@ -19,7 +19,7 @@ internal sealed record AlertmanagerRouting(
 
     public static AlertmanagerRouting LoadShipped()
     {
-        var file = ShippedYaml.Parse(Assets.ReadText(File, typeof(AlertmanagerRouting)), File);
+        var file = TrustedYaml.Parse(Assets.ReadText(File, typeof(AlertmanagerRouting)), File);
         var ours = file.Get("route")
             .Get("routes")
             .Items.First(route =>

@@ -11,7 +11,7 @@ internal sealed class RehearsedRules(RehearsedSite site, Uri? page = null)
     public static readonly TimeSpan Interval = RuleMonitor.Interval;
 
     private readonly SampleTimes _times = new();
-    private readonly AlertSite _site = AlertSite.Create(site.Alerting, page);
+    private readonly AlertTemplateGlobals _site = AlertTemplateGlobals.Create(site.Alerting, page);
     private ClusterRuleEvaluator? _evaluator;
 
     /// <summary>Returns the firing alerts that are to be sent.</summary>

@@ -12,7 +12,7 @@ internal sealed record RehearsedSite(AlertRules Rules, AlertingConfig Alerting, 
         var loaded = file is null
             ? new ConfigResult(new ExporterConfig { Clusters = [] }, [], [])
             : ConfigLoader.Load(file.Text, values.Environment);
-        loaded = SiteRules.Check(rules is null ? loaded : RulesReader.Override(loaded, rules));
+        loaded = CustomRules.Check(rules is null ? loaded : RulesReader.Override(loaded, rules));
         if (!loaded.Errors.IsEmpty || loaded.Config is not { } config)
         {
             values.Errors.AddRange(loaded.Errors);

@@ -84,7 +84,7 @@ internal static class RulesVerb
                 if (options.Selector is { } selector)
                 {
                     rules.Change(block => block.WithSelector(selector));
-                    text = $"{SiteRules.SelectorComment}{string.Join(", ", selector.Labels)}\n{rules}";
+                    text = $"{CustomRules.SelectorComment}{string.Join(", ", selector.Labels)}\n{rules}";
                 }
                 text = options.Kubernetes?.Rule(text) ?? text;
                 return _ =>

@@ -77,7 +77,7 @@ internal sealed class ServeFlags
             source is null ? null : source with { Shard = shard },
             _web.Read(values) with
             {
-                StoragePath = values.Read<string>(_storage, StorageFolder.Parse),
+                StoragePath = values.Read<string>(_storage, StorageDirectory.Parse),
             },
             LogLevel(values),
             values.Word(_logFormat) == "json" ? LogFormat.Json : LogFormat.Logfmt,

@@ -162,7 +162,7 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
         try
         {
             Scan = await collector
-                .Volumes.CreateScanner(units: !removal.IsEmpty, ScanShare.Patient)
+                .Volumes.CreateScanner(units: !removal.IsEmpty, ScanShare.Interactive)
                 .ScanAsync(
                     (batch, sofar) =>
                     {

@@ -116,7 +116,7 @@ internal static class StatusVerb
             ImmutableArray<ClusterConfig> targets,
             CancellationToken stop
         ) =>
-            SlowWork.TellAsync(
+            SlowWork.AwaitWithNoticeAsync(
                 poll.PollAsync(targets.Contains, stop),
                 $"asking {Pluralizer.Count(targets.Sum(cluster => cluster.Members.Length), "member")} …",
                 last is null && ProgramConsole.Size() is not null ? ProgramConsole.Error.WriteLine : _ => { },

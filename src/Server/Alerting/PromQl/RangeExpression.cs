@@ -25,7 +25,7 @@ internal sealed class RangeExpression(string function, Selector selector, double
     public double LookbackSeconds => range + selector.OffsetSeconds;
 
     /// <summary>Whether the function needs samples other than the newest.</summary>
-    public bool NeedsPast => selector.OffsetSeconds > 0 || function != "last_over_time";
+    public bool NeedsHistory => selector.OffsetSeconds > 0 || function != "last_over_time";
 
     public override IEnumerable<Expression> Parts => [selector];
 

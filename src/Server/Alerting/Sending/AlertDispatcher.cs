@@ -58,7 +58,7 @@ internal sealed class AlertDispatcher
     /// <summary>Returns null if the alert is not firing, or if a relabeling rule drops it.</summary>
     public static AlertMessage? CreateMessage(
         ActiveAlert alert,
-        AlertSite site,
+        AlertTemplateGlobals site,
         Instant at,
         DateTimeOffset wall,
         TimeSpan expiry,

@@ -57,7 +57,7 @@ internal static class SpaceFamilies
                 lines.Add(idc.Available, type, idc.Idc, "available");
                 lines.Add(idc.Readonly, type, idc.Idc, "readonly");
                 lines.Add(idc.Expired, type, idc.Idc, "expired");
-                lines.Add(analysis.CountSilent(type, idc), type, idc.Idc, "silent");
+                lines.Add(analysis.CountExpired(type, idc), type, idc.Idc, "silent");
                 lines.Add(idc.Broken, type, idc.Idc, "broken");
                 lines.Add(idc.Repairing, type, idc.Idc, "repairing");
                 lines.Add(idc.Repaired, type, idc.Idc, "repaired");

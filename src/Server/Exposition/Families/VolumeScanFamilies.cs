@@ -37,8 +37,8 @@ internal static class VolumeScanFamilies
             "Units that the worst volume can still lose before data is lost; -1 if it has lost more.",
             "kind is exact, or bound where too many disks are unavailable to read their units. Absent while no volume "
                 + "has lost a unit, and while the risk is unknown.",
-            analysis => analysis.Risk is { Doubt: null, Worst: { } worst } ? [worst] : Array.Empty<VolumeLoss>(),
-            (lines, worst) => lines.Add(worst.Left, worst.IsBound ? "bound" : "exact")
+            analysis => analysis.Risk is { UnknownReason: null, Worst: { } worst } ? [worst] : Array.Empty<VolumeLoss>(),
+            (lines, worst) => lines.Add(worst.Left, worst.IsWorstCase ? "bound" : "exact")
         ),
         Each(
             "clustermgr_volumes_tolerance",
@@ -156,8 +156,8 @@ internal static class VolumeScanFamilies
     private static IEnumerable<KeyValuePair<VolumeDamage, long>> GetDegraded(ClusterAnalysis analysis) =>
         analysis switch
         {
-            { Risk: { Doubt: null, Disks.Count: 0 } } => [],
-            { Risk.Doubt: null, Snapshot.LostUnits: { UnlistedIdcs.IsEmpty: true } lost } => lost.Counts,
+            { Risk: { UnknownReason: null, Disks.Count: 0 } } => [],
+            { Risk.UnknownReason: null, Snapshot.LostUnits: { UnlistedIdcs.IsEmpty: true } lost } => lost.Counts,
             _ => GetCounts(analysis).Where(count => count.Key.Missing > 0),
         };
 

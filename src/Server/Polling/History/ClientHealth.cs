@@ -108,7 +108,7 @@ internal sealed class ClientHealth(Func<CanaryTries, CanaryHistory> getTries, Sa
         var tried = tries
             ?.Select(history => history.Last)
             .OfType<CanaryAttempt>()
-            .Where(last => last.IsAnswered || !snapshot.IsBlind)
+            .Where(last => last.IsAnswered || !snapshot.AreAllMembersDown)
             .ToList();
         if (tried?.FindAll(last => last.Error.Length > 0) is [_, ..] failed)
         {

@@ -15,7 +15,7 @@ internal static class KeyFigures
     {
         var (up, members) = analysis.CountMembers();
         var broken = DiskFacts.CountBroken(analysis);
-        var silent = DiskFacts.Sum(analysis, analysis.CountSilent);
+        var silent = DiskFacts.Sum(analysis, analysis.CountExpired);
         var reads = analysis.Snapshot.LinearizableReadUp;
         var quorum = HtmlText.OrUnknown(reads, ok => Markup.FromText(ok ? Message.ForState("ok") : Messages.Failing));
         return Markup.From(

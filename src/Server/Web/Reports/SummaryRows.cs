@@ -94,7 +94,7 @@ internal static class SummaryRows
             .Where(entry => entry.Disks > 0)
             .Select(entry => $"{entry.Disks} {entry.State.Name}");
         var more = disks.Lists.Values.Any(list => list.Truncated) ? " or more" : "";
-        var silent = DiskFacts.Sum(analysis, analysis.CountSilent) is > 0 and { } count
+        var silent = DiskFacts.Sum(analysis, analysis.CountExpired) is > 0 and { } count
             ? $"{count} without heartbeat; "
             : "";
         var unhealthy = string.Concat(

@@ -263,7 +263,7 @@ public sealed class RulesVerbTests
     {
         const string Matchers = "job=\"cm\",dc=~\"eu|us\"";
         var rules = Print($"--selector={{{Matchers}}}");
-        Assert.StartsWith(SiteRules.SelectorComment, rules, StringComparison.Ordinal);
+        Assert.StartsWith(CustomRules.SelectorComment, rules, StringComparison.Ordinal);
 
         var series = Regex.Matches(rules, "(?<![a-z0-9_:])clustermgr_[a-z0-9_]+(?![a-z0-9_:])");
         Assert.NotEmpty(series);

@@ -11,7 +11,7 @@ public enum DiskChange
 /// <summary>A requested change to one disk, or to all disks of a host.</summary>
 /// <param name="Disk">The disk ID; null for all disks of <paramref name="Host"/>.</param>
 /// <param name="Host">A URL, host:port or host name; "" if a disk ID is given.</param>
-public sealed record DiskOrder(DiskChange Change, ulong? Disk, string Host)
+public sealed record DiskChangeRequest(DiskChange Change, ulong? Disk, string Host)
 {
     /// <summary>Whether --node-type selects a shardnode. Null if the flag is absent, which implies a
     /// blobnode.</summary>

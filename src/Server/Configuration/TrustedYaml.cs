@@ -2,7 +2,7 @@ namespace ClustermgrExporter.Configuration;
 
 /// <summary>Reads YAML that is expected to be valid, such as the built-in files. Any problem throws a
 /// <see cref="FormatException"/>.</summary>
-internal static class ShippedYaml
+internal static class TrustedYaml
 {
     /// <param name="name">The file name, for error messages.</param>
     public static YamlNode Parse(string text, string name)

@@ -4,7 +4,7 @@ using System.Runtime.InteropServices;
 namespace ClustermgrExporter.Commands.Serve;
 
 /// <summary>Validates --storage.path, which must be a directory that the current user can write to.</summary>
-internal static partial class StorageFolder
+internal static partial class StorageDirectory
 {
     /// <summary>AT_FDCWD, STATX_UID, sizeof(struct statx) and the offset of stx_uid; the same on every
     /// architecture.</summary>

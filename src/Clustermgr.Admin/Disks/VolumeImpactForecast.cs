@@ -1,7 +1,7 @@
 namespace Clustermgr.Admin.Disks;
 
 /// <summary>Predicts the effect on volumes when disks are taken out of use.</summary>
-public sealed class UnitOutlook
+public sealed class VolumeImpactForecast
 {
     private const int MaxFailures = 3;
 
@@ -16,7 +16,7 @@ public sealed class UnitOutlook
     private readonly string _idc;
     private readonly VolumeAnalysis _analysis;
 
-    private UnitOutlook(DiskSurvey survey)
+    private VolumeImpactForecast(DiskSurvey survey)
     {
         (_idc, _analysis) = (survey.Targets[0].Disk.Idc, survey.Analysis);
         _disks = survey.OfBlobnodes.ToDictionary(listed => listed.Disk.Id);
@@ -47,14 +47,14 @@ public sealed class UnitOutlook
     /// units.</summary>
     /// <param name="reportProgress">Receives progress messages during a scan.</param>
     /// <returns>Null if the volumes could not be read completely.</returns>
-    public static async Task<UnitOutlook?> ReadAsync(
+    public static async Task<VolumeImpactForecast?> ReadAsync(
         DiskSurvey survey,
         ClusterCollector collector,
         Action<string> reportProgress,
         CancellationToken ct
     )
     {
-        var outlook = new UnitOutlook(survey);
+        var outlook = new VolumeImpactForecast(survey);
         var snapshot = survey.Analysis.Snapshot;
         var hosts = outlook._candidates[outlook._idc].DistinctBy(listed => listed.Disk.Host).Count();
         if (
@@ -64,7 +64,7 @@ public sealed class UnitOutlook
         {
             return await affected.ReadAsync(collector, outlook.Add, ct) ? outlook : null;
         }
-        var scanner = collector.Volumes.CreateScanner(units: true, ScanShare.Patient, MaxFailures);
+        var scanner = collector.Volumes.CreateScanner(units: true, ScanShare.Interactive, MaxFailures);
         return await scanner.ScanAsync(Add, ct) is null ? null : outlook;
 
         void Add(VolumeBatch batch, VolumeScan scan)

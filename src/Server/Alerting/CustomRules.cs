@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Alerting;
 
 /// <summary>Parses and validates a user's rules file: the built-in rules, possibly edited, plus custom rules.</summary>
-internal static partial class SiteRules
+internal static partial class CustomRules
 {
     /// <summary>The prefix of a comment in the rules file that lists the selector labels. Those labels exist only in
     /// Prometheus, so the exporter ignores matchers on them.</summary>

@@ -6,7 +6,7 @@ using WireMock.Server;
 namespace Clustermgr.Tests.Client;
 
 /// <summary>Base class for tests that use a client with a real transport and a fake clock.</summary>
-public abstract class AskingTests : IDisposable
+public abstract class ClientTestBase : IDisposable
 {
     internal const string SmallStat =
         """{"raft_status":{"nodeId":1,"term":2,"raftState":"StateFollower","leader":3}}""";

@@ -3,7 +3,7 @@ namespace ClustermgrExporter.Tests.Explored;
 /// <summary>Compares the alerts that one exporter or Prometheus fires with the true state of the cluster.</summary>
 /// <param name="name">The prefix that identifies the alert source in messages.</param>
 /// <param name="faults">Receives the first violation of each invariant.</param>
-internal sealed class ExploredJudge(string name, Dictionary<string, string> faults, List<string> log)
+internal sealed class AlertInvariantChecker(string name, Dictionary<string, string> faults, List<string> log)
 {
     /// <summary>The seconds after a change in the cluster during which alerts may still fire or resolve.</summary>
     public const double Settling = 600;

@@ -4,7 +4,7 @@ using ClustermgrExporter.Tests.Admin;
 namespace ClustermgrExporter.Tests.Alerting;
 
 /// <summary>Tests how the exporter evaluates a site's own Prometheus rules file (rules_file).</summary>
-public sealed class SiteRulesTests : IDisposable
+public sealed class CustomRulesTests : IDisposable
 {
     private const string Head = "groups:\n- name: site\n  rules:\n";
 
@@ -116,7 +116,7 @@ public sealed class SiteRulesTests : IDisposable
     {
         var (rules, problems) = Parse(
             $"""
-            {SiteRules.SelectorComment}dc, job
+            {CustomRules.SelectorComment}dc, job
             {Head}  - alert: ClustermgrMemberDown
                 expr: max by (cluster, member) (clustermgr_up{"{"}{matchers}{"}"}) == 0
             """
@@ -212,7 +212,7 @@ public sealed class SiteRulesTests : IDisposable
             "rules_file: site.yaml\nclusters: [{ name: a, members: [\"http://127.0.0.1:1\"] }]\n"
         );
 
-        var warnings = SiteRules.Check(ConfigLoader.Load(file, new Dictionary<string, string>())).Warnings;
+        var warnings = CustomRules.Check(ConfigLoader.Load(file, new Dictionary<string, string>())).Warnings;
 
         Assert.Contains(warnings, line => line.Contains("severity P1 count as tickets", StringComparison.Ordinal));
         Assert.Contains(warnings, line => line.Contains(expected, StringComparison.Ordinal));
@@ -403,7 +403,7 @@ public sealed class SiteRulesTests : IDisposable
     private static (AlertRules Rules, ConfigResult Problems) Parse(string text)
     {
         var problems = new ConfigProblems("site.yaml");
-        var rules = SiteRules.Parse(text, problems);
+        var rules = CustomRules.Parse(text, problems);
         return (rules, problems.ToResult(new ExporterConfig { Clusters = [] }));
     }
 

@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.EndToEnd;
 
 /// <summary>The rules that a site gives its Prometheus also decide what the exporter shows and sends.</summary>
-public sealed class SiteRulesTests
+public sealed class CustomRulesTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 

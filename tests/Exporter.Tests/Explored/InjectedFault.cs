@@ -4,7 +4,7 @@ namespace ClustermgrExporter.Tests.Explored;
 /// <param name="At">When the fault begins, in seconds since the start of the run.</param>
 /// <param name="Lasts">The duration of the fault, in seconds.</param>
 /// <param name="Who">A random number that selects the member, disk, host or IDC.</param>
-internal sealed record Mishap(int At, int Lasts, string Kind, int Who)
+internal sealed record InjectedFault(int At, int Lasts, string Kind, int Who)
 {
     private const string Restart = "restart",
         Reload = "reload",
@@ -97,11 +97,11 @@ internal sealed record Mishap(int At, int Lasts, string Kind, int Who)
 
     /// <summary>Generates a random sequence of faults. They may overlap, last from seconds to half an hour, and have
     /// quiet periods between them. Sometimes the exporter restarts during a fault.</summary>
-    public static ImmutableArray<Mishap> Plan(ulong seed)
+    public static ImmutableArray<InjectedFault> Plan(ulong seed)
     {
         var random = RandomSource.CreateFor(seed, 1, 0);
         string[] kinds = [.. Kinds.Keys];
-        var plan = ImmutableArray.CreateBuilder<Mishap>();
+        var plan = ImmutableArray.CreateBuilder<InjectedFault>();
         var at = 600;
         for (var count = 2 + random.NextInt(8); count > 0; count--)
         {
