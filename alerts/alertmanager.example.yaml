@@ -109,7 +109,7 @@ inhibit_rules:
       - alertname =~ "Clustermgr(NoLeader|ClientsCannotWrite|LeaderFlapping|NoQuorumMargin|PeerLagging|PeerNotReplicating|PeerSnapshot|LearnerStuck|ExpiredSurge|DisksSilent|BrokenInTwoIdcs)"
     equal: [cluster, exported_cluster, rehearsal]
 
-  # A member hangs, and blocks heartbeats, until no client can write.
+  # A member is hung, and blocks heartbeats, until no client can write.
   - source_matchers:
       - alertname = "ClustermgrMemberHangs"
     target_matchers:

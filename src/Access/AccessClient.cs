@@ -117,7 +117,7 @@ internal sealed class AccessClient(
             new(
                 (ReadOnlyMemory<byte> body, out string reason) =>
                 {
-                    reason = "it returns other data than was written";
+                    reason = "it returned data that differs from what was written";
                     return body.Span.SequenceEqual(blob.Data) ? blob : null;
                 }
             ),

@@ -17,9 +17,9 @@ internal sealed record AccessStatus(ImmutableArray<AccessStatus.Cluster> Cluster
         {
             null when cluster == 0 => "",
             null => $"it does not serve cluster {cluster}",
-            { IsReadOnly: true } => "it takes the cluster for read-only",
-            { Available: <= 0 } => "a member told it that the cluster has no space",
-            { Proxies: 0 } => "it knows no proxy",
+            { IsReadOnly: true } => "it considers the cluster read-only",
+            { Available: <= 0 } => "a member reported to it that the cluster has no space",
+            { Proxies: 0 } => "it has no proxy for the cluster",
             _ => "",
         };
 
@@ -28,7 +28,7 @@ internal sealed record AccessStatus(ImmutableArray<AccessStatus.Cluster> Cluster
     /// <param name="utf8">{"clusters":[{"cluster_id":1,"readonly":false}],"services":{"1":{"PROXY":["…"]}}}</param>
     public static AccessStatus? Parse(ReadOnlyMemory<byte> utf8, out string reason)
     {
-        reason = "its status has another shape";
+        reason = "its status has an unexpected format";
         return JsonBody.Read(
             utf8,
             status => new AccessStatus([

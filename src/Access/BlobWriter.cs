@@ -59,7 +59,7 @@ internal sealed class BlobWriter(AccessClient client, int size, LeftBlobs left, 
             if (!_hasWritten && status?.Find(cluster) is null && status is not null)
             {
                 return new(
-                    Fail(allocation, "a blob went elsewhere"),
+                    Fail(allocation, "the blob was allocated in another cluster"),
                     NoReason,
                     $"it serves cluster {found.ClusterId}, and not {cluster}"
                 );
@@ -117,7 +117,7 @@ internal sealed class BlobWriter(AccessClient client, int size, LeftBlobs left, 
             answer.Value is null ? Task.FromResult(Explain(answer, status, cluster)) : NoReason,
             isElsewhere
                 ? "it serves several clusters, and "
-                    + (refusedPath.Length > 0 ? $"refuses {refusedPath}" : "is too old to be told which")
+                    + (refusedPath.Length > 0 ? $"refuses {refusedPath}" : "is too old to select a cluster")
                 : ""
         )
         {

@@ -178,7 +178,7 @@ public sealed class Canary(
                 : answer with
                 {
                     Value = null,
-                    Detail = "the proxy cannot store the deletion: Kafka does not answer it",
+                    Detail = "the proxy cannot queue the deletion: Kafka is not responding",
                 }
         );
         return answer.Value;

@@ -21,7 +21,7 @@ internal sealed record StoredBlob(
     /// <param name="utf8">{"location":{"code_mode":2,"blobs":[{"min_bid":61149,"vid":21}],…},"tokens":["…"]}</param>
     public static StoredBlob? Parse(ReadOnlyMemory<byte> utf8, byte[] data, out string reason)
     {
-        reason = "it does not answer as an access service does";
+        reason = "the response is not from an access service";
         return JsonBody.Read(
             utf8,
             answer =>
@@ -40,7 +40,7 @@ internal sealed record StoredBlob(
         out string reason
     )
     {
-        reason = "it does not answer as an access service does";
+        reason = "the response is not from an access service";
         return JsonBody.Read<List<StoredBlob>>(
             utf8,
             answer =>

@@ -59,7 +59,7 @@ public sealed class AdminOperation(
         {
             // The write was sent, so do not let the exception produce an exit code that means "nothing was sent".
             session.WriteError(
-                $"sent, and then a bug in this program; please report it: {e.GetType().Name}: {e.Message}"
+                $"the write was sent, then an internal error occurred; please report it: {e.GetType().Name}: {e.Message}"
             );
             return AdminResult.Unseen;
         }
@@ -179,7 +179,7 @@ public sealed class AdminOperation(
         {
             return "not sent: no terminal to confirm on; --yes sends it";
         }
-        var question = again ? "the cluster has changed; send it all the same? [y/N] " : "send it? [y/N] ";
+        var question = again ? "the cluster has changed; send it anyway? [y/N] " : "send it? [y/N] ";
         var answer = (await ask(question, ct))?.Trim().ToLowerInvariant();
         return answer is "y" or "yes" ? null : "not sent";
     }

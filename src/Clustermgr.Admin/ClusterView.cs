@@ -135,7 +135,7 @@ public sealed class ClusterView(
             else
             {
                 WriteRefusal =
-                    $"the leader changed while it was asked: {leader.Name} was the leader and is not now; try again";
+                    $"the leader changed during the query: {leader.Name} was the leader and is not now; try again";
             }
         }
         Missing = [.. new[] { found.UnreachableReason, WriteRefusal }.OfType<string>()];

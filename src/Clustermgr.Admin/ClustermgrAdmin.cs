@@ -36,7 +36,7 @@ internal sealed class ClustermgrAdmin(HttpMessageHandler transport, ClientOption
         catch (Exception e) when (HttpApi.IsFailure(e))
         {
             failure =
-                ct.IsCancellationRequested ? "stopped while it waited for the answer"
+                ct.IsCancellationRequested ? "interrupted while waiting for the response"
                 : e is TimeoutException ? $"no answer within {options.Timeout.TotalSeconds} s"
                 : TransportFailure.FromException(e, options.BaseUrl.Scheme).Detail;
         }

@@ -16,7 +16,7 @@ public static class LeaderGuards
             peer.IsLeader ? $"{name} leads already"
             : peer.Row.Learner is true ? $"{name} is a learner, and the server ignores a transfer to one"
             : !peer.IsHeard
-                ? $"the leader does not hear {name}, and would accept no writes until it gives up the transfer. After "
+                ? $"the leader has no contact with {name}, and would accept no writes until it gives up the transfer. After "
                     + "an election this can last 10 s"
             : peer.IneligibleReason is { } handicap ? $"{name} {handicap}: it must not lead"
             : null;
@@ -43,7 +43,7 @@ public static class LeaderGuards
         const string Effect = "until it has caught up the leader takes no writes";
         return peer.Row.State != PeerState.Replicate
                 ? Forcible($"{name} is in state {LabelNames.ToLabel(peer.Row.State)}, and does not replicate")
-            : peer.LagEntries is not { } lag ? Forcible($"the leader does not say how far {name} lags behind: {Effect}")
+            : peer.LagEntries is not { } lag ? Forcible($"the leader does not report how far {name} lags behind: {Effect}")
             : lag > Thresholds.CaughtUpLagEntries
                 ? Forcible($"{name} lags {lag} entries behind: {Effect}") with
                 {
@@ -62,7 +62,7 @@ public static class LeaderGuards
         peer switch
         {
             { Member: null } => QuorumRules.FindUnidentified(analysis.Snapshot).FirstOrDefault() is { } candidate
-                ? $"is none of the members that answer; perhaps it is {candidate.Name}: {candidate.Detail}"
+                ? $"is not among the responding members; it may be {candidate.Name}: {candidate.Detail}"
                 : null,
             { Member.Up: false } => $"does not answer: {peer.Member.Detail}",
             { Follows: false } => "answers, and follows no leader",

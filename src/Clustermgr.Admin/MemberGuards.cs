@@ -85,7 +85,7 @@ public static class MemberGuards
         {
             return GuardResult.Refused(
                 $"{name} answers, and is listed twice in the configuration: delete {second.Name} there instead. To "
-                    + "remove the member all the same, delete that line first"
+                    + "remove the member anyway, delete that line first"
             );
         }
         if (!peer.IsVoter)
@@ -169,7 +169,7 @@ public static class MemberGuards
                     known.Row.Learner is true && !member.Learner
                         ? ", as a learner, and a learner is never promoted: remove it, empty its "
                             + "metadata directories, and add it under a new id"
-                        : "; take an id that no member ever had"
+                        : "; use an ID that no member ever had"
                 );
         }
         if (analysis.Peers.FirstOrDefault(peer => Same(peer.Row.Host, member.RaftHost)) is { } host)
@@ -178,7 +178,7 @@ public static class MemberGuards
         }
         return analysis.Peers.FirstOrDefault(peer => Same(peer.Row.Host, member.NodeHost)) is { } swapped
             ? $"{member.NodeHost} is the raft address of {PeerLookup.Describe(analysis, swapped.Row.Id)}; "
-                + "--node-host is the HTTP side"
+                + "--node-host is the HTTP address"
             : null;
     }
 

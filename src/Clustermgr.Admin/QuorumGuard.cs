@@ -5,7 +5,7 @@ public static class QuorumGuard
 {
     private const string TwoClustersHint = "they belong to two clusters; name members of one only";
 
-    private const string ElectionHint = $"an election just now, so try again in 20 s, or {TwoClustersHint}";
+    private const string ElectionHint = $"an election may be in progress, so try again in 20 s, or {TwoClustersHint}";
 
     /// <summary>Returns null if the linearizable read succeeded, which proves a quorum; otherwise an
     /// objection.</summary>
@@ -14,8 +14,8 @@ public static class QuorumGuard
         {
             Outcome.Ok => null,
             Outcome.NoLeader or Outcome.ReadIndex or Outcome.Timeout => new Objection(
-                $"without a quorum nothing can be stored, and a linearizable read just reached none "
-                    + $"({probe.Detail}); bring members back first"
+                $"without a quorum nothing can be stored, and a linearizable read just failed "
+                    + $"({probe.Detail}); restore the failed members first"
             ),
             _ => new Objection($"it is unknown whether there is a quorum ({probe.Detail})"),
         };

@@ -14,21 +14,21 @@ public static class SimulatorCommands
         ("start", "start MEMBER                  start it again", (c, a) => RunOnMember(c, a, c.Start, CheckStopped)),
         (
             "hang",
-            "hang MEMBER|leader            SIGSTOP: it accepts and never answers",
+            "hang MEMBER|leader            SIGSTOP: accepts connections, never responds",
             (c, a) => RunOnMember(c, a, c.Hang, CheckRunning)
         ),
         ("resume", "resume MEMBER                 SIGCONT", (c, a) => RunOnMember(c, a, c.Resume)),
         (
             "vanish",
-            "vanish MEMBER|leader          its machine loses power: no packet comes back",
+            "vanish MEMBER|leader          its host loses power and becomes unreachable",
             (c, a) => RunOnMember(c, a, c.Vanish, CheckRunning)
         ),
         (
             "isolate",
-            "isolate MEMBER|leader         cut it off from the other members",
+            "isolate MEMBER|leader         partition it from the other members",
             (c, a) => RunOnMember(c, a, c.Isolate)
         ),
-        ("heal", "heal MEMBER                   end that", (c, a) => RunOnMember(c, a, c.Heal)),
+        ("heal", "heal MEMBER                   end the partition", (c, a) => RunOnMember(c, a, c.Heal)),
         (
             "transfer",
             "transfer MEMBER               hand leadership to it",
@@ -51,7 +51,7 @@ public static class SimulatorCommands
             "disk ID STATUS                normal, readonly, broken, repairing, repaired, dropping or dropped",
             Disk
         ),
-        ("mount", "mount ID on|off               its blobnode runs on without the disk", Mount),
+        ("mount", "mount ID on|off               its blobnode keeps running without the disk", Mount),
         (
             "io",
             "io ID FAULT                   the device is failing, hung, slow, corrupt, busy, idle or none",
@@ -87,8 +87,8 @@ public static class SimulatorCommands
             "largemode on|empty|off        a second code mode, for blobs above 128 KiB; empty: without volumes",
             ChangeLargeMode
         ),
-        ("fill", "fill GIB                      write so many GiB a second; negative to free them", Fill),
-        ("scenario", "scenario NAME                 play a story from now on", Play),
+        ("fill", "fill GIB                      write GIB GiB per second; negative frees space", Fill),
+        ("scenario", "scenario NAME                 play a scenario, starting now", Play),
     ];
 
     public static string Help =>
@@ -107,7 +107,7 @@ public static class SimulatorCommands
             case ["help" or "?", ..]:
                 return Help;
             case ["quit" or "exit", ..]:
-                return "Ctrl-C ends it";
+                return "Ctrl-C exits";
         }
         var command = Commands.FirstOrDefault(c => c.Name == words[0]);
         if (command.Run is null)
@@ -394,7 +394,7 @@ public static class SimulatorCommands
         }
         if (scenario.Steps.Count == 0)
         {
-            return $"{scenario.Name} shapes a new cluster and cannot be played in a running one";
+            return $"{scenario.Name} configures a new cluster and cannot be played in a running one";
         }
         scenario.Play(cluster, from: cluster.Age);
         return string.Join('\n', scenario.Describe().Select(line => $"  {line}, counted from now"));

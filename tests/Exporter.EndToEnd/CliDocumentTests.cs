@@ -70,7 +70,7 @@ public sealed class CliDocumentTests
         await Eventually.HoldsAsync(
             ExporterProcess.Patience,
             "it says what will happen",
-            _ => Task.FromResult(rehearsal.Output.Contains("Ctrl-C ends it", StringComparison.Ordinal)),
+            _ => Task.FromResult(rehearsal.Output.Contains("Ctrl-C exits", StringComparison.Ordinal)),
             () => rehearsal,
             Ct
         );

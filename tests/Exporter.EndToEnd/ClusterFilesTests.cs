@@ -63,7 +63,7 @@ public sealed class ClusterFilesTests
                 Task.FromResult(
                     exporter.Child.Error.Contains("b.yaml:3: unknown key", StringComparison.Ordinal)
                         && exporter.Child.Error.Contains(
-                            "the previous content stays in force",
+                            "the previous content stays active",
                             StringComparison.Ordinal
                         )
                 ),

@@ -47,7 +47,7 @@ public sealed class DnsMembersTests
         );
         Assert.Contains(
             "dns+http://cm.nowhere.test:9998 does not resolve: \\\"cm.nowhere.test\\\" has no addresses (no such name); "
-                + "none of its members is known, and they are shown as one that is down",
+                + "its members are unknown and are shown as a single member that is down",
             exporter.Child.Error,
             StringComparison.Ordinal
         );

@@ -100,7 +100,7 @@ public sealed class EssentialTests(Chromium chromium)
                     .Split(' ', StringSplitOptions.RemoveEmptyEntries),
             ];
             var (exit, output, error) = await ExporterProcess.RunAsync(words, Ct);
-            while (output.Contains("the leader does not hear node", StringComparison.Ordinal))
+            while (output.Contains("the leader has no contact with node", StringComparison.Ordinal))
             {
                 // For a second now and then, even if the node is healthy.
                 (exit, output, error) = await ExporterProcess.RunAsync(words, Ct);

@@ -98,16 +98,16 @@ public sealed partial class HelpTests
     [InlineData("--clustermgr.auth.secert s3cr3t", "there is no flag \"--clustermgr.auth.secert\"")]
     [InlineData(
         "task",
-        "name what to do: clustermgr-exporter task list | enable | disable\nclustermgr-exporter task list"
+        "specify a subcommand: clustermgr-exporter task list | enable | disable\nclustermgr-exporter task list"
     )]
     [InlineData(
         "alerting",
-        "name what to do: clustermgr-exporter alerting test | template\nclustermgr-exporter alerting --help lists"
+        "specify a subcommand: clustermgr-exporter alerting test | template\nclustermgr-exporter alerting --help lists"
     )]
     [InlineData("disk show --cluster=x", "name either a disk, such as 5, or a blobnode with ")]
-    [InlineData("leader --config.file=x", "name what to do: clustermgr-exporter leader show | transfer\n")]
-    [InlineData("status prod-z0", "\"prod-z0\" is one word too many; did you mean --cluster=prod-z0?\n")]
-    [InlineData("status prod.yaml", "\"prod.yaml\" is one word too many; did you mean --config.file=prod.yaml?\n")]
+    [InlineData("leader --config.file=x", "specify a subcommand: clustermgr-exporter leader show | transfer\n")]
+    [InlineData("status prod-z0", "\"prod-z0\" is an unexpected argument; did you mean --cluster=prod-z0?\n")]
+    [InlineData("status prod.yaml", "\"prod.yaml\" is an unexpected argument; did you mean --config.file=prod.yaml?\n")]
     [InlineData("leader transfer --to=2", "there is no flag \"--to\"; did you mean \"--peer\"?\n")]
     [InlineData("task off balance", "there is no command \"off\" here; did you mean \"disable\"?\n")]
     [InlineData("simulate --listen=unix:/x.sock", "--listen: members have an address and a port each")]

@@ -187,7 +187,7 @@ public sealed class RehearseTests
     )]
     [InlineData(
         "rehearse quorum-lost",
-        "no cluster is named; choose the name under which it happens, such as --cluster=prod-z0-rehearsal\n"
+        "no cluster is named; choose a name for the simulated cluster, such as --cluster=prod-z0-rehearsal\n"
     )]
     [InlineData(
         "rehearse quorum-lost --cluster=prod-z0",
@@ -200,7 +200,7 @@ public sealed class RehearseTests
     )]
     [InlineData(
         "rehearse quorum-lost --cluster=rehearsal --alertmanager.url=http://u:s3cr3t@127.0.0.1:9093",
-        "--alertmanager.url is not a URL that can be asked; write scheme, host and port, such as "
+        "--alertmanager.url is not a valid URL; write scheme, host and port, such as "
             + "http://127.0.0.1:9093\n"
     )]
     [InlineData(

@@ -86,7 +86,7 @@ public sealed class ReloadTests
         Assert.Equal(LoadedAt(with), LoadedAt(bad));
         Assert.Contains($"level=error msg=\"{file}:1: ", exporter.Child.Error, StringComparison.Ordinal);
         Assert.Contains(
-            "configuration not reloaded, the previous one stays in force",
+            "configuration not reloaded, the previous one stays active",
             exporter.Child.Error,
             StringComparison.Ordinal
         );

@@ -86,7 +86,7 @@ public sealed class StatusTests
         status.Signal(PosixSignal.SIGINT);
 
         Assert.Equal(2, await status.EndAsync(ExporterProcess.Patience, Ct));
-        Assert.Equal(("", "stopped before every member had answered\n"), (status.Output, status.Error));
+        Assert.Equal(("", "interrupted before every member responded\n"), (status.Output, status.Error));
     }
 
     /// <summary>A check of Nagios has ten seconds, which two time-outs in a row exceed.</summary>

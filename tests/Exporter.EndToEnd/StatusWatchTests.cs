@@ -81,7 +81,7 @@ public sealed partial class StatusWatchTests
             new Dictionary<string, string> { ["TERM"] = "xterm", ["NO_COLOR"] = "" }
         );
         // The table has more than the 50 lines of the terminal; a message says how many are cut off.
-        await SaysAsync(watch, "lines more than fit here; Ctrl-C ends it");
+        await SaysAsync(watch, "lines more than fit here; Ctrl-C exits");
 
         cluster.Simulated.SetSwitch("balance", "Enable");
         await SaysAsync(watch, "\u001b[33;7mticket\u001b[0m");

@@ -33,7 +33,7 @@ public sealed class FileDescriptorsTests
             "1200 members in 400 clusters need up to 4080 file descriptors (3 a member, 1 for each scheduler, 64 of its own, 16 for "
                 + "scrapes), and this process may open 512: raise the limit "
                 + "(LimitNOFILE=4080 in a systemd unit, --ulimit nofile=4080 of a container, ulimit -n 4080 in a "
-                + "shell), or share the clusters out over more exporters",
+                + "shell), or distribute the clusters across more exporters",
             DescriptorBudget.FindProblem(Config(400), 512)
         );
 

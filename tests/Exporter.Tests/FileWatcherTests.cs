@@ -37,7 +37,7 @@ public sealed class FileWatcherTests : IDisposable
         await PollAsync(() => Renewals() == 1); // the log line is the last step of a reload
         Assert.Equal("second", Secret(running));
         Assert.Contains(
-            "Information: files that the configuration names read again: 0 added, 0 removed, 1 changed (prod), 0 unchanged",
+            "Information: referenced files reloaded: 0 added, 0 removed, 1 changed (prod), 0 unchanged",
             _log.Lines
         );
 

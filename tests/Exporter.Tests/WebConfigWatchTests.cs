@@ -24,12 +24,12 @@ public sealed class WebConfigWatchTests : IDisposable
         Assert.Equal((HttpStatusCode.OK, HttpStatusCode.Unauthorized), await AskAsync(running, "first", "second"));
 
         Write("second");
-        await ChangedAsync("Information: web configuration read again");
+        await ChangedAsync("Information: web configuration reloaded");
         Assert.Equal((HttpStatusCode.Unauthorized, HttpStatusCode.OK), await AskAsync(running, "first", "second"));
 
         await System.IO.File.WriteAllTextAsync(File, "basic_auth_users: { alice: plain }", Ct);
         await ChangedAsync(
-            "Error: web configuration not reloaded, the previous one stays in force; fix the errors above, and it is "
+            "Error: web configuration not reloaded, the previous one stays active; fix the errors above, and it is "
                 + "read again within 10 s"
         );
         Assert.Equal((HttpStatusCode.Unauthorized, HttpStatusCode.OK), await AskAsync(running, "first", "second"));

@@ -29,13 +29,13 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
             return survey.Namesake is not { } found ? $"no {kind} has {what}; see {call("disk list")}"
                 : _order.Change != DiskChange.Broken
                     ? $"{found.Disk.Host} is a shardnode, whose disks can only be set broken"
-                : $"this fits {other} {found.Disk.Host} and no {kind}; say --node-type={other}";
+                : $"this fits {other} {found.Disk.Host} and no {kind}; specify --node-type={other}";
         }
         if (_order is { Change: DiskChange.Broken, IsOfShardnode: null } && survey.Namesake is { } namesake)
         {
             return "blobnodes and shardnodes number their disks separately: this fits blobnode "
                 + $"{named[0].Disk.Host} and shardnode "
-                + $"{namesake.Disk.Host}; say --node-type=blobnode or --node-type=shardnode";
+                + $"{namesake.Disk.Host}; specify --node-type=blobnode or --node-type=shardnode";
         }
         if (named.Select(listed => listed.Disk.Host).Distinct().ToList() is { Count: > 1 } hosts)
         {
@@ -86,7 +86,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
             // clustermgr lists repaired and dropped disks forever, so mention them only if no other disk matches.
             .Where(listed => _targets.IsEmpty || listed.State is not (DiskState.Repaired or DiskState.Dropped))
             .GroupBy(listed => listed.State.Name, StringComparer.Ordinal)
-            .Select(same => $"{DiskSurvey.NameWithVerb([.. same])} {same.Key}, and that cannot be taken back");
+            .Select(same => $"{DiskSurvey.NameWithVerb([.. same])} {same.Key}, which cannot be undone");
 
     private IEnumerable<string> DescribeConsequences()
     {
@@ -100,7 +100,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
         }
         if (_order.IsOfShardnode is true)
         {
-            yield return "clustermgr does not tell which shardnode has expired, "
+            yield return "clustermgr does not report which shardnode has expired, "
                 + "nor whether its shards have other copies";
         }
         else if (_order.Change != DiskChange.Broken && survey.Namesake is { } namesake)

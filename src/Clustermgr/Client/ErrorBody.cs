@@ -66,13 +66,13 @@ public static class ErrorResponse
         options.IsScheduler
             ? $"HTTP 403: the scheduler {(options.Secret is null ? "asks for a" : "refuses the")} token; check "
                 + "scheduler_auth"
-        : options.Secret is null ? "HTTP 403: the member asks for a token; configure the secret of its auth section"
-        : "HTTP 403: the member refuses the token; the secret of its auth section is a different one";
+        : options.Secret is null ? "HTTP 403: the member requires a token; configure the secret of its auth section"
+        : "HTTP 403: the member rejects the token; the secret does not match its auth section";
 
     /// <summary>Explains an HTML response: the server is not clustermgr, or is a proxy whose backend is down.</summary>
     public static string DescribeMarkupPage(int status) =>
         status is 502 or 503 or 504
-            ? $"HTTP {status}, an HTML page: a proxy answers in the member's place; check what is behind it, or "
+            ? $"HTTP {status}, an HTML page: a proxy responded instead of the member; check its backend, or "
                 + $"give the member's own URL"
             : $"HTTP {status}, an HTML page: {NoClustermgr}";
 

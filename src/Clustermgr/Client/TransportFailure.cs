@@ -17,7 +17,7 @@ public static class TransportFailure
             HttpRequestError.ProxyTunnelError
                 when exception is HttpRequestException { StatusCode: HttpStatusCode.ProxyAuthenticationRequired } => (
                 Outcome.HttpError,
-                "HTTP 407: the proxy asks for a login, or refuses it; check proxy_auth"
+                "HTTP 407: the proxy requires credentials, or rejects them; check proxy_auth"
             ),
             HttpRequestError.SecureConnectionError => FromTlsFailure(exception),
             HttpRequestError.InvalidResponse => (

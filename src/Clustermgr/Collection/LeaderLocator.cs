@@ -6,7 +6,7 @@ namespace Clustermgr.Collection;
 public static class LeaderLocator
 {
     private const string LeaderAddressHint =
-        "ask the leader by its own address: --clustermgr.url=http://HOST:9998, or list it in the file";
+        "query the leader at its own address: --clustermgr.url=http://HOST:9998, or list it in the file";
 
     /// <summary>Verifies a discovered leader again after a new poll, since leadership may have changed. Returns true if
     /// no leader had to be discovered.</summary>
@@ -71,8 +71,8 @@ public static class LeaderLocator
             return new()
             {
                 UnreachableReason =
-                    $"the leader, named as {leader.Name}, was asked too and does not answer from here "
-                    + $"({answer.Detail}): what only it knows is missing",
+                    $"the leader, named as {leader.Name}, was also queried and is not responding to this host "
+                    + $"({answer.Detail}): data that only the leader has is missing",
             };
         }
         return DescribeMismatch(follower.Name, named.Raft, leader, reading.Raft) is { } mismatch
@@ -127,7 +127,7 @@ public static class LeaderLocator
             leader is null ? $"its address {Quoted.From(reading.LeaderHost)} is none"
             : leader.IsLoopback && !MemberUrl.ReachesThisMachine(follower.Url)
                 ? $"{leader.Label} is a loopback address of its own machine"
-            : known?.Name == follower.Name ? "it is named by the address of the member that was asked"
+            : known?.Name == follower.Name ? "its address is that of the member that was queried"
             : "";
         return refusal.Length > 0 || known is not null ? null : new MemberConfig(leader!.Label, leader.Url);
     }

@@ -131,7 +131,7 @@ public sealed class SchedulerCollector(
             state.Apply(before =>
                 before.ApplySchedulerFailure(
                     forwarded.Outcome,
-                    "the scheduler that leads does not answer",
+                    "the leading scheduler is not responding",
                     forwarded.At,
                     leaderAnswers: false
                 )
@@ -204,7 +204,7 @@ public sealed class SchedulerCollector(
         {
             if (MemberUrl.ParseAddress(host.Host, out _) is not { } address)
             {
-                reason = "no registered scheduler has an address that can be asked";
+                reason = "no registered scheduler has a valid address";
             }
             else if (!cluster.CanReach(address))
             {

@@ -16,7 +16,7 @@ public readonly record struct FileText(string? Text, string Problem, bool IsWorl
         {
             if (path.Contains('\0'))
             {
-                return FromProblem("no file name can hold a NUL");
+                return FromProblem("a file name cannot contain a NUL character");
             }
             if (Directory.Exists(path))
             {

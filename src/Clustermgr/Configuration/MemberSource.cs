@@ -26,7 +26,7 @@ public sealed record MemberSource(string Scheme, string Name, int? Port, string 
         var name = url[start..end];
         if (services && name.Contains(':'))
         {
-            error = $"{Quoted.From(text)} has a port; the SRV records tell each member's, so leave it out";
+            error = $"{Quoted.From(text)} has a port; the SRV records provide the ports, so omit it";
             return null;
         }
         // The URL parser accepts neither a host such as _cm._tcp nor a missing port, so both are replaced.

@@ -48,7 +48,7 @@ public sealed record MemberUrl(Uri Url, string Label, string Address)
         var path = rest[authority.Length..];
         error =
             scheme is not ("http" or "https")
-                ? $"{Quoted.From(text)} has the scheme {Quoted.From(scheme)}; only http and https can be asked"
+                ? $"{Quoted.From(text)} has the scheme {Quoted.From(scheme)}; only http and https are supported"
             : (path.Length > 0 && !withPath) || path.AsSpan().ContainsAny("?#\\") || ApiPaths.Any(path.EndsWith)
                 ? $"has more than host and port; write {Quoted.From($"{scheme}://{WithPort(authority)}")} "
                     + "alone, the paths are known"
@@ -83,10 +83,10 @@ public sealed record MemberUrl(Uri Url, string Label, string Address)
     private static string Validate(string text) =>
         text.Length == 0 ? "is empty; write a URL, such as http://10.0.0.1:9998"
         : text.Contains('@')
-            ? "holds user information (an @); clustermgr knows none: give its secret by auth and keep the URL plain"
+            ? "holds user information (an @); clustermgr does not use it: set the secret in auth instead"
         : text.Length > MaxCharacters ? $"has {text.Length} characters; write http://host:9998"
         : text.EnumerateRunes().Any(rune => Rune.IsWhiteSpace(rune) || !Quoted.IsPrintable(rune))
-            ? $"{Quoted.From(text)} holds a blank or a character that does not print; write http://host:9998"
+            ? $"{Quoted.From(text)} contains whitespace or an unprintable character; write http://host:9998"
         : text.Contains("://", StringComparison.Ordinal) ? ""
         : FindMisspelling(text) is { } meant ? $"{Quoted.From(text)} lacks // after the scheme; write {meant}"
         : $"{Quoted.From(Authority(text))} has no scheme; write http://{WithPort(Authority(text))}";
@@ -137,7 +137,7 @@ public sealed record MemberUrl(Uri Url, string Label, string Address)
                 ? $"{written} has the host {Quoted.From(host)}, which is neither a name nor an address; write "
                     + "http://10.0.0.1:9998"
             : ParseIp(host) is { } ip && (ip.Equals(IPAddress.Any) || ip.Equals(IPAddress.IPv6Any))
-                ? $"{written} is an address to listen on, not one to ask; write the member's own"
+                ? $"{written} is a wildcard listen address; use the member's own address"
             : scheme == "https" && OpenSsl.IsMissing ? $"{written} {OpenSsl.Hint}"
             : "";
         return error.Length > 0 ? null : new MemberUrl(url!, $"{host}:{port}{path}", FormatAddress(url!));

@@ -322,7 +322,7 @@ public static class Messages
 
     public static Message ProxiesDown(string idc) => Of($"all proxies in {idc} are down");
 
-    public static Message KafkaUnreachable => Of($"the proxies reach no Kafka, so nothing is deleted");
+    public static Message KafkaUnreachable => Of($"the proxies cannot reach Kafka, so nothing is deleted");
 
     public static Message HostsRecovering => Of($"recovering, waiting for a refresh of disk status");
 
@@ -429,7 +429,7 @@ public static class Messages
     public static Message RestartAccess(Message names) => Of($"Restart the access service {names}.");
 
     public static Message OpenDisks(Message disks) =>
-        Of($"Make read-only disks writable again, if they are healthy and shall stay: {disks}.");
+        Of($"Make read-only disks writable again, if they are healthy and stay in service: {disks}.");
 
     public static Message FollowRepair(Message disk) =>
         Of($"Follow the repair of disk {disk}, and replace it when it may be pulled.");
@@ -529,7 +529,7 @@ public static class Messages
     public static Message FixedDropMoves => Of($"disk_drop is enabled again, and units leave the disk");
     public static Message FixedSchedulerAnswers => Of($"the scheduler answers");
     public static Message FixedLive => Of($"the service is up");
-    public static Message FixedFast => Of($"five answers in a row take less than 1 s");
+    public static Message FixedFast => Of($"five consecutive responses take less than 1 s");
     public static Message NeverRestartWithDeadDisk =>
         Of($"restart the blobnode with a dead disk: it may not start again");
     public static Message WaitForDrop => Of($"the drop rebuilds its units from other disks while disk_drop is enabled");
@@ -562,10 +562,10 @@ public static class Messages
 
     public static Message MemberWentDown(string time, string reason) => Of($"member down after {time} up, {reason}");
 
-    public static Message UnknownField(string path) => Of($"its answer to /stat has an unknown field, {path}");
+    public static Message UnknownField(string path) => Of($"its /stat response has an unknown field, {path}");
 
     public static Message MissingField(string path) =>
-        Of($"its answer to /stat lacks {path}, or has another type there");
+        Of($"its /stat response lacks {path}, or has another type there");
 
     public static Message NoLeader => Of($"no leader");
 
@@ -632,7 +632,7 @@ public static class Messages
     public static Message ExporterPartitioned =>
         Of($"Most clusters stopped responding within the same minute. Check the exporter's own network first.");
     public static Message ReloadFailed =>
-        Of($"The new configuration is not valid: the previous one stays in force. The log names each error.");
+        Of($"The new configuration is not valid: the previous one stays active. The log names each error.");
 
     public static Message CannotEvaluate(string error) =>
         Of($"This exporter cannot evaluate the rules: {error}. Alerts are stale; restart it, and report this.");
@@ -736,7 +736,7 @@ public static class Messages
 
     public static Message DisksOf(string host) => Of($"Disks of {host}, the fullest first");
 
-    public static Message SwitchesUnknown => Of($"Unknown, since no recent read was answered:");
+    public static Message SwitchesUnknown => Of($"Unknown, because no recent read succeeded:");
     public static Message SwitchesNotRead => Of($"The switches were not read yet.");
     public static Message ServicesNotRead => Of($"The services were not read yet.");
 
@@ -756,7 +756,7 @@ public static class Messages
     public static Message SchedulerDoesNotAnswer(string error) => Of($"does not answer ({error})");
 
     public static Message VolumesWhole(Message volumes, object ago) =>
-        Of($"All {volumes} were whole when last scanned, {ago}.");
+        Of($"All {volumes} were intact when last scanned, {ago}.");
 
     public static Message ScanCaption => Of($"How many more units each volume can lose");
 

@@ -60,7 +60,7 @@ internal sealed class ClusterFlags(bool mustBeNamed = false, bool takesSeveral =
         values.Warnings.AddRange(loaded.Warnings.Except(loaded.PollingWarnings));
         if (loaded.Errors.Length > 0)
         {
-            values.Errors.Add($"{source!.Name} cannot be used; nothing was asked");
+            values.Errors.Add($"{source!.Name} cannot be used; no request was sent");
         }
         if (loaded.Config is { Clusters.IsEmpty: true })
         {

@@ -7,13 +7,13 @@ internal sealed class LoginFlags(string server)
 {
     private readonly Option<string> _user = Flag.Text(
         $"--{server}.username=NAME",
-        "User name for it; without one, the password is sent as a bearer token. Example: "
+        "User name; without one, the password is sent as a bearer token. Example: "
             + $"--{server}.username=oncall"
     );
 
     private readonly Option<string> _file = Flag.Text(
         $"--{server}.password-file=FILE",
-        $"File with the password or token for it. Example: --{server}.password-file=/run/secrets/{server}"
+        $"File with the password or token. Example: --{server}.password-file=/run/secrets/{server}"
     );
 
     private readonly Option<string> _variable = Flag.Text(

@@ -95,7 +95,7 @@ internal sealed class SourceFlags
             _configFile.Hidden = _rules.Hidden = false;
             _configFile.Description =
                 "Configuration of your exporter: the alerts have its rules, severities, labels and links, and Alertmanager is "
-                + "asked with its login (default: as shipped). Example: --config.file=exporter.yaml";
+                + "called with its login (default: as shipped). Example: --config.file=exporter.yaml";
         }
     }
 
@@ -157,7 +157,7 @@ internal sealed class SourceFlags
             // A stray flag is an error. A stray variable is only a warning, because it may be set for a whole host or
             // image.
             var text =
-                $"{stray.Origin} only goes with --clustermgr.url; in a file it has its own key"
+                $"{stray.Origin} requires --clustermgr.url; in a file, use the corresponding key"
                 + (key == "member" ? ": beside: { name, url }" : "");
             (stray.ByFlag ? values.Errors : values.Warnings).Add(stray.ByFlag ? text : $"{text}; it is ignored");
         }

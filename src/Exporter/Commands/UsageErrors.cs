@@ -26,7 +26,7 @@ internal static partial class UsageErrors
         {
             var known = verb.Subcommands.Where(command => !command.Hidden).ToList();
             ProgramConsole.Error.WriteLine(
-                $"name what to do: {call} {string.Join(" | ", known.Select(command => command.Name))}"
+                $"specify a subcommand: {call} {string.Join(" | ", known.Select(command => command.Name))}"
             );
             var example = Example().Match(known[0].Description ?? "");
             ProgramConsole.Error.WriteLine(
@@ -93,7 +93,7 @@ internal static partial class UsageErrors
                 verb.Name == "status" ? $"; did you mean {(IsFile(word) ? "--config.file" : "--cluster")}={word}?"
                 : flag is null ? ""
                 : $": {CommandLine.GetPath(verb)} takes flags, such as {flag.Name}";
-            return $"{Quoted.From(word)} is one word too many{hint}";
+            return $"{Quoted.From(word)} is an unexpected argument{hint}";
         }
         if (!word.StartsWith('-'))
         {

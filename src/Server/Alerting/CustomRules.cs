@@ -192,7 +192,7 @@ internal static partial class CustomRules
             problems.Warning(
                 0,
                 $"alerts with the severity {string.Join(", ", other)} count as tickets; "
-                    + "if it wakes somebody, add it to page_severities"
+                    + "if it should page, add it to page_severities"
             );
         }
         if (!rules.All.Any(DirectRules.IsWatchdog))
@@ -208,7 +208,7 @@ internal static partial class CustomRules
         {
             problems.Warning(
                 0,
-                "is older than this exporter: alerts are missing, or cannot fire; print the rules of today with "
+                "is older than this exporter: alerts are missing, or cannot fire; print the current rules with "
                     + "clustermgr-exporter rules, and add yours"
             );
         }
@@ -235,8 +235,8 @@ internal static partial class CustomRules
     /// <summary>Returns why the rule cannot be evaluated per cluster or on the exporter's series; null if it
     /// can.</summary>
     private static string? FindProblem(Rule rule, List<Rule> all, ImmutableArray<string> missing) =>
-        DirectRules.MixesSeries(rule, all, missing) ? "it filters series of the exporter by those of clusters"
+        DirectRules.MixesSeries(rule, all, missing) ? "it combines exporter metrics with cluster metrics"
         : !rule.Expression.KeepsCluster && !DirectRules.IsExporterRule(rule, all)
-            ? "its result has no label cluster, or depends on several clusters, and each is evaluated by itself"
+            ? "its result has no label cluster, or depends on several clusters, but clusters are evaluated separately"
         : null;
 }

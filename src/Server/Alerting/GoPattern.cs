@@ -15,7 +15,7 @@ internal sealed partial class GoPattern
     {
         if (!CommonPattern().IsMatch(pattern))
         {
-            throw new FormatException($"the pattern {pattern} may mean something else here than in Prometheus");
+            throw new FormatException($"the pattern {pattern} uses syntax that the exporter does not support");
         }
         _pattern = new(() => new($@"\A(?:{pattern})\z", RegexOptions.NonBacktracking | RegexOptions.CultureInvariant));
         if (pattern.All(character => char.IsAsciiLetterOrDigit(character) || character is '_' or '-' or '|'))
@@ -29,7 +29,7 @@ internal sealed partial class GoPattern
         }
         catch (ArgumentException e)
         {
-            throw new FormatException($"{pattern} is not a pattern: {e.Message}", e);
+            throw new FormatException($"{pattern} is not a valid regular expression: {e.Message}", e);
         }
     }
 

@@ -174,7 +174,7 @@ internal sealed class RuleMonitor : IAsyncDisposable
                     // A failed evaluation sends no heartbeat and no watchdog alert, so external monitoring notices.
                     if (ReportFailure(TextSanitizer.Clean(e.Message)))
                     {
-                        _services.Log.Error(e, "a bug in this program while it evaluated alerts; please report it");
+                        _services.Log.Error(e, "internal error while evaluating alerts; please report it");
                     }
                 }
                 finally
@@ -201,8 +201,8 @@ internal sealed class RuleMonitor : IAsyncDisposable
         }
         if (Interlocked.Increment(ref _checks) == MaxChecks)
         {
-            ReportFailure($"none has ended for {MaxChecks} min");
-            _services.Log.Error("alerts are not evaluated any more; restart the exporter, and report this bug");
+            ReportFailure($"no evaluation has completed for {MaxChecks} min");
+            _services.Log.Error("alert evaluation is stalled; restart the exporter, and report this bug");
         }
     }
 
@@ -345,7 +345,7 @@ internal sealed class RuleMonitor : IAsyncDisposable
         var failures = string.Join(
             "; ",
             All.SelectMany(evaluator => evaluator.Failures)
-                .Select(failure => $"{failure.Key} is not evaluated, and its alerts stay as they are: {failure.Value}")
+                .Select(failure => $"{failure.Key} cannot be evaluated, and its alerts keep their state: {failure.Value}")
                 .Concat(
                     All.SelectMany(evaluator => evaluator.Active)
                         .Where(alert => alert.Texts?.Failure is not null)

@@ -58,7 +58,7 @@ internal sealed partial class AlertingReader(ConfigContext context)
     {
         error = when is "unscraped" or "always"
             ? ""
-            : $"is {Quoted.From(when)}; write unscraped, to send only while nobody scrapes, or always";
+            : $"is {Quoted.From(when)}; write unscraped, to send only while the exporter is not scraped, or always";
         return when == "always";
     }
 

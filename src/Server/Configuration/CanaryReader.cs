@@ -63,7 +63,7 @@ internal static class CanaryReader
         {
             section.Error(
                 "interval",
-                $"is too short: each try writes a blob; write {MinInterval.TotalSeconds}s or more"
+                $"is too short: each probe writes a blob; write {MinInterval.TotalSeconds}s or more"
             );
         }
         return interval;

@@ -98,7 +98,7 @@ internal static class ClusterFiles
         }
         catch (Exception e) when (e is IOException or ArgumentException)
         {
-            return ($"cannot be looked for ({e.GetType().Name})", "");
+            return ($"cannot be listed ({e.GetType().Name})", "");
         }
     }
 

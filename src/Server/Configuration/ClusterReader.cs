@@ -34,7 +34,7 @@ internal sealed class ClusterReader(ConfigContext context, NameRegistry usedName
         };
         if (!cluster.DiscoversPeers && !cluster.Sidecar)
         {
-            section.Warning("discover_peers", "has no effect: only a sidecar looks for members");
+            section.Warning("discover_peers", "has no effect: only a sidecar discovers members");
         }
         var schemes = members.Select(member => member.Url.Scheme).Concat(sources.Select(source => source.Scheme));
         if (tls is not null && schemes.Distinct().ToList() is ["http"])
@@ -57,9 +57,9 @@ internal sealed class ClusterReader(ConfigContext context, NameRegistry usedName
         }
         if (name != name.Trim())
         {
-            return $"{Quoted.From(name)} begins or ends with a blank; remove it";
+            return $"{Quoted.From(name)} begins or ends with whitespace; remove it";
         }
-        return IsPrintable(name) ? "" : $"{Quoted.From(name)} holds a character that does not print; remove it";
+        return IsPrintable(name) ? "" : $"{Quoted.From(name)} contains a non-printable character; remove it";
     }
 
     /// <summary>Also accepts zero-width joiners and non-joiners, which Hindi, Persian and emoji need.</summary>

@@ -79,7 +79,7 @@ internal static class LabelsReader
     {
         if (name.StartsWith("__", StringComparison.Ordinal) || Reserved.Contains(name))
         {
-            return "is a label that means something else; choose another name";
+            return "is a reserved label name; choose another name";
         }
         if (ValidateName(name) is { Length: > 0 } error)
         {
@@ -91,6 +91,6 @@ internal static class LabelsReader
         }
         return ClusterReader.IsPrintable(value)
             ? ""
-            : $"{Quoted.From(value)} holds a character that does not print; remove it";
+            : $"{Quoted.From(value)} contains a non-printable character; remove it";
     }
 }

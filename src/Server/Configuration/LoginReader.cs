@@ -52,7 +52,7 @@ internal static partial class LoginReader
         }
         if (tls?.ServerName is not null)
         {
-            section.Error(key, "does not go with tls.server_name: through a proxy the certificate is that of the URL");
+            section.Error(key, "cannot be combined with tls.server_name: through a proxy the certificate is that of the URL");
         }
         return new(proxy.Url, login);
 
@@ -79,7 +79,7 @@ internal static partial class LoginReader
                 .. header.ParseEach("files", ReadFile),
             ];
             var error =
-                !HeaderName().IsMatch(name) ? "is no name of a header; write one such as X-Scope-OrgID"
+                !HeaderName().IsMatch(name) ? "is not a valid header name; write one such as X-Scope-OrgID"
                 : OwnHeader().IsMatch(name) ? "is set by the exporter; for a login, use basic_auth or authorization"
                 : header.IsEmpty ? "has no value; write values: [TEXT], or files: [FILE] for a secret"
                 : values.Any(value => value.Reveal().Any(letter => letter is < ' ' or > '~'))

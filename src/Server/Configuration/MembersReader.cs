@@ -54,7 +54,7 @@ internal sealed class MembersReader(ConfigSection cluster, NameRegistry usedName
         ReadMember(node, path);
         if (_sources.Count > 0)
         {
-            cluster.Error(Beside, "is the URL of one member, and a DNS name stands for several; list it in members");
+            cluster.Error(Beside, "is the URL of one member, and a DNS name can resolve to several; list it in members");
         }
     }
 
@@ -76,7 +76,7 @@ internal sealed class MembersReader(ConfigSection cluster, NameRegistry usedName
             {
                 error = name is null
                     ? Claim($"{source}", position)
-                    : $"{source} stands for several members, which no name fits; remove the name";
+                    : $"{source} can resolve to several members, so it cannot have a name; remove the name";
                 _sources.Add(source);
             }
         }

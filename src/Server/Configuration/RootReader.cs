@@ -155,5 +155,5 @@ internal static class RootReader
     }
 
     private static string DescribeTooMany(int clusters) =>
-        $"clusters has {clusters} entries; one exporter polls at most {MaxClusters}, share them out among several";
+        $"clusters has {clusters} entries; one exporter polls at most {MaxClusters}, shard them across several exporters";
 }

@@ -24,7 +24,7 @@ internal static class TelemetryPath
             return $"\"/\" is the status page; choose another path, such as {Default}";
         }
         return PagePaths.IsTaken(path)
-            ? $"{Quoted.From(path)} is where another page is; choose another path, such as {Default}"
+            ? $"{Quoted.From(path)} is already used by another page; choose another path, such as {Default}"
             : "";
     }
 }

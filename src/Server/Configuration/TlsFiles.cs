@@ -30,7 +30,7 @@ internal static class TlsFiles
         if (tls.CertFile is null != tls.KeyFile is null)
         {
             var (given, other) = tls.KeyFile is null ? ("cert_file", "key_file") : ("key_file", "cert_file");
-            Refuse(given, $"stands alone; add the {other} that belongs to it");
+            Refuse(given, $"is incomplete; add the {other} that belongs to it");
         }
         if (tls.KeyFile is { } file)
         {

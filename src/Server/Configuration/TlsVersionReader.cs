@@ -31,7 +31,7 @@ internal static class TlsVersionReader
         }
         else if (min < 2)
         {
-            tls.Warning("min_version", $"{Names[min]} stands for TLS12: TLS before 1.2 is broken, and not offered");
+            tls.Warning("min_version", $"{Names[min]} is treated as TLS12: TLS before 1.2 is broken, and not offered");
         }
         return (min <= 2 && max >= 2 ? SslProtocols.Tls12 : 0) | (max >= 3 ? SslProtocols.Tls13 : 0);
     }

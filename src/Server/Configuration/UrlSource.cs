@@ -70,7 +70,7 @@ internal sealed record UrlSource(ImmutableArray<FlagValue> Urls, string MachineN
             0,
             Urls.Length > 1
                 ? $"{name.Origin} names one member, but there are {Urls.Length} URLs; give names in a file"
-                : $"{name.Origin} names one member, and a DNS name stands for several; remove it"
+                : $"{name.Origin} names one member, and a DNS name can resolve to several; remove it"
         );
         return null;
     }

@@ -11,7 +11,7 @@ internal static class WebConfigReader
     private const int SlowCost = 15;
 
     private const string NoAuthWarning =
-        "no password is asked for; name users under basic_auth_users unless that is meant";
+        "authentication is disabled; list users under basic_auth_users unless that is meant";
 
     /// <summary>The headers that the exporter-toolkit allows, with their allowed values. An empty list allows any
     /// value.</summary>
@@ -92,7 +92,7 @@ internal static class WebConfigReader
             }
             else if (!value.All(letter => letter is >= ' ' and <= '~'))
             {
-                section.Error(name, "holds a character that no header can");
+                section.Error(name, "contains a character that is invalid in a header");
             }
             headers.Add(new(name, value));
         }
@@ -112,7 +112,7 @@ internal static class WebConfigReader
             _ = section.Has("burst");
             return null;
         }
-        const string Hint = "is not a number from 1 to 1000000; with less than 1 nothing would be answered";
+        const string Hint = "is not a number from 1 to 1000000; a lower value would reject every request";
         return new(interval, section.Number("burst", 1, 1_000_000, Hint) ?? 1);
     }
 
@@ -137,7 +137,7 @@ internal static class WebConfigReader
         var names = section.TakeKeys().ToList();
         if (names.Count == 0)
         {
-            top.Warning("basic_auth_users", $"names nobody: {NoAuthWarning}");
+            top.Warning("basic_auth_users", $"lists no users: {NoAuthWarning}");
         }
         foreach (var name in names)
         {

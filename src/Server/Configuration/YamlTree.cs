@@ -227,7 +227,7 @@ internal static partial class YamlSyntax
         if (PasteArtifact.Match(text) is { Success: true } mark)
         {
             return mark.Value[0] == '`'
-                ? (GetLine(mark, text), "has a fence of Markdown (```); delete that line")
+                ? (GetLine(mark, text), "has a Markdown code fence (```); delete that line")
                 : (
                     GetLine(mark, text),
                     $"has {mark.Value} (U+{(int)mark.Value[0]:X4}), which only looks like the sign that YAML needs; type it "

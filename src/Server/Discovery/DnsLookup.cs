@@ -64,7 +64,7 @@ internal sealed class DnsLookup(
                     return CreateAnswer(name, source, hosts) with { Name = name };
                 }
                 var kind = source.Port is null ? "SRV records" : "addresses";
-                var reason = code == DnsHeaderResponseCode.NotExistentDomain ? "no such name" : "none of that kind";
+                var reason = code == DnsHeaderResponseCode.NotExistentDomain ? "no such name" : "no records of that type";
                 failure = DnsAnswer.FromFailure($"{Printable(name)} has no {kind} ({reason})");
             }
             // Fall back to the system resolver only if no DNS servers are configured.
@@ -208,12 +208,12 @@ internal sealed class DnsLookup(
     private static string Describe(Exception e) =>
         e switch
         {
-            DnsResponseException { Code: DnsResponseCode.ConnectionTimeout } => "no DNS server answers in time",
+            DnsResponseException { Code: DnsResponseCode.ConnectionTimeout } => "the DNS query timed out",
             DnsResponseException { InnerException: SocketException socket } =>
                 $"no DNS server answers: {socket.Message}",
             DnsResponseException failed => $"the DNS server fails: {failed.Code}",
             SocketException socket => $"no DNS server answers: {socket.Message}",
-            OperationCanceledException => "no DNS server answers in time",
+            OperationCanceledException => "the DNS query timed out",
             _ => $"the DNS server's answer cannot be read: {e.GetType().Name}",
         };
 

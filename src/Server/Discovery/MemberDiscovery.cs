@@ -188,12 +188,12 @@ internal sealed class MemberDiscovery(ResolveMembers resolve, Func<Task> onChang
             if (name.Failure != answer.Failure)
             {
                 log.Warning(
-                    "{Source:l} does not resolve: {Failure:l}; {Kept:l}, and it is asked again every {Every} s",
+                    "{Source:l} does not resolve: {Failure:l}; {Kept:l}, retrying every {Every} s",
                     $"{source}",
                     answer.Failure,
                     name.Members.IsEmpty
-                        ? "none of its members is known, and they are shown as one that is down"
-                        : $"the members that it stood for stay: {Names(name.Members)}",
+                        ? "its members are unknown and are shown as a single member that is down"
+                        : $"its previous members are kept: {Names(name.Members)}",
                     (int)Interval.TotalSeconds
                 );
             }

@@ -73,7 +73,7 @@ internal static class MemberExpansion
             }
             catch (OperationCanceledException) when (!ct.IsCancellationRequested)
             {
-                return DnsAnswer.FromFailure("no DNS server answers in time");
+                return DnsAnswer.FromFailure("the DNS query timed out");
             }
         }
     }

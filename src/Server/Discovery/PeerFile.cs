@@ -42,7 +42,7 @@ internal sealed class PeerFile(StorageDirectory storage)
         }
         catch (JsonException e)
         {
-            storage.SetAside(Name, $"{e.Message.TrimEnd('.')}; the leader is asked for the members");
+            storage.SetAside(Name, $"{e.Message.TrimEnd('.')}; the members are rediscovered from the leader");
             return null;
         }
     }

@@ -22,16 +22,16 @@ internal sealed class ActiveConfig : IAsyncDisposable
     private readonly List<FileWatcher> _watchers = [];
     private readonly Source _settings = new(
         "reloaded",
-        "configuration not reloaded, the previous one stays in force; fix the errors above and send SIGHUP again"
+        "configuration not reloaded, the previous one stays active; fix the errors above and send SIGHUP again"
     );
     private readonly Source _files = new(
         "reloaded",
-        "a file that the configuration names has changed and cannot be used, the previous content stays in force; fix "
+        "a file that the configuration references has changed and cannot be used, the previous content stays active; fix "
             + "the errors above, and it is read again within 10 s"
     );
     private readonly Source _web = new(
         "read the web configuration again",
-        "web configuration not reloaded, the previous one stays in force; fix the errors above, and it is read again "
+        "web configuration not reloaded, the previous one stays active; fix the errors above, and it is read again "
             + "within 10 s"
     );
     private bool _disposed;
@@ -257,7 +257,7 @@ internal sealed class ActiveConfig : IAsyncDisposable
         var done =
             isFullReload ? "configuration reloaded: "
             : change.IsEmpty && more.Length == 0 && wereFilesValid ? ""
-            : "files that the configuration names read again: ";
+            : "referenced files reloaded: ";
         return new(result.Warnings, []) { SuccessMessage = done.Length > 0 ? $"{done}{change}{more}" : "" };
     }
 
@@ -332,7 +332,7 @@ internal sealed class ActiveConfig : IAsyncDisposable
             return new(read.Warnings, [$"{file}: {error}"]);
         }
         access.Apply(config);
-        return new(read.Warnings, []) { SuccessMessage = "web configuration read again" };
+        return new(read.Warnings, []) { SuccessMessage = "web configuration reloaded" };
     }
 
     /// <param name="What">The reload action for log messages, in the past tense.</param>

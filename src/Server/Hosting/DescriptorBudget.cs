@@ -55,7 +55,7 @@ internal static partial class DescriptorBudget
                 + $"{(CountSchedulers(config) > 0 ? $"{PerScheduler} for each scheduler, " : "")}"
                 + $"{ForProcess} of its own, {MinScrapes} for scrapes), and this process may open {max}: raise the "
                 + $"limit (LimitNOFILE={need} in a systemd unit, --ulimit nofile={need} of a container, ulimit -n "
-                + $"{need} in a shell), or share the clusters out over more exporters"
+                + $"{need} in a shell), or distribute the clusters across more exporters"
         );
     }
 

@@ -112,7 +112,7 @@ internal sealed class RunningExporter : IAsyncDisposable
             .. _storage?.Problems.Values.Select(reason => ("storage", reason)) ?? [],
             .. Registry.FindProblems(),
             .. _time.IsOverloaded
-                ? [("overload", "Its timers run late, so it reports timeouts late: give it more CPU")]
+                ? [("overload", "The exporter's timers run late, which delays its timeouts: give it more CPU")]
                 : Array.Empty<(string, string)>(),
         ];
 

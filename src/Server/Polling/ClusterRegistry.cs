@@ -186,7 +186,7 @@ internal sealed class ClusterRegistry(
     {
         log.ForContext("cluster", last.Snapshot.Cluster)
             .Warning(
-                "no longer watched, by the new configuration, with {Findings:l}; their alerts resolve, and nothing of "
+                "removed from the configuration while alerting with {Findings:l}; their alerts resolve, and nothing of "
                     + "it is known to be fixed",
                 string.Join(", ", last.Alerts.Select(alert => alert.Name).Distinct(StringComparer.Ordinal))
             );

@@ -86,14 +86,14 @@ internal static class ExporterSeries
             "clustermgr_exporter_cluster_retired",
             "cluster",
             "1 for a cluster that was taken out of the configuration on purpose.",
-            "One for each name in retired_clusters: no alert says that nobody watches it.",
+            "One for each name in retired_clusters: no alert reports it as unmonitored.",
             reading => reading.Config.Retired.Select(cluster => new Line(true, cluster))
         ),
         Many(
             "clustermgr_exporter_cluster_unwatched_timestamp_seconds",
             "cluster",
             "Unix time at which a reload removed a cluster that had alerts.",
-            "Its alerts ended then, although perhaps nothing was fixed. Present for a day, or until the cluster is "
+            "Its alerts resolved then, although perhaps nothing was fixed. Present for a day, or until the cluster is "
                 + "polled again.",
             reading =>
                 reading.Config.Unwatched.Select(removed => new Line(SampleValue.Time(removed.Value), removed.Key))
@@ -148,7 +148,7 @@ internal static class ExporterSeries
         Many(
             "clustermgr_exporter_notifications_dropped_total",
             "alertmanager",
-            "Alerts that an Alertmanager refused for good.",
+            "Alerts that an Alertmanager rejected permanently.",
             "Absent until it first occurs.",
             reading => reading.Alerting.Dropped.Select(dropped => new Line(dropped.Value, dropped.Key))
         ),

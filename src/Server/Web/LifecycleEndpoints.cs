@@ -49,12 +49,12 @@ internal sealed class LifecycleEndpoints(ServerOptions options, ClusterRegistry 
             !options.EnableLifecycle
                 ? (
                     StatusCodes.Status403Forbidden,
-                    "reloading by a request is not enabled; serve with --web.enable-lifecycle, or send SIGHUP\n"
+                    "reloading over HTTP is not enabled; serve with --web.enable-lifecycle, or send SIGHUP\n"
                 )
             : await reload() ? (StatusCodes.Status200OK, "")
             : (
                 StatusCodes.Status500InternalServerError,
-                "not reloaded, or only in part: the previous content of what is invalid stays in force; "
+                "reload failed, fully or in part: invalid files keep their previous content; "
                     + "see the log, or run --config.check\n"
             );
         await PlainText.WriteAsync(context, status, text);

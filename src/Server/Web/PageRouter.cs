@@ -133,7 +133,7 @@ internal sealed class PageRouter
             }
             const int status = StatusCodes.Status405MethodNotAllowed;
             return context.Request.Path.Value!.StartsWith(PagePaths.Api, StringComparison.Ordinal)
-                ? ApiDocument.WriteErrorAsync(context, status, "this is read with GET or HEAD")
-                : PlainText.WriteAsync(context, status, "this page is read with GET or HEAD\n");
+                ? ApiDocument.WriteErrorAsync(context, status, "only GET and HEAD are allowed")
+                : PlainText.WriteAsync(context, status, "only GET and HEAD are allowed\n");
         };
 }

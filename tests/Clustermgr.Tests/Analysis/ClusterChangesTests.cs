@@ -36,7 +36,7 @@ public sealed class ClusterChangesTests
             );
 
         Assert.Equal(
-            ["member c: its answer to /stat has an unknown field, raft_status.new"],
+            ["member c: its /stat response has an unknown field, raft_status.new"],
             DescribeChanges(Healthy(), odd)
         );
         Assert.Equal([], DescribeChanges(odd, odd.Says(0, Leader(1, 5, [1, 2, 3]))));

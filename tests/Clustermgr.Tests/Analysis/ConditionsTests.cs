@@ -52,7 +52,7 @@ public sealed class ConditionsTests
 
         AssertHolds(
             blind,
-            "cluster_blind: No member answers its exporter: all are down, or the exporter cannot reach them.",
+            "cluster_blind: No member responds: all are down, or the exporter cannot reach them.",
             "member_down: a does not answer: as seen.",
             "member_down: b does not answer: as seen.",
             "member_down: c does not answer: as seen."
@@ -78,7 +78,7 @@ public sealed class ConditionsTests
 
         Assert.Equal("Every member refuses the exporter's secret.", GetText(refused.Fails(1, Outcome.Auth)));
         Assert.Equal(
-            "No member answers its exporter: all are down, or the exporter cannot reach them.",
+            "No member responds: all are down, or the exporter cannot reach them.",
             GetText(refused.Fails(1, Outcome.Refused))
         );
 
@@ -178,8 +178,8 @@ public sealed class ConditionsTests
     public void NoLeaderHoldsWhenTheReportedLeaderIsDown() =>
         AssertHolds(
             Down(0),
-            $"no_leader: a is not responding. b names a leader that does not answer. "
-                + $"c names a leader that does not answer. {Lost}",
+            $"no_leader: a is not responding. b reports a leader that is not responding. "
+                + $"c reports a leader that is not responding. {Lost}",
             "member_down: a does not answer: as seen."
         );
 
@@ -188,9 +188,9 @@ public sealed class ConditionsTests
     public void NoLeaderTextMentionsWorkingQuorumReadsWhenTheLeaderIsUnreachable() =>
         AssertHolds(
             Down(0).ApplyQuorum(true),
-            "no_leader: a is not responding. b names a leader that does not answer. "
-                + "c names a leader that does not answer. "
-                + "Reads reach a quorum all the same: a leader works, and only its answers are missing here.",
+            "no_leader: a is not responding. b reports a leader that is not responding. "
+                + "c reports a leader that is not responding. "
+                + "Quorum reads still succeed: the leader works, but does not respond to this exporter.",
             "member_down: a does not answer: as seen."
         );
 
@@ -303,7 +303,7 @@ public sealed class ConditionsTests
         AssertHolds(
             snapshot,
             "no_quorum_margin: 2 of 3 voters are in the quorum: no fault tolerance. Node 3 (c:10110) is not responding.",
-            "voter_mismatch: The leader lists 3 voters, and 2 members are watched. Without all voters the quorum cannot be "
+            "voter_mismatch: The leader lists 3 voters, and 2 members are polled. Without all voters the quorum cannot be "
                 + "evaluated.",
             "peer_not_replicating: Node 3 (c:10110): the leader gets no response from it."
         );
@@ -311,7 +311,7 @@ public sealed class ConditionsTests
 
     /// <summary>The alert rules combine the views of all sidecars.</summary>
     [Theory]
-    [InlineData(0, $"no_leader: b knows no leader. {Lost}", "member_isolated: b answers but knows no leader.")]
+    [InlineData(0, $"no_leader: b knows no leader. {Lost}", "member_isolated: b responds but reports no leader.")]
     [InlineData(1)]
     public void FollowerSidecarReportsOnlyTheViewOfItsOwnMember(int leader, params string[] expected) =>
         AssertHolds(Of(Rules with { Sidecar = true }, "b").Says(0, Follower(2, 5, (ulong)leader)), expected);
@@ -320,7 +320,7 @@ public sealed class ConditionsTests
     public void FollowerWithoutALeaderIsIsolatedWhileAnotherMemberLeads() =>
         AssertHolds(
             Healthy().Says(2, Follower(3, 5, 0)),
-            "member_isolated: c is partitioned from a, which leads. Clients that ask it do not write."
+            "member_isolated: c is partitioned from a, which leads. Clients that query it cannot write."
         );
 
     [Fact]
@@ -336,7 +336,7 @@ public sealed class ConditionsTests
         AssertHolds(
             Healthy().Says(0, Leader(1, 5, [1, 2])),
             "no_quorum_margin: Only two of 3 members vote, and both are needed. Add a voter.",
-            "voter_mismatch: c is watched, and is no member of this cluster any more."
+            "voter_mismatch: c is polled, but is no longer a member of this cluster."
         );
 
     [Fact]

@@ -81,7 +81,7 @@ public sealed class HandicapTests
             .Says(2, Follower(3, 5, 1));
 
         Assert.Equal(
-            "Node 4 (d:10110): node 3 answers at d:9998, the address of node 4. Correct nodeId in its file.",
+            "Node 4 (d:10110): node 3 answers at d:9998, the address of node 4. Correct nodeId in its configuration file.",
             ClusterAnalysis
                 .FromSnapshot(snapshot)
                 .Conditions.Single(condition => condition.Kind == ConditionKind.PeerNotReplicating)
@@ -90,7 +90,7 @@ public sealed class HandicapTests
     }
 
     [Theory]
-    [InlineData(9, 0, "has other metadata than the leader")]
+    [InlineData(9, 0, "has metadata that differs from the leader's")]
     [InlineData(10, 0, null)]
     [InlineData(9, 1_000_000, null)] // the follower lags, and has not applied the newest volumes yet
     public void MemberWithADifferentVolumeCountIsUnfitToLead(long volumes, int behind, string? expected)

@@ -40,12 +40,12 @@ public sealed class AuthTokenTests : ClientTestBase
 
         Is(
             Outcome.Auth,
-            "HTTP 403: the member refuses the token; the secret of its auth section is a different one",
+            "HTTP 403: the member rejects the token; the secret does not match its auth section",
             await Bounded(Client(server.Url, "othersecret").GetSwitchAsync(key, Ct))
         );
         Is(
             Outcome.Auth,
-            "HTTP 403: the member asks for a token; configure the secret of its auth section",
+            "HTTP 403: the member requires a token; configure the secret of its auth section",
             await Bounded(Client(server.Url).GetSwitchAsync(key, Ct))
         );
     }

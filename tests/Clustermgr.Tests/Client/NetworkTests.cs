@@ -123,9 +123,9 @@ public sealed class NetworkTests : ClientTestBase
 
     [Theory]
     [InlineData("http", "right", "")]
-    [InlineData("http", "wrong", "HTTP 407: the proxy asks for a login, or refuses it; check proxy_auth")]
-    [InlineData("http", null, "HTTP 407: the proxy asks for a login, or refuses it; check proxy_auth")]
-    [InlineData("https", "wrong", "HTTP 407: the proxy asks for a login, or refuses it; check proxy_auth")]
+    [InlineData("http", "wrong", "HTTP 407: the proxy requires credentials, or rejects them; check proxy_auth")]
+    [InlineData("http", null, "HTTP 407: the proxy requires credentials, or rejects them; check proxy_auth")]
+    [InlineData("https", "wrong", "HTTP 407: the proxy requires credentials, or rejects them; check proxy_auth")]
     public async Task ProxyCredentialsAreSentAndA407IsAttributedToTheProxy(
         string scheme,
         string? password,

@@ -41,7 +41,7 @@ public sealed class OutcomeTests : ClientTestBase
     [InlineData(
         502,
         "<html>",
-        "HTTP 502, an HTML page: a proxy answers in the member's place; check what is behind it, or give "
+        "HTTP 502, an HTML page: a proxy responded instead of the member; check its backend, or give "
             + "the member's own URL"
     )]
     [InlineData(500, """{"error":"It ends. Twice.."}""", "HTTP 500: It ends. Twice")]

@@ -49,7 +49,7 @@ public sealed class ListTests : ClientTestBase
     [InlineData(404, "", Outcome.HttpError, "HTTP 404, with an empty body")]
     [InlineData(404, "\"Not Found\"", Outcome.HttpError, "HTTP 404: \"Not Found\"")]
     [InlineData(404, "{\"error\":\"no such route\"}", Outcome.HttpError, "HTTP 404: no such route")]
-    [InlineData(200, "\"\"", Outcome.Invalid, "the value is an empty string, which v3.2 answers on errors")]
+    [InlineData(200, "\"\"", Outcome.Invalid, "the value is an empty string, which v3.2 returns on errors")]
     [InlineData(200, "", Outcome.Invalid, "HTTP 200 with an empty body")]
     [InlineData(200, "true", Outcome.Invalid, "the value is not a JSON string")]
     [InlineData(200, "null", Outcome.Invalid, "the value is not a JSON string")]

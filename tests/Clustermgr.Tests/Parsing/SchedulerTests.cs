@@ -65,10 +65,10 @@ public sealed class SchedulerTests : ClientTestBase
     }
 
     [Theory]
-    [InlineData("""{"disk_repair":{},"blobnode":{"disk_repair":{}}}""", "a task comes twice")]
-    [InlineData("""{"raft_status":{}}""", "no task of a scheduler is in it")]
+    [InlineData("""{"disk_repair":{},"blobnode":{"disk_repair":{}}}""", "a task is listed twice")]
+    [InlineData("""{"raft_status":{}}""", "the response contains no scheduler task")]
     [InlineData("""[]""", "the body is not an object")]
-    [InlineData("""{"blobnode":{"blobnode":{"disk_repair":{}}}}""", "no task of a scheduler is in it")]
+    [InlineData("""{"blobnode":{"blobnode":{"disk_repair":{}}}}""", "the response contains no scheduler task")]
     public async Task DuplicateTasksAndNonSchedulerBodiesAreInvalid(string body, string reason)
     {
         var answer = await StatsOfAsync(body);

@@ -156,7 +156,7 @@ public sealed class CanaryTests : IDisposable
             await _canary.TryAsync(Ct);
         }
         Assert.Equal(1100, _cluster.StoredBlobs);
-        Assert.Equal("the proxy cannot store the deletion: Kafka does not answer it", Record.Delete.Last!.Error);
+        Assert.Equal("the proxy cannot queue the deletion: Kafka is not responding", Record.Delete.Last!.Error);
 
         _cluster.SetAccessTrait(AccessTraits.NoKafka, false);
         await _canary.TryAsync(Ct); // a failed deletion is retried only after a minute
@@ -212,7 +212,7 @@ public sealed class CanaryTests : IDisposable
 
         await _canary.TryAsync(Ct);
 
-        Assert.Equal("HTTP 500: Unexpected Error: it takes the cluster for read-only", Tries.Put.Last!.Error);
+        Assert.Equal("HTTP 500: Unexpected Error: it considers the cluster read-only", Tries.Put.Last!.Error);
         Assert.DoesNotContain("do-not-read", $"{_state.Snapshot}", StringComparison.Ordinal);
     }
 

@@ -45,7 +45,7 @@ public sealed class ChangedMeanwhileTests : IDisposable
         var (exit, _, _) = _acted.Run($"member remove --peer=5 --force {Members}");
 
         Assert.Contains(
-            $"send it? [y/N] y\n{Forced}the cluster has changed; send it all the same? [y/N] {second}\n",
+            $"send it? [y/N] y\n{Forced}the cluster has changed; send it anyway? [y/N] {second}\n",
             _acted.Screen,
             StringComparison.Ordinal
         );

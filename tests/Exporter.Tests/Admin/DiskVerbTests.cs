@@ -38,7 +38,7 @@ public sealed class DiskVerbTests
         var (_, oneHost, _) = acted.Run("disk list --host=10.1.0.1");
 
         Assert.Contains(
-            "300 disks; --disks, --idc, --host or --state shows single ones",
+            "300 disks; --disks, --idc, --host or --state shows individual disks",
             hosts,
             StringComparison.Ordinal
         );
@@ -71,7 +71,7 @@ public sealed class DiskVerbTests
 
     [Theory]
     [InlineData("", "no: 10 volumes would lack a unit, and none would lose data or writes; drop it first")]
-    [InlineData("disk 1 broken", "no: its repair has not ended")]
+    [InlineData("disk 1 broken", "no: its repair has not finished")]
     [InlineData("disk 1 dropping", "no: its units are still being moved")]
     [InlineData(
         "disk 5 broken; disk 6 broken; disk 7 broken; disk 8 broken; disk 9 broken; disk 10 broken",
@@ -192,12 +192,12 @@ public sealed class DiskVerbTests
         var (exit, output, _) = acted.Run("disk show 1");
 
         Assert.Equal(ExitCodes.Findings, exit);
-        Assert.Contains("no: volumes still have units on it, and nobody moves them\n", output, default);
+        Assert.Contains("no: volumes still have units on it, and no task is moving them\n", output, default);
     }
 
     [Theory]
     [InlineData("disk show 99", "prod-z0 has no disk 99; disk list shows all\n")]
-    [InlineData("disk show sda", "\"sda\" is no disk; write its id, such as 5\n")]
+    [InlineData("disk show sda", "\"sda\" is not a disk id; write a number, such as 5\n")]
     [InlineData("disk list --state=brokn", "--state is \"brokn\"; did you mean \"broken\"?\n")]
     public void UnknownDiskOrStateFailsWithAHint(string command, string expected)
     {

@@ -163,8 +163,8 @@ public class DiskWriteTests : IDisposable
         "drop 1",
         "disk 1 is not read-only, as clustermgr requires; first run clustermgr-exporter disk readonly on 1 --"
     )]
-    [InlineData("disk 1 dropping", "readonly off 1", "disk 1 is dropping, and that cannot be taken back")]
-    [InlineData("disk 1 dropping", "broken 1", "disk 1 is dropping, and that cannot be taken back")]
+    [InlineData("disk 1 dropping", "readonly off 1", "disk 1 is dropping, which cannot be undone")]
+    [InlineData("disk 1 dropping", "broken 1", "disk 1 is dropping, which cannot be undone")]
     [InlineData("", "broken 1 --node-type=shardnode", "this fits blobnode http://10.1.0.1:8889 and no shardnode")]
     public void InvalidDiskCommandIsRefusedEvenWithForce(string broken, string verb, string why)
     {

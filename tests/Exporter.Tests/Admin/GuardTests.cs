@@ -75,7 +75,7 @@ public sealed class GuardTests
             Peers = [.. analysis.Peers.Select(peer => peer with { LagEntries = null })],
         };
         Assert.Contains(
-            "the leader does not say how far node 2 (2:9998) lags behind: until it has caught up the leader takes no "
+            "the leader does not report how far node 2 (2:9998) lags behind: until it has caught up the leader takes no "
                 + "writes",
             $"{string.Join('|', LeaderGuards.Transfer(analysis, 2).Objections)}",
             StringComparison.Ordinal

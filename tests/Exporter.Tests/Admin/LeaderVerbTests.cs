@@ -102,7 +102,7 @@ public sealed class LeaderVerbTests : IDisposable
     [InlineData(
         "kill 2",
         2,
-        "the leader does not hear node 2 (10.0.0.2:10110), and would accept no writes until it gives up the transfer. "
+        "the leader has no contact with node 2 (10.0.0.2:10110), and would accept no writes until it gives up the transfer. "
             + "After an election this can last 10 s"
     )]
     public void ImpossibleTransferIsRefusedEvenWithForce(string broken, ulong target, string why)
@@ -159,7 +159,7 @@ public sealed class LeaderVerbTests : IDisposable
         Assert.Equal(
             (
                 AdminResult.Refused,
-                "refused: node 2 (10.0.0.2:10110) is none of the members that answer; perhaps it is 10.0.0.2:9998: "
+                "refused: node 2 (10.0.0.2:10110) is not among the responding members; it may be 10.0.0.2:9998: "
                     + "HTTP 403: the member asks for a token; "
                     + "configure the secret of its auth section; --force sends it\n"
             ),
@@ -235,7 +235,7 @@ public sealed class LeaderVerbTests : IDisposable
 
         Assert.Equal(AdminResult.Refused, exit);
         Assert.StartsWith(
-            "refused: node 2 (10.0.0.2:10110) is none of the members that answer; perhaps it is 10.0.0.2:9998: answered "
+            "refused: node 2 (10.0.0.2:10110) is not among the responding members; it may be 10.0.0.2:9998: answered "
                 + "with the body of 10.0.0.1:9998 (node_id 1)",
             error,
             StringComparison.Ordinal

@@ -153,7 +153,7 @@ public sealed class MemberVerbTests : IDisposable
     [Theory]
     [InlineData(
         "--peer=2 --host=10.0.0.4:10110 --node-host=10.0.0.4:9998",
-        "node 2 (10.0.0.2:9998) is listed already; take an id that no member ever had"
+        "node 2 (10.0.0.2:9998) is listed already; use an ID that no member ever had"
     )]
     [InlineData(
         "--peer=5 --host=10.0.0.4:10110 --node-host=10.0.0.4:9998",
@@ -166,7 +166,7 @@ public sealed class MemberVerbTests : IDisposable
     )]
     [InlineData(
         "--peer=4 --host=10.0.0.4:9998 --node-host=10.0.0.3:10110",
-        "10.0.0.3:10110 is the raft address of node 3 (10.0.0.3:9998); --node-host is the HTTP side"
+        "10.0.0.3:10110 is the raft address of node 3 (10.0.0.3:9998); --node-host is the HTTP address"
     )]
     public void MemberAddRefusesADuplicateIdOrRaftAddressEvenWithForce(string member, string why)
     {
@@ -275,7 +275,7 @@ public sealed class MemberVerbTests : IDisposable
     )]
     [InlineData(
         "--peer=4 --host=a:1 --node-host=a:1",
-        "--host and --node-host are one address; the first is raft's, the second HTTP's\n"
+        "--host and --node-host must differ: the first is for raft, the second for HTTP\n"
     )]
     public void MemberAddRejectsMissingOrMalformedFlags(string member, string why) =>
         Assert.Equal((AdminResult.CannotTell, "", why), _acted.Run($"member add {member} --yes"));

@@ -86,7 +86,7 @@ public sealed class TaskVerbTests : IDisposable
         "task disable balance -o json",
         AdminResult.CannotTell,
         "cannotTell",
-        "--output=json never asks; give --yes or --dry-run with it"
+        "--output=json disables the confirmation prompt; give --yes or --dry-run with it"
     )]
     [InlineData("task disable balance --dry-run -o json", AdminResult.Done, "planned", null)]
     [InlineData("task enable balance --dry-run -o json", AdminResult.Done, "unchanged", null)]
@@ -312,7 +312,7 @@ public sealed class TaskVerbTests : IDisposable
     {
         _acted.Break("kill 2; kill 3");
         Assert.Contains(
-            "(908: a linearizable read reached no quorum); bring members back first\n",
+            "(908: a linearizable read reached no quorum); restore the failed members first\n",
             _acted.Run($"task disable balance --yes {Members} --clustermgr.timeout=12s").Error,
             StringComparison.Ordinal
         );

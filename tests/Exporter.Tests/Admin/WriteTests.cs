@@ -123,7 +123,7 @@ public sealed class WriteTests
         503,
         "<html>",
         nameof(WriteOutcome.Unknown),
-        "HTTP 503, an HTML page: a proxy answers in the member's place; check what is behind it, or give the "
+        "HTTP 503, an HTML page: a proxy responded instead of the member; check its backend, or give the "
             + "member's own URL"
     )]
     [InlineData(400, "echoed s3cr3t-of-the-cluster", nameof(WriteOutcome.Refused), "HTTP 400: echoed (secret)")]
@@ -149,12 +149,12 @@ public sealed class WriteTests
     [InlineData(
         "another",
         nameof(WriteOutcome.Refused),
-        "HTTP 403: the member refuses the token; the secret of its auth section is a different one"
+        "HTTP 403: the member rejects the token; the secret does not match its auth section"
     )]
     [InlineData(
         null,
         nameof(WriteOutcome.Refused),
-        "HTTP 403: the member asks for a token; configure the secret of its auth section"
+        "HTTP 403: the member requires a token; configure the secret of its auth section"
     )]
     public async Task WriteIsAcceptedOnlyWithTheCorrectSecret(string? secret, string outcome, string sentence)
     {
@@ -244,7 +244,7 @@ public sealed class WriteTests
         );
         await Wait.UntilAsync(() => cluster.Simulated.WritesReceived > 0);
         await stop.CancelAsync();
-        Assert.Equal(new WriteReply(WriteOutcome.Unknown, "stopped while it waited for the answer"), await sending);
+        Assert.Equal(new WriteReply(WriteOutcome.Unknown, "interrupted while waiting for the response"), await sending);
     }
 
     /// <summary>The transport never gets a connection, and ignores cancellation.</summary>

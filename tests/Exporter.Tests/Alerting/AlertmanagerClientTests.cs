@@ -16,7 +16,7 @@ public sealed class AlertmanagerClientTests
     [InlineData(
         401,
         "pass:word",
-        "HTTP 401: it refuses the login; check basic_auth, authorization or http_headers",
+        "HTTP 401: authentication failed; check basic_auth, authorization or http_headers",
         true
     )]
     public async Task DeliveryErrorQuotesTheResponseWithCredentialsRedacted(
@@ -48,7 +48,7 @@ public sealed class AlertmanagerClientTests
         Assert.Equal(
             new AlertDelivery(
                 Outcome.Invalid,
-                "it answers with an HTML page, such as a login page; check the URL",
+                "the response is an HTML page, such as a login page; check the URL",
                 IsRetriable: true
             ),
             delivery
@@ -122,7 +122,7 @@ public sealed class AlertmanagerClientTests
 
         var (answer, _) = await client.GetRealAlertsAsync("c", Ct);
 
-        Assert.Equal("it does not answer as an Alertmanager with the API v2 does", answer.Detail);
+        Assert.Equal("the response is not from the Alertmanager API v2", answer.Detail);
     }
 
     private AlertmanagerClient Create(Uri url) =>

@@ -50,7 +50,7 @@ public sealed class AlertmanagerSenderTests
             warning,
             StringComparison.Ordinal
         );
-        Assert.EndsWith("; tried again until they do", warning, StringComparison.Ordinal);
+        Assert.EndsWith("; retrying until delivery succeeds", warning, StringComparison.Ordinal);
         failing = false;
         await EvaluateUntilAsync(sender, () => Counts.GetValueOrDefault("ok") == 1, Message("a", "newer"));
         Assert.Contains("newer", _bodies.Last(), StringComparison.Ordinal);
@@ -79,7 +79,7 @@ public sealed class AlertmanagerSenderTests
         Evaluate(sender, Message("bad"));
         await Wait.UntilAsync(() => Counts.GetValueOrDefault("dropped") == 1);
         Assert.Equal(
-            $"Warning: alerts do not reach {sender.Name}: HTTP 400; it may keep the valid ones; all that still fire are sent again in a minute",
+            $"Warning: alerts do not reach {sender.Name}: HTTP 400; valid alerts may have been accepted; firing alerts are resent in a minute",
             Assert.Single(_log.Lines)
         );
         bad = false;

@@ -16,7 +16,7 @@ public sealed class CustomRulesTests : IDisposable
         """;
 
     private const string Mixed =
-        "its result has no label cluster, or depends on several clusters, and each is evaluated by itself";
+        "its result has no label cluster, or depends on several clusters, but clusters are evaluated separately";
 
     private readonly TempFolder _folder = new();
 
@@ -40,7 +40,7 @@ public sealed class CustomRulesTests : IDisposable
     [InlineData("clustermgr_up / on (cluster) group_left () sum(clustermgr_up)", Mixed)]
     [InlineData(
         "clustermgr_up{member=~'\\\\d+'} == 0",
-        "the pattern \\d+ may mean something else here than in Prometheus"
+        "the pattern \\d+ uses syntax that the exporter does not support"
     )]
     [InlineData("predict_linear(clustermgr_up[1h], 60) < 0", "the function predict_linear is not known here")]
     public void UnsupportedRuleIsSkippedWithAWarningAndOthersAreKept(string expression, string reason)

@@ -45,16 +45,16 @@ public sealed class DirectRulesTests
 
     [Theory]
     [InlineData("histogram_quantile(0.9, up)", "the function histogram_quantile is not known here")]
-    [InlineData("up * on (a) group_left (b) down", "group_left with labels is not known here")]
+    [InlineData("up * on (a) group_left (b) down", "group_left with labels is not supported by the exporter")]
     [InlineData("sum(up", ") is expected before the end")]
-    [InlineData("up ==", "the end is not expected where it stands")]
+    [InlineData("up ==", "the end is unexpected here")]
     [InlineData("rate(up[5])", "a duration is expected")]
-    [InlineData("up{a=\"b}", "a text in quotes does not end")]
+    [InlineData("up{a=\"b}", "unterminated quoted string")]
     [InlineData("label_replace(up, \"a\", \"$1\", \"b\", \"\\\\d\")", "the pattern \\d may mean something else")]
-    [InlineData("up[5m]", "[ is not expected where it stands")]
-    [InlineData("up @ 5", "@ has no place in an expression")]
+    [InlineData("up[5m]", "[ is unexpected here")]
+    [InlineData("up @ 5", "@ is not valid in an expression")]
     [InlineData("up == 0 and 1", "and needs series on both sides, not a number")]
-    [InlineData("1 < 2", "< between numbers needs bool behind it")]
+    [InlineData("1 < 2", "< between scalars needs the bool modifier")]
     public void PromQlParserRejectsUnsupportedOrInvalidSyntaxWithAReason(string expression, string expected)
     {
         var error = Assert.Throws<FormatException>(() => PromQlParser.Parse(expression));
@@ -91,7 +91,7 @@ public sealed class DirectRulesTests
 
     [Theory]
     [InlineData("{{ if eq $value 1.0 }}a", "{{ if eq $value 1.0 }} is not ended")]
-    [InlineData("{{ end }}", "{{ end }} ends nothing")]
+    [InlineData("{{ end }}", "{{ end }} has no matching if, with or range")]
     [InlineData("{{ $value ", "{{ is not closed")]
     [InlineData("{{ $value | }}", "{{ $value | }} has an empty command")]
     public void TemplateParserRejectsInvalidSyntax(string text, string expected) =>

@@ -55,7 +55,7 @@ public sealed class RelabelingTests : IDisposable
         "alert_relabel_configs[0].action is \"hashmod\"; write one of replace"
     )]
     [InlineData("{ regex: a }", "alert_relabel_configs[0] has no target_label, which replace needs")]
-    [InlineData("{ regex: '(', action: drop }", "alert_relabel_configs[0].regex: ( is not a pattern")]
+    [InlineData("{ regex: '(', action: drop }", "alert_relabel_configs[0].regex: ( is not a valid regular expression")]
     [InlineData(
         "{ regex: '\\d', action: drop }",
         "alert_relabel_configs[0].regex: the pattern \\d may mean something else"

@@ -55,9 +55,9 @@ public sealed class RuleMonitorTests : IDisposable
         _isFree.Reset();
         try
         {
-            await AdvanceUntilAsync(() => telemetry.Alerting.Failure == "none has ended for 3 min");
+            await AdvanceUntilAsync(() => telemetry.Alerting.Failure == "no evaluation has completed for 3 min");
             await AdvanceUntilAsync(() =>
-                _log.Lines[^1].Contains("alerts are not evaluated any more", StringComparison.Ordinal)
+                _log.Lines[^1].Contains("alert evaluation is stalled", StringComparison.Ordinal)
             );
             var before = receiver.Connections;
             _time.Advance(TimeSpan.FromMinutes(10));

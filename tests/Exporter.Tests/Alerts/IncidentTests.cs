@@ -166,7 +166,7 @@ public sealed class IncidentTests
     {
         var firings = Matrix.Timeline(Incidents.Named("all-proxies-die-and-the-exporter-restarts")).Firings;
 
-        Assert.Equal(3, firings.Length);
+        Assert.Equal(4, firings.Length);
         Assert.All(
             firings,
             firing => Assert.True(firing.From.TotalMinutes < 5 && firing.To >= TimeSpan.FromMinutes(8))

@@ -72,7 +72,7 @@ public sealed class ClusterFlagsTests : IDisposable
         var loaded = Load([$"--config.file={file}"]);
         Assert.Null(loaded.Config);
         Assert.Equal(3, loaded.Errors.Length);
-        Assert.Equal($"{file} cannot be used; nothing was asked", loaded.Errors[2]);
+        Assert.Equal($"{file} cannot be used; no request was sent", loaded.Errors[2]);
     }
 
     [Fact]

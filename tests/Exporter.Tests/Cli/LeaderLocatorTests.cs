@@ -101,7 +101,7 @@ public sealed class LeaderLocatorTests
         Assert.Equal("10.0.0.2:9998", Assert.Single(report.Analysis.Snapshot.Members).Name);
         Assert.Equal(
             [
-                $"the leader, named as 10.0.0.1:9998, was asked too and does not answer from here ({seen}): what "
+                $"the leader, named as 10.0.0.1:9998, was also queried and is not responding to this host ({seen}): what "
                     + $"only it knows is missing",
             ],
             report.Notes
@@ -125,7 +125,7 @@ public sealed class LeaderLocatorTests
         "x@evil:1/\\u001b[2J",
         "the leader (node 1) is not asked: its address \"x@evil:1/\\\\u001b[2J\" is none"
     )]
-    [InlineData("b:9998", "the leader (node 1) is not asked: it is named by the address of the member that was asked")]
+    [InlineData("b:9998", "the leader (node 1) is not asked: its address is that of the member that was queried")]
     public void InvalidLeaderAddressIsNotContactedAndTheReasonIsShown(string named, string note)
     {
         var members = _fixture.Scripted(
@@ -138,7 +138,7 @@ public sealed class LeaderLocatorTests
         );
         var report = Assert.Single(_fixture.Judge(_ => members, PollingFixture.Cluster("prod", "b", sidecar: true)));
         Assert.Equal(
-            [$"{note}; ask the leader by its own address: --clustermgr.url=http://HOST:9998, or list it in the file"],
+            [$"{note}; query the leader at its own address: --clustermgr.url=http://HOST:9998, or list it in the file"],
             report.Notes
         );
         Assert.All(members.Asked, asked => Assert.Equal("b", asked.Member));

@@ -201,7 +201,7 @@ public sealed class StatusScenarioTests
             {
                 Alerts = reported.ForCluster("prod-z0"),
             };
-            Assert.Equal("cannot tell, the exporter refuses more requests for now", report.Verdict.Text);
+            Assert.Equal("cannot tell, the exporter is rate-limiting requests", report.Verdict.Text);
             Assert.Equal(ExitCodes.CannotTell, new ExitRule(Severity.Ticket).GetCode(report));
         }
     }

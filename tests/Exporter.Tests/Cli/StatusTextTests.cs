@@ -46,7 +46,7 @@ public sealed class StatusTextTests
         var nameless = follower with { Reading = follower.Reading! with { LeaderHost = "" } };
         var analysis = ClusterAnalysis.FromSnapshot(snapshot with { Members = [nameless] });
 
-        Assert.Contains(("leader", "node 1, term 7, as a follower names it"), SummaryRows.List(analysis, []));
+        Assert.Contains(("leader", "node 1, term 7, as reported by a follower"), SummaryRows.List(analysis, []));
     }
 
     /// <summary>When all members are down, only the canary can show whether writes work.</summary>

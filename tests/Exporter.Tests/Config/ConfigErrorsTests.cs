@@ -18,7 +18,7 @@ public sealed class ConfigErrorsTests(ConfigFolder folder) : IClassFixture<Confi
     [InlineData("clusters:\n-\tname: a\n\tmembers: []\n", "2: indented by a tab; YAML indents by spaces only")]
     [InlineData(
         "clusters: [{ name: a, members: ['http://a\uFFFD:9998'] }]",
-        "1: clusters[0].members[0] \"http://a\\ufffd:9998\" holds a blank or a character that does not print; write "
+        "1: clusters[0].members[0] \"http://a\\ufffd:9998\" contains whitespace or an unprintable character; write "
             + "http://host:9998"
     )]
     public void EmptyFileTabsAndControlCharactersAreReported(string file, string error) =>
@@ -38,7 +38,7 @@ public sealed class ConfigErrorsTests(ConfigFolder folder) : IClassFixture<Confi
             string.Concat(Enumerable.Range(0, count).Select(i => $"- {{ name: c{i}, members: [http://h{i}:9998] }}\n"));
         Assert.Equal("c9999", folder.Parse($"clusters:\n{List(10_000)}").Config!.Clusters[9999].Name);
         Assert.Equal(
-            ["2: clusters has 10001 entries; one exporter polls at most 10000, share them out among several"],
+            ["2: clusters has 10001 entries; one exporter polls at most 10000, shard them across several exporters"],
             folder.ErrorsOf($"clusters:\n{List(10_001)}")
         );
     }

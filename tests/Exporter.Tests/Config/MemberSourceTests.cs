@@ -27,7 +27,7 @@ public sealed class MemberSourceTests
 
         var named = source with { Settings = new() { ["member"] = new("a", "--clustermgr.member", ByFlag: true) } };
         Assert.Equal(
-            ["--clustermgr.member names one member, and a DNS name stands for several; remove it"],
+            ["--clustermgr.member names one member, and a DNS name can resolve to several; remove it"],
             named.Load(new Dictionary<string, string>()).Errors
         );
     }

@@ -124,7 +124,7 @@ public sealed class ServeFlagsTests
             [
                 "no cluster is named; give --config.file=exporter.yaml for many clusters, "
                     + "--clustermgr.url=http://127.0.0.1:9998 for a sidecar, "
-                    + "or run clustermgr-exporter demo to look around without a cluster",
+                    + "or run clustermgr-exporter demo to try it without a cluster",
             ],
             Read([]).Errors
         );
@@ -203,12 +203,12 @@ public sealed class ServeFlagsTests
             ("CLUSTERMGR_EXPORTER_CLUSTERMGR_CLUSTER", "c")
         );
         Assert.Equal(
-            ["--clustermgr.timeout only goes with --clustermgr.url; in a file it has its own key"],
+            ["--clustermgr.timeout requires --clustermgr.url; in a file, use the corresponding key"],
             result.Errors
         );
         Assert.Equal(
             [
-                "CLUSTERMGR_EXPORTER_CLUSTERMGR_CLUSTER only goes with --clustermgr.url; in a file it has its own key; "
+                "CLUSTERMGR_EXPORTER_CLUSTERMGR_CLUSTER requires --clustermgr.url; in a file, use the corresponding key; "
                     + "it is ignored",
             ],
             result.Warnings
@@ -220,7 +220,7 @@ public sealed class ServeFlagsTests
     {
         var result = Read(["--storage.path=/none/of these"]);
         Assert.Equal(
-            ["--storage.path \"/none/of these\" is not a directory; make it: mkdir -p '/none/of these'"],
+            ["--storage.path \"/none/of these\" is not a directory; create it: mkdir -p '/none/of these'"],
             result.Errors.Where(error => error.StartsWith("--storage", StringComparison.Ordinal))
         );
     }
@@ -250,13 +250,13 @@ public sealed class ServeFlagsTests
 
     [Theory]
     [InlineData("/", "\"/\" is the status page; choose another path, such as /metrics")]
-    [InlineData("/runbooks.md", "\"/runbooks.md\" is where another page is; choose another path, such as /metrics")]
-    [InlineData("/runbooks", "\"/runbooks\" is where another page is; choose another path, such as /metrics")]
+    [InlineData("/runbooks.md", "\"/runbooks.md\" is already used by another page; choose another path, such as /metrics")]
+    [InlineData("/runbooks", "\"/runbooks\" is already used by another page; choose another path, such as /metrics")]
     [InlineData(
         "/api/v1/clusters",
-        "\"/api/v1/clusters\" is where another page is; choose another path, such as " + "/metrics"
+        "\"/api/v1/clusters\" is already used by another page; choose another path, such as " + "/metrics"
     )]
-    [InlineData("/-/ready", "\"/-/ready\" is where another page is; choose another path, such as /metrics")]
+    [InlineData("/-/ready", "\"/-/ready\" is already used by another page; choose another path, such as /metrics")]
     [InlineData("/a?b", "\"/a?b\" is not a path; write letters, digits and - _ . ~ after a slash, such as /metrics")]
     [InlineData("/{a}", "\"/{a}\" is not a path; write letters, digits and - _ . ~ after a slash, such as /metrics")]
     [InlineData("//a", "\"//a\" is not a path; write letters, digits and - _ . ~ after a slash, such as /metrics")]

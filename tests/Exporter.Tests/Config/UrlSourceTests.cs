@@ -122,7 +122,7 @@ public sealed class UrlSourceTests(ConfigFolder folder) : IClassFixture<ConfigFo
                 "--clustermgr.url h:9998 is already given; remove one of the two",
                 "--clustermgr.auth.secret-env: the environment variable CM_ABSENT is not set; set it to the secret, or "
                     + "name a file instead",
-                "--clustermgr.tls.key-file stands alone; add the cert_file that belongs to it",
+                "--clustermgr.tls.key-file is incomplete; add the cert_file that belongs to it",
                 $"--clustermgr.tls.key-file \"{folder.PathOf("not.pem")}\" is not PEM; it must hold -----BEGIN PRIVATE "
                     + "KEY-----",
                 "--clustermgr.tls.server-name \"a b\" is not a host name; write the one in the certificate",

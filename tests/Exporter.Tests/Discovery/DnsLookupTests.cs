@@ -71,7 +71,7 @@ public sealed class DnsLookupTests : IDisposable
     }
 
     [Theory]
-    [InlineData(DnsFault.Silent, "no DNS server answers in time")]
+    [InlineData(DnsFault.Silent, "the DNS query timed out")]
     [InlineData(DnsFault.ServerFailure, "the DNS server fails: ServerFailure")]
     [InlineData(DnsFault.Garbage, "the DNS server's answer cannot be read: *")]
     [InlineData(DnsFault.HalfMessage, "*")]
@@ -105,12 +105,12 @@ public sealed class DnsLookupTests : IDisposable
         _dns.SetServices("zero.test", 60, "cm-1.test:0");
         Assert.Equal("\"none.test\" has no addresses (no such name)", await FailureAsync("dns+http://none.test:9998"));
         Assert.Equal(
-            "\"empty.test\" has no addresses (none of that kind)",
+            "\"empty.test\" has no addresses (no records of that type)",
             await FailureAsync("dns+http://empty.test:1")
         );
         Assert.Equal("\"crowd.test\" stands for more than 64 members", await FailureAsync("dns+http://crowd.test:1"));
         Assert.Equal(
-            "\"empty.test\" has no SRV records (none of that kind)",
+            "\"empty.test\" has no SRV records (no records of that type)",
             await FailureAsync("dns+srv+http://empty.test")
         );
         Assert.EndsWith(
@@ -147,7 +147,7 @@ public sealed class DnsLookupTests : IDisposable
         Assert.Equal("cm.svc.local.", _known);
         _dns.SetAddresses("cm.svc.local", 60); // no pod is ready
         var answer = await ResolveAsync("dns+http://cm:9998", "svc.local", "local");
-        Assert.Equal("\"cm.svc.local\" has no addresses (none of that kind)", answer.Failure);
+        Assert.Equal("\"cm.svc.local\" has no addresses (no records of that type)", answer.Failure);
         Assert.DoesNotContain("A cm.local.", _dns.Asked);
     }
 

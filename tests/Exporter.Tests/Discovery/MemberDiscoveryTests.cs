@@ -64,14 +64,14 @@ public sealed class MemberDiscoveryTests : IAsyncDisposable
     {
         _dns["cm"] = Answer("cm", 1, 2);
         await ExpandAsync("cm");
-        _dns["cm"] = DnsAnswer.FromFailure("no DNS server answers in time");
+        _dns["cm"] = DnsAnswer.FromFailure("the DNS query timed out");
         await Wait.UntilAsync(() => _lookups.Count > 5, () => Advance(30));
         Assert.Equal(1, _discovery.Failing);
         Assert.Equal(["10.0.0.1:9998", "10.0.0.2:9998"], await ExpandAsync("cm"));
         Assert.Equal(
             [
-                "Warning: dns+http://cm:9998 does not resolve: no DNS server answers in time; the members that it stood "
-                    + "for stay: 10.0.0.1:9998, 10.0.0.2:9998, and it is asked again every 30 s",
+                "Warning: dns+http://cm:9998 does not resolve: the DNS query timed out; the members that it stood "
+                    + "for stay: 10.0.0.1:9998, 10.0.0.2:9998, retrying every 30 s",
             ],
             _log.Lines.Where(line => line.StartsWith("Warning", StringComparison.Ordinal))
         );
@@ -108,7 +108,7 @@ public sealed class MemberDiscoveryTests : IAsyncDisposable
     {
         _dns["cm"] = Answer("cm", 1);
         await ExpandAsync("cm");
-        _dns["cm"] = DnsAnswer.FromFailure("no DNS server answers in time");
+        _dns["cm"] = DnsAnswer.FromFailure("the DNS query timed out");
         var config = Config("cm") with { DnsServers = [new(IPAddress.Loopback, 8600)] };
         var expanded = await _discovery.ExpandAsync(config);
         Assert.Equal([new(IPAddress.Loopback, 8600)], _servers);

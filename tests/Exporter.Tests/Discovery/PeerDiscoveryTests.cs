@@ -100,7 +100,7 @@ public sealed class PeerDiscoveryTests : IDisposable
         await RunUntilAsync(registry, analysis => analysis.QuorumMargin < 0 && analysis.ReportedLeader == 0);
 
         var page = Encoding.UTF8.GetString(Samples.Bytes(new MetricsBody(registry.Pages, Samples.NoOwnLines)));
-        Assert.Contains("cm-3:9998 answers but knows no leader.", page, StringComparison.Ordinal);
+        Assert.Contains("cm-3:9998 responds but reports no leader.", page, StringComparison.Ordinal);
         Assert.DoesNotContain("10.0.0.1:9998", page, StringComparison.Ordinal);
         await registry.StopAsync();
     }

@@ -108,7 +108,7 @@ public sealed class ReloadedStateTests
             .WaitAsync(TimeSpan.FromSeconds(20), TestContext.Current.CancellationToken);
         Assert.Equal(["prod"], gone.Unwatched);
         Assert.StartsWith(
-            "Warning: no longer watched, by the new configuration, with ",
+            "Warning: removed from the configuration while alerting with ",
             _polled.Log.Lines[^1],
             StringComparison.Ordinal
         );

@@ -197,9 +197,9 @@ public sealed class SchedulerPollingTests : IDisposable
     [Theory]
     [InlineData("http://127.0.0.1:9800", "the registered schedulers have loopback addresses; list them as schedulers")]
     [InlineData("http://[::1]:9800", "the registered schedulers have loopback addresses; list them as schedulers")]
-    [InlineData("ftp://a:1", "no registered scheduler has an address that can be asked")]
-    [InlineData("http://u:p@10.2.0.1:9800/x", "no registered scheduler has an address that can be asked")]
-    [InlineData("", "no registered scheduler has an address that can be asked")]
+    [InlineData("ftp://a:1", "no registered scheduler has a valid address")]
+    [InlineData("http://u:p@10.2.0.1:9800/x", "no registered scheduler has a valid address")]
+    [InlineData("", "no registered scheduler has a valid address")]
     public void SchedulerWithALoopbackOrInvalidAddressIsNotPolled(string host, string reason)
     {
         using var cluster = new SimulatedCluster(

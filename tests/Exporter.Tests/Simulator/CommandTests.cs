@@ -10,7 +10,7 @@ public sealed class CommandTests
     [InlineData("fill NaN", "GiB a second go from -100000 to 100000")]
     [InlineData("kil 1", "there is no command kil; did you mean kill? help lists all")]
     [InlineData("frobnicate", "there is no command frobnicate; help lists all")]
-    [InlineData("quit", "Ctrl-C ends it")]
+    [InlineData("quit", "Ctrl-C exits")]
     [InlineData("kill 3", "done: member 3")]
     public void SimulatorCommandReturnsAConfirmationOrAHelpfulError(string line, string answer)
     {

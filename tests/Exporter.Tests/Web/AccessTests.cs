@@ -411,17 +411,17 @@ public sealed class AccessTests : IDisposable
         var plain = WebConfig.None;
         var tls = Config("tls_server_config: { cert_file: server.crt, key_file: server.key }");
         Assert.Equal(
-            "TLS cannot be switched on while this runs; restart it",
+            "TLS cannot be enabled at runtime; restart the exporter",
             new AccessGate(plain, false).Validate(tls)
         );
         Assert.Equal(
-            "TLS cannot be switched off while this runs; restart it",
+            "TLS cannot be disabled at runtime; restart the exporter",
             new AccessGate(tls, false).Validate(plain)
         );
         Assert.Equal("", new AccessGate(tls, false).Validate(tls));
         var users = Config($"basic_auth_users: {{ alice: {PasswordHash} }}");
         Assert.Equal(
-            "passwords cannot be switched off while this runs; restart it",
+            "passwords cannot be disabled at runtime; restart the exporter",
             new AccessGate(users, false).Validate(Config(""))
         );
         Assert.Equal("", new AccessGate(plain, false).Validate(users));
@@ -449,7 +449,7 @@ public sealed class AccessTests : IDisposable
         for (var kept = 3; kept < lines.Length - 1; kept++)
         {
             Assert.EndsWith(
-                " cannot be switched off while this runs; restart it",
+                " cannot be disabled at runtime; restart the exporter",
                 gate.Validate(Config(string.Join('\n', lines[..kept]))),
                 StringComparison.Ordinal
             );
@@ -457,9 +457,9 @@ public sealed class AccessTests : IDisposable
         var open = new AccessGate(Config(string.Join('\n', lines[..6])), false);
         Assert.Equal(
             [
-                "the check of client certificates cannot be switched off while this runs; restart it",
-                "client_ca_file cannot be switched off while this runs; restart it",
-                "client_allowed_sans cannot be switched off while this runs; restart it",
+                "the check of client certificates cannot be disabled at runtime; restart the exporter",
+                "client_ca_file cannot be disabled at runtime; restart the exporter",
+                "client_allowed_sans cannot be disabled at runtime; restart the exporter",
                 "",
             ],
             ((int[])[3, 4, 5, 6]).Select(kept => open.Validate(Config(string.Join('\n', lines[..kept]))))

@@ -240,8 +240,8 @@ public sealed class ApiTests
         "no such path; there are /api/v1/clusters, /api/v1/clusters/NAME, /api/v1/events, /api/v1/incidents, /api/v1/alerts and "
             + "/api/v1/openapi.yaml"
     )]
-    [InlineData("POST", Clusters, 405, "this is read with GET or HEAD")]
-    [InlineData("DELETE", Clusters + "/prod", 405, "this is read with GET or HEAD")]
+    [InlineData("POST", Clusters, 405, "only GET and HEAD are allowed")]
+    [InlineData("DELETE", Clusters + "/prod", 405, "only GET and HEAD are allowed")]
     [InlineData("GET", Events + "?cluster=prd", 404, """no cluster "prd" is configured; did you mean "prod"?""")]
     [InlineData("GET", Events + "?limit=0", 400, """limit="0" is not a number from 1 to 1000""")]
     [InlineData("GET", Events + "?limit=1001", 400, """limit="1001" is not a number from 1 to 1000""")]
@@ -251,13 +251,13 @@ public sealed class ApiTests
         "GET",
         Events + "?after=-1",
         400,
-        """after="-1" is not an event's id; take one of an answer, as after=0"""
+        """after="-1" is not an event ID; use an ID from a response, or after=0"""
     )]
     [InlineData(
         "GET",
         Events + "?after=18446744073709551616",
         400,
-        """after="18446744073709551616" is not an event's id; take one of an answer, as after=0"""
+        """after="18446744073709551616" is not an event ID; use an ID from a response, or after=0"""
     )]
     [InlineData(
         "GET",

@@ -39,7 +39,7 @@ public sealed class ServerOptionsTests
         using var failed = await site.SendAsync(HttpMethod.Post, "/-/reload");
         Assert.Equal(HttpStatusCode.InternalServerError, failed.StatusCode);
         Assert.Equal(
-            "not reloaded, or only in part: the previous content of what is invalid stays in force; see the log, or run "
+            "reload failed, fully or in part: invalid files keep their previous content; see the log, or run "
                 + "--config.check\n",
             await failed.Content.ReadAsStringAsync(Ct)
         );

@@ -28,14 +28,14 @@ internal static class ClientConditions
             ),
             ConditionKind.CanaryProvesNothing.Decide(
                 Verdicts.Of(!inconclusive.IsEmpty, isKnown: !snapshot.Canaries.Any(canary => canary.Tries.IsEmpty)),
-                () => inconclusive.Select(canary => $"The canary at {canary.Access} proves nothing: {canary.InconclusiveReason}.")
+                () => inconclusive.Select(canary => $"The canary at {canary.Access} is inconclusive: {canary.InconclusiveReason}.")
             ),
             ConditionKind.CanaryPathRefused.Decide(
                 !refused.IsEmpty,
                 () =>
                     refused.Select(canary =>
-                        $"{canary.Access} refuses a path to the canary: allow /alloc, /putat and /access/status on "
-                        + "the way there, in addition to /put, /get and /delete."
+                        $"{canary.Access} rejects a path that the canary needs: allow /alloc, /putat and /access/status on "
+                        + "any proxy in between, in addition to /put, /get and /delete."
                     )
             ),
             ConditionKind.CodeModeNotLoaded.Decide(
@@ -52,7 +52,7 @@ internal static class ClientConditions
                 snapshot.Canaries.IsEmpty ? false : snapshot.IsKafkaUnavailable,
                 () =>
                     [
-                        "Deletions fail: the proxies reach no Kafka.",
+                        "Deletions fail: the proxies cannot reach Kafka.",
                         "Nothing is deleted, and shards that a write missed are not repaired.",
                     ]
             ),

@@ -47,7 +47,7 @@ internal static class DiskConditions
                     .GroupBy(
                         target => target.Disk.Idc,
                         target =>
-                            $"Disk {target.Disk.Id} lacks a host: every other one with room already holds a unit of its volumes."
+                            $"Disk {target.Disk.Id} has no repair target: all other hosts with room hold units of its volumes."
                     )
                     .Select(idc => new Finding(
                         new(Idc: idc.Key),
@@ -103,7 +103,7 @@ internal static class DiskConditions
                 $"{record.Disk.Host} {record.Disk.Path} in {record.Disk.Idc} was repaired and not replaced.",
                 disks.Progress.GetValueOrDefault(record.Disk.Id) switch
                 {
-                    null => "Whether it is empty is not known: do not pull it yet.",
+                    null => "The disk may not be empty: do not pull it yet.",
                     { IsDone: true } => "It is empty and may be pulled.",
                     { Left: var left } => $"{left} units of volumes are still on it: do not pull it.",
                 }

@@ -22,8 +22,8 @@ internal static class HostConditions
             Liveness.HostDown => "is unreachable",
             Liveness.NotAccepting => "accepts no connections",
             Liveness.Starting => "is starting or crash-looping: check its log",
-            Liveness.Disconnected => "runs, and its heartbeat has expired",
-            Liveness.Slow => "repeatedly takes over 1 s to answer",
+            Liveness.Disconnected => "is running, but its heartbeat has expired",
+            Liveness.Slow => "repeatedly takes over 1 s to respond",
             _ => "has an expired heartbeat (unverified)",
         };
 

@@ -37,11 +37,11 @@ internal static class MemberConditions
                     && (snapshot.Settings.Sidecar || leader is { Up: true }),
                 member =>
                     leader is null
-                        ? [$"{member.Name} answers but knows no leader."]
+                        ? [$"{member.Name} responds but reports no leader."]
                         :
                         [
                             $"{member.Name} is partitioned from {leader.Name}, which leads.",
-                            "Clients that ask it do not write.",
+                            "Clients that query it cannot write.",
                         ]
             ),
             .. FindMembers(
@@ -50,7 +50,7 @@ internal static class MemberConditions
                 member =>
                     [
                         $"{member.Name} does not apply entries that are committed.",
-                        "Its answers are outdated; if it leads, the whole cluster waits.",
+                        "Its responses are stale; if it is the leader, the whole cluster is stalled.",
                     ]
             ),
             .. FindMembers(
@@ -59,7 +59,7 @@ internal static class MemberConditions
                 member =>
                     [
                         $"{member.Name} has readonly true in its configuration file.",
-                        "Clients that ask it stop choosing this cluster for new data, whoever leads.",
+                        "Clients that query it stop writing to this cluster, even if it is not the leader.",
                     ]
             ),
             .. FindMembers(
@@ -96,7 +96,7 @@ internal static class MemberConditions
                 _ =>
                     [
                         "the leader sends it a snapshot, which should take seconds.",
-                        "The member may crash repeatedly over it.",
+                        "The member may be crash-looping while it installs the snapshot.",
                     ]
             ),
             .. FindPeers(
@@ -184,7 +184,7 @@ internal static class MemberConditions
             ?
             [
                 $"node {GetId(wrong)} answers at {wrong.Address}, the address of node {peer.Row.Id}.",
-                "Correct nodeId in its file.",
+                "Correct nodeId in its configuration file.",
             ]
             : null;
 

@@ -31,7 +31,7 @@ internal static class QuorumConditions
                 [
                     snapshot.Members.All(member => member.Outcome == Outcome.Auth)
                         ? "Every member refuses the exporter's secret."
-                        : "No member answers its exporter: all are down, or the exporter cannot reach them.",
+                        : "No member responds: all are down, or the exporter cannot reach them.",
                 ]
         );
 
@@ -107,12 +107,12 @@ internal static class QuorumConditions
                 member switch
                 {
                     { Up: false } => $"{member.Name} is not responding.",
-                    { Reading.Raft.Leader: > 0 } => $"{member.Name} names a leader that does not answer.",
+                    { Reading.Raft.Leader: > 0 } => $"{member.Name} reports a leader that is not responding.",
                     _ => $"{member.Name} knows no leader.",
                 }
             ),
             .. works
-                ? ["Reads reach a quorum all the same: a leader works, and only its answers are missing here."]
+                ? ["Quorum reads still succeed: the leader works, but does not respond to this exporter."]
                 : DescribeImpact(analysis),
         ];
     }
@@ -147,7 +147,7 @@ internal static class QuorumConditions
             ),
             ConditionKind.TwoVoters.Decide(
                 isKnown ? areTwo && !isReduced : null,
-                () => ["Only two members vote, and both are needed: two fail more often than one.", "Add a third one."]
+                () => ["Only two members vote, and both are needed: this is less reliable than a single member.", "Add a third one."]
             ),
         ];
     }
@@ -217,10 +217,10 @@ internal static class QuorumConditions
             !isListedTwice && (stranger is not null || isCountWrong),
             () =>
                 stranger is not null
-                    ? [$"{stranger.Name} is watched, and is no member of this cluster any more."]
+                    ? [$"{stranger.Name} is polled, but is no longer a member of this cluster."]
                     :
                     [
-                        $"The leader lists {list.Voters.Length} voters, and {watched} members are watched.",
+                        $"The leader lists {list.Voters.Length} voters, and {watched} members are polled.",
                         "Without all voters the quorum cannot be evaluated.",
                     ]
         );

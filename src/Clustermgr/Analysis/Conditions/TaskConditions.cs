@@ -24,7 +24,7 @@ internal static class TaskConditions
                 () =>
                     [
                         "The schedulers answer 403: the exporter lacks their secret.",
-                        "It cannot tell whether their tasks work.",
+                        "The state of their tasks is unknown.",
                     ]
             ),
             FindStalled(analysis, ConditionKind.RepairStalled, TaskReading.DiskRepair),
@@ -80,9 +80,9 @@ internal static class TaskConditions
     private static string DescribeIneffective(string key, string state) =>
         (key, state) switch
         {
-            (TaskSwitches.Misspelled, _) => $"{key} is set and nothing reads it: volume_inspect is meant.",
+            (TaskSwitches.Misspelled, _) => $"{key} is set but has no effect: the correct key is volume_inspect.",
             (_, "enabled") =>
-                $"The switch of {key} is on, and the scheduler says that the task is off: it has not read the switch.",
+                $"The switch of {key} is on, but the scheduler reports the task as off: it has not read the switch.",
             _ => $"The value of {key} is stored, but only the exact value true enables it: the task is off.",
         };
 

@@ -90,7 +90,7 @@ internal static class VolumeConditions
                     && stock is { IsWhole: true, WasNoneLeft: false }
                     && !modes.Known.Any(mode => stock.Allocatable.Contains(mode.Number)) => kind.Yes(
                 $"No volume of {string.Join(", ", modes.Known.Select(mode => mode.Name))} can be allocated, "
-                    + "whatever clustermgr counts.",
+                    + "although clustermgr reports allocatable volumes.",
                 Consequence
             ),
             { Allocatable: 0, Total: > 0 } => kind.Yes(
@@ -120,7 +120,7 @@ internal static class VolumeConditions
             analysis.Figures?.Volumes?.Unlocking is { } unlocking ? unlocking > 0 : null,
             () =>
                 [
-                    "Volumes stay in unlocking.",
+                    "Volumes are stuck in the unlocking state.",
                     .. analysis
                         .Snapshot.UnlockingVolumes.Take(Finding.MaxNames)
                         .Select(volume =>

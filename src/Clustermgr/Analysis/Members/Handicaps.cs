@@ -8,7 +8,7 @@ public static class Handicaps
         member switch
         {
             _ when IsApplyStalled(member) is true => "does not apply entries that are committed",
-            _ when CountsOtherVolumes(snapshot, leader, member) => "has other metadata than the leader",
+            _ when CountsOtherVolumes(snapshot, leader, member) => "has metadata that differs from the leader's",
             _ => null,
         };
 

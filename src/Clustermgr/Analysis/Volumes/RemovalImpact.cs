@@ -64,7 +64,7 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
         _modes.Values.Sum(mode => mode.Affected) switch
         {
             _ when IsHarmful => string.Join(" and ", DescribeImpacts()),
-            0 => "no volume would lack anything",
+            0 => "no volume would be affected",
             var affected =>
                 $"{Pluralizer.Count(affected, "volume")} would lack a unit, and none would lose data or writes",
         };

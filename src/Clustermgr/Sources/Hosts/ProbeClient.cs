@@ -105,7 +105,7 @@ public sealed class ProbeClient(
             var type = response.Content.Headers.ContentType?.MediaType;
             return (int)response.StatusCode switch
             {
-                407 => FailedLocally("the proxy of proxy_url refuses the login"),
+                407 => FailedLocally("the proxy in proxy_url rejects the credentials"),
                 >= 502 and <= 504 => new(ProbeOutcome.Unreachable),
                 // CubeFS rejects a token with an empty 403 and never sends HTML, so anything else is another server.
                 403 when type is null && response.Content.Headers.ContentLength is null or 0 => new(

@@ -30,10 +30,10 @@ internal static class SchedulerParser
         ];
         if (tasks.Count == 0)
         {
-            throw new InvalidBodyException("no task of a scheduler is in it");
+            throw new InvalidBodyException("the response contains no scheduler task");
         }
         return tasks.DistinctBy(task => task.Task).Count() < tasks.Count
-            ? throw new InvalidBodyException("a task comes twice")
+            ? throw new InvalidBodyException("a task is listed twice")
             : new SchedulerReading([.. tasks.OrderBy(task => TaskNames.IndexOf(task.Task))]);
     }
 

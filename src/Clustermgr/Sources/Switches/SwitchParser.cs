@@ -16,6 +16,6 @@ internal static class SwitchParser
         var raw = value.GetString()!;
         return raw.Length > 0
             ? raw
-            : throw new InvalidBodyException("the value is an empty string, which v3.2 answers on errors");
+            : throw new InvalidBodyException("the value is an empty string, which v3.2 returns on errors");
     }
 }

@@ -170,7 +170,7 @@ internal static class AdminCommand
         }
         catch (OperationCanceledException)
         {
-            return session.Fail("stopped before the cluster had answered");
+            return session.Fail("interrupted before the cluster responded");
         }
     }
 

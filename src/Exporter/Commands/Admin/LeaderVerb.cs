@@ -30,7 +30,7 @@ internal static class LeaderVerb
 
     private static Command Transfer()
     {
-        var peer = Flag.Text("--peer=ID", "Node id of the voter that is to lead. Example: --peer=2");
+        var peer = Flag.Text("--peer=ID", "Node id of the voter to make leader. Example: --peer=2");
         return AdminCommand.CreateWrite(
             "transfer",
             $"""

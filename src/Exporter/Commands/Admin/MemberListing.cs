@@ -14,7 +14,7 @@ internal static class MemberListing
             .Add(
                 FindUnlistedMembers(analysis)
                     .Select(member =>
-                        $"{member.Name} is configured here and not listed: it calls itself node {member.NodeId}"
+                        $"{member.Name} is configured but not in the leader's list; it reports node id {member.NodeId}"
                     )
             )
             .ToString();

@@ -35,7 +35,7 @@ internal static class MemberVerb
 
     private static Command Add()
     {
-        var peer = Flag.Text("--peer=ID", "Node id of the new member: one that no member ever had. Example: --peer=4");
+        var peer = Flag.Text("--peer=ID", "Node id of the new member; must never have been used. Example: --peer=4");
         var host = Flag.Text("--host=HOST:PORT", "Raft address of the new member. Example: --host=10.0.0.4:10110");
         var node = Flag.Text(
             "--node-host=HOST:PORT",
@@ -46,7 +46,7 @@ internal static class MemberVerb
             "add",
             $"""
             Add a member to the cluster. Start its process afterwards, with all its metadata directories empty.
-            Both addresses are asked for /stat first, also with --dry-run, to see whether they are swapped.
+            Both addresses are queried for /stat first, also with --dry-run, to see whether they are swapped.
 
             {ExitCodes.ChangeHelp}
 
@@ -60,7 +60,7 @@ internal static class MemberVerb
                 var http = MemberArguments.ReadAddress(values, node, "10.0.0.4:9998");
                 if (raft is not null && raft == http)
                 {
-                    values.Errors.Add("--host and --node-host are one address; the first is raft's, the second HTTP's");
+                    values.Errors.Add("--host and --node-host must differ: the first is for raft, the second for HTTP");
                 }
                 var member = new NewMember(id, raft ?? "", http ?? "", values.IsSet(learner));
                 return new RequestedChange(Probe, NeedsList: true, (view, _, ct) => PlanToAddAsync(view, member, ct));
@@ -74,7 +74,7 @@ internal static class MemberVerb
         return AdminCommand.CreateWrite(
             "remove",
             $"""
-            Remove a member from the cluster. Stop its process afterwards: after a minute it tells clients that there is
+            Remove a member from the cluster. Stop its process afterwards: after a minute it reports to clients that there is
             no space, and their writes fail intermittently.
 
             {ExitCodes.ChangeHelp}
@@ -167,10 +167,10 @@ internal static class MemberVerb
 
     private static string DescribeHealth(ClusterAnalysis analysis, ulong id) =>
         PeerLookup.Find(analysis, id) is not { } peer ? "which the leader does not list"
-        : !peer.IsHeard ? "which the leader does not hear"
+        : !peer.IsHeard ? "which the leader has no contact with"
         : peer.Row.Learner is true ? "a learner"
         : PeerLookup.CountHealthy(analysis, [peer]) == 1 ? "a healthy voter"
-        : "which lags or does not answer";
+        : "which is lagging or not responding";
 
     private static bool IsListed(ClusterAnalysis analysis, NewMember member) =>
         IsListKnown(analysis)

@@ -79,5 +79,5 @@ internal static class DemoGuide
 
     private static string FormatCommandHints(string cluster) =>
         $"  type here: {cluster}kill leader, {cluster}disk 5 broken, {cluster}switch balance Enable, "
-        + $"{cluster}fault 2 trickle, help\n  Ctrl-C ends it\n\n";
+        + $"{cluster}fault 2 trickle, help\n  Ctrl-C exits\n\n";
 }

@@ -25,7 +25,7 @@ internal static class DemoVerb
                         log,
                         reason =>
                             log.Error(
-                                "the simulated members cannot listen: {Reason:l}; ask for fewer with --clusters and "
+                                "the simulated members cannot bind their ports: {Reason:l}; ask for fewer with --clusters and "
                                     + "--members, or raise ulimit -n",
                                 reason
                             )

@@ -142,7 +142,7 @@ internal sealed class Simulation(
         return clusters.FirstOrDefault(entry => entry.Name == name).Cluster is { } cluster
                 ? SimulatorCommands.Execute(cluster, rest)
             : SimulatorCommands.Knows(name)
-                ? $"there are {clusters.Length} clusters: say which one, as {clusters[0].Name} {line}"
+                ? $"there are {clusters.Length} clusters: name one, as in {clusters[0].Name} {line}"
             : $"there is no cluster {name}; begin with one of "
                 + $"{string.Join(", ", clusters.Take(5).Select(entry => entry.Name))}";
     }

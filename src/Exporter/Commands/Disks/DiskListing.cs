@@ -21,7 +21,7 @@ internal sealed class DiskListing(string cluster, DiskInventory inventory, DiskL
             .Add(Summarize());
         if (!ShowsDisks)
         {
-            text.Add($"{_disks.Length} disks; --disks, --idc, --host or --state shows single ones");
+            text.Add($"{_disks.Length} disks; --disks, --idc, --host or --state shows individual disks");
         }
         return text.ToString();
     }

@@ -48,7 +48,7 @@ internal sealed record DiskReport(
             (DiskState.Dropped, 0) => (true, $"no unit of any volume is on it, and none will be; {beforeStart}"),
             (DiskState.Repaired or DiskState.Dropped, _) => (
                 false,
-                "volumes still have units on it, and nobody moves them"
+                "volumes still have units on it, and no task is moving them"
             ),
             (DiskState.Normal, 0) => (
                 false,
@@ -59,7 +59,7 @@ internal sealed record DiskReport(
                 $"no unit of any volume is on it; {beforeStart}, or put a new disk there once it is repaired"
             ),
             (_, 0) => (true, $"no unit of any volume is on it; {beforeStart}"),
-            (DiskState.Broken or DiskState.Repairing, _) => (false, "its repair has not ended"),
+            (DiskState.Broken or DiskState.Repairing, _) => (false, "its repair has not finished"),
             (DiskState.Dropping, _) => (false, "its units are still being moved"),
             _ when printProgress is null => (false, "it is in use"),
             _ => await EvaluateRemovalAsync(),

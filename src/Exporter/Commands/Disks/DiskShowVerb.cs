@@ -13,7 +13,7 @@ internal static class DiskShowVerb
         return AdminCommand.CreateRead(
             "show",
             """
-            Show one disk, or all of a blobnode: where it is, what is still on it, and whether it may be pulled out.
+            Show one disk, or all disks of a blobnode: where it is, what is still on it, and whether it may be pulled out.
 
             Exit code: 0 it may be pulled out, 1 it may not, 2 unknown (no member answers, there is no such disk, or the
             command line or the file is invalid).
@@ -60,7 +60,7 @@ internal static class DiskShowVerb
             return session.Fail(
                 inventory.IsComplete
                     ? $"{view.Cluster.Name} has no {subject}; disk list shows all"
-                    : $"{view.Cluster.Name}: {subject} is none of those that could be listed"
+                    : $"{view.Cluster.Name}: {subject} is not among the disks that could be listed"
             );
         }
         await view.Collector.Switches.CollectAsync(ct);

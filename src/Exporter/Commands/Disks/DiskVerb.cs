@@ -16,7 +16,7 @@ internal static class DiskVerb
         };
 
     public static ulong ReadId(FlagValues values, string text) =>
-        values.Id(text, $"{Quoted.From(text)} is no disk; write its id, such as 5") ?? 0;
+        values.Id(text, $"{Quoted.From(text)} is not a disk id; write a number, such as 5") ?? 0;
 
     private static Command List()
     {
@@ -27,7 +27,7 @@ internal static class DiskVerb
             Show all disks of the blobnodes as a tree of IDCs, racks and hosts: how full they are, in bytes and in
             chunks, and how many points from the average of their IDC. A unit needs a free chunk, whatever the bytes.
 
-            With more than {DiskListFlags.MaxDisks} disks it ends at the hosts, unless a filter or --disks is given.
+            With more than {DiskListFlags.MaxDisks} disks only hosts are shown, unless a filter or --disks is given.
 
             {ExitCodes.DescribeList("no member answers, or the list does not end")}
 
@@ -98,7 +98,7 @@ internal static class DiskVerb
         }
         if (needsLatency)
         {
-            session.WriteError("measuring latencies for 2 minutes; a running exporter knows them: --exporter=URL");
+            session.WriteError("measuring latencies for 2 minutes; to skip this, query a running exporter: --exporter=URL");
         }
         await probes.SweepAsync(ct);
         await io.MeasureAsync(needsLatency ? DiskHealthRules.SlowAfter : TimeSpan.Zero, session.WriteError, ct);

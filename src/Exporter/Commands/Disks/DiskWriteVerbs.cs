@@ -26,7 +26,7 @@ internal static class DiskWriteVerbs
                 "on",
                 DiskChange.Readonly,
                 $"""
-                Let nothing new be written to a disk, or to all of a host. Clients go on reading it.
+                Stop new writes to a disk, or to all disks of a host. Clients can still read it.
 
                 {ExitCodes.ChangeHelp}
 
@@ -37,7 +37,7 @@ internal static class DiskWriteVerbs
                 "off",
                 DiskChange.Writable,
                 $"""
-                Make a disk writable again, or all of a host.
+                Make a disk, or all disks of a host, writable again.
 
                 {ExitCodes.ChangeHelp}
 
@@ -51,8 +51,8 @@ internal static class DiskWriteVerbs
             "drop",
             DiskChange.Drop,
             $"""
-            Empty a healthy, read-only disk, or all of a host, so that it can be pulled. This cannot be undone.
-            All volumes are scanned first: each unit needs a place.
+            Empty a healthy, read-only disk, or all disks of a host, so that it can be pulled. This cannot be undone.
+            All volumes are scanned first: each unit needs a target disk.
 
             {ExitCodes.ChangeHelp}
 
@@ -101,7 +101,7 @@ internal static class DiskWriteVerbs
         [
             .. (values.Text(flag)?.Text.Split(',') ?? [])
                 .Select(text =>
-                    values.Id(text, $"{flag.Name}: {Quoted.From(text)} is no volume; write ids, such as 7,9")
+                    values.Id(text, $"{flag.Name}: {Quoted.From(text)} is not a volume id; write numbers, such as 7,9")
                 )
                 .OfType<ulong>(),
         ];

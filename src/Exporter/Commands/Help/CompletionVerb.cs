@@ -15,13 +15,13 @@ internal static class CompletionVerb
             ),
             CreateHidden(
                 "line",
-                "What may stand at the end of a command line, for completion scripts. Example: completion line -- task en",
+                "Candidates for the last word of a command line, for completion scripts. Example: completion line -- task en",
                 CompletionLine.CompleteAsync
             ),
             // Kept because the completion scripts of older releases call "completion values".
             CreateHidden(
                 "values",
-                "What a flag may be, for completion scripts. "
+                "The values of a flag, for completion scripts. "
                     + "Example: completion values -- --cluster --config.file=exporter.yaml",
                 (_, typed, session, ct) =>
                     CompletionValues.GetAsync(typed.FirstOrDefault(""), [.. typed.Skip(1)], session, ct)

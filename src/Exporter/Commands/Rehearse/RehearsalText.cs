@@ -28,7 +28,7 @@ internal static class RehearsalText
             .Add(played.Describe().Select(step => $"  {step}"))
             .Add(
                 $"  at {Rehearsal.Clock(duration)} it is "
-                    + $"over{(alertmanager is null ? ": all is restored" : ": every alert is ended")}",
+                    + $"over{(alertmanager is null ? ": all is restored" : ": every alert is resolved")}",
                 ""
             );
         if (expected.IsEmpty)
@@ -50,7 +50,7 @@ internal static class RehearsalText
             )
             .Add(
                 "",
-                "  The receiver's times are by alerts/alertmanager.example.yaml; your routes may differ. Ctrl-C ends it.",
+                "  The receiver's times are by alerts/alertmanager.example.yaml; your routes may differ. Ctrl-C exits.",
                 ""
             )
             .ToString();
@@ -77,19 +77,19 @@ internal static class RehearsalText
         var missing = expected.Except(confirmed).Select(alert => alert.Rule.ShortName).ToList();
         if (missing.Count > 0)
         {
-            text.Add($"  and not {string.Join(", ", missing)}, although it was to fire by then");
+            text.Add($"  and not {string.Join(", ", missing)}, although it was expected to fire by then");
         }
         if (sent && !rehearsal.Delivered)
         {
             text.Add(
-                "  Alertmanager did not accept everything, see above. Accepted alerts end by themselves within four "
+                "  Alertmanager did not accept everything, see above. Accepted alerts expire within four "
                     + "minutes."
             );
         }
         else if (sent && rehearsal.Alerts.Count > 0)
         {
             text.Add(
-                "  All alerts have ended. Receivers with send_resolved are notified after the next group_interval."
+                "  All alerts are resolved. Receivers with send_resolved are notified after the next group_interval."
             );
         }
         return text.ToString();
@@ -111,7 +111,7 @@ internal static class RehearsalText
             alert.Rule.Severity,
             when,
             alert.InhibitedBy is null && alert.NotifiedAt > rehearsal.Age
-                ? "it ended before it was sent"
+                ? "it resolved before it was sent"
                 : FormatNotified(alert),
         ];
     }

@@ -65,7 +65,7 @@ internal sealed partial class RehearseFlags
         if (cluster is null)
         {
             values.Errors.Add(
-                "no cluster is named; choose the name under which it happens, such as --cluster=prod-z0-rehearsal"
+                "no cluster is named; choose a name for the simulated cluster, such as --cluster=prod-z0-rehearsal"
             );
         }
         else if (ClusterReader.ValidateName(cluster.Text) is { Length: > 0 } error)
@@ -105,7 +105,7 @@ internal sealed partial class RehearseFlags
         var url = WebUrl.ParsePlain(text);
         // Do not echo the URL in the error: it may contain a password.
         error = url is null
-            ? "is not a URL that can be asked; write scheme, host and port, such as http://127.0.0.1:9093"
+            ? "is not a valid URL; write scheme, host and port, such as http://127.0.0.1:9093"
             : "";
         return url;
     }

@@ -195,7 +195,7 @@ internal static class RehearseVerb
                 return ExitCodes.Done;
             }
             simulated.Restore();
-            Write("All is restored; served until Ctrl-C so that the alerts end.\n");
+            Write("All is restored; serving until Ctrl-C so that the alerts resolve.\n");
             await ServeVerb.WaitForShutdownAsync(ct);
             return ExitCodes.Done;
         }

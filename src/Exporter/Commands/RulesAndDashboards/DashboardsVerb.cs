@@ -24,7 +24,7 @@ internal static partial class DashboardsVerb
         );
         var flags = new ShippedFlags(
             ["grafana", "grafana-configmap"],
-            "JSON that Grafana imports, or ConfigMaps that the side container of its chart finds (default: grafana). "
+            "JSON that Grafana imports, or ConfigMaps that the sidecar of its Helm chart finds (default: grafana). "
                 + "Example: --format=grafana-configmap"
         );
         var directory = Flag.Text(

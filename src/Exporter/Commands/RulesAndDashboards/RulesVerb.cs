@@ -34,7 +34,7 @@ internal static class RulesVerb
         );
         var output = Flag.Text(
             "--output=FILE",
-            "Write this file instead of stdout, as a whole or not at all. Example: --output=clustermgr.rules.yaml"
+            "Write this file instead of stdout, atomically. Example: --output=clustermgr.rules.yaml"
         );
         return new Verb(
             "rules",
@@ -93,7 +93,7 @@ internal static class RulesVerb
                     if (exit == ExitCodes.Done && options.Severities.TryGetValue("page", out var pages))
                     {
                         session.Error.WriteLine(
-                            $"Alerts that must wake somebody have severity=\"{pages}\": match it in the routes of your "
+                            $"Paging alerts have severity=\"{pages}\": match it in the routes of your "
                                 + "Alertmanager. Those of alertmanager.example.yaml match page and critical."
                         );
                     }

@@ -53,12 +53,12 @@ internal sealed partial class ShippedFlags(string[] formats, string formatHelp)
         var labels = parse.GetValue(_labels) ?? [];
         if (!isKubernetes && (@namespace is not null || labels.Length > 0))
         {
-            errors.Add($"--namespace and --label are of objects of Kubernetes; give --format={formats[1]} too");
+            errors.Add($"--namespace and --label apply only to Kubernetes objects; give --format={formats[1]} too");
         }
         if (@namespace is not null && !Name().IsMatch(@namespace))
         {
             errors.Add(
-                $"--namespace {Quoted.From(@namespace)} is not a namespace name: small letters, digits and hyphens"
+                $"--namespace {Quoted.From(@namespace)} is not a namespace name: lowercase letters, digits and hyphens"
             );
         }
         return new ShippedOptions(
@@ -108,7 +108,7 @@ internal sealed partial class ShippedFlags(string[] formats, string formatHelp)
                 continue;
             }
             errors.Add(
-                $"--label {Quoted.From(label)} is not a KEY=VALUE that Kubernetes takes; write release=prometheus"
+                $"--label {Quoted.From(label)} is not a valid Kubernetes label; write release=prometheus"
             );
         }
         return read.ToImmutable();

@@ -30,7 +30,7 @@ internal static class HealthcheckVerb
         return new Verb(
             "healthcheck",
             """
-            Ask a running exporter whether it is ready.
+            Check whether a running exporter is ready.
 
             The certificate of a loopback address is not verified. If the server requires a password, serve with
             --web.health-without-auth; if it requires a client certificate, name one here.
@@ -129,7 +129,7 @@ internal static class HealthcheckVerb
             return (
                 false,
                 answer.StatusCode == HttpStatusCode.Unauthorized
-                    ? "not known: it asks for a password; serve with --web.health-without-auth"
+                    ? "unknown: the exporter requires a password; serve with --web.health-without-auth"
                     : $"not ready: {(int)answer.StatusCode} {message}"
             );
         }

@@ -97,7 +97,7 @@ internal sealed class ServeFlags
     private const string NoSource =
         "no cluster is named; give --config.file=exporter.yaml for many clusters, "
         + "--clustermgr.url=http://127.0.0.1:9998 for a sidecar, "
-        + "or run clustermgr-exporter demo to look around without a cluster";
+        + "or run clustermgr-exporter demo to try it without a cluster";
 
     private LogEventLevel LogLevel(FlagValues values) =>
         values.Word(_logLevel) switch

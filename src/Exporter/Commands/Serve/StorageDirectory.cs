@@ -33,7 +33,7 @@ internal static partial class StorageDirectory
     private static string Explain(string directory, Exception e)
     {
         var (name, user) = (ShellText.Quote(directory), FindOwner("/proc/self"));
-        return !Directory.Exists(directory) ? $"is not a directory; make it: mkdir -p {name}"
+        return !Directory.Exists(directory) ? $"is not a directory; create it: mkdir -p {name}"
             : e is UnauthorizedAccessException && user is not null && FindOwner(directory) is { } owner && owner != user
                 ? $"belongs to user {owner}, and this program runs as user {user}; as root: chown {user} {name}"
             : $"cannot be written to: {TextSanitizer.Clean(e.Message)}";

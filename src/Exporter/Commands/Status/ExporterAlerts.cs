@@ -10,8 +10,8 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
     private static readonly AlertListDocument Unknown = new(null, null, []);
 
     private static readonly ExporterAlerts TooBusy = CreateUnknown(
-        "the exporter refuses more requests for now",
-        "the exporter refuses more requests for now"
+        "the exporter is rate-limiting requests",
+        "the exporter is rate-limiting requests"
     ) with
     {
         IsRefused = true,

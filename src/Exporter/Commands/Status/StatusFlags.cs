@@ -62,7 +62,7 @@ internal sealed class StatusFlags
     );
 
     private readonly ExporterFlags _exporter = new(
-        "Show the clusters as the exporter at this URL (or unix:/path) sees them, with its alerts; or none: ask the "
+        "Show the clusters as the exporter at this URL (or unix:/path) sees them, with its alerts; or none: poll the "
             + "members. Falls back to polling the members (default: links.exporter of the configuration file)"
     );
 
@@ -122,7 +122,7 @@ internal sealed class StatusFlags
         var failOn = values.Word(_failOn);
         if (failOn == "firing" && exporter is null)
         {
-            values.Errors.Add($"{_failOn.Name}=firing needs an exporter to ask; name it with {ExporterFlags.Name}");
+            values.Errors.Add($"{_failOn.Name}=firing needs a running exporter; name it with {ExporterFlags.Name}");
         }
         return new(
             _output.Json(values),

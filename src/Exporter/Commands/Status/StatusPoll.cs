@@ -132,7 +132,7 @@ internal sealed class StatusPoll(
     private static string? DescribeUnknownAllocatable(ClusterSnapshot snapshot) =>
         snapshot.VolumeStock?.IsUndecided(snapshot.CodeModes) is true
             ? "whether clients get a volume is unknown: the newest ones cannot be allocated, and there was no time to "
-                + "read all; a running exporter reads on"
+                + "read all; a running exporter reads the rest"
             : null;
 
     private async Task<StatusReport> ScanAsync(ClusterCollector collector, StatusReport report, CancellationToken ct)

@@ -85,7 +85,7 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
         }
         if (impact.UnknownCodeMode > 0)
         {
-            Notes.Add($"{impact.UnknownCodeMode} volumes have an unknown code mode: what they survive is not known");
+            Notes.Add($"{impact.UnknownCodeMode} volumes have an unknown code mode: their fault tolerance is unknown");
         }
     }
 

@@ -54,7 +54,7 @@ internal sealed class StatusScreen(
         var cut = lines.Length > room ? $", {lines.Length - room} lines more than fit here" : "";
         return Begin
             + string.Concat(
-                lines.Take(room).Prepend($"{at}{cut}; Ctrl-C ends it").Select(line => $"{line}{ToEndOfLine}\n")
+                lines.Take(room).Prepend($"{at}{cut}; Ctrl-C exits").Select(line => $"{line}{ToEndOfLine}\n")
             )
             + End;
     }

@@ -2,7 +2,7 @@ namespace ClustermgrExporter.Commands.Status;
 
 internal static class StatusText
 {
-    private const string RunbookNote = "clustermgr-exporter runbook ALERT says what to do\n";
+    private const string RunbookNote = "clustermgr-exporter runbook ALERT prints the remediation\n";
 
     private const string HistoryNote =
         RunbookNote

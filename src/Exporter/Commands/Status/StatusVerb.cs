@@ -49,7 +49,7 @@ internal static class StatusVerb
                     }
                     catch (OperationCanceledException) when (ct.IsCancellationRequested)
                     {
-                        ProgramConsole.Error.WriteLine("stopped before every member had answered");
+                        ProgramConsole.Error.WriteLine("interrupted before every member responded");
                         return options.Exit.Unknown;
                     }
                     catch (Exception e) when (e is not OutputLostException)

@@ -69,7 +69,7 @@ internal sealed class BinaryExpression(
         {
             if (!partners.TryAdd(partner.Labels.Project(matching.By), partner.Value))
             {
-                throw new EvaluationException($"several on the right are one by their labels: {partner.Labels}");
+                throw new EvaluationException($"duplicate series on the right side of the operator: {partner.Labels}");
             }
         }
         var found = new List<Element>();
@@ -83,7 +83,7 @@ internal sealed class BinaryExpression(
             }
             if (!matching.IsGroupLeft && !matched.Add(key))
             {
-                throw new EvaluationException($"several on the left have one partner: {element.Labels}");
+                throw new EvaluationException($"many-to-one matching needs group_left: {element.Labels}");
             }
             found.Add(
                 new(

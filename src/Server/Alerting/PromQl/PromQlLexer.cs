@@ -26,8 +26,8 @@ internal static partial class PromQlLexer
             {
                 throw new FormatException(
                     text[at] is '"' or '\''
-                        ? "a text in quotes does not end"
-                        : $"{text[at]} has no place in an expression"
+                        ? "unterminated quoted string"
+                        : $"{text[at]} is not valid in an expression"
                 );
             }
             if (!match.Groups["blank"].Success)

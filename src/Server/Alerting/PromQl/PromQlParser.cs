@@ -26,7 +26,7 @@ internal sealed class PromQlParser(string text)
         var expression = parser.ParseBinary(0);
         return parser.Next.Kind == TokenKind.End
             ? expression
-            : throw new FormatException($"{parser.Next.Text} is not expected where it stands");
+            : throw new FormatException($"{parser.Next.Text} is unexpected here");
     }
 
     private Expression ParseBinary(int level)
@@ -48,7 +48,7 @@ internal sealed class PromQlParser(string text)
             }
             if (level == 2 && left.IsScalar && right.IsScalar && !returnsBool)
             {
-                throw new FormatException($"{operation} between numbers needs bool behind it");
+                throw new FormatException($"{operation} between scalars needs the bool modifier");
             }
             left =
                 level < 2
@@ -70,7 +70,7 @@ internal sealed class PromQlParser(string text)
             return new(by, false);
         }
         return Next.Text == "(" && ParseNames().Count > 0
-            ? throw new FormatException("group_left with labels is not known here")
+            ? throw new FormatException("group_left with labels is not supported by the exporter")
             : new(by, true);
     }
 
@@ -112,7 +112,7 @@ internal sealed class PromQlParser(string text)
             case { Kind: TokenKind.Word }:
                 return ParseSelector(token.Text);
             default:
-                throw new FormatException($"{token.Text} is not expected where it stands");
+                throw new FormatException($"{token.Text} is unexpected here");
         }
     }
 
@@ -131,7 +131,7 @@ internal sealed class PromQlParser(string text)
             "!=" => new(label, text => text != value, null),
             "=~" => new(label, pattern!.IsMatch, null),
             "!~" => new(label, text => !pattern!.IsMatch(text), null),
-            _ => throw new FormatException($"{operation} matches no label"),
+            _ => throw new FormatException($"{operation} is not a label matching operator"),
         };
     }
 
@@ -174,7 +174,7 @@ internal sealed class PromQlParser(string text)
             "abs" => new MapExpression(ParseBinary(0), Math.Abs),
             "label_replace" => ParseLabelReplace(),
             _ when RangeExpression.Functions.Contains(function) => ParseRange(function),
-            _ => throw new FormatException($"the function {function} is not known here"),
+            _ => throw new FormatException($"the function {function} is not supported by the exporter"),
         };
         Expect(")");
         return call;
@@ -233,7 +233,7 @@ internal sealed class PromQlParser(string text)
             : throw new FormatException("a duration is expected, such as 5m");
 
     private string ParseText() =>
-        Take() is { Kind: TokenKind.Text } text ? text.Text : throw new FormatException("a text in quotes is expected");
+        Take() is { Kind: TokenKind.Text } text ? text.Text : throw new FormatException("a quoted string is expected");
 
     private string TakeKeyword()
     {

@@ -25,7 +25,7 @@ internal sealed record AlertDelivery(Outcome Outcome, string Detail, bool IsRetr
         {
             ClockWarning =
                 $"the clock here is {difference} {(ahead > TimeSpan.Zero ? "behind" : "ahead of")} Alertmanager's, and "
-                + "alerts end too early or too late; synchronize both",
+                + "alerts resolve too early or too late; synchronize the clocks",
         };
     }
 
@@ -71,7 +71,7 @@ internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageH
                 (await ReadTextAsync(response, stop)).TrimStart().StartsWith('<')
                     ? new(
                         Outcome.Invalid,
-                        "it answers with an HTML page, such as a login page; check the URL",
+                        "the response is an HTML page, such as a login page; check the URL",
                         IsRetriable: true
                     )
                     : Success,
@@ -154,7 +154,7 @@ internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageH
         {
             return new(
                 Outcome.Invalid,
-                "it does not answer as an Alertmanager with the API v2 does",
+                "the response is not from the Alertmanager API v2",
                 IsRetriable: false
             );
         }
@@ -170,7 +170,7 @@ internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageH
     private static AlertDelivery CreateHttpError(int status, string error)
     {
         var isLogin = status is 401 or 403;
-        var reason = isLogin ? "it refuses the login; check basic_auth, authorization or http_headers" : error;
+        var reason = isLogin ? "authentication failed; check basic_auth, authorization or http_headers" : error;
         return new(
             isLogin ? Outcome.Auth : Outcome.HttpError,
             $"HTTP {status}{(reason.Length > 0 ? ": " : "")}{reason}",

@@ -195,7 +195,7 @@ internal sealed class AlertmanagerSender(AlertmanagerConfig config, AlertingServ
             {
                 services.Log.Error(
                     e,
-                    "a bug in this program while it sent alerts to {Alertmanager:l}; please report it",
+                    "internal error while sending alerts to {Alertmanager:l}; please report it",
                     Name
                 );
             }
@@ -359,8 +359,8 @@ internal sealed class AlertmanagerSender(AlertmanagerConfig config, AlertingServ
             Name,
             delivery.Detail,
             delivery.IsRetriable
-                ? "tried again until they do"
-                : "it may keep the valid ones; all that still fire are sent again in a minute"
+                ? "retrying until delivery succeeds"
+                : "valid alerts may have been accepted; firing alerts are resent in a minute"
         );
     }
 

@@ -77,7 +77,7 @@ internal sealed class Heartbeat(NameResolver names, TimeProvider time, ILogger l
         if (failure.Length > 0)
         {
             log.Warning(
-                "the heartbeat does not reach {Host:l}: {Failure:l}; tried again every minute",
+                "the heartbeat does not reach {Host:l}: {Failure:l}; retrying every minute",
                 url.Host,
                 failure
             );

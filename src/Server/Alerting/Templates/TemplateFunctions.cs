@@ -53,7 +53,7 @@ internal static partial class TemplateFunctions
             ("query", [string text]) => query(text),
             ("first", [IReadOnlyList<QueryRow> rows]) => rows.Count > 0
                 ? rows[0]
-                : throw new FormatException("first of nothing"),
+                : throw new FormatException("first was called on an empty result"),
             ("len", [IReadOnlyList<QueryRow> rows]) => (double)rows.Count,
             ("label", [string label, QueryRow row]) => row.Labels.GetValueOrDefault(label, ""),
             ("value", [QueryRow row]) => row.Value,
@@ -101,7 +101,7 @@ internal static partial class TemplateFunctions
             ("lt", [double a, double b]) => a < b,
             ("le", [double a, double b]) => a <= b,
             _ => throw new FormatException(
-                $"{name} of {(values.Length == 0 ? "nothing" : string.Join(", ", values.Select(DescribeType)))} is not known here"
+                $"{name} of {(values.Length == 0 ? "nothing" : string.Join(", ", values.Select(DescribeType)))} is not supported by the exporter"
             ),
         };
 
@@ -164,7 +164,7 @@ internal static partial class TemplateFunctions
                 var letter = verb.Groups["letter"].Value;
                 if (letter is "" or "%")
                 {
-                    return letter == "%" ? "%" : throw new FormatException("printf ends within a verb");
+                    return letter == "%" ? "%" : throw new FormatException("printf has an incomplete format specifier");
                 }
                 var value =
                     next < values.Length ? values[next++] : throw new FormatException("printf has too few values");

@@ -23,7 +23,7 @@ internal sealed partial class TemplatePipeline(List<List<object>> commands)
         var pipeline = Parse(words, text);
         pipeline._variables = [.. assignment.Groups["name"].Captures.Select(name => name.Value)];
         pipeline._declares = assignment.Value.Contains(':', StringComparison.Ordinal);
-        return words.Count == 0 ? pipeline : throw new FormatException($"{{{{ {text} }}}} has a ) too many");
+        return words.Count == 0 ? pipeline : throw new FormatException($"{{{{ {text} }}}} has an unmatched )");
     }
 
     /// <param name="source">The full text of the pipeline, for error messages.</param>
@@ -57,7 +57,7 @@ internal sealed partial class TemplatePipeline(List<List<object>> commands)
         var unknown = commands
             .Select(command => command[0] as string ?? "")
             .FirstOrDefault(word => IsFunction(word) && !TemplateFunctions.Names.Contains(word));
-        return unknown is null ? new(commands) : throw new FormatException($"the function {unknown} is not known here");
+        return unknown is null ? new(commands) : throw new FormatException($"the function {unknown} is not supported by the exporter");
     }
 
     public object? Value(object? dot, TemplateScope scope)
@@ -128,7 +128,7 @@ internal sealed partial class TemplatePipeline(List<List<object>> commands)
             _ when double.TryParse(word, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) => number,
             ['.', ..] => GetFields(dot, word),
             ['$', ..] => GetFields(scope.Get(name), word[name.Length..]),
-            _ => throw new FormatException($"{word} is not known here"),
+            _ => throw new FormatException($"{word} is not supported by the exporter"),
         };
     }
 
@@ -148,7 +148,7 @@ internal sealed partial class TemplatePipeline(List<List<object>> commands)
                         (TemplateContext alert, "Value") => alert.Value,
                         (TemplateContext alert, "ExternalLabels") => alert.ExternalLabels,
                         (TemplateContext alert, "ExternalURL") => alert.ExternalUrl,
-                        _ => throw new FormatException($"{path} is not known here"),
+                        _ => throw new FormatException($"{path} is not supported by the exporter"),
                     }
             );
 
@@ -189,5 +189,5 @@ internal sealed class TemplateScope(TemplateContext context, TemplateScope? oute
     private TemplateScope FindOwner(string name) =>
         _variables.ContainsKey(name)
             ? this
-            : outer?.FindOwner(name) ?? throw new FormatException($"{name} is not known here");
+            : outer?.FindOwner(name) ?? throw new FormatException($"{name} is not supported by the exporter");
 }

@@ -11,7 +11,7 @@ internal static class ConditionFamilies
         Each(
             "clustermgr_condition",
             Labels,
-            "Whether something is wrong: 0 no, 1 yes, 2 this exporter cannot tell.",
+            "Whether a condition holds: 0 no, 1 yes, 2 unknown to this exporter.",
             "condition is the name of an alert: quorum_lost is decided for QuorumLost. Where another exporter may "
                 + "know better, the least value is the best view; other conditions are absent while they do not hold. "
                 + "All are absent before every member was polled.",
@@ -29,8 +29,8 @@ internal static class ConditionFamilies
             new Family(
                 "clustermgr_condition_info",
                 $"cluster {Labels} text",
-                "What is wrong, in words.",
-                "Absent while nothing is. If it is not known any more, the last text, with its time.",
+                "Description of a condition that holds.",
+                "Absent while no condition holds. If a condition becomes unknown, its last text stays, with the time of confirmation.",
                 MetricType.Gauge
             ),
             (lines, scraped) =>
@@ -55,7 +55,7 @@ internal static class ConditionFamilies
             new Family(
                 "clustermgr_condition_command_info",
                 "cluster condition idc text",
-                "The command of this program that is the next step about a condition, without the cluster.",
+                "The command to run next for a condition, without the cluster flag.",
                 "Absent where there is none.",
                 MetricType.Gauge
             ),

@@ -29,7 +29,7 @@ internal static class PeerFamilies
         ),
         PerPeer(
             "clustermgr_raft_peer_active",
-            "0 if the leader has not heard from the peer for 15 s.",
+            "0 if the leader has reported the peer as inactive for 15 s.",
             "peers[].active, smoothed, because it flickers. The leader itself is always active. After a start of the "
                 + "exporter, absent for up to 15 s if only the leader calls the peer inactive.",
             peer => peer.Active
@@ -85,7 +85,7 @@ internal static class PeerFamilies
 
     // On real clusters a healthy leader may report itself as inactive or in StateProbe.
     private const string NoLeaderNorOwnRow =
-        "Absent while no member answers as leader, and for the leader itself: its own row says nothing about health.";
+        "Absent while no member answers as leader, and for the leader itself: its own row does not reflect its health.";
 
     private static FamilyRenderer<ClusterAnalysis> PerPeer(
         string name,

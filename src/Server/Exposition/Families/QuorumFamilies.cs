@@ -62,7 +62,7 @@ internal static class QuorumFamilies
         Each(
             "clustermgr_clients_can_write",
             "member",
-            "1 if a client that asks the member would write.",
+            "1 if a client that queries the member can write.",
             "0 if not: clustermgr_client_write_obstacle_info says why. The access service asks a random member every "
                 + "3 s, and writes only if read_only is false and writable_space is above 0. Absent while the member "
                 + "does not answer or reports no disk.",
@@ -72,7 +72,7 @@ internal static class QuorumFamilies
         PerCluster(
             "clustermgr_cluster_can_write",
             "1 if clients can write to the cluster, 0 if not, 0.5 if intermittently, or not in every IDC.",
-            "What a canary has tried, else what follows from the members' answers and the proxies. Absent while neither is "
+            "The canary's result, or else inferred from the members and the proxies. Absent while neither is "
                 + "known, and if the exporter polls only one member.",
             analysis =>
                 analysis.Snapshot.Settings.Sidecar
@@ -88,7 +88,7 @@ internal static class QuorumFamilies
         Each(
             "clustermgr_client_write_obstacle_info",
             "member kind idc",
-            "Why a client that asks the member would not write.",
+            "Why a client that queries the member cannot write.",
             "kind is no_quorum (no leader is elected), cut_off (the member is partitioned from the other "
                 + "members), removed (the "
                 + "leader does not list it), hosts (an IDC has fewer live hosts than a stripe needs), space (the disks "

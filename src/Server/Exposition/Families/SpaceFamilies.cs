@@ -36,7 +36,7 @@ internal static class SpaceFamilies
         ),
         Space("clustermgr_space_reserved_bytes", "Reserved space.", "reserved_space; master.", space => space.Reserved),
         Space("clustermgr_nodes", "Registered nodes.", "total_blob_node, total_shard_node.", space => space.Nodes),
-        Space("clustermgr_space_disks", "Disks included in the space figures.", "total_disk.", space => space.Disks),
+        Space("clustermgr_space_disks", "Disks included in the space statistics.", "total_disk.", space => space.Disks),
         Idc(
             "clustermgr_disks_registered",
             "Registered disks, repaired and dropped ones included.",

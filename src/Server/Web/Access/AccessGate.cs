@@ -27,10 +27,10 @@ internal sealed class AccessGate
     public string Validate(WebConfig config) =>
         (Config.Tls, config.Tls) switch
         {
-            (null, not null) => "TLS cannot be switched on while this runs; restart it",
-            (not null, null) => "TLS cannot be switched off while this runs; restart it",
+            (null, not null) => "TLS cannot be enabled at runtime; restart the exporter",
+            (not null, null) => "TLS cannot be disabled at runtime; restart the exporter",
             _ when FindRemovedRestriction(config) is { } restriction =>
-                $"{restriction} cannot be switched off while this runs; restart it",
+                $"{restriction} cannot be disabled at runtime; restart the exporter",
             _ => "",
         };
 
@@ -108,7 +108,7 @@ internal sealed class AccessGate
                 await page(context);
                 break;
             case LoginResult.Busy:
-                await TooManyAsync(context, "too many logins wait to be checked; retry in a second\n");
+                await TooManyAsync(context, "too many password checks are queued; retry in a second\n");
                 break;
             default:
                 context.Response.Headers.WWWAuthenticate = "Basic realm=\"clustermgr-exporter\", charset=\"UTF-8\"";

@@ -19,7 +19,7 @@ internal sealed record EventQuery(string? Cluster, ulong After, int Limit)
             && !ulong.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out after)
         )
         {
-            error ??= $"after={Quoted.From(id.ToString())} is not an event's id; take one of an answer, as after=0";
+            error ??= $"after={Quoted.From(id.ToString())} is not an event ID; use an ID from a response, or after=0";
         }
         if (
             query.TryGetValue("limit", out var limitText)

@@ -77,7 +77,7 @@ internal static class SummaryRows
             return NotKnown;
         }
         var name = leader.Member is { } member ? $"{member} (node {leader.NodeId})" : $"node {leader.NodeId}";
-        return $"{name}, term {leader.Term}{(leader.Answers is true ? "" : ", as a follower names it")}";
+        return $"{name}, term {leader.Term}{(leader.Answers is true ? "" : ", as reported by a follower")}";
     }
 
     private static string Disks(ClusterAnalysis analysis)

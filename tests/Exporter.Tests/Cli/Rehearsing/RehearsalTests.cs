@@ -63,7 +63,7 @@ public sealed class RehearsalTests
 
         Assert.False(rehearsal.HasSent(expected));
         Assert.Contains(
-            "and not QuorumLost, although it was to fire by then",
+            "and not QuorumLost, although it was expected to fire by then",
             RehearsalText.Summary(rehearsal, expected, sent: true),
             StringComparison.Ordinal
         );

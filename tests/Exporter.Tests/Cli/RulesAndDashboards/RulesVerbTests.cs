@@ -321,7 +321,7 @@ public sealed class RulesVerbTests
     [InlineData("--severity=page=null", "--severity \"page=null\" is not an OLD=NEW; write page=critical")]
     [InlineData("--severity=page=1", "--severity \"page=1\" is not an OLD=NEW; write page=critical")]
     [InlineData("--format=yaml", "--format is \"yaml\"; known: prometheus, operator")]
-    [InlineData("--namespace=x", "--namespace and --label are of objects of Kubernetes; give --format=operator too")]
+    [InlineData("--namespace=x", "--namespace and --label apply only to Kubernetes objects; give --format=operator too")]
     [InlineData(
         "--runbook-url=wiki",
         "--runbook-url \"wiki\" is not an http or https URL; write one such as https://grafana.example.com"
@@ -394,7 +394,7 @@ public sealed class RulesVerbTests
         Assert.StartsWith(
             pages is null
                 ? ""
-                : $"Alerts that must wake somebody have severity=\"{pages.Split('=', ',')[2]}\": " + "match it",
+                : $"Paging alerts have severity=\"{pages.Split('=', ',')[2]}\": " + "match it",
             error,
             StringComparison.Ordinal
         );
