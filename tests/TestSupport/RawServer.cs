@@ -146,7 +146,7 @@ public sealed class RawConnection(Socket socket, Stream stream, CancellationToke
         return Encoding.UTF8.GetString(body);
     }
 
-    /// <summary>Shas no matching if, with or range more until the test is over.</summary>
+    /// <summary>Sends nothing more until the test is over.</summary>
     public Task HangAsync() => Task.Delay(Timeout.InfiniteTimeSpan, stop);
 
     /// <summary>Closes the connection with a TCP reset instead of a FIN.</summary>

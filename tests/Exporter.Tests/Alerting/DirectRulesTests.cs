@@ -44,7 +44,7 @@ public sealed class DirectRulesTests
     }
 
     [Theory]
-    [InlineData("histogram_quantile(0.9, up)", "the function histogram_quantile is not known here")]
+    [InlineData("histogram_quantile(0.9, up)", "the function histogram_quantile is not supported by the exporter")]
     [InlineData("up * on (a) group_left (b) down", "group_left with labels is not supported by the exporter")]
     [InlineData("sum(up", ") is expected before the end")]
     [InlineData("up ==", "the end is unexpected here")]

@@ -32,7 +32,7 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
         [
             .. (config?.Alertmanagers ?? []).Select(wanted =>
                 _senders.FirstOrDefault(sender => wanted.Matches(sender.Config))
-                ?? new AlertmanagerSender(wanted, services)
+                ?? new AlertmanagerSender(wanted, services.Names, services.Telemetry.Alerting, services.Time, services.Log, services.Connect)
             ),
         ];
 

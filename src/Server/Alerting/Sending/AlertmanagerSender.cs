@@ -5,7 +5,7 @@ namespace ClustermgrExporter.Alerting.Sending;
 /// alert; otherwise that instance would report the alert as resolved. A failure counts only while no address accepts
 /// alerts, because the name may have an IPv6 address on which nothing listens.</summary>
 /// <exception cref="InvalidDataException">A certificate cannot be read.</exception>
-internal sealed class AlertmanagerSender(AlertmanagerConfig config, AlertingServices services) : IAsyncDisposable
+internal sealed class AlertmanagerSender(AlertmanagerConfig config, NameResolver names, AlertingTelemetry telemetry, TimeProvider time, ILogger log, Func<HttpMessageHandler>? connect = null) : IAsyncDisposable
 {
     /// <summary>The maximum number of alerts per request, as in Prometheus.</summary>
     private const int MaxBatchSize = 64;
@@ -13,8 +13,7 @@ internal sealed class AlertmanagerSender(AlertmanagerConfig config, AlertingServ
     private readonly TlsOptions? _tls = CollectorFactory.CreateTlsOptions(config.Tls);
     private readonly CancellationTokenSource _stop = new();
     private readonly Lock _gate = new();
-    private readonly AlertingTelemetry _telemetry = services.Telemetry.Alerting;
-    private readonly Dictionary<IPAddress, Recipient> _recipients = [];
+        private readonly Dictionary<IPAddress, Recipient> _recipients = [];
     private FiringAlerts _firing = new(ImmutableDictionary<string, AlertMessage>.Empty, 0, default);
 
     /// <summary>Alerts delivered before a restart or reload, held here until the host name has been resolved.</summary>
@@ -100,7 +99,7 @@ internal sealed class AlertmanagerSender(AlertmanagerConfig config, AlertingServ
         {
             await _running;
         }
-        _telemetry.Remove(Name);
+        telemetry.Remove(Name);
         _stop.Dispose();
     }
 
@@ -193,7 +192,7 @@ internal sealed class AlertmanagerSender(AlertmanagerConfig config, AlertingServ
             }
             catch (Exception e)
             {
-                services.Log.Error(
+                log.Error(
                     e,
                     "internal error while sending alerts to {Alertmanager:l}; please report it",
                     Name
@@ -208,7 +207,7 @@ internal sealed class AlertmanagerSender(AlertmanagerConfig config, AlertingServ
     {
         try
         {
-            var (addresses, failure) = await ResolveAsync(config, services.Names, services.Time, ct);
+            var (addresses, failure) = await ResolveAsync(config, names, time, ct);
             lock (_gate)
             {
                 if (failure is { } unresolved)
@@ -264,9 +263,9 @@ internal sealed class AlertmanagerSender(AlertmanagerConfig config, AlertingServ
     {
         try
         {
-            using var client = services.Connect is null
-                ? CreateClient(config, _tls, address, services.Time)
-                : new AlertmanagerClient(config, services.Connect(), services.Time);
+            using var client = connect is null
+                ? CreateClient(config, _tls, address, time)
+                : new AlertmanagerClient(config, connect(), time);
             while (TakeDue(recipient, out var now) is { Count: > 0 } batch)
             {
                 var delivery = await client.SendAsync(batch, ct);
@@ -313,7 +312,7 @@ internal sealed class AlertmanagerSender(AlertmanagerConfig config, AlertingServ
     /// <summary>Updates the queue length metric from the address with the smallest backlog. Requires the
     /// lock.</summary>
     private void UpdateQueueLength() =>
-        _telemetry.SetQueueLength(
+        telemetry.SetQueueLength(
             Name,
             _recipients
                 .Values.Where(recipient => recipient.IsListed)
@@ -331,19 +330,19 @@ internal sealed class AlertmanagerSender(AlertmanagerConfig config, AlertingServ
         {
             return;
         }
-        if (_telemetry.SetClockWarning(Name, delivery.ClockWarning) && delivery.ClockWarning.Length > 0)
+        if (telemetry.SetClockWarning(Name, delivery.ClockWarning) && delivery.ClockWarning.Length > 0)
         {
-            services.Log.Warning("{Alertmanager:l}: {Warning:l}", Name, delivery.ClockWarning);
+            log.Warning("{Alertmanager:l}: {Warning:l}", Name, delivery.ClockWarning);
         }
         if (delivery.Outcome != _outcome)
         {
             _outcome = delivery.Outcome;
             Log(delivery);
         }
-        _telemetry.CountSent(Name, LabelNames.ToLabel(delivery.Outcome), alerts);
+        telemetry.CountSent(Name, LabelNames.ToLabel(delivery.Outcome), alerts);
         if (!delivery.Accepted && !delivery.IsRetriable)
         {
-            _telemetry.CountDropped(Name, alerts);
+            telemetry.CountDropped(Name, alerts);
         }
     }
 
@@ -351,10 +350,10 @@ internal sealed class AlertmanagerSender(AlertmanagerConfig config, AlertingServ
     {
         if (delivery.Accepted)
         {
-            services.Log.Information("alerts reach {Alertmanager:l} again", Name);
+            log.Information("alerts reach {Alertmanager:l} again", Name);
             return;
         }
-        services.Log.Warning(
+        log.Warning(
             "alerts do not reach {Alertmanager:l}: {Detail:l}; {Next:l}",
             Name,
             delivery.Detail,
