@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Plays incidents that nobody wrote down, on all cores, and checks what must hold whatever happens. Prints each fault once,
-# with its shortest plan as a line for tests/Exporter.Tests/Alerts/incidents.txt, and how often the advice of the page
-# helped clients.
-#   tests/explore.sh HOURS            new ones, for so long: 0.5
-#   EXPLORE=100 tests/explore.sh      that one again, and which alerts fired when; 100-200 for several
+# Runs randomly generated incidents on all cores, and checks invariants that must hold in every incident. Prints each
+# violation once, with its shortest reproduction as a line for tests/Exporter.Tests/Alerts/incidents.txt. Also prints
+# how often the remediation in a page restored service for clients.
+#   tests/explore.sh HOURS            runs new incidents for this many hours, such as 0.5
+#   EXPLORE=100 tests/explore.sh      replays incident 100 with a timeline of its alerts; 100-200 replays a range
 set -uo pipefail
 cd "$(dirname "$0")/.."
 . tests/checks.sh
@@ -15,7 +15,7 @@ elif [ $# -ne 0 ] || [ -z "${EXPLORE:-}" ]; then
   exit 2
 fi
 
-# Who builds meanwhile disturbs nothing.
+# Run a copy of the test binaries, so that a build in the meantime does not disturb the run.
 play_copy() {
   local copy=tests/Exporter.Tests/bin/explored
   rm -rf "$copy" && cp -r tests/Exporter.Tests/bin/Release/net10.0 "$copy" &&

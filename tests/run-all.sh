@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Is this change good? Installs what the tests need, builds with warnings as errors, and runs the tests.
-#   tests/run-all.sh         as CI does; about 5 minutes on two quiet cores, 6 from a fresh clone
-#   tests/run-all.sh quick   formatting, build, and unit tests without those that play incidents: while you work
-# The last line is "N passed, N failed, N skipped"; the exit code is 0 only if nothing failed and something ran.
-# tests/release.sh holds the rest: packages, dashboards, the native program, benchmarks.
+# Checks a change: installs what the tests need, builds with warnings as errors, and runs the tests.
+#   tests/run-all.sh         what CI runs; about 5 minutes on two idle cores, 6 from a fresh clone
+#   tests/run-all.sh quick   for use during development: formatting, build, and unit tests except incident simulations
+# The last line is "N passed, N failed, N skipped". The exit code is 0 only if tests ran and none failed.
+# tests/release.sh runs the remaining checks: packages, dashboards, the native binary and benchmarks.
 set -uo pipefail
 cd "$(dirname "$0")/.."
 
@@ -17,10 +17,10 @@ case $kind in
 esac
 . tests/checks.sh
 
-# The analyzer for native code takes a third of the build. tests/release.sh runs it, and builds the native program.
+# The Native AOT analyzers take a third of the build time. tests/release.sh runs them when it builds the native binary.
 export EnableAotAnalyzer=false EnableTrimAnalyzer=false EnableSingleFileAnalyzer=false
 
-# One project is built after the other, which leaves a processor free.
+# Check formatting in the background: projects are built one at a time, which leaves a core free.
 start formatting check_format
 if [ "$kind" = quick ]; then
   check "build, with warnings as errors" "${short_lived[@]}" dotnet build tests/Exporter.Tests -c Release -v minimal || finish

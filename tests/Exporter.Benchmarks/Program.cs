@@ -7,7 +7,7 @@ using ClustermgrExporter.Benchmarks.Scanning;
 using ClustermgrExporter.Benchmarks.Serving;
 using ClustermgrExporter.Benchmarks.Starting;
 
-// A process that a benchmark starts; Ctrl-C and SIGTERM end it.
+// ScaleBenchmark starts this program with "shard" as a child process, which runs until Ctrl-C or SIGTERM.
 if (args is ["shard", var shard, var shards, var clusters, var real])
 {
     return await ShardProcess.RunAsync(
@@ -21,7 +21,7 @@ if (args is ["shard", var shard, var shards, var clusters, var real])
         : 1;
 }
 
-// run.sh builds what is measured and calls this; docs/performance.md says what comes out.
+// run.sh builds the exporter and then starts this program. docs/performance.md explains the results.
 var quick = args.Contains("--quick");
 var verbs = args.Where(arg => arg is not ("--quick" or "--beside" or "--record")).ToList();
 if (verbs is ["all"] or [])
@@ -69,7 +69,7 @@ return 0;
 
 static bool Measure<T>() => !BenchmarkRunner.Run<T>(MicroConfig.Create()).HasCriticalValidationErrors;
 
-// Until interrupted: what another program or a profiler looks at.
+// Runs simulated clusters until Ctrl-C, for an exporter that is started separately, such as under a profiler.
 static async Task HoldFleetAsync(int clusters, CancellationToken ct)
 {
     await using var fleet = await SimulatedFleet.StartAsync(
@@ -86,7 +86,7 @@ static async Task HoldFleetAsync(int clusters, CancellationToken ct)
     }
     catch (OperationCanceledException)
     {
-        // interrupted
+        // Ctrl-C is the normal way to stop.
     }
 }
 

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Benchmarks;
 
-/// <summary>What a scraping Prometheus sends, so that negotiation is measured with the rest.</summary>
+/// <summary>The headers of a real Prometheus scrape, so that benchmarks include content negotiation.</summary>
 internal static class PrometheusHeaders
 {
     public const string Accept =

@@ -1,17 +1,17 @@
 #!/usr/bin/env bash
-# Measures the program against the numbers that it was designed for; docs/performance.md says how to read what comes.
+# Runs the exporter's benchmarks. docs/performance.md explains the results.
 #   run.sh [request|parse|render|scrape|serve|concurrent|poll|linear|start|scan|all] [--quick] [--beside]
 #   run.sh scale [--quick]
 #   run.sh check [--quick] [--record]
 #   run.sh site
 #   EXPORTER_BESIDE=PROGRAM run.sh versus
 #   run.sh fleet [CLUSTERS]
-# scale: ten thousand clusters in two shards, most of them without sockets, and a Prometheus that scrapes them.
-# site: what the exporter and a Prometheus with the shipped rules cost for 1, 300 and 1,000 clusters.
-# versus: the CPU time of this build and of another release, which poll 1,000 clusters at the same time.
-# check: compares bytes and ratios with bounds.json, and fails where one got worse; --record: writes them there.
-# fleet: simulates a thousand clusters until interrupted, for a profiler to look at what polls them.
-# --beside: a ReadyToRun build of the same program is measured in turn with the native one that ships.
+# scale: measures 10,000 clusters in two shards, most without sockets, and a Prometheus that scrapes them.
+# site: measures the exporter and a Prometheus with the shipped rules for 1, 300 and 1,000 clusters.
+# versus: compares the CPU time of this build and of another release, which poll 1,000 clusters at the same time.
+# check: compares measurements with bounds.json, and fails on a regression; --record updates bounds.json instead.
+# fleet: simulates 1,000 clusters until interrupted, for profiling an exporter that you start separately.
+# --beside: also measures a ReadyToRun build, alternating with the native release build.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
@@ -25,7 +25,7 @@ case $verb in
     ;;
 esac
 
-# wrk makes the load.
+# Installs the HTTP load generator wrk if it is missing.
 install_programs() {
   local missing=()
   command -v wrk >/dev/null || missing+=(wrk)
@@ -41,14 +41,14 @@ dotnet build tests/Exporter.Benchmarks -c Release -v quiet --nologo
 case $verb in
   serve | concurrent | poll | linear | start | scan | site | versus | check | all)
     case $verb in serve | all) install_programs ;; esac
-    # As the Dockerfile publishes it; what is published already is named by EXPORTER.
+    # Publish the exporter as the Dockerfile does, unless EXPORTER already names a published binary.
     if [ -z "${EXPORTER:-}" ]; then
       dotnet publish src/Exporter -c Release -r linux-x64 -o artifacts/benchmarked -v quiet --nologo
       export EXPORTER=$PWD/artifacts/benchmarked/clustermgr-exporter
     fi
     export BOUNDS=$PWD/tests/Exporter.Benchmarks/bounds.json
     if [ "$beside" = yes ]; then
-      # Elsewhere, since its intermediate files are others.
+      # Use a separate artifacts directory, since the intermediate files differ from those of the native build.
       dotnet publish src/Exporter -c Release -r linux-x64 -o artifacts/ready-to-run/out -v quiet --nologo --self-contained \
         -p:PublishAot=false -p:PublishReadyToRun=true -p:PublishTrimmed=true -p:TieredPGO=false -p:SuppressTrimAnalysisWarnings=true \
         -p:TreatWarningsAsErrors=false -p:NuGetLockFilePath=obj/ready-to-run.lock.json -p:UseArtifactsOutput=true -p:ArtifactsPath="$PWD/artifacts/ready-to-run/build"
@@ -57,6 +57,6 @@ case $verb in
     ;;
 esac
 
-# A thousand clusters of three members are some ten thousand connections, both ends on this machine.
+# Raise the descriptor limit: 1,000 clusters need about 10,000 connections, with both ends on this machine.
 ulimit -n "$(ulimit -Hn)"
 exec dotnet tests/Exporter.Benchmarks/bin/Release/net10.0/Exporter.Benchmarks.dll "$@"

@@ -5,7 +5,7 @@ using WireMock.Server;
 
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>The verbs that change a cluster, called as by a script, on real sockets.</summary>
+/// <summary>Runs the commands that change a cluster, as a script would, against a simulator on real sockets.</summary>
 public sealed class AdminTests
 {
     private const string Secret = "s3cr3t-of-the-cluster";
@@ -35,7 +35,8 @@ public sealed class AdminTests
         Assert.Equal(1, cluster.Simulated.WritesReceived);
     }
 
-    /// <summary>Its process runs already, so each address shows what it is.</summary>
+    /// <summary>The new member is already running, so the command can tell its HTTP address from its raft
+    /// address.</summary>
     [Fact]
     public async Task AMemberIsAddedUnlessItsAddressesAreSwapped()
     {
@@ -45,7 +46,7 @@ public sealed class AdminTests
         http.Given(Request.Create().UsingGet().WithPath("/stat")).RespondWith(Response.Create().WithStatusCode(403));
 
         var swapped = await AddAsync(http, raft);
-        var right = await AddAsync(raft, http, "--force"); // the other members name addresses of other machines
+        var right = await AddAsync(raft, http, "--force"); // --force allows a loopback address
 
         Assert.Equal(1, swapped.Exit);
         Assert.Contains($"127.0.0.1:{http.Port} answers /stat", swapped.Error, StringComparison.Ordinal);

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>The commands of docs/cli.md work as described, with other addresses and another file.</summary>
+/// <summary>Runs the example commands of docs/cli.md, with test addresses and a temporary configuration file.</summary>
 public sealed class CliDocumentTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
@@ -45,7 +45,7 @@ public sealed class CliDocumentTests
             status.Signal(PosixSignal.SIGINT);
         }
 
-        // A small cluster may accept no writes without a host, a disk or an IDC.
+        // With --without-*, exit code 1 is valid: a small cluster may be unwritable without that host, disk or IDC.
         var mostly = line.Contains("--without-", StringComparison.Ordinal) ? 1 : 0;
         Assert.InRange(await status.EndAsync(ExporterProcess.Patience, Ct), 0, mostly);
         Assert.Equal("", status.Error);
@@ -56,7 +56,7 @@ public sealed class CliDocumentTests
         );
     }
 
-    /// <summary>Each runs until it has printed its forecast.</summary>
+    /// <summary>Each rehearsal is interrupted as soon as it has printed the alerts that it expects.</summary>
     [Theory]
     [MemberData(nameof(RehearseLines))]
     public async Task AnExampleOfRehearseBeginsAndEndsWhenStopped(string line)
@@ -101,7 +101,7 @@ public sealed class CliDocumentTests
         Assert.Contains("accepted the alert\nClustermgrTest fires until ", output, StringComparison.Ordinal);
     }
 
-    /// <summary>The commands of a verb, without comments and pipes.</summary>
+    /// <summary>The example lines of one command in docs/cli.md, without trailing comments and pipes.</summary>
     private static IEnumerable<string> Lines(string verb) =>
         Document
             .Split('\n')

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>Files with clusters are added, changed and removed while the exporter runs.</summary>
+/// <summary>Adds, changes and removes the files named by cluster_files while the exporter runs.</summary>
 public sealed class ClusterFilesTests
 {
     private const int Many = 1000;
@@ -29,7 +29,7 @@ public sealed class ClusterFilesTests
             var name = string.Create(CultureInfo.InvariantCulture, $"c{i:0000}");
             many.Append(Entry(name, [$"127.2.{i / 250}.{1 + (i % 250)}:1"]));
         }
-        // Written to a temporary file and renamed, as programs that write such files do.
+        // Write a temporary file and rename it, as configuration management tools do.
         File.Move(folder.Write("b.new", many.ToString()), Path.Combine(folder.Path, "clusters.d/b.yaml"));
         var all = await exporter.ScrapeUntilAsync(
             "all are there",
@@ -40,7 +40,7 @@ public sealed class ClusterFilesTests
         );
         Assert.True(Polls(all, "stays") > Polls(before, "stays"), "the polls of the remaining cluster were restarted");
 
-        // One of three members is replaced: the state of the cluster is kept.
+        // Replace one of the three members: the counters of the other two must not be reset.
         folder.Write(
             "clusters.d/a.yaml",
             $"clusters:\n{Entry("stays", [stays.Members[0], stays.Members[1], moved.Members[2]])}"

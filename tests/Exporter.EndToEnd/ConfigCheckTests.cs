@@ -14,7 +14,7 @@ public sealed class ConfigCheckTests
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    /// <summary>.NET would abort the process at the first handshake.</summary>
+    /// <summary>Without this check, .NET would abort the process at the first TLS handshake.</summary>
     [Fact]
     public async Task WhereOpenSslIsMissingHttpsIsRefusedAndHttpIsNot()
     {
@@ -42,7 +42,7 @@ public sealed class ConfigCheckTests
     {
         using var folder = new TempFolder();
         var file = folder.Write("exporter.yaml", Bad);
-        // This port is taken: if it listened before it read the file, it would report the port.
+        // Occupy the port: an exporter that listened before it validated the file would report a port conflict.
         using var taken = new System.Net.Sockets.TcpListener(System.Net.IPAddress.Loopback, 0);
         taken.Start();
 

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>The first command of the README, as a new user types it.</summary>
+/// <summary>Runs the demo command, which is the first command in the README, as a new user would.</summary>
 public sealed partial class DemoTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
@@ -38,7 +38,7 @@ public sealed partial class DemoTests
         Assert.True(urls.Count >= 2 + 6, $"too few URLs: {demo.Child}");
         foreach (var url in urls)
         {
-            // The address of a member is printed without a path; it serves /stat.
+            // The demo prints member URLs without a path, so request /stat from them.
             var uri = new Uri(url);
             var isMember = uri.Authority != demo.Metrics.Authority && uri.AbsolutePath == "/";
             using var answer = await http.GetAsync(isMember ? new Uri(uri, "/stat") : uri, Ct);
@@ -100,7 +100,7 @@ public sealed partial class DemoTests
         Assert.True(killed.Success, $"no answer to the line: {demo.Child}");
 
         await demo.Child.TypeAsync($"start {killed.Groups[1].Value}", Ct);
-        // It only listens once it knows a leader; the other members may take up to 21 s to elect one.
+        // A restarted member listens only once it knows a leader, and the election may take up to 21 s.
         await demo.ScrapeUntilAsync(
             "it is up again",
             page => page.All("clustermgr_up", $"member={leader}").Any(up => up.Text == "1"),

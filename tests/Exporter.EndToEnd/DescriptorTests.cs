@@ -1,12 +1,12 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>Too few file descriptors, and clients that keep connections open.</summary>
+/// <summary>Runs the exporter with a low file descriptor limit, and with clients that keep connections open.</summary>
 public sealed class DescriptorTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    /// <summary>Silent connections, half requests, and requests whose answers are not read: many times the
-    /// limit.</summary>
+    /// <summary>Opens three times as many connections as the descriptor limit allows. The clients send nothing, an
+    /// incomplete request, or a request whose response they never read.</summary>
     [Theory]
     [InlineData(128, "")]
     [InlineData(128, "GET /metr")]
@@ -25,7 +25,7 @@ public sealed class DescriptorTests
             {
                 sockets.Add(await OpenAsync(exporter.Metrics, sent));
             }
-            // On new connections, like a restarted Prometheus: refused until half requests time out.
+            // Scrape on a new connection, like a restarted Prometheus. This fails until incomplete requests time out.
             var page = "";
             await Eventually.HoldsAsync(
                 ExporterProcess.Patience,
@@ -54,7 +54,7 @@ public sealed class DescriptorTests
                         && line.EndsWith(" 1", StringComparison.Ordinal)
                     )
             );
-            // The schedulers of this cluster do not listen.
+            // Ignore polls of the schedulers: this simulated cluster runs none, so those polls always fail.
             var ofMembers = page.Split('\n')
                 .Where(line => !line.Contains("endpoint=\"scheduler\"", StringComparison.Ordinal))
                 .ToList();
@@ -117,7 +117,7 @@ public sealed class DescriptorTests
         }
         catch (SocketException)
         {
-            // it was already closed for another connection
+            // The exporter has already closed this connection to make room for another.
         }
         return socket;
     }

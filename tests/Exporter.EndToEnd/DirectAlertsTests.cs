@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>Pages without Prometheus: the exporter, a real Alertmanager with the shipped routes, and a receiver of
-/// notifications.</summary>
+/// <summary>Tests alerting without Prometheus: the exporter sends alerts to a real Alertmanager with the shipped
+/// routes, which notifies a webhook.</summary>
 public sealed class DirectAlertsTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
@@ -70,7 +70,7 @@ public sealed class DirectAlertsTests
                 )
             );
 
-            // Killed and started again during the incident: no alert ends, and none is sent twice.
+            // Kill and restart the exporter during the incident: no alert may resolve or be notified twice.
             await exporter.DisposeAsync();
             exporter = await ExporterProcess.StartAsync(arguments, Ct);
             await Task.Delay(TimeSpan.FromSeconds(45), Ct);

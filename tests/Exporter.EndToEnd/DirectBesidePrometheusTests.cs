@@ -1,11 +1,12 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>Prometheus and the exporter both send to Alertmanager, which sees one alert.</summary>
+/// <summary>When Prometheus and the exporter both send an alert, Alertmanager must treat them as one alert.</summary>
 public sealed class DirectBesidePrometheusTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    /// <summary>Prometheus pages, is killed, and comes back: there is one page and one end, whoever sends it.</summary>
+    /// <summary>Prometheus sends the alert, is killed, and is restarted. The receiver must get exactly one firing and
+    /// one resolved notification.</summary>
     [Fact]
     public async Task BesidePrometheusThereIsOneNotificationAndWhenItDiesNothingEnds()
     {
@@ -48,7 +49,7 @@ public sealed class DirectBesidePrometheusTests
 
             await prometheus.DisposeAsync();
             prometheus = null;
-            // Unlike a scrape, a probe does not show that Prometheus evaluates the rules.
+            // Wait on the API, not on /metrics: the exporter would take a scrape as a sign that Prometheus is up.
             using var http = new HttpClient { BaseAddress = exporter.Root };
             await Eventually.HoldsAsync(
                 AlertChain.Patience,

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>Members from DNS, which change while the program runs.</summary>
+/// <summary>Tests members that are discovered through DNS, with records that change while the exporter runs.</summary>
 public sealed class DnsMembersTests
 {
     private const int Many = 1000;
@@ -37,7 +37,7 @@ public sealed class DnsMembersTests
                 && page.All("clustermgr_exporter_dns_names_failing").Single().Value == 1,
             Ct
         );
-        // A name that never resolved is a member that is down.
+        // A DNS name that has never resolved is reported as one member that is down.
         Assert.Equal(["0"], Up(page, "nowhere"));
         Assert.Equal(
             ["dns"],
@@ -52,7 +52,7 @@ public sealed class DnsMembersTests
             StringComparison.Ordinal
         );
 
-        // A member moves: the polls of the others continue.
+        // Change the address of one member: the poll counters of the other members must not be reset.
         dns.SetServices(
             "_cm._tcp.here.test",
             1,
@@ -68,7 +68,7 @@ public sealed class DnsMembersTests
         Assert.Empty(moved.All("clustermgr_up", "cluster=here", $"member={Local(cluster.Members[2])}"));
         Assert.True(Polls(moved, Local(cluster.Members[0])) > Polls(page, Local(cluster.Members[0])));
 
-        // The resolver dies: known members stay, and the failure is reported.
+        // Make the DNS server fail: the exporter must keep the known members and report the failure.
         dns.Fault = DnsFault.ServerFailure;
         var blind = await exporter.ScrapeUntilAsync(
             "it is told",

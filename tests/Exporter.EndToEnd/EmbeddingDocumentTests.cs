@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>The program of docs/architecture.md that has the exporter within it.</summary>
+/// <summary>Builds the example in docs/architecture.md that embeds the exporter in another program.</summary>
 public sealed class EmbeddingDocumentTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;

@@ -3,11 +3,11 @@ using ClustermgrExporter.Exposition;
 
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>On a signal it ends with 0, even if a peer hangs; the peers here would hang for a minute or forever. The
-/// five seconds that this takes on an idle machine are not asserted, since the machine may be busy.</summary>
+/// <summary>The exporter must exit with 0 on a signal, even if a member or a scraper is hung. Shutdown takes at most
+/// five seconds on an idle machine, but the tests do not assert that, since the machine may be busy.</summary>
 public sealed class EndingTests
 {
-    /// <summary>What the program gives a scrape in flight.</summary>
+    /// <summary>How long the exporter lets a scrape in flight continue during shutdown.</summary>
     private static readonly TimeSpan Drain = TimeSpan.FromSeconds(3);
 
     private static readonly TimeSpan EndDeadline = TimeSpan.FromSeconds(30);
@@ -22,7 +22,7 @@ public sealed class EndingTests
         await using var cluster = LocalCluster.Start();
         cluster.Simulated.Hang(2);
         await using var exporter = await ExporterProcess.StartAsync([.. cluster.Flags, "--clustermgr.timeout=1m"], Ct);
-        // The others have answered, so the hanging member was asked too, also for /config/get.
+        // Once two members have responded, the requests to the hung member are in flight too.
         await exporter.ScrapeUntilAsync(
             "the others are up",
             page => page.All("clustermgr_up").Count(up => up.Text == "1") == 2,
@@ -74,13 +74,13 @@ public sealed class EndingTests
             Assert.Skip($"reading the page took this machine longer than the {Drain.TotalSeconds} s that a scrape has");
         }
 
-        // The page is complete: a truncated one would not parse.
+        // The response must be complete: a truncated exposition would not parse.
         Assert.Equal(scrape.ContentLength, body.Length);
         Assert.Equal(
             ManyClusters,
             ExpositionParser.Parse(body, MetricsFormat.Text004).All("clustermgr_exporter_clusters").Single().Value
         );
-        // On a busy machine the limit of five seconds may end it.
+        // On a busy machine, shutdown may hit its five-second limit, and the exit code is then 143.
         Assert.True(await exporter.Child.EndAsync(EndDeadline, Ct) is 0 or EndedByItsBound, exporter.Child.ToString());
     }
 
@@ -93,7 +93,8 @@ public sealed class EndingTests
 
         exporter.Child.Signal(PosixSignal.SIGTERM);
 
-        // 0 after the drain of three seconds; on a busy machine the limit of five seconds may end it.
+        // The exit code is 0 after the three-second drain, or 143 if a busy machine hits the five-second shutdown
+        // limit.
         Assert.True(await exporter.Child.EndAsync(EndDeadline, Ct) is 0 or EndedByItsBound, exporter.Child.ToString());
     }
 
@@ -110,7 +111,7 @@ public sealed class EndingTests
                 idle.Add(client);
                 await client.ConnectAsync(IPAddress.Loopback, exporter.Metrics.Port, Ct);
             }
-            // Each connection has had an answer, and is kept alive.
+            // Complete one request on each connection, so that all are idle keep-alive connections.
             foreach (var client in idle)
             {
                 await client.GetStream().WriteAsync("GET /-/healthy HTTP/1.1\r\nHost: x\r\n\r\n"u8.ToArray(), Ct);
@@ -159,7 +160,7 @@ public sealed class EndingTests
                 error,
                 StringComparison.Ordinal
             );
-            Assert.DoesNotContain(" at ", error, StringComparison.Ordinal); // no stack
+            Assert.DoesNotContain(" at ", error, StringComparison.Ordinal); // no stack trace
         }
     }
 
@@ -167,8 +168,8 @@ public sealed class EndingTests
 
     private const int ManyClusters = 1950;
 
-    /// <summary>A configuration whose page of many megabytes fits into no socket buffer: many clusters with long names
-    /// and members that refuse connections.</summary>
+    /// <summary>Writes a configuration whose /metrics response is too large for any socket buffer: many clusters with
+    /// long names, and members that refuse connections.</summary>
     private static string ManyMembers(TempFolder folder)
     {
         var text = new StringBuilder("poll_interval: 1h\nclusters:\n");
@@ -184,7 +185,7 @@ public sealed class EndingTests
         return folder.Write("exporter.yaml", text.ToString());
     }
 
-    /// <summary>A scraper that reads the first bytes of its answer and then waits.</summary>
+    /// <summary>A scraper that reads the first bytes of the response and then stops reading.</summary>
     private sealed class SlowScrape : IDisposable
     {
         private readonly Socket _socket;

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>A lost quorum reaches a person, by Prometheus. The waits of rules and routes are shortened.</summary>
+/// <summary>Checks that a lost quorum pages through Prometheus, with shortened delays in rules and routes.</summary>
 [Trait("Run", "always")]
 public sealed class EssentialPagingTests
 {
@@ -29,7 +29,8 @@ public sealed class EssentialPagingTests
     }
 }
 
-/// <summary>The same without Prometheus. Tests of two classes run at the same time.</summary>
+/// <summary>Checks that a lost quorum pages without Prometheus. This is a separate class so that it runs in parallel
+/// with EssentialPagingTests.</summary>
 [Trait("Run", "always")]
 public sealed class EssentialDirectPagingTests
 {

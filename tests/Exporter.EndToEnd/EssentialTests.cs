@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>What every user relies on, with the real program. tests/run-all.sh runs these end-to-end tests alone,
-/// tests/release.sh all of them.</summary>
+/// <summary>Smoke tests of the features that every user relies on. tests/run-all.sh runs only the end-to-end tests with
+/// the trait Run=always; tests/release.sh also runs the others.</summary>
 [Trait("Run", "always")]
 public sealed class EssentialTests(Chromium chromium)
 {
@@ -38,14 +38,15 @@ public sealed class EssentialTests(Chromium chromium)
 
         await Assertions.Expect(opened.Page.Locator("h1")).ToHaveTextAsync("demo");
         await Assertions.Expect(opened.Page.Locator(".verdict.good")).ToHaveTextAsync("healthy");
-        // A slow machine misses the first round of the scenario, and waits three minutes for the next.
+        // On a slow machine the page misses the scenario's first cycle, and the next starts three minutes later.
         await Assertions
             .Expect(opened.Page.Locator("main"))
             .ToContainTextAsync("MemberAuthRefused", new() { Timeout = (float)AlertChain.Patience.TotalMilliseconds });
         opened.AssertQuiet();
     }
 
-    /// <summary>A call of each verb, with a part of what it prints. FILE is a configuration with one cluster.</summary>
+    /// <summary>Sample arguments and expected output for each command. FILE stands for a configuration file with one
+    /// cluster.</summary>
     private static readonly Dictionary<string, (string Arguments, string Output)> Calls = new()
     {
         ["serve"] = ("--config.check --config.file=FILE", "valid"),
@@ -64,8 +65,8 @@ public sealed class EssentialTests(Chromium chromium)
         ["completion"] = ("bash", "complete "),
         ["man"] = ("", ".TH "),
         ["version"] = ("", "clustermgr-exporter"),
-        ["demo"] = ("--help", "--scenario=NAME"), // it serves until it is stopped: the test of the page uses it
-        ["simulate"] = ("--help", "--listen=ADDRESS"), // the same simulator as the demo's
+        ["demo"] = ("--help", "--scenario=NAME"), // never exits; the browser test above runs it
+        ["simulate"] = ("--help", "--listen=ADDRESS"), // never exits; the demo runs the same simulator
     };
 
     [Fact]
@@ -102,7 +103,7 @@ public sealed class EssentialTests(Chromium chromium)
             var (exit, output, error) = await ExporterProcess.RunAsync(words, Ct);
             while (output.Contains("the leader does not hear node", StringComparison.Ordinal))
             {
-                // For a second now and then, even if the node is healthy.
+                // Retry: the leader occasionally reports a healthy follower as inactive for about a second.
                 (exit, output, error) = await ExporterProcess.RunAsync(words, Ct);
             }
             Assert.True(exit == 0, $"{string.Join(' ', words)} ends with {exit}: {output}{error}");

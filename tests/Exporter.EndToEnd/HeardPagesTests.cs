@@ -2,12 +2,12 @@ namespace ClustermgrExporter.EndToEnd;
 
 public sealed class HeardPagesTests
 {
-    /// <summary>Notifications separated by ;, ended alerts with -.</summary>
+    /// <summary>In the test data, ";" separates notifications and a leading "-" marks a resolved alert.</summary>
     [Theory]
     [InlineData("-Old; New; -Old New; -New", "New; -New")]
     [InlineData("-Old New; New; -New", "New; -New")]
-    [InlineData("New; -New; New", "New; -New; New")] // ended too early
-    [InlineData("New; New Other", "New; New Other")] // paged again
+    [InlineData("New; -New; New", "New; -New; New")] // a premature resolution is kept
+    [InlineData("New; New Other", "New; New Other")] // a second page is kept
     [InlineData("-Old", "")]
     public void WhatEndedBeforeIsNoNews(string notifications, string heard) =>
         Assert.Equal(heard, Write(HeardPages.Select(Read(notifications))));

@@ -2,8 +2,8 @@ using Microsoft.AspNetCore.Http;
 
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>A member with valid answers of the maximum size, full of names: page, log and memory must stay
-/// small.</summary>
+/// <summary>A member sends valid responses of nearly the maximum size, filled with long names. The exporter's /metrics,
+/// log and memory use must stay small.</summary>
 public sealed class HostileAnswersTests
 {
     private const int BodyLimit = 8 << 20;
@@ -11,7 +11,7 @@ public sealed class HostileAnswersTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData(7_700_000, 0)] // one text
+    [InlineData(7_700_000, 0)] // one very long string
     [InlineData(200, 8_000)] // many rows
     [InlineData(100_000, 60)] // long rows
     public async Task PageLogAndMemoryStaySmall(int length, int rows)
@@ -48,7 +48,7 @@ public sealed class HostileAnswersTests
             () => exporter.Child.ToString(),
             Ct
         );
-        // Some more rounds of all polls.
+        // Let several more poll rounds run.
         for (var i = 0; i < 10; i++)
         {
             await Task.Delay(TimeSpan.FromSeconds(0.5), Ct);
@@ -64,9 +64,9 @@ public sealed class HostileAnswersTests
                     + $"{Peak(exporter) >> 20} MiB beside {Peak(healthy) >> 20} MiB"
             )
         );
-        // All lists of one answer are at their limits.
+        // This bound allows for every list in the member's responses to reach its length limit.
         Assert.InRange(page.Length, 0, 300_000);
-        // A body of 8 MiB is read whole before it is refused or cut.
+        // The exporter buffers a whole body of up to 8 MiB before it rejects or truncates the content.
         Assert.InRange(Peak(exporter), 0, Peak(healthy) + (32L * BodyLimit));
         Assert.All(exporter.Child.Error.Split('\n'), line => Assert.InRange(line.Length, 0, 4_000));
         Assert.DoesNotContain("bug in this program", exporter.Child.Error, StringComparison.Ordinal);
@@ -97,7 +97,7 @@ public sealed class HostileAnswersTests
             _ =>
                 $$"""{"disks":{{Rows(i => $$"""{"disk_id":{{i + 1}},"idc":"{{Part(i)}}","rack":"{{Part(i)}}","host":"{{Part(i)}}","path":"{{Part(i)}}","status":2}""")}},"marker":0}""",
         };
-        // A larger body is refused; another test covers that.
+        // Stay below the body size limit; another test covers oversized bodies.
         Assert.True(Encoding.UTF8.GetByteCount(body) < BodyLimit);
         return body;
     }

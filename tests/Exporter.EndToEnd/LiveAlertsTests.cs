@@ -1,7 +1,8 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>From a fault to the pager, with real programs: the exporter, Prometheus with the shipped rules and
-/// intervals, Alertmanager with the shipped routes. The time from the fault to the receiver is printed.</summary>
+/// <summary>Tests the path from a fault to a page with real programs: the exporter, Prometheus with the shipped rules
+/// and intervals, and Alertmanager with the shipped routes. Prints the time from each fault to its
+/// notification.</summary>
 public sealed class LiveAlertsTests(LiveIncidents incidents) : IClassFixture<LiveIncidents>
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
@@ -14,7 +15,7 @@ public sealed class LiveAlertsTests(LiveIncidents incidents) : IClassFixture<Liv
         var incident = await incidents.QuorumLost.WaitAsync(Ct);
 
         incidents.PagedOnceFor(incident, "QuorumLost");
-        // The notification of the end lists no alert that was never sent.
+        // The resolved notification must list only the alert that was notified as firing.
         Assert.Equal(["QuorumLost"], incident.Resolved.Alerts.Select(alert => alert.Name));
         Assert.EndsWith(
             "/runbooks.md?cluster=demo-2#clustermgrquorumlost",
@@ -54,7 +55,7 @@ public sealed class LiveAlertsTests(LiveIncidents incidents) : IClassFixture<Liv
 
         var incident = await incidents.Blind.WaitAsync(Ct);
 
-        // Which comes first depends on when the canary tried last.
+        // Either alert may fire first, depending on when the canary last ran.
         incidents.PagedOnceFor(incident, "ClientsCannotWrite", "ClusterBlind");
     }
 

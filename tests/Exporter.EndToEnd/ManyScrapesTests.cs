@@ -14,7 +14,7 @@ public sealed class ManyScrapesTests
     [Fact]
     public async Task AThousandScrapesDuringPollsNeverSeeHalfOfOne()
     {
-        // every poll sees a different index
+        // The high write rate gives every poll a different commit index.
         await using var left = LocalCluster.Start(new SimulatorOptions { WritesPerSecond = 500 });
         await using var right = LocalCluster.Start();
         using var folder = new TempFolder();
@@ -45,7 +45,7 @@ public sealed class ManyScrapesTests
             new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = Ct },
             async (i, ct) =>
             {
-                // The leader changes meanwhile, too.
+                // Also change a leader while the scrapes are running.
                 if (i == Scrapes / 3)
                 {
                     right.Simulated.TransferLeadership(right.Simulated.Followers[0]);
@@ -62,14 +62,15 @@ public sealed class ManyScrapesTests
 
     private static void Check(ScrapedPage page)
     {
-        // The parser refuses split families, duplicate series, and a page without an end.
+        // ExpositionParser has already rejected split families, duplicate series and truncated output.
         foreach (var cluster in (string[])["cluster=left", "cluster=right"])
         {
             Assert.Equal(3, page.All("clustermgr_up", cluster).Count());
             var states = page.All("clustermgr_raft_state", cluster).GroupBy(state => state.Label("member")).ToList();
             Assert.Equal(3, states.Count);
             Assert.All(states, member => Assert.Single(member, state => state.Text == "1"));
-            // Peers are shown exactly if one member leads in the highest term: both come from the same analysis.
+            // Peer and volume series must be present exactly when one member leads in the highest term. A mismatch
+            // means that the scrape mixed two analyses.
             var terms = page.All("clustermgr_raft_term", cluster)
                 .ToDictionary(term => term.Label("member"), term => term.Value);
             var leaders = page.All("clustermgr_raft_state", cluster, "state=leader")

@@ -1,8 +1,8 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>A night on call: incidents side by side, each on its own cluster, with the shipped rules, routes and
-/// waits, and with monitoring that is restarted in the middle of them. A central exporter watches, and sidecars,
-/// through Prometheus and without it.</summary>
+/// <summary>Simulates a night on call: incidents run in parallel, each on its own cluster, with the shipped rules,
+/// routes and delays, and a monitoring component is restarted during each. Three setups monitor every cluster: a
+/// central exporter, sidecars with Prometheus, and sidecars without Prometheus.</summary>
 [Trait("Run", "night")]
 public sealed class NightTests
 {
@@ -11,19 +11,20 @@ public sealed class NightTests
 
     private static readonly TimeSpan UntilOver = TimeSpan.FromMinutes(20);
 
-    /// <summary>Long enough for an end that is told too early: Alertmanager takes an alert for ended that Prometheus
-    /// has not sent for four minutes.</summary>
+    /// <summary>How long to watch for a premature resolution after Prometheus restarts. Alertmanager resolves an alert
+    /// that Prometheus has not resent for four minutes.</summary>
     private static readonly TimeSpan AfterRestart = TimeSpan.FromMinutes(5);
 
-    /// <summary>The same after a restart of the others, which end an alert at once or not at all.</summary>
+    /// <summary>How long to watch for a premature resolution after the exporter or Alertmanager restarts. These resolve
+    /// an alert immediately or not at all.</summary>
     private static readonly TimeSpan AfterOtherRestart = TimeSpan.FromMinutes(3);
 
-    /// <summary>A restarted program has restored its alerts by then.</summary>
+    /// <summary>The time that a restarted program needs to restore its alerts.</summary>
     private static readonly TimeSpan UntilRestored = TimeSpan.FromMinutes(1);
 
     private static readonly TimeSpan SameTime = TimeSpan.FromMinutes(1);
 
-    /// <summary>What was never paged may page once it is mended.</summary>
+    /// <summary>How long to watch for a late page after the fix, if the incident has not paged before.</summary>
     private static readonly TimeSpan AfterEnd = TimeSpan.FromMinutes(1);
 
     private static readonly ImmutableArray<Incident> Incidents =
@@ -79,7 +80,7 @@ public sealed class NightTests
             RestartedProgram.Exporter
         )
         {
-            // By then the silent disks would page too.
+            // Long enough for the disks with expired heartbeats to cause a second page, which must not happen.
             Lasts = TimeSpan.FromMinutes(10),
         },
         new(
@@ -105,7 +106,7 @@ public sealed class NightTests
                 return () => cluster.SetService("PROXY", online: true, "z0");
             },
             "ProxiesDown",
-            TimeSpan.FromMinutes(4), // three until it fires, and group_interval
+            TimeSpan.FromMinutes(4), // three minutes until the alert fires, plus group_interval
             RestartedProgram.Alertmanager
         ),
         new(
@@ -127,7 +128,7 @@ public sealed class NightTests
     public async Task EveryIncidentPagesOnceInTimeAndEndsWhenItIsOver()
     {
         AlertChain.Need();
-        // "host" plays those alone whose name has that word.
+        // CLUSTERMGR_TEST_NIGHT=host runs only the incidents whose name contains "host".
         var only = Environment.GetEnvironmentVariable("CLUSTERMGR_TEST_NIGHT") ?? "";
         using var starting = new SemaphoreSlim(1);
 
@@ -140,7 +141,8 @@ public sealed class NightTests
         Assert.True(faults.All(some => some.IsEmpty), string.Join('\n', faults.SelectMany(some => some)));
     }
 
-    /// <param name="starting">Lets one set of programs start at a time, which keeps the others' polls on time.</param>
+    /// <param name="starting">Starts one monitoring setup at a time, so that the polls of running exporters are not
+    /// delayed.</param>
     private static async Task<ImmutableArray<string>> StartAndPlayAsync(Incident incident, SemaphoreSlim starting)
     {
         await using var cluster = await LocalCluster.StartOnHostsAsync(
@@ -170,7 +172,7 @@ public sealed class NightTests
         }
     }
 
-    /// <returns>What a person on call would complain about.</returns>
+    /// <returns>A description of each missing, late, false, repeated or prematurely resolved page.</returns>
     private static async Task<ImmutableArray<string>> PlayAsync(
         Incident incident,
         SimulatedCluster cluster,
@@ -183,7 +185,7 @@ public sealed class NightTests
         var nights = watches.Select(watch => new Night(watch, incident, began, watch.Pages.Count)).ToList();
         await Task.WhenAll(nights.Select(night => night.AwaitPageAsync()));
         var watched = incident.Restarted == RestartedProgram.Prometheus ? AfterRestart : AfterOtherRestart;
-        // If keep_firing_for outlasts that wait, the alert is watched after the fix instead.
+        // If keep_firing_for is longer than the observation time, watch for early resolution after the fix instead.
         await Task.Delay(incident.KeepsFiring > watched ? UntilRestored : watched, Ct);
         if (began + incident.Lasts - TimeProvider.System.GetUtcNow() is var rest && rest > TimeSpan.Zero)
         {
@@ -202,7 +204,7 @@ public sealed class NightTests
         ];
     }
 
-    /// <summary>One incident, as one watch sees it.</summary>
+    /// <summary>Records and checks the notifications that one monitoring setup sends for one incident.</summary>
     private sealed class Night(NightWatch watch, Incident incident, DateTimeOffset began, int before)
     {
         private Notification? _page;
@@ -257,9 +259,8 @@ public sealed class NightTests
             return faults.Select(fault => $"{watch}: {fault}");
         }
 
-        /// <summary>The alert of an exporter beside each member fires at the same time as that of a central one, and
-        /// with the same words.
-        /// </summary>
+        /// <summary>Reports differences between two monitoring setups. Sidecars must fire an alert at the same time and
+        /// with the same text as a central exporter.</summary>
         public IEnumerable<string> Compare(Night other)
         {
             if (_page is null || other._page is null)
@@ -271,7 +272,7 @@ public sealed class NightTests
             {
                 yield return $"{watch}: fired at {fired:T}, {other}: at {otherFired:T}";
             }
-            // The evidence at the end may have grown between two looks.
+            // Compare by prefix: the setup that fired later may have appended more evidence to the description.
             var (words, others) = (GetWords(_page), GetWords(other._page));
             if (
                 !words.StartsWith(others, StringComparison.Ordinal)
@@ -299,8 +300,9 @@ public sealed class NightTests
         private static DateTimeOffset GetFiredAt(Notification page) =>
             page.Alerts.Where(alert => alert.Firing).Min(alert => alert.FiredAt);
 
-        /// <summary>Writes that fail soon at one look may have failed by the next. The last summaries, read at one
-        /// time, must agree in this too.</summary>
+        /// <summary>The text of a page, for comparison between setups. "Writes at risk" is treated as "No client can
+        /// write", because writes may start to fail between the two pages. The final summaries are read at the same
+        /// time, and must match exactly.</summary>
         private static string GetWords(Notification page) =>
             string.Join(
                     '\n',
@@ -310,7 +312,7 @@ public sealed class NightTests
                 .Replace("Writes at risk:", "No client can write:", StringComparison.Ordinal);
     }
 
-    /// <summary>Null if it does not come in time.</summary>
+    /// <summary>Waits for a notification; returns null if none arrives within the limit.</summary>
     private static async Task<Notification?> WaitAsync(Func<Notification?> find, TimeSpan limit)
     {
         var until = TimeProvider.System.GetUtcNow() + limit;
@@ -328,13 +330,13 @@ public sealed class NightTests
         return () => killed.ForEach(cluster.StartBlobnode);
     }
 
-    /// <summary>Shown at once, not only when the test has ended.</summary>
+    /// <summary>Prints a progress message immediately; normal test output appears only when the test ends.</summary>
     private static void Tell(string text) => TestContext.Current.SendDiagnosticMessage(text);
 
-    /// <param name="Begin">Returns how it is mended.</param>
-    /// <param name="Page">The only alert that may page; null for none.</param>
-    /// <param name="Limit">When it must have paged.</param>
-    /// <param name="Restarted">What is restarted once it has paged.</param>
+    /// <param name="Begin">Injects the fault, and returns the action that fixes it.</param>
+    /// <param name="Page">The only alert that may page; null if no alert may page.</param>
+    /// <param name="Limit">The maximum time from the fault to the page.</param>
+    /// <param name="Restarted">The program that is restarted after the page.</param>
     private sealed record Incident(
         string Name,
         Func<SimulatedCluster, Action> Begin,
@@ -343,10 +345,11 @@ public sealed class NightTests
         RestartedProgram Restarted
     )
     {
-        /// <summary>At least.</summary>
+        /// <summary>The minimum time before the fault is fixed.</summary>
         public TimeSpan Lasts { get; init; }
 
-        /// <summary>The keep_firing_for of its alert: it must not resolve sooner after the fix.</summary>
+        /// <summary>The keep_firing_for of the expected alert, which must not resolve sooner than this after the
+        /// fix.</summary>
         public TimeSpan KeepsFiring { get; init; }
     }
 }

@@ -4,12 +4,13 @@ using Microsoft.AspNetCore.Http;
 
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>What the example receivers get from a real Alertmanager with the shipped template.</summary>
+/// <summary>Checks the messages that a real Alertmanager sends to the example receivers with the shipped
+/// template.</summary>
 [Trait("Run", "always")]
 public sealed class NotificationTests
 {
-    /// <summary>By host: the fields with text, and the most bytes that the last may
-    /// have.</summary>
+    /// <summary>For each receiver: its host, the JSON fields that contain text, and the size limit of the last field in
+    /// bytes.</summary>
     private static readonly (string Host, string[] Fields, int Limit)[] Receivers =
     [
         ("hooks.slack.com", ["attachments.0.title", "attachments.0.text"], 3000),
@@ -63,7 +64,8 @@ public sealed class NotificationTests
             .Replace("[clustermgr.tmpl]", $"['{GetShipped("clustermgr.tmpl")}']", StringComparison.Ordinal)
         + "route: { receiver: clustermgr-pages, group_by: [cluster], group_wait: 1s, group_interval: 1s }\n";
 
-    /// <summary>Sends 50 alerts, of which the last is the worst.</summary>
+    /// <summary>Posts 50 alerts, the last with the highest impact, and returns the text that each receiver
+    /// gets.</summary>
     private async Task<string> NotifyAsync(HttpClient http, string endsAt)
     {
         const string Title = "No client can write: blobnode <!channel>:8889 is down";
@@ -79,7 +81,7 @@ public sealed class NotificationTests
         var text = new StringBuilder();
         foreach (var (host, fields, limit) in Receivers)
         {
-            // Opsgenie closes an alert without a text.
+            // Opsgenie receives no text when an alert resolves, only a close request.
             if (isResolved && host == "api.opsgenie.com")
             {
                 continue;

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>Verbs with a closed stdout, or one on a full disk.</summary>
+/// <summary>Runs commands whose stdout is closed or redirected to a full disk.</summary>
 public sealed class OutputLostTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;

@@ -142,11 +142,11 @@ public sealed class PagesTests
         Assert.DoesNotContain("<img", html, StringComparison.OrdinalIgnoreCase);
         Assert.Contains(Script, WebUtility.HtmlDecode(html), StringComparison.Ordinal);
         Assert.Contains("<img src=x onerror=alert(2)>", WebUtility.HtmlDecode(html), StringComparison.Ordinal);
-        // The exposition contains them unchanged.
+        // /metrics must carry the names unchanged as label values.
         Assert.All(page.All("clustermgr_up"), up => Assert.Equal(Script, up.Label("cluster")));
         Assert.Equal("<img src=x onerror=alert(2)>", page.All("clustermgr_disk_info").Single().Label("idc"));
         Assert.Contains(page.All("clustermgr_disks_registered"), disks => disks.Label("idc") == "z\"1\\\n");
-        // No value adds a line to the log.
+        // A newline in a name must not inject a line into the log.
         Assert.All(
             exporter.Child.Error.Split('\n', StringSplitOptions.RemoveEmptyEntries),
             line => Assert.StartsWith("ts=", line, StringComparison.Ordinal)
@@ -206,7 +206,7 @@ public sealed class PagesTests
                 )
         );
 
-    /// <summary>The row of a cluster, from its name to the end.</summary>
+    /// <summary>The HTML table row of a cluster, starting at its name; "" if the cluster is not listed.</summary>
     private static string RowOf(string html, string cluster)
     {
         var start = html.IndexOf($">{cluster}<", StringComparison.Ordinal);

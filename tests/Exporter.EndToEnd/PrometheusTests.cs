@@ -1,6 +1,7 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>A real Prometheus scrapes the real program in both formats, with healthy and broken clusters.</summary>
+/// <summary>A real Prometheus scrapes the exporter in the text and OpenMetrics formats, with healthy and broken
+/// clusters.</summary>
 public sealed class PrometheusTests
 {
     private static readonly TimeSpan ShownDeadline = TimeSpan.FromSeconds(120);
@@ -19,7 +20,7 @@ public sealed class PrometheusTests
             Ct
         );
 
-        // Both clusters are healthy.
+        // First compare the metrics with /stat while both clusters are healthy.
         await ScrapedAsync(prometheus, 3);
         foreach (var job in (string[])["openmetrics", "text"])
         {
@@ -45,17 +46,17 @@ public sealed class PrometheusTests
             }
             Assert.True(DisksOf(stat, "available") > 0);
         }
-        // Only OpenMetrics has the type info, so both formats were scraped.
+        // Only OpenMetrics has the metric type "info", so this proves that the two jobs used different formats.
         Assert.Equal("info", await TypeAsync(prometheus, "openmetrics", "clustermgr_member"));
         Assert.Equal("gauge", await TypeAsync(prometheus, "text", "clustermgr_member_info"));
 
-        // Both are broken: one has no leader, the other a broken disk.
+        // Now break both clusters: kill the leader of demo-2, and break a disk of demo-1.
         var dead = await LeaderAsync(prometheus, "text", "demo-2");
         await demo.Child.TypeAsync("demo-2 kill leader", Ct);
-        await demo.Child.TypeAsync("demo-1 switch disk_repair false", Ct); // otherwise it is repaired at once
+        await demo.Child.TypeAsync("demo-1 switch disk_repair false", Ct); // keeps the disk broken
         await demo.Child.TypeAsync("demo-1 disk 5 broken", Ct);
         await HoldsAsync(prometheus, $"sum(clustermgr_up{{cluster=\"demo-2\",member=\"{dead}\"}})", 0);
-        // one disk, scraped twice
+        // The sum is 2 because both jobs scrape the one broken disk.
         await HoldsAsync(prometheus, "sum(clustermgr_disks{cluster=\"demo-1\",state=\"broken\"})", 2);
         await HoldsAsync(
             prometheus,
@@ -66,7 +67,7 @@ public sealed class PrometheusTests
         await ScrapedAsync(prometheus, 3);
 
         await HoldsAsync(prometheus, "sum(up{job=~\"openmetrics|text\"})", 2);
-        // No page was ever refused. A busy machine may answer too late, which is not an error of the page.
+        // Prometheus must never have rejected a scrape. Timeouts are ignored, since the machine may be busy.
         Assert.Empty(prometheus.RefusedScrapes);
         foreach (
             var name in (string[])
@@ -84,7 +85,7 @@ public sealed class PrometheusTests
         Assert.Empty(prometheus.Complaints);
     }
 
-    /// <summary>Waits for this many more scrapes of every target.</summary>
+    /// <summary>Waits until Prometheus has scraped every target the given number of additional times.</summary>
     private static async Task ScrapedAsync(PrometheusProcess prometheus, int scrapes)
     {
         const string Count = "sum(prometheus_target_interval_length_seconds_count)";

@@ -17,7 +17,7 @@ public sealed class PromtoolTests
         await demo.ReadyAsync(Ct);
         await AcceptsAsync(await demo.TextAsync("/metrics", Ct));
 
-        // Every step up to that time has been printed and polled.
+        // Wait until the demo has logged every scenario step that is due by BrokenDeadline.
         var steps = Scenario
             .All.SelectMany(scenario => scenario.Steps)
             .Where(step => step.At <= BrokenDeadline)

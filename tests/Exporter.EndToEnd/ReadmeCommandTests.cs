@@ -1,19 +1,19 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>Runs every command of the README, unchanged except for the addresses of a simulated cluster, free ports,
-/// temporary folders, and --yes in place of a person.</summary>
+/// <summary>Runs every command in the README. The only changes are simulated cluster addresses, free ports, temporary
+/// directories, and --yes instead of interactive confirmation.</summary>
 public sealed class ReadmeCommandTests
 {
     private const string Program = "clustermgr-exporter ";
 
-    /// <summary>tests/release.sh runs these itself.</summary>
+    /// <summary>Prefixes of README commands that are skipped here, because tests/release.sh runs them.</summary>
     private static readonly string[] RunByScripts = ["tests/", "deploy/release.sh", "dotnet publish "];
 
     private static readonly string Readme = File.ReadAllText(Path.Combine(ProgramUnderTest.Repository, "README.md"));
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    /// <summary>Lines of its shell blocks, without comments.</summary>
+    /// <summary>The lines of the README's shell blocks, without comments.</summary>
     public static TheoryData<string> Commands =>
         [
             .. Regex
@@ -45,7 +45,7 @@ public sealed class ReadmeCommandTests
             ["-c", $"cd '{ProgramUnderTest.Repository}' && exec {command} --web.listen-address=127.0.0.1:0"]
         );
         await Eventually.HoldsAsync(
-            TimeSpan.FromMinutes(5), // it may compile
+            TimeSpan.FromMinutes(5), // dotnet run may have to build first
             "the demo says where its page is",
             _ =>
                 Task.FromResult(
@@ -99,7 +99,7 @@ public sealed class ReadmeCommandTests
         );
         using var alertmanager = new FakeAlertmanager();
         using var http = new HttpClient { Timeout = ExporterProcess.Patience };
-        using var awake = await http.GetAsync(alertmanager.Root, Ct); // its first answer is slow
+        using var awake = await http.GetAsync(alertmanager.Root, Ct); // warm-up: the first response is slow
         var words = arguments
             .Replace("--config.file=exporter.yaml", $"--config.file={file}", StringComparison.Ordinal)
             .Replace("http://127.0.0.1:9998", $"http://{cluster.Members[0]}", StringComparison.Ordinal)

@@ -1,12 +1,12 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>A real cluster with real schedulers and a blobnode, if the machine has them: a disk is repaired, a repair
-/// is switched off half way, a scheduler is killed.</summary>
+/// <summary>Tests against a real CubeFS cluster with schedulers and a blobnode, if CubeFS is installed: repairs a disk,
+/// disables a second repair halfway, and kills a scheduler.</summary>
 public sealed class RealClusterTests
 {
     private const string Variable = "CLUSTERMGR_REAL";
 
-    /// <summary>Far from the ports of other tests and programs.</summary>
+    /// <summary>The cluster's base port, chosen to avoid the ports of other tests and programs.</summary>
     private const int FirstPort = 27_400;
 
     private static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(4);
@@ -51,7 +51,7 @@ public sealed class RealClusterTests
                 "clustermgr_volumes_tolerance{cluster=\"real\",code_mode=\"EC3P3\",of=\"data\",left=\"3\"} 5"
             );
 
-            // A whole repair is observed, of a disk with units to repair.
+            // Observe a complete repair. Use the fullest disk, so that there are volume units to repair.
             var disks = await FullestAsync();
             await cluster.TypeAsync($"broken {disks[0]}", Ct);
             await SeenAsync(exporter, disks[0], disk => (int)disk["total"]! > 0);
@@ -65,7 +65,8 @@ public sealed class RealClusterTests
                 cluster
             );
 
-            // Switched off half way: running jobs finish, prepared jobs stay, and the page says why in both cases.
+            // Disable repair halfway. Running jobs finish and prepared jobs wait; in both cases the API must name the
+            // disk_repair switch as the reason.
             await cluster.TypeAsync($"broken {disks[1]}", Ct);
             await SeenAsync(exporter, disks[1], disk => (int)disk["total"]! > 0);
             await cluster.TypeAsync("switch disk_repair false", Ct);
@@ -77,7 +78,7 @@ public sealed class RealClusterTests
             await cluster.TypeAsync("switch disk_repair true", Ct);
             await HasAsync(exporter, "clustermgr_disk_info{", $"disk_id=\"{disks[1]}\"", "state=\"repaired\"");
 
-            // The leading scheduler dies: the other answers 502 for it, and outdated data is removed.
+            // Kill the scheduler leader. The follower then responds with 502, and the job metrics must disappear.
             await cluster.TypeAsync("kill s1", Ct);
             await UntilAsync(
                 "nothing is known any more",
@@ -90,12 +91,12 @@ public sealed class RealClusterTests
         }
         finally
         {
-            cluster.Signal(PosixSignal.SIGTERM); // it stops the processes that it has started
+            cluster.Signal(PosixSignal.SIGTERM); // the script then stops its CubeFS processes
             await UntilAsync("the cluster has ended", () => cluster.Ended, cluster);
         }
     }
 
-    /// <summary>Ids of the disks with the most units of volumes.</summary>
+    /// <summary>Returns the disk IDs, ordered by their number of volume units, fullest first.</summary>
     private static async Task<int[]> FullestAsync()
     {
         using var http = new HttpClient();
@@ -113,7 +114,7 @@ public sealed class RealClusterTests
         ];
     }
 
-    /// <summary>Whether a time left is shown.</summary>
+    /// <summary>Whether the API gives an estimate of the remaining repair time for the disk.</summary>
     private static bool Left(JsonNode disk) => disk["secondsLeft"] is not null;
 
     private static Task SeenAsync(ExporterProcess exporter, int disk, Func<JsonNode, bool> holds) =>
@@ -126,7 +127,7 @@ public sealed class RealClusterTests
             exporter.Child
         );
 
-    /// <summary>Waits for a line of /metrics that contains all parts.</summary>
+    /// <summary>Waits for a line of /metrics that contains all the given strings.</summary>
     private static Task HasAsync(ExporterProcess exporter, params string[] parts) =>
         UntilAsync(
             string.Join(' ', parts),

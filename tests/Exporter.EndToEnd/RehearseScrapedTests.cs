@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>rehearse, scraped by a real Prometheus with the shipped rules and configuration.</summary>
+/// <summary>Runs the rehearse command, scraped by a real Prometheus with the shipped rules and configuration.</summary>
 public sealed class RehearseScrapedTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
@@ -24,7 +24,7 @@ public sealed class RehearseScrapedTests
             rehearsal.Child.Output,
             StringComparison.Ordinal
         );
-        // When it is over, the cluster recovers, and the alerts end.
+        // When the rehearsal ends, the simulated cluster recovers and the alerts must resolve.
         await Eventually.HoldsAsync(
             AlertChain.Patience,
             "it is over",

@@ -2,7 +2,8 @@ using System.Net.Http.Json;
 
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>rehearse with a real Alertmanager with the shipped routes, and a receiver of notifications.</summary>
+/// <summary>Runs the rehearse command against a real Alertmanager with the shipped routes and a webhook
+/// receiver.</summary>
 public sealed class RehearseTests
 {
     private const string Name = "prod-z0";
@@ -58,7 +59,7 @@ public sealed class RehearseTests
             rehearsal.Output,
             StringComparison.Ordinal
         );
-        Assert.DoesNotContain("NoLeader", rehearsal.Output, StringComparison.Ordinal); // it gives way to QuorumLost
+        Assert.DoesNotContain("NoLeader", rehearsal.Output, StringComparison.Ordinal); // suppressed by QuorumLost
         Assert.Contains(
             "what should have reached its receiver:\n  QuorumLost  page  sent at ",
             rehearsal.Output,
@@ -171,14 +172,13 @@ public sealed class RehearseTests
         rehearsal.Signal(PosixSignal.SIGINT);
 
         Assert.Equal(1, await rehearsal.EndAsync(ExporterProcess.Patience, Ct));
-        // It waits for three seconds; a busy machine may take as long to handle the signal.
+        // The request to Alertmanager times out after 3 s. On a busy machine that may happen before SIGINT is handled.
         Assert.Matches(
             "^(stopped; nothing was started|nothing was started: .* cannot be used: no answer within 3 s.*)\n$",
             rehearsal.Error
         );
     }
 
-    /// <summary>An Alertmanager that no longer accepts alerts does not stop it; the last line reports it.</summary>
     [Theory]
     [InlineData("rehearse", "no scenario is named; there are: healthy, leader-lost, ")]
     [InlineData(
@@ -222,14 +222,15 @@ public sealed class RehearseTests
     {
         var (exit, output, error) = await ExporterProcess.RunAsync(arguments.Split(' '), Ct);
 
-        // An Alertmanager that does not answer is not an error of the command line.
+        // An unreachable Alertmanager is a runtime failure (exit code 1), not a usage error (exit code 2).
         var code = expected.StartsWith("nothing was started", StringComparison.Ordinal) ? 1 : 2;
         Assert.Equal((code, ""), (exit, output));
         Assert.StartsWith(expected, error, StringComparison.Ordinal);
         Assert.DoesNotContain("s3cr3t", error, StringComparison.Ordinal);
     }
 
-    /// <summary>The shipped routes with a shorter group_interval, after which an end is sent.</summary>
+    /// <summary>The shipped routes with a tenth of the group_interval, so that resolved notifications arrive
+    /// sooner.</summary>
     private static string Routes(WebhookReceiver receiver) =>
         ShippedAlerts.Divide(ShippedAlerts.Alertmanager(receiver.Root), 10, "group_interval");
 

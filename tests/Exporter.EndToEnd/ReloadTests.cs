@@ -18,7 +18,7 @@ public sealed class ReloadTests
                 $"--config.file={file}",
                 "--web.listen-address=127.0.0.1:0",
             ]);
-            // It handles signals before it prints anything.
+            // The exporter installs its signal handlers before it logs anything, so either sign means SIGHUP is safe.
             await Eventually.HoldsAsync(
                 ExporterProcess.Patience,
                 "it catches SIGHUP or has said something",
@@ -43,7 +43,7 @@ public sealed class ReloadTests
         }
     }
 
-    /// <summary>Whether a process catches a signal, by its mask in /proc.</summary>
+    /// <summary>Whether the process has a handler for the signal, according to the SigCgt mask in /proc.</summary>
     private static bool Catches(int process, int signal)
     {
         try
@@ -214,7 +214,7 @@ public sealed class ReloadTests
     private static double LoadedAt(ScrapedPage page) =>
         page.One("clustermgr_exporter_config_last_reload_success_timestamp_seconds").Value;
 
-    /// <summary>The number of answers of the cluster's members to /stat.</summary>
+    /// <summary>The total number of successful /stat polls of the cluster's members.</summary>
     private static double Polls(ScrapedPage page, LocalCluster cluster) =>
         cluster.Members.Sum(member =>
             page.All("clustermgr_polls_total", $"member={member}", "endpoint=stat", "outcome=ok")

@@ -2,11 +2,12 @@ using System.Text.Json.Nodes;
 
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>Each command of the runbooks, as it stands there, with the names of a simulated cluster filled
-/// in.</summary>
+/// <summary>Runs each command in the runbooks as written, with its placeholders filled in from a simulated
+/// cluster.</summary>
 public sealed partial class RunbookStepsTests
 {
-    /// <summary>Those that are asked by more than their words: addresses of a new member, files of the host.</summary>
+    /// <summary>Commands that are skipped because they need more than the simulated cluster, such as a new member or
+    /// local files.</summary>
     private static readonly string[] Elsewhere =
     [
         "member add",
@@ -46,7 +47,7 @@ public sealed partial class RunbookStepsTests
             "exporter.yaml",
             $"clusters: [{{ name: prod, members: [{string.Join(", ", cluster.Flags.Select(flag => flag.Split('=')[1]))}] }}]"
         );
-        // What comes before it in the same list.
+        // These commands need a read-only disk, which an earlier step of their runbook provides.
         if (command.Contains("drop ", StringComparison.Ordinal) || command.Contains(" off ", StringComparison.Ordinal))
         {
             cluster.Simulated.SetDiskReadonly(1, value: true);
@@ -62,7 +63,7 @@ public sealed partial class RunbookStepsTests
         string[] more = line.Contains("--clustermgr.url", StringComparison.Ordinal) ? [] : [$"--config.file={config}"];
         string[] sure =
             line.Split(' ') is [_, "status", ..] or [_, _, "list" or "show", ..] ? []
-            // A host that was lost a moment ago is still listed as live.
+            // --force is needed because clustermgr still lists the blobnode as live, as it does just after a failure.
             : command.Contains("--host=BLOBNODE", StringComparison.Ordinal) ? ["--yes", "--force"]
             : ["--yes"];
 

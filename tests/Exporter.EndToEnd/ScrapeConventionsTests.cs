@@ -2,7 +2,8 @@ using System.Diagnostics;
 
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>A real Prometheus with usual configurations: TLS with a password, HTTP discovery, probes.</summary>
+/// <summary>Scrapes the exporter with a real Prometheus in common setups: TLS with a password, HTTP service discovery,
+/// and probes.</summary>
 public sealed class ScrapeConventionsTests(Chromium chromium)
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
@@ -66,7 +67,7 @@ public sealed class ScrapeConventionsTests(Chromium chromium)
         }
     }
 
-    /// <summary>At a rate of 10,000 a minute, for 15 seconds.</summary>
+    /// <summary>Sends wrong passwords at a rate of 10,000 per minute for 15 seconds.</summary>
     [Fact]
     public async Task AFloodOfWrongPasswordsDoesNotCostPrometheusOneScrape()
     {
@@ -97,11 +98,11 @@ public sealed class ScrapeConventionsTests(Chromium chromium)
             Ct
         );
         using var http = new HttpClient();
-        const int Flood = 2500; // in 15 s
+        const int Flood = 2500; // requests in 15 s
         var sent = new List<Task<HttpStatusCode>>();
         for (var started = Stopwatch.StartNew(); sent.Count < Flood; await Task.Delay(6, Ct))
         {
-            // Sends all that are due, even if this loop is late.
+            // Send every request that is due by now, so that a late iteration does not lower the rate.
             while (sent.Count < Math.Min(Flood, started.Elapsed.TotalMinutes * 10_000))
             {
                 sent.Add(GuessAsync(sent.Count));
@@ -112,7 +113,7 @@ public sealed class ScrapeConventionsTests(Chromium chromium)
             codes,
             code => Assert.True(code is HttpStatusCode.Unauthorized or HttpStatusCode.TooManyRequests, $"{code}")
         );
-        // The flood and Prometheus have the same address, but no scrape failed.
+        // No scrape may have failed, although the wrong passwords came from the same IP address as Prometheus.
         Assert.Equal(1, await prometheus.ValueAsync("min_over_time(up[20s])", Ct));
         Assert.InRange(await prometheus.ValueAsync("count_over_time(up[15s])", Ct) ?? 0, 4, 6);
 
@@ -186,7 +187,7 @@ public sealed class ScrapeConventionsTests(Chromium chromium)
 
         var options = new BrowserNewContextOptions
         {
-            IgnoreHTTPSErrors = true, // the browser does not know the server's authority
+            IgnoreHTTPSErrors = true, // the browser does not trust the test CA
             ClientCertificates =
             [
                 new()
@@ -206,7 +207,8 @@ public sealed class ScrapeConventionsTests(Chromium chromium)
         await Assert.ThrowsAsync<PlaywrightException>(() => stranger.GoAsync(""));
     }
 
-    /// <summary>Each of two Prometheus servers scrapes some of the targets, and together they scrape all.</summary>
+    /// <summary>Each of two Prometheus servers scrapes some of the targets, and together they scrape all of
+    /// them.</summary>
     [Fact]
     public async Task TwoShareTheClustersOfOneExporterByDiscovery()
     {
@@ -287,13 +289,13 @@ public sealed class ScrapeConventionsTests(Chromium chromium)
                 }
                 catch (HttpRequestException)
                 {
-                    return false; // it does not listen yet
+                    return false; // the socket is not listening yet
                 }
             },
             () => child,
             Ct
         );
-        // It may answer before it logs that it serves.
+        // The exporter may respond to a request before it has logged its address, so wait for the log line.
         await Eventually.HoldsAsync(
             ExporterProcess.Patience,
             "it says where it serves",

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>Two exporters share one file.</summary>
+/// <summary>Runs two exporters as shards of the same configuration file.</summary>
 public sealed class ShardTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
@@ -46,7 +46,7 @@ public sealed class ShardTests
             }
             Assert.Equal(clusters.Select(one => one.Name), polled.Order());
 
-            // The wrong shard links to the right one.
+            // A shard that does not poll the requested cluster must link to the shard that does.
             var other = (await first.ScrapeAsync(Ct)).All("clustermgr_up").First().Label("cluster");
             using var answer = await second.GetAsync($"/?cluster={other}", Ct);
             Assert.Contains($"href=\"{first.Root}?cluster={other}\"", await answer.Content.ReadAsStringAsync(Ct));

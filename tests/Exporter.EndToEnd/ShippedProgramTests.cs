@@ -1,6 +1,7 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>Asserts that all tests here run the program that ships.</summary>
+/// <summary>Checks that the end-to-end tests run the native binary that is released, and checks that binary's
+/// properties.</summary>
 public sealed class ShippedProgramTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
@@ -39,7 +40,7 @@ public sealed class ShippedProgramTests
         Assert.Empty(Directory.GetFiles(Path.GetTempPath(), $"dotnet-diagnostic-{demo.Child.Id}-*"));
     }
 
-    /// <summary>It takes 4 MiB of the 25 that one cluster takes.</summary>
+    /// <summary>Loading OpenSSL costs 4 MiB, of the 25 MiB that the exporter needs for one cluster.</summary>
     [Fact]
     public async Task WithoutTlsAndPasswordsNoOpenSslIsLoaded()
     {

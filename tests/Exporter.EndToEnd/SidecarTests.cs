@@ -1,6 +1,7 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>One cluster configured by flags: all its members, or only the local one.</summary>
+/// <summary>Tests an exporter that is configured by flags for one cluster: with all members, or as a sidecar with only
+/// the local member.</summary>
 public sealed class SidecarTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
@@ -215,7 +216,7 @@ public sealed class SidecarTests
         Assert.Equal(cluster.Members.Order(), page.All("clustermgr_up").Select(up => up.Label("member")).Order());
         Assert.Contains(
             "CLUSTERMGR_EXPORTER_CLUSTERMGR_CLUSTR matches no flag and is ignored; did you mean "
-                + "\\\"CLUSTERMGR_EXPORTER_CLUSTERMGR_CLUSTER\\\"?", // escaped, as the message is quoted
+                + "\\\"CLUSTERMGR_EXPORTER_CLUSTERMGR_CLUSTER\\\"?", // the log escapes quotes
             exporter.Child.Error,
             StringComparison.Ordinal
         );

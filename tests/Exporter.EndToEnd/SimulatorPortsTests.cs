@@ -7,7 +7,7 @@ public sealed class SimulatorPortsTests
     [Fact]
     public async Task AMemberCanBeKilledWhileAProcessIsBeingStarted()
     {
-        // A process being started has a copy of each of our sockets for about a millisecond.
+        // Between fork and exec, a child process holds a copy of the simulator's sockets for about a millisecond.
         var starting = StartProcessesAsync();
         var killed = 0;
         while (!starting.IsCompleted)

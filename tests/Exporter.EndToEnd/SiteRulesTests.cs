@@ -1,6 +1,7 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>The rules that a site gives its Prometheus also decide what the exporter shows and sends.</summary>
+/// <summary>A site's customized Prometheus rules (rules_file) also determine which alerts the exporter shows and
+/// sends.</summary>
 public sealed class SiteRulesTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;

@@ -1,6 +1,7 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>Accessibility of the page: with a screen reader, on a phone, in dark mode, without scripts.</summary>
+/// <summary>Tests the accessibility of the status page: with a screen reader, on a phone, in dark mode, and without
+/// JavaScript.</summary>
 public sealed class StatusPageAccessTests(
     StatusPageAccessTests.ThreeClusterFixture three,
     Chromium chromium,
@@ -9,7 +10,7 @@ public sealed class StatusPageAccessTests(
 {
     private const int MostBytes = 150_000;
 
-    /// <summary>A name without a space at which a line could break.</summary>
+    /// <summary>A long cluster name without spaces, at which the browser could wrap the line.</summary>
     private static readonly string LongName = $"prod-{new string('w', 90)}";
 
     public static TheoryData<string> Paths =>
@@ -40,7 +41,7 @@ public sealed class StatusPageAccessTests(
         {
             await opened.Page.SetViewportSizeAsync(width, 900);
             await AssertNothingFoundAsync(opened.Page, ColorScheme.Light, "{}", 10);
-            // All that the style sheet changes in the dark is colours.
+            // Dark mode changes only colors, so run only axe's color rules.
             await AssertNothingFoundAsync(
                 opened.Page,
                 ColorScheme.Dark,
@@ -94,7 +95,7 @@ public sealed class StatusPageAccessTests(
         }
     }
 
-    /// <summary>Long errors beside them squeeze the columns.</summary>
+    /// <summary>The test appends a long error message, which squeezes the column of member names.</summary>
     [Theory]
     [InlineData(390)]
     [InlineData(900)]
@@ -127,8 +128,7 @@ public sealed class StatusPageAccessTests(
     public async Task WithoutAScriptThePageTellsTheVerdictAndTheFindings()
     {
         await using var opened = await OpenAsync("", new() { JavaScriptEnabled = false });
-        // Without scripts the page does not update; on a busy machine it may have been loaded before all clusters were
-        // polled.
+        // Without JavaScript the page does not update itself. Reload it until all clusters have been polled.
         await Eventually.HoldsAsync(
             ExporterProcess.Patience,
             "the list tells of all clusters",
@@ -172,8 +172,6 @@ public sealed class StatusPageAccessTests(
         await Assertions.Expect(opened.Page.Locator(".essentials")).ToContainTextAsync("none known");
     }
 
-    /// <summary>On a phone the page of a cluster without a quorum starts with the findings, and omits unknown
-    /// values.</summary>
     [Fact]
     public async Task APhoneShowsWhatIsWrongFirstAndNoDashes()
     {
@@ -191,7 +189,7 @@ public sealed class StatusPageAccessTests(
 
         Assert.InRange(finding!.Y, 0, 844 / 2);
         Assert.Equal(0, dashes);
-        Assert.InRange(height, 844, 4_000); // 4,700 with all of them
+        Assert.InRange(height, 844, 4_000); // would be 4,700 pixels if unknown values were shown
     }
 
     [Fact]
@@ -211,7 +209,7 @@ public sealed class StatusPageAccessTests(
             text
         );
         Assert.Matches(@"(?m)^Members up +3 of 3$", text);
-        // The button confirms it, and has its own text again after a refresh of the page.
+        // The button briefly shows a confirmation, and must get its label back even if the page updates meanwhile.
         await Assertions.Expect(copy).ToHaveTextAsync("Copy as text");
         await copy.ClickAsync();
         await Task.Delay(TimeSpan.FromSeconds(3), Ct);
@@ -226,7 +224,7 @@ public sealed class StatusPageAccessTests(
         opened.AssertQuiet();
     }
 
-    /// <summary>A page loaded over plain http from another host has no clipboard API.</summary>
+    /// <summary>Browsers offer no clipboard API to a page that is loaded from another host over plain HTTP.</summary>
     [Fact]
     public async Task WhereABrowserGivesAPageNoClipboardItIsCopiedByItsOldWay()
     {
@@ -286,7 +284,8 @@ public sealed class StatusPageAccessTests(
         return opened;
     }
 
-    /// <summary>A healthy cluster, one with a broken disk, one without a quorum, and one with a long name.</summary>
+    /// <summary>Test fixture with four clusters: healthy, with a broken disk, without a quorum, and with a long
+    /// name.</summary>
     public sealed class ThreeClusterFixture : IAsyncLifetime
     {
         private WatchedClusters? _watched;
@@ -312,7 +311,7 @@ public sealed class StatusPageAccessTests(
                 page => page.All("clustermgr_disk_info").Any(),
                 Ct
             );
-            // Its leader still claims to lead for a while; then no member does.
+            // A leader without a quorum claims to lead for a few more seconds. Wait until it has stepped down.
             await _watched.Exporter.ScrapeUntilAsync(
                 "nobody leads",
                 page => page.All("clustermgr_cluster_leaders", "cluster=prod-lost").Any(leaders => leaders.Text == "0"),

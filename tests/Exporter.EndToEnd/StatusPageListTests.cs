@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>The list of a thousand clusters.</summary>
+/// <summary>Tests the cluster list of the status page with a thousand clusters.</summary>
 public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixture thousand, Chromium chromium)
     : IClassFixture<StatusPageListTests.ThousandClusterFixture>
 {
@@ -72,7 +72,7 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
         await page.Keyboard.PressAsync("Space");
         await Assertions.Expect(page.Locator("#shown")).ToHaveTextAsync("2 of 1,000 clusters");
         Assert.Equal(["prod-disk", "prod-lost"], (await ShownAsync(page)).Order());
-        // this polls; waiting for a change could miss it
+        // ToHaveURLAsync polls the URL. Waiting for a navigation event instead could miss the change.
         await Assertions.Expect(page).ToHaveURLAsync(new Regex(@"/\?q=prod&findings=1$"));
 
         await TabToAsync(page, "prod-disk");
@@ -94,7 +94,7 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
         await page.GoBackAsync();
         await Assertions.Expect(page.Locator("h1")).ToHaveTextAsync("prod-disk");
         await page.GoBackAsync();
-        await Assertions.Expect(page.Locator("a:text-is('prod-disk')")).ToBeFocusedAsync(); // where the focus was
+        await Assertions.Expect(page.Locator("a:text-is('prod-disk')")).ToBeFocusedAsync(); // the focus is restored
         opened.AssertQuiet();
     }
 
@@ -104,25 +104,25 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
         await using var opened = await chromium.OpenAsync(thousand.Root);
         await opened.GoAsync("?q=prod&findings=1");
 
-        // The healthy cluster may have a finding for a moment, where a busy machine has delayed its polls.
+        // Use a retrying assertion: if a busy machine delays polls, the healthy cluster may briefly have a finding.
         await Assertions.Expect(opened.Page.Locator("#shown")).ToHaveTextAsync("2 of 1,000 clusters");
         Assert.Equal(["prod-disk", "prod-lost"], (await ShownAsync(opened.Page)).Order());
         await opened.Page.Locator("#q").FillAsync("");
         await Assertions.Expect(opened.Page.Locator("#shown")).ToHaveTextAsync("1 to 100 of 999 clusters");
         await opened.Page.Locator("#findings").UncheckAsync();
         await Assertions.Expect(opened.Page.Locator("#shown")).ToHaveTextAsync("1 to 100 of 1,000 clusters");
-        // worst first, so the healthy cluster comes after a thousand that do not answer
+        // The list is sorted worst first, so the healthy cluster comes after the unreachable ones, on a later page.
         Assert.Equal(100, (await ShownAsync(opened.Page)).Count);
         Assert.DoesNotContain("prod-well", await ShownAsync(opened.Page));
         using var http = new HttpClient { BaseAddress = thousand.Root };
         using var list = JsonDocument.Parse(await http.GetStringAsync("api/v1/clusters", Ct));
         await opened
             .Page.Locator("#q")
-            // as named by an alert
+            // Search for a member name, as an operator would copy it from an alert.
             .FillAsync(list.RootElement.GetProperty("clusters")[1].GetProperty("memberNames")[2].GetString()!);
         await Assertions.Expect(opened.Page.Locator("#shown")).ToHaveTextAsync("1 of 1,000 clusters");
         Assert.Equal(["prod-disk"], await ShownAsync(opened.Page));
-        // the row does not show that name
+        // The cluster's row does not show member names, so the page must explain why the row matches.
         await Assertions.Expect(opened.Page.Locator(".match")).ToContainTextAsync("matches ");
         await opened.Page.Locator("#q").FillAsync("nosuch");
         await Assertions.Expect(opened.Page.Locator(".none")).ToHaveTextAsync("No cluster matches.");
@@ -154,7 +154,7 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
         await using var opened = await chromium.OpenAsync(thousand.Root);
         await opened.GoAsync("?q=prod");
         var page = opened.Page;
-        // A busy machine delays polls, and for a moment the healthy cluster may not seem to answer.
+        // Use a retrying assertion: if a busy machine delays polls, the healthy cluster may briefly seem down.
         await Assertions
             .Expect(page.Locator(".clusters tbody th"))
             .ToHaveTextAsync(["prod-lost", "prod-disk", "prod-well"]);
@@ -178,7 +178,7 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
         await Assertions.Expect(sorted).ToHaveTextAsync("Broken disks");
         await Assertions
             .Expect(page.Locator(".clusters tbody th"))
-            .ToHaveTextAsync(["prod-disk", "prod-well", "prod-lost"]); // the number of the last one is unknown
+            .ToHaveTextAsync(["prod-disk", "prod-well", "prod-lost"]); // prod-lost has an unknown count
         await page.ReloadAsync();
         await Assertions.Expect(page.Locator("#shown")).ToHaveTextAsync("3 of 1,000 clusters");
         await Assertions.Expect(page.Locator(".clusters tbody th").First).ToHaveTextAsync("prod-disk");
@@ -201,7 +201,8 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
         opened.AssertQuiet();
     }
 
-    /// <summary>The address is already that of the cluster: typed text must not change it.</summary>
+    /// <summary>The URL changes as soon as a cluster is clicked. Typing in the search field must not overwrite that
+    /// URL.</summary>
     [Fact]
     public async Task WhoTypesWhileAClusterIsWaitedForLosesNothing()
     {
@@ -245,7 +246,8 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
             "() => [...document.querySelectorAll('.clusters tbody th')].map(name => name.textContent)"
         );
 
-    /// <summary>Three simulated clusters, and others that refuse every connection.</summary>
+    /// <summary>Test fixture with three simulated clusters, and 997 clusters whose members refuse
+    /// connections.</summary>
     public sealed class ThousandClusterFixture : IAsyncLifetime
     {
         private WatchedClusters? _watched;

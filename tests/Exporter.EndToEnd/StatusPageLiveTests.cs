@@ -2,12 +2,13 @@ using System.Collections.Concurrent;
 
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>The page of a cluster that changes while the page is open.</summary>
+/// <summary>Tests how an open status page updates when its cluster changes.</summary>
 public sealed class StatusPageLiveTests(Chromium chromium, ITestOutputHelper output)
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    /// <summary>Records when a text first appears in the page, by the clock of the machine.</summary>
+    /// <summary>JavaScript that sets window.said to a promise of the wall-clock time at which the given text first
+    /// appears in the page.</summary>
     private const string Watch = """
         text => {
           window.marker = 'never loaded again';
@@ -52,7 +53,7 @@ public sealed class StatusPageLiveTests(Chromium chromium, ITestOutputHelper out
             $"said {(said - lost).TotalSeconds:0.00} s after the loss, polls of 1 s: "
                 + $"{string.Join(", ", polls.Select(at => $"{(at - lost).TotalSeconds:0.00} s"))}"
         );
-        Assert.InRange(polls.Count, 0, 2); // none if a poll that had already started noticed the loss
+        Assert.InRange(polls.Count, 0, 2); // 0 if a poll that was already in flight detected the loss
         opened.AssertQuiet();
     }
 
@@ -78,9 +79,9 @@ public sealed class StatusPageLiveTests(Chromium chromium, ITestOutputHelper out
         await Assertions.Expect(lost).ToContainTextAsync(new Regex(@" UTC, for \d+ s\. Trying again\."));
         await Assertions
             .Expect(opened.Page.Locator(".sections .cards").First)
-            .ToContainTextAsync(new Regex(@"\b([5-9]|\d\d) s ago")); // it grows older
+            .ToContainTextAsync(new Regex(@"\b([5-9]|\d\d) s ago")); // the age keeps increasing
         await Assertions.Expect(opened.Page.Locator("[role=status]")).ToHaveTextAsync("Cannot reach the exporter.");
-        await Assertions.Expect(opened.Page.Locator("main h1")).ToHaveTextAsync("prod"); // the last known data stays
+        await Assertions.Expect(opened.Page.Locator("main h1")).ToHaveTextAsync("prod"); // old data stays visible
         await Assertions.Expect(opened.Page).ToHaveTitleAsync(new Regex("^Stale! was healthy · prod"));
         await Assertions
             .Expect(opened.Page.Locator("link[rel=icon]"))
@@ -110,7 +111,7 @@ public sealed class StatusPageLiveTests(Chromium chromium, ITestOutputHelper out
         );
         Assert.Equal("never loaded again", await opened.Page.EvaluateAsync<string>("() => window.marker"));
         opened.AssertQuiet(complaint =>
-            // Refused, reset, or closed while the request was sent.
+            // While the exporter is down, the browser logs refused, reset or closed connections. These are expected.
             complaint.Contains("ERR_CONNECTION_", StringComparison.Ordinal)
             || complaint.Contains("ERR_SOCKET_NOT_CONNECTED", StringComparison.Ordinal)
             || complaint.Contains("ERR_EMPTY_RESPONSE", StringComparison.Ordinal)
@@ -127,7 +128,7 @@ public sealed class StatusPageLiveTests(Chromium chromium, ITestOutputHelper out
 
         await SeenAsync(opened.Page, hidden: true);
         var before = Reads(opened);
-        await Task.Delay(TimeSpan.FromSeconds(3), Ct); // six intervals
+        await Task.Delay(TimeSpan.FromSeconds(3), Ct); // six poll intervals
         var hidden = Reads(opened) - before;
         await SeenAsync(opened.Page, hidden: false);
 
@@ -141,7 +142,7 @@ public sealed class StatusPageLiveTests(Chromium chromium, ITestOutputHelper out
         );
     }
 
-    /// <summary>A browser drops a click if its target moves away between press and release.</summary>
+    /// <summary>A browser drops a click if its target moves between press and release.</summary>
     [Fact]
     public async Task NothingMovesWhileThePointerIsPressed()
     {
@@ -150,7 +151,7 @@ public sealed class StatusPageLiveTests(Chromium chromium, ITestOutputHelper out
         await using var opened = await chromium.OpenAsync(watched.Root);
         await opened.GoAsync("");
 
-        // The page's own timers count, so that a busy machine changes nothing.
+        // Wait with the page's own timers, so that the result does not depend on the load of the machine.
         var changes = await opened.Page.EvaluateAsync<int[]>(
             """
             async () => {
@@ -177,7 +178,7 @@ public sealed class StatusPageLiveTests(Chromium chromium, ITestOutputHelper out
         opened.AssertQuiet();
     }
 
-    /// <summary>It only updates its title and icon, and rarely.</summary>
+    /// <summary>A hidden tab updates only its title and icon, once a minute.</summary>
     [Fact]
     public async Task ATabThatNobodyLooksAtStillSaysHowItIs()
     {
@@ -241,7 +242,7 @@ public sealed class StatusPageLiveTests(Chromium chromium, ITestOutputHelper out
                 {
                     seen = answers.Count;
                     await SeenAsync(opened.Page, hidden: true);
-                    await SeenAsync(opened.Page, hidden: false); // this triggers a request
+                    await SeenAsync(opened.Page, hidden: false); // showing the tab triggers a request
                 }
                 return answers.Contains(304);
             },
@@ -253,7 +254,8 @@ public sealed class StatusPageLiveTests(Chromium chromium, ITestOutputHelper out
 
     private static Regex NotHealthy => new("^prod: [A-Za-z ]+: ");
 
-    /// <summary>The polls whose results the page was given between the loss and what it said of it.</summary>
+    /// <summary>Returns the times of the polls that the page fetched after the leader was lost and until the page
+    /// showed the loss.</summary>
     private static async Task<List<DateTimeOffset>> PolledAsync(
         IEnumerable<IResponse> answers,
         DateTimeOffset lost,
@@ -283,7 +285,7 @@ public sealed class StatusPageLiveTests(Chromium chromium, ITestOutputHelper out
 
     private static bool IsRead(IRequest request) => request.ResourceType == "fetch";
 
-    /// <summary>Simulates a switch to or from another tab.</summary>
+    /// <summary>Simulates hiding or showing the browser tab.</summary>
     private static async Task SeenAsync(IPage page, bool hidden) =>
         await page.EvaluateAsync(
             """

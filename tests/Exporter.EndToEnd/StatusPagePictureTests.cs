@@ -2,10 +2,8 @@ using System.Buffers.Binary;
 
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>
-/// Takes the pictures of docs/pictures from the normal demo. tests/screenshots.sh keeps them; every other run takes and
-/// discards them, to test this code.
-/// </summary>
+/// <summary>Takes the screenshots for docs/pictures from the demo. tests/screenshots.sh keeps them; other test runs
+/// discard them, and only check that this code still works.</summary>
 public sealed class StatusPagePictureTests(Chromium chromium)
 {
     private const int MostBytes = 250_000;
@@ -46,7 +44,7 @@ public sealed class StatusPagePictureTests(Chromium chromium)
             Ct
         );
         await demo.ReadyAsync(Ct);
-        await Task.Delay(After(), Ct); // to have some history
+        await Task.Delay(After(), Ct); // lets the charts collect some history
         await demo.Child.TypeAsync("demo-2 kill 3", Ct);
 
         foreach (var (name, path, width, height, scale, scheme) in Pictures)
@@ -61,7 +59,7 @@ public sealed class StatusPagePictureTests(Chromium chromium)
                 }
             );
             await opened.GoAsync(path);
-            // Faults take some time to show.
+            // Wait until the page shows the injected faults.
             if (path.Length == 0)
             {
                 await Assertions.Expect(opened.Page.Locator("main")).ToContainTextAsync("quorum lost");

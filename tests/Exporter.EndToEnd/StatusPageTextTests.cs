@@ -1,9 +1,9 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>Names and values that look like markup stay text.</summary>
+/// <summary>The status page must show names and values that contain HTML as plain text.</summary>
 public sealed class StatusPageTextTests(Chromium chromium)
 {
-    /// <summary>Counts the elements that exist only if a value became markup.</summary>
+    /// <summary>JavaScript that counts the elements that exist only if a value was interpreted as HTML.</summary>
     private const string Injected =
         "() => document.querySelectorAll('main img, main script, main iframe, main [onerror], main [style]').length";
 
@@ -36,7 +36,8 @@ public sealed class StatusPageTextTests(Chromium chromium)
         opened.AssertQuiet();
     }
 
-    /// <summary>For example a proxy whose login has expired.</summary>
+    /// <summary>The foreign response could be, for example, the login page of a proxy whose session has
+    /// expired.</summary>
     [Theory]
     [InlineData(200, "Something else answers than the exporter.")]
     [InlineData(502, "The exporter answers with 502.")]

@@ -6,7 +6,8 @@ public sealed class StatusTests
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    /// <summary>To Nagios 1 and 2 are findings, and 2 pages.</summary>
+    /// <summary>Nagios treats exit codes 1 and 2 as WARNING and CRITICAL, so a usage error must exit with 3
+    /// (UNKNOWN).</summary>
     [Theory, Trait("Run", "always")]
     [InlineData("--clustr=x")]
     [InlineData("--cluster=")]
@@ -89,7 +90,7 @@ public sealed class StatusTests
         Assert.Equal(("", "stopped before every member had answered\n"), (status.Output, status.Error));
     }
 
-    /// <summary>A check of Nagios has ten seconds, which two time-outs in a row exceed.</summary>
+    /// <summary>A Nagios check may take ten seconds, which is too short for two timeouts in a row.</summary>
     [Fact]
     public async Task TheMembersAreAskedWhileTheExporterHangs()
     {

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>status on a terminal, and status --watch.</summary>
+/// <summary>Tests the status command on a terminal, and status --watch.</summary>
 public sealed partial class StatusWatchTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
@@ -80,7 +80,7 @@ public sealed partial class StatusWatchTests
             ["status", .. cluster.Flags, "--watch=200ms", "--clustermgr.timeout=30s"],
             new Dictionary<string, string> { ["TERM"] = "xterm", ["NO_COLOR"] = "" }
         );
-        // The table has more than the 50 lines of the terminal; a message says how many are cut off.
+        // The output is longer than the terminal's 50 lines, so a message reports how many lines were cut off.
         await SaysAsync(watch, "lines more than fit here; Ctrl-C ends it");
 
         cluster.Simulated.SetSwitch("balance", "Enable");

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>The notifications to systemd, received on a test socket.</summary>
+/// <summary>Checks the exporter's sd_notify messages, with a test socket in place of systemd.</summary>
 public sealed class SystemdTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
@@ -23,7 +23,7 @@ public sealed class SystemdTests
         );
 
         Assert.Equal("READY=1\nSTATUS=serving 1 cluster", await HeardAsync(manager));
-        // Several in each interval, so that a late one has no effect.
+        // The exporter sends several watchdog pings per watchdog interval, so that one late ping does no harm.
         for (var i = 0; i < 5; i++)
         {
             Assert.Equal("WATCHDOG=1", await HeardAsync(manager));
@@ -32,7 +32,7 @@ public sealed class SystemdTests
         exporter.Child.Signal(PosixSignal.SIGHUP);
         var reloading = await AfterSignsOfLifeAsync(manager);
         Assert.Matches("^RELOADING=1\nMONOTONIC_USEC=[0-9]+$", reloading);
-        // The monotonic time of this machine, within a minute of now.
+        // MONOTONIC_USEC must be this machine's monotonic time, at most a minute ago.
         var now = System.Diagnostics.Stopwatch.GetTimestamp() / (System.Diagnostics.Stopwatch.Frequency / 1_000_000.0);
         Assert.InRange(double.Parse(reloading.Split('=')[2]), now - 60_000_000, now);
         Assert.Equal("READY=1\nSTATUS=serving 1 cluster", await AfterSignsOfLifeAsync(manager));
@@ -42,7 +42,8 @@ public sealed class SystemdTests
         Assert.Equal(0, await exporter.Child.EndAsync(TimeSpan.FromSeconds(20), Ct));
     }
 
-    /// <summary>A service manager that is gone, or watches another process, causes no error.</summary>
+    /// <summary>The exporter keeps running if the notify socket is missing and the watchdog is meant for another
+    /// process.</summary>
     [Fact]
     public async Task AManagerThatIsNotThereIsNoFault()
     {

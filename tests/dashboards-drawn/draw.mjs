@@ -17,7 +17,7 @@ const dashboards = Object.fromEntries(
   ]),
 );
 
-/** Plays the story; the drawings show its end, however long it takes. */
+/** Injects the faults of Story and waits for their effects. Returns the time range to draw. */
 async function play(world) {
   const from = Math.ceil(Date.now() / 1000) * 1000;
   for (const { lines, until } of Story) {
@@ -36,7 +36,7 @@ async function play(world) {
     }
   }
   for (let tries = 0; ; tries++) {
-    // Whole seconds, as in queries to Prometheus: a sample after the end would be outside of the plot.
+    // Round up to whole seconds, as Prometheus queries do; otherwise the last sample could lie outside the plot.
     const to = Math.ceil(Date.now() / 1000) * 1000 + 2000;
     await new Promise((resolve) => setTimeout(resolve, to + 1000 - Date.now()));
     const missing = await notSo(world, to / 1000);
@@ -46,7 +46,8 @@ async function play(world) {
   }
 }
 
-/** The conditions of the story that do not hold at a time: a busy machine may miss a scrape, and with it an alert. */
+/** Returns the conditions of Story that do not hold at the given time. A busy machine may miss a scrape, and with it an
+ *  alert. */
 async function notSo(world, at) {
   const all = Story.flatMap(({ until }) => until);
   const values = await Promise.all(all.map(([, query]) => world.value(query, at)));
@@ -97,5 +98,5 @@ try {
   process.exitCode = 1;
 } finally {
   await close();
-  process.exit(); // after an error the story would go on waiting
+  process.exit(); // after an error, the timers of play() would keep the process alive
 }

@@ -1,4 +1,4 @@
-// The simulated clusters, what happens to them, and which pictures are drawn.
+// Defines the simulated clusters, the faults that are injected into them, and the pictures to draw.
 
 export const Clusters = [
   { name: 'healthy', scenario: 'healthy', canary: true, config: ['    tasks: { disk_repair: enabled }'] },
@@ -8,10 +8,9 @@ export const Clusters = [
   { name: 'blind', scenario: 'healthy' },
 ];
 
-/**
- * What happens, in two acts, each of which lasts until its conditions hold. A line is typed into the demo at a number
- * of seconds after its act began. A repair has 37 jobs, one every two seconds, and is drawn while it is under way.
- */
+/** The faults to inject, in two phases. Each entry of `lines` is [seconds into the phase, cluster, demo command], and a
+ *  phase lasts until all its `until` queries hold. A repair has 37 jobs, one every two seconds, and is drawn while in
+ *  progress. */
 export const Story = [
   {
     lines: [
@@ -49,7 +48,7 @@ export const Story = [
     lines: [
       [0, 'repair', 'disk 5 broken'],
       [10, 'repair', 'disk 7 dropping'],
-      // Enough disks that some still wait long afterwards.
+      // Break enough disks that some are still waiting for repair when the pictures are drawn.
       [15, 'repair', 'disk 20 broken'],
       [15, 'repair', 'disk 21 broken'],
       [20, 'repair', 'disk 30 broken'],
@@ -69,7 +68,7 @@ export const Story = [
   },
 ];
 
-/** The drawings: a dashboard and the selected cluster; without a cluster, all are selected. */
+/** The pictures to draw, each with its dashboard and selected cluster. Without a cluster, all are selected. */
 export const Pictures = [
   { name: 'cluster-healthy', dashboard: 'cluster', cluster: 'healthy', mode: 'dark', expand: false, scale: 0.6 },
   {

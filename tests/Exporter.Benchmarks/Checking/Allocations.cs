@@ -10,15 +10,16 @@ using ClustermgrExporter.Web;
 
 namespace ClustermgrExporter.Benchmarks.Checking;
 
-/// <summary>Measures the bytes that this process allocates for the work of the program; noise of the machine does not
-/// change them.</summary>
+/// <summary>Measures the bytes that the exporter's code allocates, which do not depend on the load of the
+/// machine.</summary>
 internal static class Allocations
 {
     private const int Warmup = 2000,
         Times = 2000;
 
-    /// <summary>One /stat of the leader of a healthy cluster, on a transport that answers at once: request, reading,
-    /// fold, judgement, publication, history; and conditions, which are decided once for three members.</summary>
+    /// <summary>The bytes allocated by one poll of a healthy leader's /stat over an in-memory transport: request,
+    /// parsing, analysis, publication and history. Conditions are evaluated on every third poll, as for three
+    /// members.</summary>
     public static double OfPoll()
     {
         var time = TimeProvider.System;
@@ -51,7 +52,7 @@ internal static class Allocations
         });
     }
 
-    /// <summary>Writing and compressing the page of a cluster after it has changed.</summary>
+    /// <summary>The bytes allocated to render and compress the metrics of one cluster, without cached output.</summary>
     public static double OfScrape()
     {
         var analysis = PolledCluster.Poll(1).Analysis;
@@ -65,7 +66,7 @@ internal static class Allocations
         });
     }
 
-    /// <summary>Bytes per series of a page of a hundred clusters.</summary>
+    /// <summary>The average size of a series in bytes, plain and compressed, in a scrape of 100 clusters.</summary>
     public static (double Plain, double Gzip) BytesOfSeries()
     {
         var pages = Enumerable.Range(1, 100).Select(number => PolledCluster.Poll(number).Page);
@@ -77,7 +78,7 @@ internal static class Allocations
         return (text.Length / series, Compress(page) / series);
     }
 
-    /// <returns>Bytes of the compressed page.</returns>
+    /// <returns>The size of the gzip-compressed metrics in bytes.</returns>
     private static int Compress(MetricsBody page) =>
         MetricsEndpoint.Render(page, MetricsFormat.Text004, gzip: true).Length;
 
@@ -87,7 +88,7 @@ internal static class Allocations
         {
             work();
         }
-        // Counts all threads; nothing else runs in this process.
+        // This counts the allocations of all threads, which is safe because nothing else runs in this process.
         var before = GC.GetTotalAllocatedBytes(precise: true);
         for (var i = 0; i < Times; i++)
         {

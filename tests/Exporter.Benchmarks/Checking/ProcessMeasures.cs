@@ -2,7 +2,7 @@ using ClustermgrExporter.Benchmarks.Polling;
 
 namespace ClustermgrExporter.Benchmarks.Checking;
 
-/// <summary>Measures the published program from outside: memory per cluster.</summary>
+/// <summary>Measures the resident memory per cluster of the published exporter.</summary>
 internal static class ProcessMeasures
 {
     private const int Clusters = 300;
@@ -14,7 +14,7 @@ internal static class ProcessMeasures
         await using var fleet = await SimulatedFleet.StartAsync(Clusters, $"poll_interval: {Interval.TotalSeconds}s\n");
         await using var exporter = await PublishedExporter.StartAsync(fleet.Config, ct);
         await exporter.ReadyAsync(TimeSpan.FromSeconds(60), ct);
-        await Task.Delay(quick ? Interval : 3 * Interval, ct); // every member and every list was read
+        await Task.Delay(quick ? Interval : 3 * Interval, ct); // warm-up: all polls have run
         var before = PolledMembers.Read(await exporter.ScrapeCompressedAsync(ct));
         var clock = Stopwatch.StartNew();
         var began = exporter.Sample().Cpu;

@@ -2,12 +2,12 @@ using System.Text.Json.Serialization;
 
 namespace ClustermgrExporter.Benchmarks.Checking;
 
-/// <summary>Compares the measurements of one run with the record in bounds.json. Only figures that do not depend on the
-/// noise of the machine are compared: byte counts, and ratios of two measurements of the same run.</summary>
+/// <summary>Compares the measurements of one run with the baseline in bounds.json. It covers only values that do not
+/// depend on the load of the machine, such as byte counts.</summary>
 internal static class RegressionGate
 {
-    /// <param name="record">Writes the measurements to bounds.json as the new record.</param>
-    /// <returns>Whether every bound holds.</returns>
+    /// <param name="record">Whether to write the measurements to bounds.json as the new baseline.</param>
+    /// <returns>Whether every measurement is within its bound.</returns>
     public static async Task<bool> RunAsync(bool quick, bool record, CancellationToken ct)
     {
         var path =
@@ -84,11 +84,10 @@ internal enum Worse
     Less,
 }
 
-/// <summary>One bound.</summary>
-/// <param name="Name">What is measured.</param>
-/// <param name="Worse">In which direction it gets worse.</param>
-/// <param name="Slack">By how much a measurement may be worse, as a share of the record: its noise from run to
-/// run.</param>
+/// <summary>The baseline and tolerance of one measurement in bounds.json.</summary>
+/// <param name="Name">The name of the measurement.</param>
+/// <param name="Worse">Whether a higher or a lower value is a regression.</param>
+/// <param name="Slack">The tolerance for noise between runs, as a fraction of the baseline.</param>
 internal sealed record Bound(string Name, Worse Worse, double Slack)
 {
     public required double Recorded { get; set; }

@@ -8,8 +8,8 @@ using BenchmarkDotNet.Toolchains.InProcess.NoEmit;
 
 namespace ClustermgrExporter.Benchmarks.Micro;
 
-/// <summary>Few, short iterations inside this process: a minute for each benchmark, and nothing to build or restore.
-/// </summary>
+/// <summary>Configures BenchmarkDotNet for a few short in-process iterations, so that a benchmark takes about a minute
+/// and needs no separate build.</summary>
 internal static class MicroConfig
 {
     public static IConfig Create() =>

@@ -3,7 +3,7 @@ using Clustermgr.Parsing;
 
 namespace ClustermgrExporter.Benchmarks.Micro;
 
-/// <summary>/stat of a leader with three peers and three IDCs, from its bytes to a reading.</summary>
+/// <summary>Measures parsing the /stat response of a leader with three peers and three IDCs.</summary>
 public class ParseBenchmarks
 {
     private readonly byte[] _snake = PolledCluster.LeaderStat(ServerVersion.Master);

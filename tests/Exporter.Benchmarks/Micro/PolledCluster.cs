@@ -8,8 +8,8 @@ using ClustermgrExporter.Polling.History;
 
 namespace ClustermgrExporter.Benchmarks.Micro;
 
-/// <summary>A healthy simulated cluster of three members and three IDCs, polled once by the program's own collector, so
-/// that what is measured has the shape and size of the real thing.</summary>
+/// <summary>Provides realistic benchmark input: a healthy simulated cluster of three members and three IDCs, polled
+/// once by the exporter's own collector.</summary>
 internal static class PolledCluster
 {
     private static readonly AnalysisSettings Settings = new(
@@ -56,7 +56,7 @@ internal static class PolledCluster
             : throw new InvalidOperationException($"the simulated cluster {number} is not healthy");
     }
 
-    /// <summary>The leader's answer to /stat.</summary>
+    /// <summary>Returns the body of the leader's /stat response.</summary>
     public static byte[] LeaderStat(ServerVersion version)
     {
         using var cluster = Simulate(1, version);

@@ -4,7 +4,8 @@ using Clustermgr.Client;
 
 namespace ClustermgrExporter.Benchmarks.Micro;
 
-/// <summary>What follows every answer of a member of a healthy cluster.</summary>
+/// <summary>Measures the work after each poll of a healthy cluster: applying the response, and analyzing the
+/// cluster.</summary>
 public class RenderBenchmarks
 {
     private readonly ClusterAnalysis _analysis = PolledCluster.Poll(1).Analysis;

@@ -3,7 +3,7 @@ using Clustermgr.Client;
 
 namespace ClustermgrExporter.Benchmarks.Micro;
 
-/// <summary>One /stat of a leader, from the call to the reading, on a transport that answers at once.</summary>
+/// <summary>Measures one /stat request, including parsing, over an in-memory transport.</summary>
 public class RequestBenchmarks
 {
     private readonly ClustermgrClient _client = new(

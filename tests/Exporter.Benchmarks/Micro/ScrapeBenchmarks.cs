@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace ClustermgrExporter.Benchmarks.Micro;
 
-/// <summary>One scrape of many clusters, as the endpoint serves it to a reader that takes everything at once.</summary>
+/// <summary>Measures one scrape of /metrics for up to 1,000 clusters, without network I/O.</summary>
 public class ScrapeBenchmarks
 {
     private MetricsEndpoint? _endpoint;

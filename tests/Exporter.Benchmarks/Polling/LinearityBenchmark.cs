@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Benchmarks.Polling;
 
-/// <summary>From 10 to 1,000 simulated clusters of three members, polled every 15 s by the published build and scraped
-/// as often: CPU and memory for each number of clusters, and the straight line that fits them best.</summary>
+/// <summary>Measures the CPU and memory use of the published exporter for 10 to 1,000 clusters, and fits a straight
+/// line to the results. Each cluster has three members, and is polled and scraped every 15 s.</summary>
 internal static class LinearityBenchmark
 {
     private static readonly int[] ClusterCounts = [10, 30, 100, 300, 1000];
@@ -37,7 +37,7 @@ internal static class LinearityBenchmark
         await using var exporter = await PublishedExporter.StartAsync(fleet.Config, ct);
         await exporter.ReadyAsync(TimeSpan.FromSeconds(120), ct);
         var ready = Stopwatch.GetElapsedTime(exporter.Started);
-        // Every schedule has run, and the garbage of the start was given back.
+        // Warm up until every kind of poll has run and the garbage from startup has been collected.
         await Task.Delay(TimeSpan.FromSeconds(60), ct);
         var before = PolledMembers.Read(await exporter.ScrapeCompressedAsync(ct));
         var clock = Stopwatch.StartNew();
@@ -60,8 +60,8 @@ internal static class LinearityBenchmark
         return after.Check(before, fleet.Members, elapsed, Interval) ? point : null;
     }
 
-    /// <summary>The line of least squares, the share of the variance that it explains, and the point that is farthest
-    /// from it, in parts of the value at the most clusters.</summary>
+    /// <summary>Prints the least-squares line, its R², and the largest residual relative to the value for the most
+    /// clusters.</summary>
     private static void Fit(string name, List<Point> points, Func<Point, double> value, Func<double, string> text)
     {
         var n = points.Count;

@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Benchmarks.Polling;
 
-/// <summary>A thousand simulated clusters of three members, polled every 15 s by the published build: first alone, then
-/// with a scrape every 15 s as Prometheus would send it.</summary>
+/// <summary>Measures the published exporter while it polls 1,000 clusters of three members every 15 s: first without
+/// scrapes, then with a scrape every 15 s.</summary>
 internal static class PollBenchmark
 {
     private const int Clusters = 1000;
@@ -16,7 +16,7 @@ internal static class PollBenchmark
             options => options with { SchedulersRun = true }
         );
         var passed = true;
-        // The same without its schedulers first: what they cost is the difference.
+        // Also measure with scheduler polls disabled; the difference is the cost of polling the schedulers.
         var alone = $"{fleet.Config}.alone.yaml";
         await File.WriteAllTextAsync(
             alone,
@@ -44,7 +44,7 @@ internal static class PollBenchmark
         await using var exporter = await PublishedExporter.StartAsync(program, config, ct);
         await exporter.ReadyAsync(TimeSpan.FromSeconds(120), ct);
         var first = Stopwatch.GetElapsedTime(exporter.Started);
-        // every schedule has run, and the hot code is compiled
+        // Warm up until every kind of poll has run and the hot code is compiled.
         await Task.Delay(TimeSpan.FromSeconds(quick ? 30 : 60), ct);
         var duration = TimeSpan.FromSeconds(quick ? 60 : 300);
         Report.Line(
@@ -65,7 +65,7 @@ internal static class PollBenchmark
         CancellationToken ct
     )
     {
-        // The checking scrapes stand outside of the CPU that is measured.
+        // The scrapes that validate the poll counts happen before and after the CPU measurement.
         var before = PolledMembers.Read(await exporter.ScrapeCompressedAsync(ct));
         var clock = Stopwatch.StartNew();
         var first = exporter.Sample();

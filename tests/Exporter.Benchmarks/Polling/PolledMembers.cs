@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Benchmarks.Polling;
 
-/// <summary>The polls of /stat of each member, according to an exposition.</summary>
+/// <summary>The /stat poll statistics of each member, parsed from the exporter's metrics.</summary>
 internal sealed class PolledMembers
 {
     private readonly Dictionary<string, Member> _members = new(StringComparer.Ordinal);
@@ -42,12 +42,12 @@ internal sealed class PolledMembers
         return read;
     }
 
-    /// <summary>Whether every member is up and was polled at every tick since <paramref name="before"/>; reports
-    /// deviations, and the maximum delay of a poll.</summary>
+    /// <summary>Returns whether every member is up and has missed no poll since <paramref name="before"/>. Prints the
+    /// poll counts and the maximum delay of a poll.</summary>
     public bool Check(PolledMembers before, int members, TimeSpan elapsed, TimeSpan interval)
     {
         var up = _members.Values.Count(member => member.Up);
-        // Between two scrapes there is one poll per interval; depending on the phase there may be one more or less.
+        // Expect one poll per interval between the two scrapes, plus or minus one depending on their timing.
         var least = (long)Math.Floor(elapsed / interval);
         var most = (long)Math.Ceiling(elapsed / interval) + 1;
         var polls = _members.Select(member => member.Value.Succeeded - before._members[member.Key].Succeeded).ToList();
@@ -75,7 +75,7 @@ internal sealed class PolledMembers
 
     private Member Of(ReadOnlySpan<char> line)
     {
-        // name{cluster="…",member="…",…: member names repeat in no cluster of ours, since they are ports of one host.
+        // The member label alone is a unique key, because every simulated member has its own port on one host.
         var from = line.IndexOf("member=\"", StringComparison.Ordinal) + "member=\"".Length;
         var name = line[from..(from + line[from..].IndexOf('"'))].ToString();
         if (!_members.TryGetValue(name, out var member))

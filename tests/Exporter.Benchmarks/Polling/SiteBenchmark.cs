@@ -1,14 +1,14 @@
 namespace ClustermgrExporter.Benchmarks.Polling;
 
-/// <summary>What a site pays: an exporter for 1, 300 and 1,000 clusters with schedulers, and a Prometheus that scrapes
-/// it and evaluates the shipped rules, every 10 s as in the README.</summary>
+/// <summary>Measures the total cost of monitoring 1, 300 and 1,000 clusters: the exporter, and a Prometheus that
+/// scrapes it and evaluates the shipped rules every 10 s, as in the README.</summary>
 internal static class SiteBenchmark
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 
     public static async Task<bool> RunAsync(CancellationToken ct)
     {
-        foreach (var clusters in (int[])[1000, 300, 1]) // the most first, while all ports are free
+        foreach (var clusters in (int[])[1000, 300, 1]) // largest first, while all ports are free
         {
             await using var fleet = await SimulatedFleet.StartAsync(
                 clusters,
@@ -17,7 +17,7 @@ internal static class SiteBenchmark
             );
             await using var exporter = await PublishedExporter.StartAsync(fleet.Config, ct);
             await exporter.ReadyAsync(TimeSpan.FromSeconds(120), ct);
-            await Task.Delay(TimeSpan.FromSeconds(75), ct); // every schedule has run
+            await Task.Delay(TimeSpan.FromSeconds(75), ct); // warm-up: every kind of poll has run
             var before = exporter.Sample();
             var clock = Stopwatch.StartNew();
             Report.Line($"{clusters} clusters");

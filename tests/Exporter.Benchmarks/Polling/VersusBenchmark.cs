@@ -1,10 +1,10 @@
 namespace ClustermgrExporter.Benchmarks.Polling;
 
-/// <summary>The CPU time of this build and of another one, which poll the same 1,000 clusters at the same time and are
-/// scraped every 10 s.</summary>
+/// <summary>Compares the CPU time of this build with that of another build. Both poll the same 1,000 clusters at the
+/// same time, and are scraped every 10 s.</summary>
 internal static class VersusBenchmark
 {
-    /// <summary>One simulator has too few file descriptors for the connections of two exporters.</summary>
+    /// <summary>A single simulator process has too few file descriptors for the connections of two exporters.</summary>
     private const int Simulators = 2;
 
     public static async Task<bool> RunAsync(CancellationToken ct)
@@ -29,7 +29,7 @@ internal static class VersusBenchmark
             await using var first = await PublishedExporter.StartAsync(program, config, ct);
             await using var second = await PublishedExporter.StartAsync(other, config, ct);
             PublishedExporter[] both = [first, second];
-            await ScrapeAsync(both, times: 8, ct); // every schedule has run
+            await ScrapeAsync(both, times: 8, ct); // warm-up: every kind of poll has run
             var before = both.Select(exporter => exporter.Sample().Cpu).ToList();
             var clock = Stopwatch.StartNew();
             await ScrapeAsync(both, times: 12, ct);
@@ -47,7 +47,7 @@ internal static class VersusBenchmark
         }
     }
 
-    /// <returns>The path of its configuration.</returns>
+    /// <returns>The path of an exporter configuration that lists the simulated clusters.</returns>
     private static Task<string> StartFleetAsync(List<BenchmarkProcess> fleets, CancellationToken ct)
     {
         var config = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);

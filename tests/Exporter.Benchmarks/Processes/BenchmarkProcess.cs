@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Benchmarks.Processes;
 
-/// <summary>A program that a benchmark starts, and stops by its own process id.</summary>
+/// <summary>A child process of a benchmark. Disposal stops the process.</summary>
 internal sealed class BenchmarkProcess : IAsyncDisposable
 {
     private static readonly TimeSpan GracePeriod = TimeSpan.FromSeconds(15);
@@ -13,7 +13,8 @@ internal sealed class BenchmarkProcess : IAsyncDisposable
 
     public bool HasExited => _process.HasExited;
 
-    /// <summary>Both outputs go to <paramref name="output"/>, line by line, until the end.</summary>
+    /// <summary>Starts the program, and passes each line of its stdout and stderr to
+    /// <paramref name="output"/>.</summary>
     public static BenchmarkProcess Start(string program, IEnumerable<string> arguments, Action<string> output)
     {
         var info = new ProcessStartInfo(program, arguments)
@@ -37,15 +38,16 @@ internal sealed class BenchmarkProcess : IAsyncDisposable
         return new BenchmarkProcess(process);
     }
 
-    /// <summary>Waits until it ends by itself.</summary>
-    /// <exception cref="TimeoutException">It goes on after <paramref name="deadline"/>.</exception>
+    /// <summary>Waits until the process exits.</summary>
+    /// <exception cref="TimeoutException">The process is still running after <paramref name="deadline"/>.</exception>
     public async Task ExitAsync(TimeSpan deadline, CancellationToken ct)
     {
-        // This overload also waits until the last line of output was delivered.
+        // WaitForExitAsync also waits until the last line of output has been delivered.
         await _process.WaitForExitAsync(ct).WaitAsync(deadline, ct);
     }
 
-    /// <summary>SIGTERM first: a master process then ends its workers.</summary>
+    /// <summary>Sends SIGTERM, so that the process can stop its own children, and kills it after a grace
+    /// period.</summary>
     public async ValueTask DisposeAsync()
     {
         if (!_process.HasExited)

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Benchmarks.Processes;
 
-/// <summary>One process at one instant, as /proc has it.</summary>
+/// <summary>The resource usage of a process at one moment, read from /proc.</summary>
 internal sealed record ProcessSample(
     TimeSpan User,
     TimeSpan Kernel,
@@ -10,7 +10,7 @@ internal sealed record ProcessSample(
     int Threads
 )
 {
-    // The kernel counts in hundredths of a second towards programs, whatever its own tick is (USER_HZ).
+    // /proc reports CPU time in units of 10 ms (USER_HZ), regardless of the kernel's own tick rate.
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(10);
 
     public TimeSpan Cpu => User + Kernel;
@@ -18,7 +18,8 @@ internal sealed record ProcessSample(
     public static ProcessSample Of(int pid)
     {
         var stat = File.ReadAllText($"/proc/{pid}/stat");
-        // proc(5) numbers fields from 1; the command, which may hold spaces, is the second and ends with a parenthesis.
+        // Skip the first two fields: the second is the command in parentheses, which may contain spaces. Field N of
+        // proc(5) is then fields[N - 3].
         var fields = stat[(stat.LastIndexOf(')') + 2)..].Split(' ');
         var status = File.ReadAllLines($"/proc/{pid}/status");
         return new ProcessSample(

@@ -1,11 +1,12 @@
 namespace ClustermgrExporter.Benchmarks.Processes;
 
-/// <summary>What a Prometheus costs that scrapes exporters, if there is one on this machine.</summary>
+/// <summary>Measures the CPU and memory use of a Prometheus that scrapes the exporters, if Prometheus is
+/// installed.</summary>
 internal static class PrometheusCost
 {
-    /// <param name="targets">They have one path.</param>
-    /// <param name="rules">The file with the rules that it evaluates; null for none.</param>
-    /// <returns>Its share of a core; NaN if there is no Prometheus.</returns>
+    /// <param name="targets">The metrics URLs, which must all have the same path.</param>
+    /// <param name="rules">The path of the rule file; null to evaluate no rules.</param>
+    /// <returns>The CPU use as a fraction of one core; NaN if Prometheus is not installed.</returns>
     public static async Task<double> MeasureAsync(
         IReadOnlyList<Uri> targets,
         TimeSpan interval,
@@ -44,7 +45,7 @@ internal static class PrometheusCost
                 ],
                 Console.Error.WriteLine
             );
-            await Task.Delay(interval * 6, ct); // the first scrape makes every series
+            await Task.Delay(interval * 6, ct); // warm-up: the first scrape creates all series
             var before = ProcessSample.Of(prometheus.Pid).Cpu;
             var clock = Stopwatch.StartNew();
             await Task.Delay(interval * 6, ct);

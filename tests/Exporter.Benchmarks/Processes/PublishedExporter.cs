@@ -2,7 +2,7 @@ using System.IO.Compression;
 
 namespace ClustermgrExporter.Benchmarks.Processes;
 
-/// <summary>The published build in a process of its own, on a free port of 127.0.0.1.</summary>
+/// <summary>The published exporter, running as a child process on a free port of 127.0.0.1.</summary>
 internal sealed partial class PublishedExporter : IAsyncDisposable
 {
     private static readonly TimeSpan StartDeadline = TimeSpan.FromSeconds(60);
@@ -22,10 +22,11 @@ internal sealed partial class PublishedExporter : IAsyncDisposable
 
     public Uri Metrics { get; }
 
-    /// <summary>Timestamp from just before the process was started.</summary>
+    /// <summary>The Stopwatch timestamp from just before the process was started.</summary>
     public long Started { get; }
 
-    /// <summary>The build that ships and, with run.sh --beside, another build of the same program.</summary>
+    /// <summary>The paths of the binaries to measure: the release build and, if EXPORTER_BESIDE is set, a build to
+    /// compare with.</summary>
     public static IReadOnlyList<string> Programs { get; } =
     [
         Environment.GetEnvironmentVariable("EXPORTER")
@@ -37,14 +38,15 @@ internal sealed partial class PublishedExporter : IAsyncDisposable
             : Array.Empty<string>(),
     ];
 
-    /// <summary>"native", or "ready to run" if the runtime has a JIT compiler.</summary>
+    /// <summary>The kind of build: "ready to run" if the process has loaded the JIT compiler, otherwise
+    /// "native".</summary>
     public string Kind =>
         File.ReadLines($"/proc/{Pid}/maps").Any(line => line.EndsWith("/libclrjit.so", StringComparison.Ordinal))
             ? "ready to run"
             : "native";
 
-    /// <summary>Starts the build that ships. It listens, but may not have polled yet.</summary>
-    /// <param name="config">The YAML file.</param>
+    /// <summary>Starts the native release build and waits until it listens. It may not have polled yet.</summary>
+    /// <param name="config">The path of the configuration file.</param>
     public static async Task<PublishedExporter> StartAsync(string config, CancellationToken ct)
     {
         var exporter = await StartAsync(Programs[0], config, ct);
@@ -56,9 +58,9 @@ internal sealed partial class PublishedExporter : IAsyncDisposable
         throw new InvalidOperationException($"{Programs[0]} is not the native build that ships");
     }
 
-    /// <inheritdoc cref="StartAsync(string, CancellationToken)"/>
+    /// <summary>Starts the given build and waits until it listens. It may not have polled yet.</summary>
     /// <param name="program">One of <see cref="Programs"/>.</param>
-    /// <param name="config">The YAML file.</param>
+    /// <param name="config">The path of the configuration file.</param>
     public static async Task<PublishedExporter> StartAsync(string program, string config, CancellationToken ct)
     {
         var address = new TaskCompletionSource<Uri>(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -98,11 +100,10 @@ internal sealed partial class PublishedExporter : IAsyncDisposable
         }
     }
 
-    /// <summary>The exposition as text.</summary>
     public Task<string> ScrapeAsync(CancellationToken ct) => _http.GetStringAsync(Metrics, ct);
 
-    /// <summary>The exposition as text, scraped with gzip as Prometheus does: a plain scrape leaves its lines in memory
-    /// for the next.</summary>
+    /// <summary>Scrapes with gzip, as Prometheus does, and returns the decompressed text. An uncompressed scrape would
+    /// distort memory measurements, because the exporter caches its output.</summary>
     public async Task<string> ScrapeCompressedAsync(CancellationToken ct)
     {
         var body = await ScrapeAsync(PrometheusHeaders.Accept, "gzip", ct);
@@ -111,7 +112,7 @@ internal sealed partial class PublishedExporter : IAsyncDisposable
         return await reader.ReadToEndAsync(ct);
     }
 
-    /// <summary>The bytes as they come, in the format and coding that the headers ask for.</summary>
+    /// <summary>Scrapes with the given Accept and Accept-Encoding headers, and returns the raw response body.</summary>
     public async Task<byte[]> ScrapeAsync(string accept, string? acceptEncoding, CancellationToken ct)
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, Metrics);
@@ -125,7 +126,7 @@ internal sealed partial class PublishedExporter : IAsyncDisposable
         return await response.Content.ReadAsByteArrayAsync(ct);
     }
 
-    /// <summary>Of the last scan of the first cluster's volumes.</summary>
+    /// <summary>Returns the number of bytes that the last volume scan of the first cluster received.</summary>
     public async Task<long> ScannedBytesAsync(CancellationToken ct)
     {
         using var json = JsonDocument.Parse(
@@ -134,7 +135,7 @@ internal sealed partial class PublishedExporter : IAsyncDisposable
         return json.RootElement.GetProperty("cluster").GetProperty("volumeScan").GetProperty("bytes").GetInt64();
     }
 
-    /// <summary>Waits until every cluster was polled once.</summary>
+    /// <summary>Waits until every cluster has been polled once.</summary>
     public async Task ReadyAsync(TimeSpan deadline, CancellationToken ct)
     {
         for (var end = Stopwatch.GetTimestamp() + (long)(deadline.TotalSeconds * Stopwatch.Frequency); ; )

@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Benchmarks.Processes;
 
-/// <summary>Simulated clusters of three members, each member on a real port, and the configuration that names them.
-/// </summary>
+/// <summary>Simulated clusters of three members, each member on a real port, and an exporter configuration that lists
+/// them.</summary>
 internal sealed class SimulatedFleet : IAsyncDisposable
 {
     private readonly IReadOnlyList<SimulatedCluster> _clusters;
@@ -14,13 +14,13 @@ internal sealed class SimulatedFleet : IAsyncDisposable
         Config = config;
     }
 
-    /// <summary>The YAML file; it is deleted with the fleet.</summary>
+    /// <summary>The path of the exporter's configuration file, which is deleted on disposal.</summary>
     public string Config { get; }
 
     public int Members => _clusters.Sum(cluster => cluster.Members.Count);
 
-    /// <param name="settings">Lines at the head of the configuration.</param>
-    /// <param name="shape">Changes the options of each cluster; null for the default.</param>
+    /// <param name="settings">YAML lines to put at the top of the configuration file.</param>
+    /// <param name="shape">Changes the simulator options of each cluster; null keeps the defaults.</param>
     public static async Task<SimulatedFleet> StartAsync(
         int clusters,
         string settings = "",

@@ -2,10 +2,9 @@ using System.Collections.Concurrent;
 
 namespace ClustermgrExporter.Benchmarks.Scaling;
 
-/// <summary>
-/// Members without sockets: replays the answers of one healthy simulated cluster, with the addresses of the requested
-/// member. Thousands of clusters then cost nothing themselves, and only the exporter is measured.
-/// </summary>
+/// <summary>An in-memory transport that replays the responses of one healthy simulated cluster, rewritten to the
+/// requested member's addresses. Thousands of clusters then cost almost nothing, so only the exporter is
+/// measured.</summary>
 internal sealed class CannedMembers : HttpMessageHandler
 {
     private const string Pattern = "10.0.0.";
@@ -27,7 +26,7 @@ internal sealed class CannedMembers : HttpMessageHandler
         _simulated = new HttpMessageInvoker(new SimulatorHandler([cluster], TimeProvider.System));
     }
 
-    /// <summary>host:port of a member, from 1, of a cluster, from 1; all of them differ.</summary>
+    /// <summary>Returns a unique host:port for a member. Cluster and member numbers start at 1.</summary>
     public static string Address(int cluster, int member) => $"{Prefix(cluster)}{member}:9998";
 
     protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken ct)
@@ -43,7 +42,7 @@ internal sealed class CannedMembers : HttpMessageHandler
             said = (answer.StatusCode, await answer.Content.ReadAsStringAsync(ct));
             _said[(member, path)] = said;
         }
-        await Task.Yield(); // as an answer of a socket goes on, on a thread of the pool
+        await Task.Yield(); // continue on the thread pool, as after real socket I/O
         var body = said.Body.Replace(Pattern, url.Host[..last], StringComparison.Ordinal);
         return new HttpResponseMessage(said.Status)
         {

@@ -2,8 +2,8 @@ using System.IO.Compression;
 
 namespace ClustermgrExporter.Benchmarks.Scaling;
 
-/// <summary>Ten thousand clusters in two shards on this machine, scraped by a Prometheus: what each shard costs, and
-/// what Prometheus does.</summary>
+/// <summary>Measures the resource use of two shards that poll 10,000 clusters, and of a Prometheus that scrapes
+/// them.</summary>
 internal static class ScaleBenchmark
 {
     private const int Shards = 2,
@@ -26,7 +26,7 @@ internal static class ScaleBenchmark
             Report.Line(
                 $"{clusters} clusters in {Shards} shards, {WithSockets} of them with sockets, after a warm-up:"
             );
-            await Task.Delay(TimeSpan.FromSeconds(75), ct); // every schedule has run
+            await Task.Delay(TimeSpan.FromSeconds(75), ct); // warm-up: every kind of poll has run
             var names = new HashSet<string>(StringComparer.Ordinal);
             var passed = true;
             foreach (var shard in shards)
@@ -61,7 +61,7 @@ internal static class ScaleBenchmark
         }
     }
 
-    /// <summary>A process of <see cref="ShardProcess"/>.</summary>
+    /// <summary>Starts, scrapes and measures a child process that runs <see cref="ShardProcess"/>.</summary>
     private sealed class ShardHost(BenchmarkProcess child, Uri url) : IAsyncDisposable
     {
         private readonly HttpClient _http = new() { Timeout = TimeSpan.FromSeconds(60) };
@@ -93,8 +93,8 @@ internal static class ScaleBenchmark
             return new ShardHost(child, await address.Task.WaitAsync(TimeSpan.FromSeconds(60), ct));
         }
 
-        /// <summary>Whether all its members are up. Adds the names of its clusters, which no other shard may
-        /// have.</summary>
+        /// <summary>Returns whether all members of this shard are up and none of its clusters is already in
+        /// <paramref name="names"/>. Adds the shard's cluster names to that set.</summary>
         public async Task<bool> CheckAsync(HashSet<string> names, CancellationToken ct)
         {
             var mine = new HashSet<string>(StringComparer.Ordinal);

@@ -11,13 +11,13 @@ using Microsoft.Extensions.Logging;
 
 namespace ClustermgrExporter.Benchmarks.Scaling;
 
-/// <summary>One shard of very many clusters, in a process of its own: the program's polling and its /metrics, of which
-/// a part of the clusters has real sockets and the rest <see cref="CannedMembers"/>.</summary>
+/// <summary>Runs the exporter's polling and /metrics for one shard in a separate process. Some clusters are polled over
+/// real sockets, and the rest through <see cref="CannedMembers"/>.</summary>
 internal static partial class ShardProcess
 {
-    /// <param name="real">YAML of the clusters with sockets, as <see cref="Processes.SimulatedFleet"/> writes
-    /// it.</param>
-    /// <param name="clusters">Of all shards.</param>
+    /// <param name="real">The path of the configuration of the clusters with real sockets, as written by
+    /// <see cref="Processes.SimulatedFleet"/>.</param>
+    /// <param name="clusters">The total number of clusters in all shards.</param>
     public static async Task<bool> RunAsync(int shard, int shards, int clusters, string real, CancellationToken ct)
     {
         ClusterConfig[] all = [.. Real(await File.ReadAllTextAsync(real, ct)), .. Canned(clusters)];
@@ -57,7 +57,7 @@ internal static partial class ShardProcess
         }
         catch (OperationCanceledException)
         {
-            // told to end
+            // Cancellation is the normal way to stop.
         }
         await registry.StopAsync();
         return true;
@@ -83,7 +83,7 @@ internal static partial class ShardProcess
     private static ClusterConfig Made(string name, IEnumerable<Uri> urls) =>
         new() { Name = name, Members = [.. urls.Select(url => new MemberConfig(url.Authority, url))] };
 
-    /// <summary>One transport for all clusters, which none of them disposes.</summary>
+    /// <summary>Wraps the transport that all clusters share, so that no cluster can dispose it.</summary>
     private sealed class SharedHandler(HttpMessageHandler all) : HttpMessageHandler
     {
         private readonly HttpMessageInvoker _all = new(all, disposeHandler: false);

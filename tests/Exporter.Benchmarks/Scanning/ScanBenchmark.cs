@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Benchmarks.Scanning;
 
-/// <summary>One scan of many volumes by the published build: how long it takes beside polls, how many bytes come, what
-/// it holds.</summary>
+/// <summary>Measures one volume scan of a large cluster by the published exporter: duration, bytes received, CPU time
+/// and memory.</summary>
 internal static class ScanBenchmark
 {
     private const string Done = "clustermgr_volume_scan_duration_seconds{";

@@ -1,10 +1,10 @@
 namespace ClustermgrExporter.Benchmarks.Serving;
 
-/// <summary>A page of a hundred thousand series, scraped at once by five clients that send what Prometheus sends, while
-/// the clusters are polled every 15 s: how long each waits for its last byte.</summary>
+/// <summary>Measures scrape latency when five clients scrape 100,000 series at the same time, while the clusters are
+/// polled every 15 s.</summary>
 internal static class ConcurrentScrapeBenchmark
 {
-    /// <summary>Of 220 series each.</summary>
+    /// <summary>At about 220 series per cluster, this gives 100,000 series.</summary>
     private const int Clusters = 455;
 
     private const int Scrapers = 5;
@@ -16,7 +16,7 @@ internal static class ConcurrentScrapeBenchmark
         await using var fleet = await SimulatedFleet.StartAsync(Clusters, "poll_interval: 15s\n");
         await using var exporter = await PublishedExporter.StartAsync(fleet.Config, ct);
         await exporter.ReadyAsync(TimeSpan.FromSeconds(60), ct);
-        await Task.Delay(TimeSpan.FromSeconds(45), ct); // every schedule has run
+        await Task.Delay(TimeSpan.FromSeconds(45), ct); // warm-up: every kind of poll has run
         var page = await exporter.ScrapeCompressedAsync(ct);
         var series = page.AsSpan().Count('\n') - page.Split('\n').Count(line => line.StartsWith('#'));
         Report.Line(
@@ -35,7 +35,7 @@ internal static class ConcurrentScrapeBenchmark
 
     private static async Task<Latencies> ScrapeAsync(Uri metrics, string coding, int times, CancellationToken ct)
     {
-        // Each has a connection of its own, as five Prometheus have.
+        // Each scraper has its own connection, like separate Prometheus servers.
         var clients = Enumerable
             .Range(0, Scrapers)
             .Select(_ => new HttpClient(new SocketsHttpHandler { AutomaticDecompression = DecompressionMethods.None }))
@@ -43,7 +43,7 @@ internal static class ConcurrentScrapeBenchmark
         try
         {
             var latencies = new Latencies();
-            await Task.WhenAll(clients.Select(client => ScrapeAsync(client, metrics, coding, ct))); // connects
+            await Task.WhenAll(clients.Select(client => ScrapeAsync(client, metrics, coding, ct))); // open connections
             for (var time = 0; time < times; time++)
             {
                 await Task.Delay(Pause, ct);
@@ -93,7 +93,7 @@ internal static class ConcurrentScrapeBenchmark
 
         public int Count => _milliseconds.Count;
 
-        /// <summary>Of the longest.</summary>
+        /// <summary>The size of the largest response.</summary>
         public long Bytes { get; private set; }
 
         public void Add(TimeSpan took, long bytes)
@@ -102,7 +102,7 @@ internal static class ConcurrentScrapeBenchmark
             Bytes = Math.Max(Bytes, bytes);
         }
 
-        /// <summary>The wait that this share of scrapes did not exceed.</summary>
+        /// <summary>Returns a latency quantile in milliseconds; a share of 0.5 gives the median.</summary>
         public double At(double share) =>
             _milliseconds.Order().ElementAt((int)Math.Ceiling(share * _milliseconds.Count) - 1);
     }

@@ -1,11 +1,11 @@
 namespace ClustermgrExporter.Benchmarks.Serving;
 
-/// <summary>One run of the load generator wrk: 16 connections that are kept, one thread.</summary>
+/// <summary>One run of the load generator wrk, with one thread and 16 keep-alive connections.</summary>
 internal sealed partial record Wrk(double RequestsPerSecond)
 {
     public static async Task<Wrk> RunAsync(Uri url, bool gzip, TimeSpan duration, CancellationToken ct)
     {
-        // wrk calls an answer after 2 s a failure; a server that compresses megabytes beside others is only slow.
+        // Raise wrk's default timeout of 2 s, which would count a slow response from a busy server as a failure.
         List<string> arguments =
         [
             "-t1",
@@ -23,7 +23,7 @@ internal sealed partial record Wrk(double RequestsPerSecond)
         var said = new List<string>();
         await using (var child = BenchmarkProcess.Start("wrk", [.. arguments, url.ToString()], said.Add))
         {
-            // Also ends a run that a server leaves hanging.
+            // The deadline also ends a run in which the server never responds.
             await child.ExitAsync(duration + TimeSpan.FromSeconds(30), ct);
         }
         return Read(string.Join('\n', said));

@@ -1,6 +1,7 @@
 namespace ClustermgrExporter.Benchmarks.Starting;
 
-/// <summary>One cluster: from the start of the process to its first served poll, and what it holds when idle.</summary>
+/// <summary>Measures, for one cluster, the time from process start until /metrics shows the first poll, and the memory
+/// use when idle.</summary>
 internal static class StartBenchmark
 {
     private const int Starts = 10;
@@ -14,8 +15,8 @@ internal static class StartBenchmark
         await using var fleet = await SimulatedFleet.StartAsync(1);
         var milliseconds = PublishedExporter.Programs.ToDictionary(program => program, _ => new List<double>());
         var kinds = new Dictionary<string, string>();
-        // In turns, so that a noisy minute hits all alike. The first start reads the program from disk; it is shown and
-        // not counted.
+        // Alternate between the builds, so that noise affects them equally. The first start reads the binary from disk,
+        // so it is reported separately.
         for (var i = 0; i <= Starts; i++)
         {
             foreach (var program in PublishedExporter.Programs)
@@ -42,7 +43,7 @@ internal static class StartBenchmark
         return true;
     }
 
-    /// <summary>What it holds when idle, and after scrapes.</summary>
+    /// <summary>Prints the exporter's memory use when idle, and again after a series of scrapes.</summary>
     private static async Task MeasureMemoryAsync(string program, SimulatedFleet fleet, bool quick, CancellationToken ct)
     {
         await using var exporter = await PublishedExporter.StartAsync(program, fleet.Config, ct);

@@ -2,7 +2,7 @@ using static ClustermgrExporter.EndToEnd.Dashboards.DashboardClusters;
 
 namespace ClustermgrExporter.EndToEnd.Dashboards;
 
-/// <summary>What cluster.json must show, with one cluster selected.</summary>
+/// <summary>The values that the panels of dashboards/cluster.json must show for each test cluster.</summary>
 internal static class ClusterDashboardFacts
 {
     private const double Year = 31_536_000;
@@ -64,7 +64,7 @@ internal static class ClusterDashboardFacts
             .Is(RepairOff, -1)
             .Is(Empty, 0)
             .None(QuorumLost)
-            // A switch that nothing reads does not count, nor one that is off as configured.
+            // This panel ignores task switches that CubeFS never reads, and those that are configured to be off.
             .Panel("Tasks not running")
             .Is(Healthy, 0)
             .Is(RepairOff, 1)
@@ -286,7 +286,7 @@ internal static class ClusterDashboardFacts
             .Query("C")
             .Is(Worked, 0, ("disk_id", "6"), ("task", "disk_repair"))
             .Query("D")
-            // A repair without a finished job in the displayed time range has no time left.
+            // No remaining time is estimated for a repair that finished no job in the displayed time range.
             .None(Worked, ("disk_id", "6"))
             .Within(Progressing, 1, 600, ("disk_id", "6"), ("task", "disk_repair"))
             .Query("E")

@@ -2,14 +2,12 @@ using ClustermgrSimulator.Faults;
 
 namespace ClustermgrExporter.EndToEnd.Dashboards;
 
-/// <summary>
-/// Simulated clusters, each broken in a different way, the exporters that poll them, and a Prometheus with the shipped
-/// rules. To keep the tests short, elections, refreshes and polls take a second, and each `for` of the rules is divided
-/// by 60.
-/// </summary>
+/// <summary>Test fixture: simulated clusters with different faults, exporters that poll them, and a Prometheus with the
+/// shipped rules. To keep the tests short, elections, refreshes and polls take about a second, and every `for` duration
+/// in the rules is divided by 60.</summary>
 public sealed class DashboardClusters : IAsyncLifetime
 {
-    /// <summary>Healthy, and watched by four exporters.</summary>
+    /// <summary>A healthy cluster that four exporters poll.</summary>
     internal const string Healthy = "healthy";
 
     internal const string Leaderless = "leaderless";
@@ -18,13 +16,14 @@ public sealed class DashboardClusters : IAsyncLifetime
     internal const string Hung = "follower-hung";
     internal const string Repairing = "repairing";
 
-    /// <summary>Also watched by four exporters: nothing must be counted four times.</summary>
+    /// <summary>A cluster with a broken disk and disk_repair off. Four exporters poll it, so the tests detect panels
+    /// that count the same value four times.</summary>
     internal const string RepairOff = "repair-off";
 
-    /// <summary>Its scheduler works slowly, and its volumes are scanned.</summary>
+    /// <summary>A cluster whose scheduler is slowly repairing one disk and dropping another.</summary>
     internal const string Worked = "worked";
 
-    /// <summary>Its scheduler finishes a job every eight seconds.</summary>
+    /// <summary>A cluster whose scheduler finishes a repair job every eight seconds.</summary>
     internal const string Progressing = "progressing";
 
     internal const string TwoIdcs = "two-idcs";
@@ -37,10 +36,10 @@ public sealed class DashboardClusters : IAsyncLifetime
     internal const string Drifting = "drifting";
     internal const string Empty = "empty";
 
-    /// <summary>Healthy, with a sidecar exporter beside each member; its volumes are never scanned.</summary>
+    /// <summary>A healthy cluster with one sidecar per member. Its volumes are never scanned.</summary>
     internal const string Beside = "beside";
 
-    /// <summary>The first follower; followers are numbered in the order of the members.</summary>
+    /// <summary>The index of a cluster's first follower. Followers are numbered in member order.</summary>
     internal const int First = 0;
 
     internal const ulong Lag = 5000;
@@ -50,7 +49,7 @@ public sealed class DashboardClusters : IAsyncLifetime
 
     internal static readonly TimeSpan ScrapeInterval = TimeSpan.FromSeconds(1);
 
-    /// <summary>The displayed time range.</summary>
+    /// <summary>The time range that is selected in the dashboards.</summary>
     internal static readonly TimeSpan Range = TimeSpan.FromSeconds(20);
 
     private const int Divisor = 60;
@@ -114,7 +113,7 @@ public sealed class DashboardClusters : IAsyncLifetime
                     ClusterNames.Select(name => (name, _clusters[name].Members)),
                     Sim(Healthy).GetAccessServices()[0]
                 ),
-            // One beside each member of one cluster; all of them also watch two other clusters.
+            // One sidecar per member of the Beside cluster. Each also polls the Healthy and RepairOff clusters.
             .. _clusters[Beside]
                 .Members.Select(member =>
                     Config([
@@ -149,7 +148,7 @@ public sealed class DashboardClusters : IAsyncLifetime
         BreakMembers();
 
         var rules = ShippedAlerts.Divide(ShippedAlerts.Rules, Divisor, "for", "keep_firing_for");
-        // Evaluated every second, like everything here.
+        // Remove the rule groups' own interval, so that the global evaluation_interval of 1 s applies.
         var path = _folder.Write("rules.yaml", rules.Replace("    interval: 10s\n", "", StringComparison.Ordinal));
         Started = TimeProvider.System.GetUtcNow();
         _prometheus = await PrometheusProcess.StartAsync(
@@ -178,7 +177,7 @@ public sealed class DashboardClusters : IAsyncLifetime
         _folder.Dispose();
     }
 
-    /// <summary>Hands the leadership of a cluster to another member.</summary>
+    /// <summary>Transfers the leadership of the Elected cluster to one of its followers.</summary>
     internal void Elect()
     {
         if (Sim(Elected).Followers is [var follower, ..])
@@ -187,7 +186,7 @@ public sealed class DashboardClusters : IAsyncLifetime
         }
     }
 
-    /// <summary>The member label of a node.</summary>
+    /// <summary>The value of the `member` label for the given raft node ID.</summary>
     internal string Member(string cluster, ulong node) => _clusters[cluster].Label(node);
 
     internal string Follower(string cluster, int number) => Member(cluster, Followers[cluster][number]);
@@ -243,7 +242,7 @@ public sealed class DashboardClusters : IAsyncLifetime
         };
     }
 
-    /// <param name="access">The access service of the healthy cluster, for a canary; null for none.</param>
+    /// <param name="access">The access service for the canary of the Healthy cluster; null for no canary.</param>
     private static string Config(
         IEnumerable<(string Name, ImmutableArray<string> Members)> clusters,
         Uri? access = null
@@ -264,7 +263,7 @@ public sealed class DashboardClusters : IAsyncLifetime
             )
         );
 
-    /// <summary>Faults that can exist from the start.</summary>
+    /// <summary>Injects the disk, switch and service faults, which may exist before the exporters start.</summary>
     private void BreakContents()
     {
         Sim(Repairing).SetDisk(5, SimulatedDiskStatus.Broken);
@@ -290,7 +289,8 @@ public sealed class DashboardClusters : IAsyncLifetime
         Sim(Elected).SetSwitch("balance", "false");
     }
 
-    /// <summary>Faults that must follow a healthy state, so that the exporters know the voters.</summary>
+    /// <summary>Injects the member faults. The exporters must first have seen healthy clusters, to learn which members
+    /// vote.</summary>
     private void BreakMembers()
     {
         foreach (var member in (ulong[])[1, 2, 3])

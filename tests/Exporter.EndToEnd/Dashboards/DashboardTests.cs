@@ -3,8 +3,8 @@ using Element = (System.Collections.Immutable.ImmutableDictionary<string, string
 
 namespace ClustermgrExporter.EndToEnd.Dashboards;
 
-/// <summary>Every query of every dashboard, as Grafana sends it, against a real Prometheus that scrapes real exporters
-/// on healthy and broken clusters.</summary>
+/// <summary>Sends every dashboard query, as Grafana would, to a real Prometheus that scrapes real exporters of healthy
+/// and broken clusters.</summary>
 public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<DashboardClusters>
 {
     private static readonly ImmutableDictionary<string, Dashboard> Dashboards = Dashboard.Names.ToImmutableDictionary(
@@ -42,7 +42,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
             .Queries.Where(query => query.Panel == panel)
             .ToDictionary(query => query.RefId);
 
-        // Every query needs a fact, or it could show anything.
+        // Every query of the panel needs at least one expected value; otherwise the query is untested.
         Assert.Equal(
             queries.Keys.Order(),
             facts.Where(fact => !fact.Absent).Select(fact => fact.RefId).Distinct().Order()
@@ -98,7 +98,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
                 "member" => [.. DashboardClusters.Names.SelectMany(cluster => clusters.Members(cluster))],
                 var other => throw new InvalidOperationException($"no expected values for {other}"),
             };
-            // label_values(SELECTOR, LABEL): the values of that label within the time range.
+            // Translate Grafana's label_values(SELECTOR, LABEL) into a request to the label values API.
             var query = Chosen(name, DashboardClusters.Healthy).Of(Dashboard.Text(variable["query"], "query"));
             var selector = query["label_values(".Length..query.LastIndexOf(',')];
             var label = query[(query.LastIndexOf(',') + 2)..^1];
@@ -134,7 +134,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
     )
     {
         Programs.Need("prometheus", "prometheus");
-        // The dots in their names must be escaped.
+        // Select real member names: their dots test that values are escaped in regular expressions.
         if (variable == "member")
         {
             values =
@@ -246,7 +246,8 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
             _ => ExporterFacts.Of(clusters).All,
         };
 
-    /// <summary>On the dashboard Cluster one cluster is selected, on the others all are.</summary>
+    /// <summary>The variable values for a query: the given cluster on the Cluster dashboard, and all clusters on the
+    /// others.</summary>
     private static Interpolation Chosen(string dashboard, string cluster) =>
         new(
             Dashboards[dashboard],
@@ -278,7 +279,8 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
     private static bool Has(Element element, IEnumerable<(string Name, string Value)> labels) =>
         labels.All(label => element.Labels.GetValueOrDefault(label.Name) == label.Value);
 
-    /// <summary>The current content of the panel; for a range query, the last values.</summary>
+    /// <summary>Runs a panel's query and returns its current values; for a range query, the samples at the end of the
+    /// range.</summary>
     private async Task<IReadOnlyList<Element>> AskAsync(Interpolation chosen, PanelQuery query)
     {
         var expression = chosen.Of(query.Expression);
@@ -300,7 +302,8 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
         ];
     }
 
-    /// <summary>All results at any time since the start.</summary>
+    /// <summary>Returns every series that the expression has yielded since Prometheus started, with its last
+    /// value.</summary>
     private async Task<IReadOnlyList<Element>> EverAsync(string expression, CancellationToken ct) =>
         [
             .. (

@@ -2,7 +2,7 @@ using static ClustermgrExporter.EndToEnd.Dashboards.DashboardClusters;
 
 namespace ClustermgrExporter.EndToEnd.Dashboards;
 
-/// <summary>What exporter.json must show, with all clusters selected.</summary>
+/// <summary>The values that the panels of dashboards/exporter.json must show when all clusters are selected.</summary>
 internal static class ExporterFacts
 {
     public static FactList Of(DashboardClusters clusters)
@@ -15,7 +15,7 @@ internal static class ExporterFacts
         return new FactList(rowsAreClusters: true)
             .Panel("Alert rules")
             .Is("", 1)
-            // Blind 3, quorum lost 2, hung 1, refusing 1.
+            // Seven members: 3 of the Blind cluster, 2 of QuorumLost, 1 that is hung, and 1 that rejects the token.
             .Panel("Members without an answer")
             .Is("", 7)
             .Panel("Oldest answer")

@@ -1,11 +1,11 @@
 namespace ClustermgrExporter.EndToEnd.Dashboards;
 
-/// <summary>The expected result of one query of a panel for one cluster.</summary>
-/// <param name="Panel">Title of the panel.</param>
-/// <param name="Cluster">The cluster selected on the dashboard Cluster; on the others its row, or "" if it is not a
-/// label.</param>
-/// <param name="Labels">Labels that identify the one series; other labels may have any value.</param>
-/// <param name="Most">NaN if there must be no such series.</param>
+/// <summary>The expected result of one query of a dashboard panel for one cluster.</summary>
+/// <param name="Panel">The title of the panel.</param>
+/// <param name="Cluster">On the Cluster dashboard, the selected cluster. On other dashboards, the `cluster` label of
+/// the series, or "" if the series has no such label.</param>
+/// <param name="Labels">Labels that identify exactly one series; its other labels may have any value.</param>
+/// <param name="Most">The maximum value, or NaN if the series must be absent.</param>
 internal sealed record Fact(
     string Panel,
     string Cluster,
@@ -26,7 +26,7 @@ internal sealed record Fact(
         );
 }
 
-/// <summary>Collects the facts of one dashboard, panel by panel.</summary>
+/// <summary>Builds the list of expected query results for one dashboard, panel by panel.</summary>
 internal sealed class FactList(bool rowsAreClusters)
 {
     private readonly List<Fact> _facts = [];
@@ -35,7 +35,7 @@ internal sealed class FactList(bool rowsAreClusters)
 
     public IReadOnlyList<Fact> All => _facts;
 
-    /// <summary>Selects the first query of a panel for the following facts.</summary>
+    /// <summary>Selects the panel, and its query A, to which the following expectations apply.</summary>
     public FactList Panel(string title)
     {
         _panel = title;

@@ -2,7 +2,7 @@ using static ClustermgrExporter.EndToEnd.Dashboards.DashboardClusters;
 
 namespace ClustermgrExporter.EndToEnd.Dashboards;
 
-/// <summary>What fleet.json must show, with all clusters selected.</summary>
+/// <summary>The values that the panels of dashboards/fleet.json must show when all clusters are selected.</summary>
 internal static class FleetFacts
 {
     public static FactList Of() =>
@@ -20,7 +20,7 @@ internal static class FleetFacts
             .Panel("Repair off with broken disks")
             .Is("", 1)
             .Panel("Nearly full")
-            .Is("", 1) // not those whose hosts are silent
+            .Is("", 1) // excludes clusters that lack space only because heartbeats expired
             .Panel("Clusters")
             .Within(RepairOff, 1, 3)
             .Is(Healthy, 0)

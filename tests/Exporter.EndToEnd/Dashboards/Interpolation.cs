@@ -2,9 +2,9 @@ using ClustermgrExporter.Tests.Dashboards;
 
 namespace ClustermgrExporter.EndToEnd.Dashboards;
 
-/// <summary>Inserts the values of variables into a query as Grafana does for Prometheus.</summary>
-/// <param name="Range">The displayed time range.</param>
-/// <param name="Chosen">Values by variable; other variables are set to All.</param>
+/// <summary>Substitutes dashboard variables in a query, as Grafana's Prometheus data source does.</summary>
+/// <param name="Range">The time range that is selected in the dashboard.</param>
+/// <param name="Chosen">The selected values by variable name. Other variables are set to All.</param>
 internal sealed partial record Interpolation(
     Dashboard Dashboard,
     TimeSpan Range,
@@ -15,14 +15,14 @@ internal sealed partial record Interpolation(
     /// <summary>Grafana's maxDataPoints for a panel of normal width.</summary>
     private const int Points = 1000;
 
-    /// <summary>$__interval: never below the scrape interval of the data source.</summary>
+    /// <summary>Grafana's $__interval, which is never shorter than the scrape interval of the data source.</summary>
     public TimeSpan Interval =>
         TimeSpan.FromSeconds(Math.Max(ScrapeInterval.TotalSeconds, Math.Round(Range.TotalSeconds / Points)));
 
     public string Of(string query) =>
         Variable()
             .Replace(
-                // The space left is computed over six hours, which no test has.
+                // The forecast of free space needs six hours of data. Tests have less, so use the displayed range.
                 query
                     .Replace("offset 6h", "offset $__range", StringComparison.Ordinal)
                     .Replace("/ 21600", "/ $__range_s", StringComparison.Ordinal),
@@ -62,7 +62,7 @@ internal sealed partial record Interpolation(
                 .Replace("\\", "\\\\", StringComparison.Ordinal)
                 .Replace("\"", "\\\"", StringComparison.Ordinal);
         }
-        // For a regular expression in a string: escapes special characters, and the escape character for the string.
+        // Escape regex metacharacters with two backslashes, because the regex is inside a PromQL string.
         string[] escaped = [.. values.Select(value => Special().Replace(value, "\\\\$0"))];
         return escaped is [var only] ? only : $"({string.Join('|', escaped)})";
     }

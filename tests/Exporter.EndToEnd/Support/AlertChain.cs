@@ -1,14 +1,14 @@
 namespace ClustermgrExporter.EndToEnd.Support;
 
-/// <summary>The programs between an exporter and a person: Prometheus with the shipped rules, Alertmanager with the
-/// shipped routes and inhibitions, and a receiver of notifications.</summary>
+/// <summary>The alerting pipeline behind an exporter: Prometheus with the shipped rules, Alertmanager with the shipped
+/// routes and inhibitions, and a webhook receiver.</summary>
 internal sealed class AlertChain : IAsyncDisposable
 {
     public const string Pages = "pages";
     public const string Tickets = "tickets";
     public const string Watchdog = "watchdog";
 
-    /// <summary>Time limit for events that must happen eventually, even on a busy machine.</summary>
+    /// <summary>The timeout for waiting on an alert or a notification, long enough for a busy machine.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
 
     private const int ComplaintsShown = 5;
@@ -24,7 +24,7 @@ internal sealed class AlertChain : IAsyncDisposable
 
     private AlertChain() { }
 
-    /// <summary>Whether Debian's programs are installed; if not, <see cref="Need"/> skips the test.</summary>
+    /// <summary>Whether Prometheus and Alertmanager are installed; if not, <see cref="Need"/> skips the test.</summary>
     public static bool CanRun => Programs.Exist("prometheus", AlertmanagerProcess.Program);
 
     public WebhookReceiver Receiver => _receiver!;
@@ -39,8 +39,8 @@ internal sealed class AlertChain : IAsyncDisposable
         Programs.Need(AlertmanagerProcess.Program, AlertmanagerProcess.Program);
     }
 
-    /// <param name="rules">The rules; those of alerts/ unless given.</param>
-    /// <param name="routes">Changes the routes of alerts/.</param>
+    /// <param name="rules">The text of the Prometheus rule file. Default: the shipped rules.</param>
+    /// <param name="routes">Transforms the text of the shipped Alertmanager configuration.</param>
     public static async Task<AlertChain> StartAsync(
         IEnumerable<Uri> exporters,
         CancellationToken ct,
@@ -68,7 +68,7 @@ internal sealed class AlertChain : IAsyncDisposable
         }
     }
 
-    /// <summary>Waits until a query has a result.</summary>
+    /// <summary>Waits until a PromQL query returns at least one series.</summary>
     public Task SeesAsync(string expression, CancellationToken ct) =>
         Eventually.HoldsAsync(
             Patience,
@@ -79,7 +79,8 @@ internal sealed class AlertChain : IAsyncDisposable
             PollInterval
         );
 
-    /// <summary>Waits until this number of clusters has a leader and three voters, according to the rules.</summary>
+    /// <summary>Waits until Prometheus reports the given number of clusters with a leader and a fault tolerance of one
+    /// member.</summary>
     public Task SeesHealthAsync(int clusters, CancellationToken ct) =>
         SeesAsync(
             $"count(cluster:clustermgr_leader_answers:bool == 1 and on (cluster) clustermgr_cluster_quorum_margin == 1) "
@@ -87,7 +88,8 @@ internal sealed class AlertChain : IAsyncDisposable
             ct
         );
 
-    /// <summary>Waits until an alert has fired for a time, by Prometheus' own clock.</summary>
+    /// <summary>Waits until an alert has been firing for the given time, according to Prometheus' ALERTS
+    /// series.</summary>
     public Task FiresForAsync(string alert, string cluster, TimeSpan time, CancellationToken ct) =>
         Eventually.HoldsAsync(
             Patience,
@@ -111,7 +113,7 @@ internal sealed class AlertChain : IAsyncDisposable
     private Task<Notification> FirstAsync(string what, Func<Notification, bool> meant, CancellationToken ct) =>
         Eventually.FindAsync(Patience, what, _ => Task.FromResult(Receiver.All.FirstOrDefault(meant)), () => this, ct);
 
-    /// <summary>Waits for the first page of a cluster.</summary>
+    /// <summary>Waits for the first firing notification about the cluster to the pages receiver.</summary>
     public Task<Notification> PageAsync(string cluster, CancellationToken ct) =>
         FirstAsync(
             $"a page of {cluster}",
@@ -119,7 +121,7 @@ internal sealed class AlertChain : IAsyncDisposable
             ct
         );
 
-    /// <summary>Waits for the notification that all alerts have ended.</summary>
+    /// <summary>Waits for the notification that all paging alerts of the cluster have resolved.</summary>
     public Task<Notification> ResolvedAsync(string cluster, CancellationToken ct) =>
         FirstAsync(
             $"the end of the page of {cluster}",
@@ -127,7 +129,7 @@ internal sealed class AlertChain : IAsyncDisposable
             ct
         );
 
-    /// <summary>Lists each alert of a cluster in each state, with the first and last time, in seconds after the
+    /// <summary>Returns a timeline of the cluster's alerts: when each was pending or firing, in seconds after the
     /// fault.</summary>
     public async Task<string> CourseAsync(string cluster, DateTimeOffset fault, CancellationToken ct)
     {
@@ -176,7 +178,7 @@ internal sealed class AlertChain : IAsyncDisposable
         _folder.Dispose();
     }
 
-    /// <summary>Shortens a line for the message of a failed test.</summary>
+    /// <summary>Truncates a log line for the message of a failed test.</summary>
     private static string Shortened(string line) => line[..Math.Min(line.Length, ComplaintLength)];
 
     public override string ToString() =>

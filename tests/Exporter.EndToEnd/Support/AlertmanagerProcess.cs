@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.EndToEnd.Support;
 
-/// <summary>A single real Alertmanager with its own folder and port.</summary>
+/// <summary>A real Alertmanager process, not clustered, with its own data directory and port.</summary>
 internal sealed partial class AlertmanagerProcess : IAsyncDisposable
 {
     public const string Program = "prometheus-alertmanager";
@@ -36,8 +36,8 @@ internal sealed partial class AlertmanagerProcess : IAsyncDisposable
         }
     }
 
-    /// <summary>Ends it, and starts it again with its data. It stores what it has sent only when it is told to end, and
-    /// every quarter of an hour.</summary>
+    /// <summary>Restarts Alertmanager with its data. Uses SIGTERM, because Alertmanager saves its notification log only
+    /// on graceful shutdown and every 15 minutes.</summary>
     public async Task RestartAsync(CancellationToken ct)
     {
         Child.Signal(PosixSignal.SIGTERM);
@@ -84,11 +84,12 @@ internal sealed partial class AlertmanagerProcess : IAsyncDisposable
         }
     }
 
-    /// <summary>Labels of each firing alert of a name.</summary>
+    /// <summary>Returns the labels of each firing alert with the given name.</summary>
     public Task<ImmutableArray<ImmutableDictionary<string, string>>> LabelsAsync(string alert, CancellationToken ct) =>
         ReadAsync(alert, "labels", ct);
 
-    /// <summary>What each firing alert of a name says by now. A change of it is not notified.</summary>
+    /// <summary>Returns the current annotations of each firing alert with the given name. Alertmanager sends no
+    /// notification when only annotations change.</summary>
     public Task<ImmutableArray<ImmutableDictionary<string, string>>> AnnotationsAsync(
         string alert,
         CancellationToken ct

@@ -5,13 +5,13 @@ using Xunit.v3;
 
 [assembly: SupportedOSPlatform("linux")]
 
-// The tests mostly wait for processes: running two at a time, the default on the smallest machine, would take longer.
+// The tests mostly wait for child processes, so run more in parallel than the default of one per core.
 [assembly: Parallelization(MaxThreads = 6)]
 [assembly: TestCollectionOrderer(typeof(WaitingFirst))]
 
 namespace ClustermgrExporter.EndToEnd.Support;
 
-/// <summary>Starts the classes first that wait for minutes of real time.</summary>
+/// <summary>Starts the slowest test classes first: they wait for minutes of real time.</summary>
 public sealed class WaitingFirst()
     : SlowestFirst(
         typeof(RehearseTests),

@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace ClustermgrExporter.EndToEnd.Support;
 
-/// <summary>A child process: keeps all its output, and is always ended by disposal.</summary>
+/// <summary>A child process whose output is captured. Disposal kills the process.</summary>
 internal sealed class ChildProcess : IAsyncDisposable
 {
     private static readonly TimeSpan AfterKill = TimeSpan.FromSeconds(20);
@@ -18,13 +18,14 @@ internal sealed class ChildProcess : IAsyncDisposable
 
     public bool Ended => _process.HasExited;
 
-    /// <summary>What it has written to stdout, in whole lines.</summary>
+    /// <summary>The complete lines that the process has written to stdout so far.</summary>
     public string Output => Read(_output);
 
-    /// <summary>What it has written to stderr, in whole lines.</summary>
+    /// <summary>The complete lines that the process has written to stderr so far.</summary>
     public string Error => Read(_error);
 
-    /// <param name="environment">Added to our own environment, from which variables for flags are removed.</param>
+    /// <param name="environment">Variables for the child process. It also inherits the test's environment, except for
+    /// CLUSTERMGR_* variables.</param>
     public static ChildProcess Start(
         string program,
         IEnumerable<string> arguments,
@@ -58,17 +59,17 @@ internal sealed class ChildProcess : IAsyncDisposable
         return child;
     }
 
-    /// <summary>Types a line.</summary>
+    /// <summary>Writes a line to the process's stdin.</summary>
     public Task TypeAsync(string line, CancellationToken ct) => PressAsync($"{line}\n", ct);
 
-    /// <summary>Types keys without a newline.</summary>
+    /// <summary>Writes characters to the process's stdin, without a newline.</summary>
     public async Task PressAsync(string keys, CancellationToken ct)
     {
         await _process.StandardInput.WriteAsync(keys.AsMemory(), ct);
         await _process.StandardInput.FlushAsync(ct);
     }
 
-    /// <summary>Writes the text and closes the input.</summary>
+    /// <summary>Writes the text to the process's stdin, and closes stdin.</summary>
     public async Task TypeAllAsync(string text, CancellationToken ct)
     {
         await _process.StandardInput.WriteAsync(text.AsMemory(), ct);
@@ -90,8 +91,8 @@ internal sealed class ChildProcess : IAsyncDisposable
         }
     }
 
-    /// <summary>Waits for its end and all its output; returns its exit code.</summary>
-    /// <exception cref="TimeoutException">It has not ended within <paramref name="bound"/>.</exception>
+    /// <summary>Waits until the process has exited and all its output is read; returns the exit code.</summary>
+    /// <exception cref="TimeoutException">The process is still running after <paramref name="bound"/>.</exception>
     public async Task<int> EndAsync(TimeSpan bound, CancellationToken ct)
     {
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(ct);
@@ -115,18 +116,19 @@ internal sealed class ChildProcess : IAsyncDisposable
         }
         catch (InvalidOperationException)
         {
-            // it has ended
+            // The process has already exited.
         }
         await EndAsync(AfterKill, CancellationToken.None);
         _process.Dispose();
     }
 
-    /// <summary>For the message of a failed test.</summary>
+    /// <summary>The command line, output and state of the process, for the message of a failed test.</summary>
     public override string ToString() =>
         $"{Path.GetFileName(_process.StartInfo.FileName)} {string.Join(' ', _process.StartInfo.ArgumentList)}\n"
         + $"-- stdout\n{Output}-- stderr\n{Error}-- {State()}";
 
-    /// <summary>Describes its exit, or its current state: what each thread waits for, and its sockets.</summary>
+    /// <summary>Describes the exit code or, if the process is still running, its socket count and what each thread
+    /// waits for.</summary>
     private string State()
     {
         try

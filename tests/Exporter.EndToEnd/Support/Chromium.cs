@@ -2,7 +2,7 @@
 
 namespace ClustermgrExporter.EndToEnd.Support;
 
-/// <summary>One real browser for all tests, started by the first test that needs it.</summary>
+/// <summary>One real browser that all tests share, started by the first test that needs it.</summary>
 public sealed class Chromium : IAsyncDisposable
 {
     private const string Program = "/usr/bin/chromium";
@@ -22,7 +22,7 @@ public sealed class Chromium : IAsyncDisposable
     private IPlaywright? _playwright;
     private IBrowser? _browser;
 
-    /// <summary>Opens a page in its own profile.</summary>
+    /// <summary>Opens a page in a new, isolated browser context.</summary>
     internal async Task<WatchedPage> OpenAsync(Uri root, BrowserNewContextOptions? options = null)
     {
         Programs.Need("chromium", "chromium");

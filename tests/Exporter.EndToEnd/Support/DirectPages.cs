@@ -1,9 +1,11 @@
 namespace ClustermgrExporter.EndToEnd.Support;
 
-/// <summary>Pages that are sent without Prometheus.</summary>
+/// <summary>Helpers for tests in which the exporter sends alerts directly to Alertmanager, without
+/// Prometheus.</summary>
 internal static class DirectPages
 {
-    /// <summary>With the shipped routes, but a shorter wait for the notification of an end.</summary>
+    /// <summary>Starts Alertmanager with the shipped routes and a shorter group_interval, so that resolved
+    /// notifications arrive sooner.</summary>
     public static Task<AlertmanagerProcess> AlertmanagerAsync(WebhookReceiver receiver) =>
         AlertmanagerProcess.StartAsync(
             ShippedAlerts
@@ -36,7 +38,8 @@ internal static class DirectPages
         );
 }
 
-/// <summary>Simulated clusters by name, and their part of a configuration.</summary>
+/// <summary>Starts one simulated cluster per name, and provides the `clusters:` section of the exporter's
+/// configuration.</summary>
 internal sealed class NamedClusters(params string[] names) : IAsyncDisposable
 {
     private readonly Dictionary<string, LocalCluster> _all = names.ToDictionary(

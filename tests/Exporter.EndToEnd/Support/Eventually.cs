@@ -1,12 +1,13 @@
 namespace ClustermgrExporter.EndToEnd.Support;
 
-/// <summary>Waits for other processes: polls a condition for a limited time.</summary>
+/// <summary>Polls a condition until it holds or a timeout expires.</summary>
 internal static class Eventually
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>Waits until <paramref name="probe"/> finds something, and returns it.</summary>
-    /// <exception cref="TimeoutException">It found nothing in time; the message has the last state.</exception>
+    /// <summary>Calls <paramref name="probe"/> until it returns a non-null value, and returns that value.</summary>
+    /// <exception cref="TimeoutException">The time limit expired. The message includes the result of
+    /// <paramref name="otherwise"/>.</exception>
     public static async Task<T> FindAsync<T>(
         TimeSpan bound,
         string what,

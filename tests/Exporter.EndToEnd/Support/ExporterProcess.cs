@@ -2,10 +2,10 @@ using ClustermgrExporter.Exposition;
 
 namespace ClustermgrExporter.EndToEnd.Support;
 
-/// <summary>The program, serving on its own port.</summary>
+/// <summary>A running exporter process that listens on its own port.</summary>
 internal sealed partial class ExporterProcess : IAsyncDisposable
 {
-    /// <summary>Time limit for quick operations of the program, on a busy machine.</summary>
+    /// <summary>The timeout for normally quick operations of the exporter, long enough for a busy machine.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(90);
 
     private readonly HttpClient _http;
@@ -23,8 +23,8 @@ internal sealed partial class ExporterProcess : IAsyncDisposable
 
     public Uri Root => new(Metrics, "/");
 
-    /// <summary>Starts it; it listens, but may not have polled yet.</summary>
-    /// <param name="port">0 for any free port.</param>
+    /// <summary>Starts the exporter and waits until it listens. It may not have polled yet.</summary>
+    /// <param name="port">The port to listen on; 0 for any free port.</param>
     public static async Task<ExporterProcess> StartAsync(
         IEnumerable<string> arguments,
         CancellationToken ct,
@@ -39,7 +39,7 @@ internal sealed partial class ExporterProcess : IAsyncDisposable
         );
     }
 
-    /// <summary>Starts it with a limit of open files.</summary>
+    /// <summary>Starts the exporter with a limit on open file descriptors.</summary>
     public static Task<ExporterProcess> StartLimitedAsync(
         int descriptors,
         IEnumerable<string> arguments,
@@ -54,7 +54,7 @@ internal sealed partial class ExporterProcess : IAsyncDisposable
     {
         try
         {
-            // serve logs its address, demo prints it.
+            // The serve command logs its address to stderr; the demo command prints it to stdout.
             var url = await Eventually.FindAsync(
                 Patience,
                 "it says where it serves",
@@ -77,7 +77,7 @@ internal sealed partial class ExporterProcess : IAsyncDisposable
         }
     }
 
-    /// <summary>Runs it until it exits.</summary>
+    /// <summary>Runs a command of the exporter to completion, and returns its exit code and output.</summary>
     public static async Task<(int Exit, string Output, string Error)> RunAsync(
         IEnumerable<string> arguments,
         CancellationToken ct,
@@ -96,11 +96,12 @@ internal sealed partial class ExporterProcess : IAsyncDisposable
 
     public Task<string> TextAsync(string path, CancellationToken ct) => _http.GetStringAsync(path, ct);
 
-    /// <summary>The current exposition, parsed strictly.</summary>
+    /// <summary>Scrapes /metrics and parses the response strictly.</summary>
     public async Task<ScrapedPage> ScrapeAsync(CancellationToken ct) =>
         ExpositionParser.Parse(await _http.GetByteArrayAsync(Metrics, ct), MetricsFormat.Text004);
 
-    /// <summary>Waits up to <paramref name="bound"/> for the first exposition that satisfies the condition.</summary>
+    /// <summary>Scrapes repeatedly until the metrics satisfy the condition, for at most
+    /// <paramref name="bound"/>.</summary>
     public async Task<ScrapedPage> ScrapeUntilAsync(
         string what,
         Func<ScrapedPage, bool> holds,
@@ -123,7 +124,8 @@ internal sealed partial class ExporterProcess : IAsyncDisposable
         );
     }
 
-    /// <summary>Waits until every member was polled or has failed once.</summary>
+    /// <summary>Waits until /-/ready succeeds, which means that the first poll of every member has finished or
+    /// failed.</summary>
     public Task ReadyAsync(CancellationToken ct) =>
         Eventually.HoldsAsync(
             Patience,

@@ -4,12 +4,12 @@ using WireMock.Server;
 
 namespace ClustermgrExporter.EndToEnd.Support;
 
-/// <summary>Answers like an Alertmanager without alerts, or like a failing one.</summary>
+/// <summary>A stub Alertmanager that lists no alerts, and accepts or rejects posted alerts.</summary>
 internal sealed class FakeAlertmanager : IDisposable
 {
     private readonly WireMockServer _server = WireMockServer.Start();
 
-    /// <param name="postStatus">Status of the answer to posted alerts.</param>
+    /// <param name="postStatus">The HTTP status of the response to posted alerts.</param>
     public FakeAlertmanager(int postStatus = 200)
     {
         _server.Given(Request.Create().UsingGet()).RespondWith(Response.Create().WithStatusCode(200).WithBody("[]"));

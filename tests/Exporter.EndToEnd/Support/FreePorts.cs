@@ -2,8 +2,8 @@ namespace ClustermgrExporter.EndToEnd.Support;
 
 internal static class FreePorts
 {
-    /// <summary>The first of a number of consecutive free ports, below those that the system hands out: there tests
-    /// with thousands of connections leave none in a row.</summary>
+    /// <summary>Finds consecutive free ports and returns the first. Searches below the ephemeral port range, where
+    /// tests with thousands of connections leave no consecutive ports free.</summary>
     public static async Task<int> FindAsync(int count)
     {
         for (var tries = 0; tries < 200; tries++)

@@ -1,11 +1,11 @@
 namespace ClustermgrExporter.EndToEnd.Support;
 
-/// <summary>What notifications tell a person on call about one incident. Prometheus repeats for a quarter of an hour
-/// that an alert has ended, and Alertmanager lists it beside new ones, or sends a notification for it alone.</summary>
+/// <summary>Reduces notifications to those that are news about one incident. This is needed because Prometheus resends
+/// a resolved alert for 15 minutes, and Alertmanager then lists it with new alerts or notifies it again.</summary>
 internal static class HeardPages
 {
-    /// <param name="notifications">Since the incident began.</param>
-    /// <returns>Without what ended before, and without repetitions.</returns>
+    /// <param name="notifications">All notifications since the incident began.</param>
+    /// <returns>The notifications without repetitions, and without alerts that resolved before the incident.</returns>
     public static List<Notification> Select(IEnumerable<Notification> notifications)
     {
         var fired = new HashSet<string>(StringComparer.Ordinal);

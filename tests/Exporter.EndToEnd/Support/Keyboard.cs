@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.EndToEnd.Support;
 
-/// <summary>Types lines into demo or simulate, each after the previous one was executed, also with concurrent
-/// callers.</summary>
+/// <summary>Sends commands to the stdin of `demo` or `simulate`, and waits for each to be executed before sending the
+/// next. Safe for concurrent callers.</summary>
 internal sealed class Keyboard(ChildProcess child) : IDisposable
 {
     private readonly SemaphoreSlim _one = new(1);

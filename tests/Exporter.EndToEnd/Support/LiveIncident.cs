@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.EndToEnd.Support;
 
-/// <summary>An incident from the fault to the notification of its end.</summary>
+/// <summary>The times and notifications of one incident, from the fault to the resolved notification.</summary>
 internal sealed record LiveIncident(
     string Cluster,
     DateTimeOffset Fault,
@@ -13,8 +13,9 @@ internal sealed record LiveIncident(
 
     public TimeSpan UntilResolved => Resolved.At - Mended;
 
-    /// <summary>Waits for the page, repairs the fault, timeout for the end, and prints how long each took.</summary>
-    /// <param name="paged">Further condition to wait for before the repair.</param>
+    /// <summary>Waits for the page, fixes the fault, waits for the resolved notification, and prints how long each step
+    /// took.</summary>
+    /// <param name="paged">An additional wait between the page and the fix.</param>
     public static async Task<LiveIncident> PlayAsync(
         AlertChain chain,
         string cluster,

@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.EndToEnd.Support;
 
-/// <summary>Five clusters behind one exporter, with simultaneous incidents in all but the last; each test awaits its
-/// own.</summary>
+/// <summary>Test fixture: one exporter with five clusters, four of which have an incident at the same time. Each test
+/// awaits the incident that it checks.</summary>
 public sealed class LiveIncidents : IAsyncLifetime
 {
     internal const string Failover = "demo-1";
@@ -16,10 +16,10 @@ public sealed class LiveIncidents : IAsyncLifetime
 
     internal AlertChain Chain => _chain!;
 
-    /// <summary>Start time of all incidents.</summary>
+    /// <summary>The time at which all faults were injected.</summary>
     internal DateTimeOffset Fault { get; private set; }
 
-    /// <summary>The killed leader whose failover is tested.</summary>
+    /// <summary>The node ID of the leader that was killed in the Failover cluster.</summary>
     internal double Killed { get; private set; }
 
     internal Task<LiveIncident> QuorumLost { get; private set; } = null!;
@@ -54,7 +54,7 @@ public sealed class LiveIncidents : IAsyncLifetime
             ],
             ct
         );
-        // It has no leader either, long enough for NoLeader: otherwise the test would not show that it gives way.
+        // Keep the quorum lost long enough for NoLeader to become due, to test that QuorumLost suppresses it.
         QuorumLost = PlayAsync(
             "demo-2",
             followers.Select(member => $"start {member}"),
@@ -79,25 +79,26 @@ public sealed class LiveIncidents : IAsyncLifetime
         _end.Dispose();
     }
 
-    /// <summary>Waits until all have ended, whether they failed or not; their own tests check that.</summary>
+    /// <summary>Waits until all incidents are over. Ignores their failures, which the test of each incident
+    /// reports.</summary>
     internal async Task AllEndedAsync() =>
         await ((Task)Task.WhenAll(QuorumLost, NoLeader, Blind)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
-    /// <summary>Asserts one group, one page with only one of these alerts during the fault, and one notification of
-    /// its end.</summary>
+    /// <summary>Asserts that the incident caused exactly one page, with exactly one of the given alerts, and one
+    /// resolved notification in the same alert group.</summary>
     internal void PagedOnceFor(LiveIncident incident, params string[] oneOf)
     {
         var heard = Chain.Receiver.Of(AlertChain.Pages, incident.Cluster);
         Assert.Contains(Assert.Single(incident.Page.FiringAlerts), oneOf);
-        // During the recovery an inhibited alert may outlast the inhibiting one by an evaluation, and be sent if a
-        // group is due at that moment.
+        // Count pages only before the fix. During recovery, an inhibited alert may outlast the inhibiting alert by one
+        // evaluation, and Alertmanager may notify it.
         Assert.Equal([incident.Page], heard.Where(one => one.At < incident.Mended));
         Assert.Equal([incident.Resolved], heard.Where(one => !one.Firing));
         Assert.Equal(incident.Resolved, heard[^1]);
         Assert.Single(heard.Select(one => one.GroupKey).Distinct());
-        // Alertmanager may list alerts as ended that were inhibited all the time.
+        // The resolved notification may also list alerts that were inhibited throughout the incident.
         Assert.Contains(incident.Resolved.Alerts, ended => oneOf.Contains(ended.Name));
-        // None of its tickets is due this early.
+        // The incident is too short for any ticket-severity alert to be notified.
         Assert.DoesNotContain(
             Chain.Receiver.All,
             one => one.Receiver == AlertChain.Tickets && one.Cluster == incident.Cluster

@@ -1,6 +1,7 @@
 namespace ClustermgrExporter.EndToEnd.Support;
 
-/// <summary>A simulated cluster on real sockets of this process, which the program polls.</summary>
+/// <summary>A simulated cluster that runs in the test process and listens on real sockets for the exporter's
+/// polls.</summary>
 internal sealed class LocalCluster : IAsyncDisposable
 {
     private readonly SimulatorServer _server;
@@ -13,7 +14,7 @@ internal sealed class LocalCluster : IAsyncDisposable
 
     public SimulatedCluster Simulated { get; }
 
-    /// <summary>host:port of each member, in the order of their node ids.</summary>
+    /// <summary>The host:port of each member, ordered by node ID.</summary>
     public ImmutableArray<string> Members =>
         [.. _server.GetUrls(Simulated).OrderBy(url => url.Key).Select(url => url.Value.Authority)];
 
@@ -25,7 +26,8 @@ internal sealed class LocalCluster : IAsyncDisposable
         return new LocalCluster(cluster, SimulatorServer.Start(cluster, IPAddress.Loopback, TimeProvider.System));
     }
 
-    /// <summary>All members have the same port, each on a loopback address of its own, as on machines.</summary>
+    /// <summary>Starts a cluster whose members use the same port on different loopback addresses, as if on separate
+    /// hosts.</summary>
     public static async Task<LocalCluster> StartOnHostsAsync(SimulatorOptions options)
     {
         var cluster = new SimulatedCluster(options, TimeProvider.System);

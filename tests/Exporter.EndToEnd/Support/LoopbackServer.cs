@@ -7,7 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ClustermgrExporter.EndToEnd.Support;
 
-/// <summary>A request handler on its own loopback port.</summary>
+/// <summary>An HTTP server on a free loopback port that passes every request to one handler.</summary>
 internal sealed class LoopbackServer : IAsyncDisposable
 {
     private readonly WebApplication _app;

@@ -2,12 +2,12 @@ using System.Net.Sockets;
 
 namespace ClustermgrExporter.EndToEnd.Support;
 
-/// <summary>As much of an SMTP server as Alertmanager needs.</summary>
+/// <summary>A minimal SMTP server that is sufficient to receive mail from Alertmanager.</summary>
 internal sealed partial class MailReceiver : IDisposable
 {
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
 
-    /// <param name="receive">Gets the subject and the text of each mail.</param>
+    /// <param name="receive">Called with the subject and the text of each mail.</param>
     public MailReceiver(Action<string, string> receive)
     {
         _listener.Start();
@@ -48,7 +48,7 @@ internal sealed partial class MailReceiver : IDisposable
         }
     }
 
-    /// <summary>Quoted-printable is percent-encoding with another sign.</summary>
+    /// <summary>Decodes quoted-printable text, which is percent-encoding with "=" in place of "%".</summary>
     private static string Decode(string text) =>
         Uri.UnescapeDataString(
             text.Replace("=\n", "", StringComparison.Ordinal)

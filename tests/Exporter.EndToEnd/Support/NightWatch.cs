@@ -7,7 +7,7 @@ internal enum RestartedProgram
     Alertmanager,
 }
 
-/// <summary>Exporters of one cluster, and the programs between them and a person.</summary>
+/// <summary>One monitoring setup for NightTests: the exporters of a cluster, and their alerting pipeline.</summary>
 internal sealed class NightWatch : IAsyncDisposable
 {
     private readonly string _name;
@@ -24,7 +24,7 @@ internal sealed class NightWatch : IAsyncDisposable
         _cluster = cluster;
     }
 
-    /// <summary>Null without Prometheus.</summary>
+    /// <summary>The Prometheus pipeline; null if the exporters send alerts directly to Alertmanager.</summary>
     public AlertChain? Chain { get; private set; }
 
     public AlertmanagerProcess Alertmanager => Chain?.Alertmanager ?? _alertmanager!;
@@ -42,7 +42,8 @@ internal sealed class NightWatch : IAsyncDisposable
         return watch;
     }
 
-    /// <summary>An exporter beside each member, which is told of that member alone.</summary>
+    /// <summary>Starts one sidecar per member, each configured with only its own member, and a Prometheus that scrapes
+    /// them.</summary>
     public static async Task<NightWatch> StartBesideAsync(LocalCluster cluster, string name, CancellationToken ct)
     {
         var watch = new NightWatch("beside the members", name);
@@ -51,7 +52,7 @@ internal sealed class NightWatch : IAsyncDisposable
         return watch;
     }
 
-    /// <summary>The same, but they send the alerts themselves.</summary>
+    /// <summary>Starts one sidecar per member. The sidecars send alerts directly to Alertmanager.</summary>
     public static async Task<NightWatch> StartDirectAsync(LocalCluster cluster, string name, CancellationToken ct)
     {
         var watch = new NightWatch("beside the members without Prometheus", name) { _receiver = new() };

@@ -1,8 +1,8 @@
 namespace ClustermgrExporter.EndToEnd.Support;
 
 /// <summary>One notification from Alertmanager to a receiver.</summary>
-/// <param name="GroupKey">Alertmanager's key of the group.</param>
-/// <param name="Cluster">The cluster of the group; empty if alerts are not grouped by cluster.</param>
+/// <param name="GroupKey">Alertmanager's key of the alert group.</param>
+/// <param name="Cluster">The group's `cluster` label; empty if the route does not group by cluster.</param>
 internal sealed record Notification(
     DateTimeOffset At,
     string Receiver,
@@ -14,7 +14,7 @@ internal sealed record Notification(
 {
     public bool Firing => Status == "firing";
 
-    /// <summary>The names of its firing alerts, without the common prefix.</summary>
+    /// <summary>The names of the firing alerts, without the prefix "Clustermgr".</summary>
     public IEnumerable<string> FiringAlerts =>
         Alerts.Where(alert => alert.Firing).Select(alert => alert.Name).Distinct().Order(StringComparer.Ordinal);
 

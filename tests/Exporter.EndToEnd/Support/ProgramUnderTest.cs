@@ -1,31 +1,31 @@
 namespace ClustermgrExporter.EndToEnd.Support;
 
-/// <summary>
-/// The tested program: the published one if it exists, as users run it, else the build of the tests. A published
-/// program that is older than that build is not used. If <see cref="Shipped"/> is set, only the published program is
-/// accepted, so that such a run cannot pass with another program.
-/// </summary>
+/// <summary>Starts the exporter under test: the published native binary if it exists and is up to date, otherwise the
+/// assembly that was built with the tests. If <see cref="Shipped"/> is set, there is no fallback, so that a release
+/// test cannot pass with the wrong binary.</summary>
 internal static class ProgramUnderTest
 {
     private const string Name = "clustermgr-exporter";
 
-    /// <summary>The folder that contains src and tests.</summary>
+    /// <summary>The root directory of the repository.</summary>
     public static readonly string Repository = FindRepository(new DirectoryInfo(AppContext.BaseDirectory));
 
-    /// <summary>If 1, only the native program is accepted.</summary>
+    /// <summary>An environment variable. If it is 1, the tests fail unless they can use the published native
+    /// binary.</summary>
     public const string Shipped = "CLUSTERMGR_TEST_SHIPPED";
 
-    /// <summary>The output path of the Dockerfile's publish command.</summary>
+    /// <summary>The path of the native binary that the Dockerfile's publish command creates.</summary>
     public static readonly string Published = Path.Combine(Repository, "artifacts", Name, Name);
 
     private static readonly (string Program, string[] Before) Found = Find();
 
     public static bool MustBeShipped => Environment.GetEnvironmentVariable(Shipped) == "1";
 
-    /// <summary>Whether it is the native program, not the build of the tests.</summary>
+    /// <summary>Whether the tests run the published native binary rather than the assembly built with the
+    /// tests.</summary>
     public static bool IsNative => Found.Before.Length == 0;
 
-    /// <summary>The command line that starts it, for other programs.</summary>
+    /// <summary>The command line that starts the exporter, for launchers such as systemd-socket-activate.</summary>
     public static IEnumerable<string> Command => [Found.Program, .. Found.Before];
 
     public static ChildProcess Start(
@@ -33,14 +33,14 @@ internal static class ProgramUnderTest
         IEnumerable<KeyValuePair<string, string>>? environment = null
     ) => ChildProcess.Start(Found.Program, [.. Found.Before, .. arguments], environment);
 
-    /// <summary>Starts it with a hard limit of open files.</summary>
+    /// <summary>Starts the exporter with a hard limit on open file descriptors.</summary>
     public static ChildProcess StartLimited(int descriptors, IEnumerable<string> arguments) =>
         ChildProcess.Start(
             "bash",
             ["-c", $"ulimit -n {descriptors}; exec \"$@\"", "bash", Found.Program, .. Found.Before, .. arguments]
         );
 
-    /// <summary>Starts it where OpenSSL is not installed: in a mount namespace of its own, which needs root.</summary>
+    /// <summary>Starts the exporter in a mount namespace that hides the OpenSSL library. Requires root.</summary>
     public static ChildProcess StartWithoutOpenSsl(IEnumerable<string> arguments) =>
         ChildProcess.Start(
             "unshare",
@@ -57,16 +57,17 @@ internal static class ProgramUnderTest
             ]
         );
 
-    /// <summary>Starts it in a shell with a redirection.</summary>
-    /// <param name="redirection">In shell syntax, such as >/dev/full.</param>
+    /// <summary>Starts the exporter in a shell that redirects its output.</summary>
+    /// <param name="redirection">The redirection in shell syntax, such as >/dev/full.</param>
     public static ChildProcess StartRedirected(string redirection, IEnumerable<string> arguments) =>
         ChildProcess.Start(
             "bash",
             ["-c", $"set -o pipefail; \"$@\" {redirection}", "bash", Found.Program, .. Found.Before, .. arguments]
         );
 
-    /// <summary>Starts it in a terminal with a number of columns; stderr is part of stdout. It replaces the shell,
-    /// which would also receive Ctrl-C, and then end with 130 whatever the program returns.</summary>
+    /// <summary>Starts the exporter on a pseudo-terminal of the given width; stderr is merged into stdout. The command
+    /// uses exec, because a parent shell would also receive Ctrl-C and exit with 130, hiding the exporter's exit
+    /// code.</summary>
     public static ChildProcess StartOnTerminal(
         int columns,
         IEnumerable<string> arguments,
@@ -98,7 +99,7 @@ internal static class ProgramUnderTest
         return why is null ? (Published, []) : ("dotnet", ["exec", built]);
     }
 
-    /// <summary>Returns null if the published program is native and not older than the build.</summary>
+    /// <summary>Returns why the published binary cannot be used, or null if it is native and up to date.</summary>
     private static string? Unfit(string published, string built) =>
         !File.Exists(published) ? "does not exist"
         : File.Exists($"{published}.dll") ? "is not a native build: there is a .dll beside it"

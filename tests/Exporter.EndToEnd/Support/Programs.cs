@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.EndToEnd.Support;
 
-/// <summary>Third-party programs that tests/release.sh installs.</summary>
+/// <summary>Checks for the third-party programs that tests need. tests/release.sh installs them.</summary>
 internal static class Programs
 {
     /// <summary>Skips the test if the program is missing.</summary>

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.EndToEnd.Support;
 
-/// <summary>A real Prometheus with its own folder and port.</summary>
+/// <summary>A real Prometheus process with its own data directory and port.</summary>
 internal sealed partial class PrometheusProcess : IAsyncDisposable
 {
     private readonly TempFolder _folder;
@@ -18,7 +18,7 @@ internal sealed partial class PrometheusProcess : IAsyncDisposable
 
     public ChildProcess Child { get; private set; }
 
-    /// <summary>The lines of its log above the level info.</summary>
+    /// <summary>The warnings and errors in the Prometheus log.</summary>
     public IEnumerable<string> Complaints =>
         Child
             .Error.Split('\n')
@@ -39,9 +39,9 @@ internal sealed partial class PrometheusProcess : IAsyncDisposable
                 ) && !line.Contains("context deadline exceeded", StringComparison.Ordinal)
             );
 
-    /// <summary>Starts one that scrapes itself and these targets every three seconds, which is also the time that a
-    /// busy machine has to answer.</summary>
-    /// <param name="targets">URL of /metrics by the name of its job.</param>
+    /// <summary>Starts a Prometheus that scrapes itself and the targets every three seconds, with a three-second
+    /// timeout.</summary>
+    /// <param name="targets">The job name and metrics URL of each target.</param>
     public static Task<PrometheusProcess> StartAsync(
         IEnumerable<(string Job, Uri Url)> targets,
         CancellationToken ct
@@ -59,12 +59,12 @@ internal sealed partial class PrometheusProcess : IAsyncDisposable
             ct
         );
 
-    /// <param name="config">Returns the text of its configuration, given its port.</param>
+    /// <param name="config">Creates the text of prometheus.yml from the port on which Prometheus will listen.</param>
     public static async Task<PrometheusProcess> StartAsync(Func<int, string> config, CancellationToken ct)
     {
         Programs.Need("prometheus", "prometheus");
         var folder = new TempFolder();
-        // It scrapes itself, so its port must be known in advance: a free port that nothing else here binds.
+        // Prometheus scrapes itself, so its port must be chosen before the configuration is written.
         var port = FreePort();
         folder.Write("prometheus.yml", config(port));
         try
@@ -78,7 +78,7 @@ internal sealed partial class PrometheusProcess : IAsyncDisposable
         }
     }
 
-    /// <summary>Kills it, and starts it again with its data.</summary>
+    /// <summary>Kills Prometheus, and starts it again with the same data directory.</summary>
     public async Task RestartAsync(CancellationToken ct)
     {
         await Child.DisposeAsync();
@@ -92,7 +92,7 @@ internal sealed partial class PrometheusProcess : IAsyncDisposable
             [
                 $"--config.file={Path.Combine(folder.Path, "prometheus.yml")}",
                 "--log.level=debug",
-                // As docs/alerting.md asks for.
+                // docs/alerting.md recommends this grace period.
                 "--rules.alert.for-grace-period=1m",
                 $"--storage.tsdb.path={Path.Combine(folder.Path, "data")}",
                 $"--web.listen-address=127.0.0.1:{port}",
@@ -113,7 +113,7 @@ internal sealed partial class PrometheusProcess : IAsyncDisposable
                     {
                         return false;
                     }
-                    await child.EndAsync(ExporterProcess.Patience, stop); // to include all its output
+                    await child.EndAsync(ExporterProcess.Patience, stop); // collects the remaining output
                     throw new InvalidOperationException($"it ended: {child}");
                 },
                 () => child,
@@ -128,7 +128,7 @@ internal sealed partial class PrometheusProcess : IAsyncDisposable
         }
     }
 
-    /// <summary>The result of an instant query: labels and value of each element.</summary>
+    /// <summary>Runs an instant query, and returns the labels and value of each series.</summary>
     public async Task<IReadOnlyList<(JsonObject Labels, double Value)>> QueryAsync(
         string expression,
         CancellationToken ct
@@ -150,11 +150,11 @@ internal sealed partial class PrometheusProcess : IAsyncDisposable
         ];
     }
 
-    /// <summary>The value of a query with one element; null if it has none.</summary>
+    /// <summary>Runs an instant query and returns its value; null unless the result has exactly one series.</summary>
     public async Task<double?> ValueAsync(string expression, CancellationToken ct) =>
         await QueryAsync(expression, ct) is [var (_, value)] ? value : null;
 
-    /// <summary>The stored samples of each series of a selector between two times, in Unix seconds.</summary>
+    /// <summary>Returns the raw samples of each matching series between two times, given in Unix seconds.</summary>
     public async Task<IReadOnlyList<IReadOnlyList<(double At, double Value)>>> SamplesAsync(
         string selector,
         double from,

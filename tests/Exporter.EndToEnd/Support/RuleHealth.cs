@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.EndToEnd.Support;
 
-/// <summary>Asserts that Prometheus could always evaluate every rule: a many-to-many join only fails during
-/// evaluation.</summary>
+/// <summary>Asserts that Prometheus never failed to evaluate a rule. Some errors, such as a many-to-many join, appear
+/// only at evaluation time.</summary>
 internal static class RuleHealth
 {
     public static async Task AssertAsync(AlertChain chain, CancellationToken ct)
@@ -18,7 +18,7 @@ internal static class RuleHealth
                 )
         );
 
-        // The rules show the last evaluation, the metrics all of them.
+        // The rules API shows only the last evaluation. Prometheus' own counters cover all evaluations.
         var metrics = (await chain.Prometheus.TextAsync("/metrics", ct)).Split('\n');
         Assert.True(Sum(metrics, "prometheus_rule_evaluations_total{") > 5 * rules.Count);
         Assert.Equal(0, Sum(metrics, "prometheus_rule_evaluation_failures_total{"));
@@ -27,7 +27,7 @@ internal static class RuleHealth
             line => line.Contains("component=\"rule manager\"", StringComparison.Ordinal)
         );
 
-        // A failed template has an error in its text.
+        // When an annotation template fails, Prometheus puts the error into the annotation's text.
         var texts = chain
             .Receiver.All.SelectMany(one => one.Alerts)
             .SelectMany(alert => alert.Annotations.Values)

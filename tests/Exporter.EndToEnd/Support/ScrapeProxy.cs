@@ -2,7 +2,8 @@ using Microsoft.AspNetCore.Http;
 
 namespace ClustermgrExporter.EndToEnd.Support;
 
-/// <summary>Forwards scrapes, and requests the text format like a scraper that does not know OpenMetrics.</summary>
+/// <summary>A proxy that forwards scrapes but always requests the text format, like a scraper without OpenMetrics
+/// support.</summary>
 internal sealed class ScrapeProxy : IAsyncDisposable
 {
     private readonly HttpClient _http = new() { Timeout = ExporterProcess.Patience };

@@ -1,13 +1,13 @@
 namespace ClustermgrExporter.EndToEnd.Support;
 
-/// <summary>The shipped files in alerts/, with only addresses and paths changed.</summary>
+/// <summary>Provides the shipped files in alerts/, adapted to the addresses and paths of a test.</summary>
 internal static partial class ShippedAlerts
 {
     private const string RulesFile = "clustermgr.rules.yaml";
 
     public static string Rules => Read(RulesFile);
 
-    /// <summary>prometheus.example.yaml with real addresses.</summary>
+    /// <summary>Returns prometheus.example.yaml with the test's addresses and rule file.</summary>
     public static string Prometheus(IEnumerable<Uri> exporters, Uri alertmanager, int ownPort, string rulesPath) =>
         Replace(
             Read("prometheus.example.yaml"),
@@ -21,17 +21,18 @@ internal static partial class ShippedAlerts
             ("'127.0.0.1:9093'", $"'{alertmanager.Authority}'", 2)
         );
 
-    /// <summary>alertmanager.example.yaml with our address for every webhook; paths identify the receivers.</summary>
+    /// <summary>Returns alertmanager.example.yaml with every webhook pointing to the test's server. The URL path
+    /// identifies the receiver.</summary>
     public static string Alertmanager(Uri receiver) =>
         Replace(Read("alertmanager.example.yaml"), ("- url: http://127.0.0.1:5001/", $"- url: {receiver}", 4));
 
-    /// <summary>The rules with a twentieth of their waits; the ranges of expressions stay.</summary>
+    /// <summary>Returns the shipped rules with `for` and `keep_firing_for` divided by 20.</summary>
     public static string ImpatientRules() => Divide(Rules, 20, "for", "keep_firing_for");
 
-    /// <summary>The routes of a configuration of Alertmanager with a twentieth of their waits.</summary>
+    /// <summary>Returns the Alertmanager configuration with group_wait and group_interval divided by 20.</summary>
     public static string Impatient(string alertmanager) => Divide(alertmanager, 20, "group_wait", "group_interval");
 
-    /// <summary>Divides the durations of these keys in a text; ranges in expressions stay unchanged.</summary>
+    /// <summary>Divides the durations of the given YAML keys. Ranges in PromQL expressions stay unchanged.</summary>
     public static string Divide(string text, int divisor, params IEnumerable<string> keys)
     {
         var durations = new Regex($@"^( *(?:{string.Join('|', keys)}): *)(\S+)$", RegexOptions.Multiline);

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.EndToEnd.Support;
 
-/// <summary>The program with clusters that are simulated here, and others whose members refuse connections.</summary>
+/// <summary>An exporter that polls the given simulated clusters and, optionally, many unreachable clusters.</summary>
 internal sealed class WatchedClusters : IAsyncDisposable
 {
     private readonly TempFolder _folder = new();
@@ -10,9 +10,10 @@ internal sealed class WatchedClusters : IAsyncDisposable
 
     public Uri Root => Exporter.Root;
 
-    /// <param name="interval">poll_interval of the configuration.</param>
-    /// <param name="reads">Interval of linearizable reads, as in the configuration.</param>
-    /// <param name="refusing">Number of additional clusters, c0001 and so on, whose members do not listen.</param>
+    /// <param name="interval">The exporter's poll_interval.</param>
+    /// <param name="reads">The exporter's task_interval, disk_interval and service_interval.</param>
+    /// <param name="refusing">The number of additional clusters, named c0001 and so on, whose members refuse
+    /// connections.</param>
     public static async Task<WatchedClusters> StartAsync(
         IEnumerable<(string Name, LocalCluster Cluster)> clusters,
         CancellationToken ct,
@@ -45,8 +46,8 @@ internal sealed class WatchedClusters : IAsyncDisposable
         return watched;
     }
 
-    /// <summary>Waits until all reads of the first round have been applied: nothing changes before the next
-    /// round.</summary>
+    /// <summary>Waits until the first reads of switches, disks and services have finished. The exporter's data then
+    /// stays unchanged until the next interval.</summary>
     public Task ReadAsync(CancellationToken ct) =>
         Exporter.ScrapeUntilAsync(
             "every first read has ended",
@@ -65,7 +66,8 @@ internal sealed class WatchedClusters : IAsyncDisposable
                                     "endpoint=services",
                                     "outcome=ok"
                                 )
-                                // the list before them
+                                // Subtract the one request for the service list, which precedes the request for each
+                                // service.
                                 .Sum(polls => polls.Value) - 1
                         && page.All("clustermgr_cluster_members").Any()
                     ),

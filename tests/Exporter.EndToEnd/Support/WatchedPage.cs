@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 
 namespace ClustermgrExporter.EndToEnd.Support;
 
-/// <summary>A page that records all its requests and errors. A successful test has no errors.</summary>
+/// <summary>A browser page that records its requests and errors, for AssertQuiet to check.</summary>
 internal sealed class WatchedPage : IAsyncDisposable
 {
     private readonly IBrowserContext _context;
@@ -34,14 +34,13 @@ internal sealed class WatchedPage : IAsyncDisposable
 
     public Uri Root { get; }
 
-    /// <summary>All requests, in order.</summary>
     public IEnumerable<IRequest> Requests => _requests;
 
     public static async Task<WatchedPage> OpenAsync(IBrowserContext context, Uri root) =>
         new(context, await context.NewPageAsync(), root);
 
-    /// <summary>Opens a path, and waits until the script updates the page.</summary>
-    /// <param name="path">Relative to the root.</param>
+    /// <summary>Navigates to a path, and waits until the page's script has started live updates.</summary>
+    /// <param name="path">The path relative to the exporter's root URL.</param>
     public async Task GoAsync(string path)
     {
         await Page.GotoAsync(new Uri(Root, path).AbsoluteUri);

@@ -6,7 +6,8 @@ using WireMock.Server;
 
 namespace ClustermgrExporter.EndToEnd.Support;
 
-/// <summary>Keeps the notifications of Alertmanager with their time; the path identifies the receiver.</summary>
+/// <summary>Records Alertmanager's webhook notifications with their arrival time. The URL path identifies the
+/// receiver.</summary>
 internal sealed class WebhookReceiver : IDisposable
 {
     private readonly WireMockServer _server = WireMockServer.Start();
@@ -17,8 +18,8 @@ internal sealed class WebhookReceiver : IDisposable
 
     public Uri Root => new($"{_server.Url}/");
 
-    /// <summary>The notifications in order of arrival; each call returns the same objects. Ignores other requests, from
-    /// clients whose server is gone and whose port was reused here.</summary>
+    /// <summary>The notifications in order of arrival; each call returns the same objects. Requests other than POST are
+    /// ignored: they come from other tests' clients when a port is reused.</summary>
     public ImmutableList<Notification> All =>
         [
             .. _server
@@ -27,7 +28,6 @@ internal sealed class WebhookReceiver : IDisposable
                 .Select(entry => _read.GetOrAdd(entry.Guid, _ => Read(entry.RequestMessage!))),
         ];
 
-    /// <summary>The notifications of one receiver for one cluster.</summary>
     public IReadOnlyList<Notification> Of(string receiver, string cluster) =>
         [.. All.Where(one => one.Receiver == receiver && one.Cluster == cluster)];
 

@@ -44,7 +44,7 @@ export class Chromium {
     await loaded;
   }
 
-  /** Evaluates an expression in the page; awaits a promise. */
+  /** Evaluates a JavaScript expression in the page, and awaits the result if it is a promise. */
   async evaluate(expression) {
     const { result, exceptionDetails } = await this.#send('Runtime.evaluate', {
       expression,
@@ -59,7 +59,7 @@ export class Chromium {
     await this.#send('Emulation.setDeviceMetricsOverride', { width, height, deviceScaleFactor: 1, mobile: false });
   }
 
-  /** Takes a PNG screenshot; scale 0.5 is half as wide. */
+  /** Takes a PNG screenshot. A scale of 0.5 halves its width and height. */
   async picture(width, height, scale = 1) {
     const clip = { x: 0, y: 0, width, height, scale };
     const { data } = await this.#send('Page.captureScreenshot', { format: 'png', clip });
@@ -69,7 +69,7 @@ export class Chromium {
   async close() {
     if (this.#process.exitCode === null && this.#process.pid !== undefined) {
       const ended = once(this.#process, 'exit');
-      // With all its child processes, which would go on writing into the profile.
+      // Kill the whole process group, or Chromium's children would keep writing to the profile directory.
       process.kill(-this.#process.pid, 'SIGKILL');
       await ended;
     }

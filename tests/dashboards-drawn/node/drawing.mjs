@@ -1,4 +1,4 @@
-// A page in Chromium that draws dashboards and returns data about them.
+// Draws dashboards in a Chromium page, and returns their size and any rendering errors.
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { bundle } from './bundle.mjs';
@@ -9,7 +9,7 @@ const Page =
   '<!doctype html><meta charset="utf-8"><title>dashboards</title><link rel="stylesheet" href="/page.css">' +
   '<div id="root"></div><script src="/page.js"></script>';
 
-const Highest = 4600; // pixels: room for all panels, including those of closed rows
+const Highest = 4600; // page height in pixels: enough for all panels with every row expanded
 
 export class Drawing {
   static async open() {
@@ -35,7 +35,7 @@ export class Drawing {
     }
   }
 
-  /** Draws all panels; with expand, also those of closed rows. */
+  /** Draws a dashboard. If expand is set, the panels of collapsed rows are drawn too. */
   async draw(dashboard, { world, from, to, cluster, mode, expand }) {
     const variables = Object.fromEntries(
       dashboard.templating.list
@@ -47,13 +47,13 @@ export class Drawing {
   }
 
   async close() {
-    this.server.close(); // first: open, it would keep this process alive
+    this.server.close(); // close the server first: if it stayed open, it would keep this process alive
     this.server.closeAllConnections();
     await this.chromium?.close();
   }
 }
 
-/** The value as Grafana inserts it into a query: All is the variable's own expression for that. */
+/** Returns the value that Grafana substitutes for a dashboard variable; for All, the variable's allValue. */
 function valueOf(variable, cluster, world) {
   if (variable.name === 'cluster' && cluster) return cluster;
   if (variable.name === 'exporter') return world.exporter;

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 
-/** Ends a process that may have ended already, or may not want to. */
+/** Stops a child process, even if it ignores SIGTERM. Does nothing if the process has already exited. */
 export async function end(child) {
   if (child.exitCode !== null || child.signalCode !== null || child.pid === undefined) return;
   const ended = once(child, 'exit');

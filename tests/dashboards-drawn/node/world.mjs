@@ -41,7 +41,7 @@ export class World {
       ...clusters.map(({ scenario }) => `--scenario=${scenario}`),
     ]);
     this.#demo.stdout.on('data', (data) => (this.#said += data));
-    // "demo-1: healthy, …" and below it "  members    http://… http://…"
+    // The demo prints a line "demo-1: healthy, …" for each cluster, followed by "  members    http://… http://…".
     const members = await eventually('the demo tells its members', () => {
       if (this.failed) throw this.failed;
       const all = [...this.#said.matchAll(/^ {2}members +(.+)$/gm)].map(([, urls]) =>
@@ -52,7 +52,7 @@ export class World {
       );
       return all.length === clusters.length && all;
     });
-    // The demo has a canary of its own, whose series name the access service.
+    // Read the addresses of the access services from the series of the demo's own canary.
     const access = await eventually('the demo tells its access services', async () => {
       const page = await (await fetch(`http://127.0.0.1:${demoPort}/metrics`)).text();
       const hosts = clusters.map(
@@ -102,26 +102,26 @@ export class World {
       return (
         (await this.value('count(clustermgr_up == 1)')) === members.flat().length &&
         (await this.value('count(clustermgr_cluster_quorum_margin)')) === clusters.length &&
-        // Data exists at the start of the drawn time range, for comparisons with it.
+        // Wait until data exists before the drawn time range, since some panels compare with its start.
         (await this.value('count(clustermgr_space_writable_bytes offset 3s)')) >= clusters.length &&
-        // On a busy machine the first scrapes happen before the first switch was read, and would be drawn as not
-        // known.
+        // Also wait for the task switches: on a busy machine the first scrapes come before they are read, and panels
+        // would show them as unknown.
         (await this.value('count(count by (cluster) (clustermgr_task_switch offset 3s))')) === clusters.length &&
         (await this.value('count((clustermgr_task_switch{state="unknown"} offset 3s) == 1)')) === undefined
       );
     });
   }
 
-  /** Types a line into the demo. */
+  /** Sends a command to the demo's stdin. */
   type(line) {
     this.#demo.stdin.write(`${line}\n`);
   }
 
-  /** @param {number} [time] in seconds; now unless given */
+  /** Returns the first value of an instant query, or undefined. The time is in Unix seconds; default: now. */
   async value(query, time) {
     const asked = new URLSearchParams(time ? { query, time } : { query });
     const answer = await fetch(`${this.prometheus}/api/v1/query?${asked}`).catch(() => undefined);
-    if (!answer?.ok) return undefined; // it is starting
+    if (!answer?.ok) return undefined; // Prometheus is still starting
     const [first] = (await answer.json()).data.result;
     return first ? Number(first.value[1]) : undefined;
   }
@@ -135,7 +135,7 @@ export class World {
 
   #run(program, args) {
     const child = spawn(program, args, { stdio: ['pipe', 'pipe', 'pipe'] });
-    child.stdin.on('error', () => {}); // it never started
+    child.stdin.on('error', () => {}); // the handler below reports a failed start
     child.on('error', () => (this.failed = new Error(`${program} cannot be started; README.md says what is needed`)));
     let log = '';
     child.stderr.on('data', (data) => (log = (log + data).slice(-4000)));
@@ -168,7 +168,7 @@ function scaled(rules) {
   return text;
 }
 
-/** Polls until the condition holds; prints what it waits for if that takes long. */
+/** Polls until the condition holds, and prints its description if the wait is long. */
 export async function eventually(what, holds, patience = 300) {
   for (let tries = 0; tries < patience * 4; tries++) {
     const held = await holds();
@@ -179,7 +179,7 @@ export async function eventually(what, holds, patience = 300) {
   throw new Error(`never happened: ${what}`);
 }
 
-/** Ports that were free a moment ago, all different, and outside the range of ephemeral ports, which the demo uses. */
+/** Returns distinct ports that are currently free, outside the ephemeral range that the demo uses. */
 async function freePorts(count) {
   const ports = new Set();
   while (ports.size < count) {
@@ -187,7 +187,7 @@ async function freePorts(count) {
     const server = createServer().listen(port, '127.0.0.1');
     const free = await once(server, 'listening').then(
       () => true,
-      () => false, // in use
+      () => false, // the port is in use
     );
     if (!free) continue;
     await new Promise((resolve) => server.close(resolve));

@@ -1,4 +1,4 @@
-// Draws a dashboard into the page, and returns its size and what could not be drawn: window.draw(dashboard, view).
+// Defines window.draw(dashboard, view), which draws a dashboard and returns its size and any rendering errors.
 import '@fontsource/inter/latin-400.css';
 import '@fontsource/inter/latin-500.css';
 import React from 'react';
@@ -25,7 +25,7 @@ class Guard extends React.Component {
   }
 }
 
-/** Rows opened, as if each had been clicked: what is folded into one stands below it. */
+/** Expands all collapsed rows, as a click would: the panels of each row are placed below it. */
 export function opened(dashboard) {
   const panels = [];
   let moved = 0;
@@ -44,8 +44,8 @@ export function opened(dashboard) {
 
 let root;
 
-/** Tables measure themselves and are drawn again, plots come with the next frame: until all is there and still.
- *  Returns the panels that stay blank. */
+/** Waits until rendering has settled, since tables and plots take several frames. Returns the panels that stay
+ *  blank. */
 async function settled(panels) {
   const awaited = { table: '[role=columnheader]', timeseries: '.uplot canvas' };
   const missing = () =>

@@ -1,4 +1,4 @@
-// A panel's inside, by Grafana's components. What @grafana/ui lacks (state timelines) is drawn plainly.
+// Draws the content of a panel with Grafana's components. State timelines are not in @grafana/ui, and are approximated.
 import React, { useMemo } from 'react';
 import {
   cacheFieldDisplayNames,
@@ -22,7 +22,7 @@ export function Inside({ panel, frames, view, annotations, width, height }) {
       return <Lines {...properties} />;
     case 'table':
       return <Cells {...properties} />;
-    case 'gauge': // not published: shown as bars
+    case 'gauge': // Grafana does not publish its gauge panel, so draw bars instead
     case 'bargauge':
       return <Bars {...properties} />;
     case 'state-timeline':
@@ -32,7 +32,7 @@ export function Inside({ panel, frames, view, annotations, width, height }) {
   }
 }
 
-/** Grafana's PanelDataErrorView says the same. */
+/** The placeholder for a panel without data, with the same text as Grafana's PanelDataErrorView. */
 function Nothing({ panel }) {
   return (
     <div
@@ -141,7 +141,7 @@ function Lines({ panel, frames, view, annotations, width, height }) {
   );
 }
 
-/** Grafana has a plugin for them that is not published. */
+/** Draws annotations on a plot. Grafana's own annotation plugin is not published. */
 function marks(config, annotations, theme) {
   config.addHook('draw', (plot) => {
     for (const { at, color } of annotations) {
@@ -177,7 +177,7 @@ function Cells({ panel, frames, view, width, height }) {
   );
 }
 
-/** Plainly: a row a series, a box for each time in which the value stays. */
+/** A simplified state timeline: one row per series, and one box per period with a constant value. */
 function Timeline({ panel, frames, view, width, height }) {
   const theme = useTheme2();
   const names = Math.min(170, width / 3);

@@ -1,9 +1,10 @@
 // Queries Prometheus as Grafana's data source does, and creates the same frames from the answers.
 import { FieldType, toDataFrame } from '@grafana/data';
 
-const Points = 1000; // maxDataPoints of a panel of normal width
+const Points = 1000; // Grafana's maxDataPoints for a panel of normal width
 
-/** The view is { from, to } in milliseconds, the scrape interval in seconds, and the values of variables. */
+/** Substitutes dashboard variables in a query. The view has from and to in milliseconds, the scrape interval in
+ *  seconds, and the values of the variables. */
 export function interpolate(text, view) {
   const range = Math.round((view.to - view.from) / 1000);
   const interval = Math.max(view.scrape, Math.round(range / Points));
@@ -15,9 +16,9 @@ export function interpolate(text, view) {
     __range_s: `${range}`,
     ...view.variables,
   };
-  // The space left is computed over six hours, which no situation has.
+  // The forecast of free space needs six hours of data. The simulation has less, so use the displayed range.
   text = text.replace('offset 6h', 'offset $__range').replace('/ 21600', '/ $__range_s');
-  // Anything that is not a variable stays, such as the $1 of label_replace.
+  // Leave unknown names unchanged, such as the $1 of label_replace.
   return text.replace(/\$\{(\w+)(?::\w+)?\}|\$(\w+)/g, (whole, braced, plain) => known[braced ?? plain] ?? whole);
 }
 
@@ -40,7 +41,7 @@ export async function framesOf(target, targets, view) {
     : series.map((one) => seriesOf(target, one, step));
 }
 
-/** One frame for each series; the name is that of the legend. */
+/** Converts one series to a Grafana data frame, named by the query's legend format. */
 function seriesOf(target, { labels, samples }, step) {
   const name = legend(target.legendFormat, labels);
   const { __name__: metric, ...own } = labels;
@@ -49,7 +50,7 @@ function seriesOf(target, { labels, samples }, step) {
     name,
     meta: { type: target.instant ? 'numeric-multi' : 'timeseries-multi' },
     fields: [
-      // Grafana interrupts the line at a missing step.
+      // Setting the interval makes Grafana draw a gap where a sample is missing.
       {
         name: 'Time',
         type: FieldType.time,
@@ -67,7 +68,7 @@ function seriesOf(target, { labels, samples }, step) {
   });
 }
 
-/** The data source's name for a series without a legend: metric name and labels. */
+/** Formats the legend of a series. Without a format, Grafana shows the metric name and the labels. */
 function legend(format, labels) {
   if (format && format !== '__auto') return format.replace(/\{\{\s*(\w+)\s*\}\}/g, (_, label) => labels[label] ?? '');
   const { __name__: metric = '', ...own } = labels;
@@ -76,7 +77,7 @@ function legend(format, labels) {
     .join(', ')}}`;
 }
 
-/** One frame for all series; with several queries, the value column has the query's letter. */
+/** Converts all series to one table frame. With several queries, the value column is named after the query's refId. */
 function tableOf(target, queries, series) {
   if (queries === 1 && series.length === 0) return toDataFrame({ refId: target.refId, fields: [] });
   const labels = [...new Set(series.flatMap((one) => Object.keys(one.labels)))].sort();
@@ -99,7 +100,8 @@ function tableOf(target, queries, series) {
   });
 }
 
-/** Times at which an annotation's query had a value; as in Grafana, a continuous range is one mark with an end. */
+/** Returns the times at which an annotation's query had a value. As in Grafana, consecutive samples become one mark
+ *  with an end time. */
 export async function annotationsOf(annotation, view) {
   const [from, to] = [Math.round(view.from / 1000), Math.round(view.to / 1000)];
   const step = Math.max(view.scrape, Math.round((to - from) / Points));

@@ -1,5 +1,5 @@
-// The published types of Grafana's dashboards, as strict as possible for JSON. A test writes each dashboard to a file
-// as a literal of type TypedDashboard and checks it with tsc: a literal may have no property that its type lacks.
+// Strict types for dashboard JSON, built from Grafana's published types. A test writes each dashboard as a literal of
+// type TypedDashboard and compiles it with tsc, which rejects unknown properties in literals.
 //
 // Exporter.Tests/Dashboards checks what the types cannot: queries are Record<string, unknown> in @grafana/schema (the
 // types of the Prometheus data source are not published with it), units and colours are any string, the values of
@@ -16,7 +16,7 @@ import type { Options as TableOptions } from '@grafana/schema/dist/esm/raw/compo
 import type { Options as Text } from '@grafana/schema/dist/esm/raw/composable/text/panelcfg/x/TextPanelCfg_types.gen';
 import type { Options as TimeSeries } from '@grafana/schema/dist/esm/raw/composable/timeseries/panelcfg/x/TimeSeriesPanelCfg_types.gen';
 
-/** T as in JSON: a file has the value where the type requires an enum member. */
+/** The JSON form of T: enum members are replaced by their string or number values. */
 type Json<T> = unknown extends T ? T
   : T extends string ? `${T}`
   : T extends number ? (number extends T ? T : `${T}` extends `${infer N extends number}` ? N : never)
@@ -24,12 +24,12 @@ type Json<T> = unknown extends T ? T
   : T extends object ? { [K in keyof T]: Json<T[K]> }
   : T;
 
-/** T without its index signature, which would accept any name. */
+/** T without its index signature, which would accept any property name. */
 type Known<T> = { [K in keyof T as string extends K ? never : K]: T[K] };
 
 type Field<Custom> = Omit<Known<Json<FieldConfig>>, 'custom'> & { unit: string; custom?: Json<Custom> };
 
-/** Our own type, not Grafana's: the properties of every query here. */
+/** The properties of the dashboards' queries. Grafana does not publish a type for Prometheus queries. */
 interface PrometheusQuery {
   datasource: Json<DataSourceRef>;
   editorMode: 'code';
@@ -50,10 +50,10 @@ type Shown<Type extends string, Options, Custom = never> = Omit<Json<Panel>, 'ty
   targets: PrometheusQuery[];
 };
 
-/** Only these types of panels are used. */
+/** The panel types that the dashboards may use. */
 type AnyPanel =
   | Shown<'timeseries', TimeSeries, GraphFieldConfig>
-  | Shown<'stat', Omit<Stat, 'percentChangeColorMode'>> // unknown to Grafana 10
+  | Shown<'stat', Omit<Stat, 'percentChangeColorMode'>> // not in Grafana 10
   | Shown<'gauge', Gauge>
   | Shown<'bargauge', BarGauge>
   | Shown<'table', TableOptions, TableFieldOptions>
