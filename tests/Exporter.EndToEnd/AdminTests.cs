@@ -19,7 +19,7 @@ public sealed class AdminTests
         "member remove --peer=3",
         "done: the leader no longer lists node 3 (MEMBER3); now node 1 (MEMBER1) leads in term 7; 2 voters, quorum 2\n"
     )]
-    public async Task EachVerbIsDoneAndSeen(string call, string done)
+    public async Task AdminCommandSendsOneWriteAndConfirmsItsEffect(string call, string done)
     {
         await using var cluster = Started();
 
@@ -38,7 +38,7 @@ public sealed class AdminTests
     /// <summary>The new member is already running, so the command can tell its HTTP address from its raft
     /// address.</summary>
     [Fact]
-    public async Task AMemberIsAddedUnlessItsAddressesAreSwapped()
+    public async Task MemberAddSucceedsUnlessRaftAndHttpAddressesAreSwapped()
     {
         await using var cluster = Started();
         using var raft = WireMockServer.Start(); // answers 404 to everything
@@ -79,7 +79,7 @@ public sealed class AdminTests
     [Theory]
     [InlineData(Secret, 0)]
     [InlineData("s3cr3t-of-another-one", 2)]
-    public async Task TheSecretOpensItsClusterAndShowsNowhere(string secret, int expected)
+    public async Task AdminCommandsAuthenticateWithTheSecretAndNeverPrintIt(string secret, int expected)
     {
         await using var cluster = Started(Secret);
         using var folder = new TempFolder();
@@ -114,7 +114,7 @@ public sealed class AdminTests
     [InlineData("y\n", 0, "sent: 200")]
     [InlineData("n\n", 1, "not sent")]
     [InlineData("\u0003", 1, "stopped; nothing was sent")] // Ctrl-C
-    public async Task AtATerminalItAsks(string typed, int expected, string said)
+    public async Task AdminCommandAsksForConfirmationOnATerminal(string typed, int expected, string said)
     {
         Assert.SkipUnless(File.Exists("/usr/bin/script"), "script is missing: no terminal can be created");
         await using var cluster = Started();
@@ -142,7 +142,7 @@ public sealed class AdminTests
     }
 
     [Fact]
-    public async Task WhoStopsItWhileItLooksIsToldThatItWasSent()
+    public async Task AdminCommandExitsWith3WhenInterruptedAfterSendingTheWrite()
     {
         await using var cluster = Started();
         cluster.Simulated.SetFaults(1, new MemberFaults { Writes = WriteFault.Ignore });

@@ -15,7 +15,7 @@ public sealed class CliDocumentTests
 
     [Theory]
     [MemberData(nameof(StatusLines))]
-    public async Task AnExampleOfStatusTellsAHealthyCluster(string line)
+    public async Task DocumentedStatusExampleReportsAHealthyCluster(string line)
     {
         await using var cluster = LocalCluster.Start(new SimulatorOptions { FirstLeader = 1 });
         using var folder = new TempFolder();
@@ -59,7 +59,7 @@ public sealed class CliDocumentTests
     /// <summary>Each rehearsal is interrupted as soon as it has printed the alerts that it expects.</summary>
     [Theory]
     [MemberData(nameof(RehearseLines))]
-    public async Task AnExampleOfRehearseBeginsAndEndsWhenStopped(string line)
+    public async Task DocumentedRehearseExampleStartsAndExitsCleanlyOnSigint(string line)
     {
         using var alertmanager = new FakeAlertmanager();
         line = line.Replace("http://127.0.0.1:9093", alertmanager.Root.ToString(), StringComparison.Ordinal);
@@ -84,7 +84,7 @@ public sealed class CliDocumentTests
 
     [Theory]
     [MemberData(nameof(AlertingLines))]
-    public async Task AnExampleOfAlertingIsTaken(string line)
+    public async Task DocumentedAlertingExampleDeliversATestAlert(string line)
     {
         using var alertmanager = new FakeAlertmanager();
         using var folder = new TempFolder();

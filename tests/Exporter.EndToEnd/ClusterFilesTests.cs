@@ -8,7 +8,7 @@ public sealed class ClusterFilesTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task AThousandClustersComeByAFileAndGoWithItAndWhatStaysIsNotTouched()
+    public async Task ClusterFileChangesTakeEffectWithoutResettingUnchangedClusters()
     {
         await using var stays = LocalCluster.Start();
         await using var comes = LocalCluster.Start();

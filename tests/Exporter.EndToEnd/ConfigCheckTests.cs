@@ -16,7 +16,7 @@ public sealed class ConfigCheckTests
 
     /// <summary>Without this check, .NET would abort the process at the first TLS handshake.</summary>
     [Fact]
-    public async Task WhereOpenSslIsMissingHttpsIsRefusedAndHttpIsNot()
+    public async Task ConfigCheckRejectsHttpsButAcceptsHttpWhenOpenSslIsMissing()
     {
         Assert.SkipUnless(Environment.IsPrivilegedProcess, "hiding the library from a process needs root");
 
@@ -38,7 +38,7 @@ public sealed class ConfigCheckTests
     }
 
     [Fact]
-    public async Task AStartWithAFileThatHasErrorsShowsThemAllAndListensNowhere()
+    public async Task StartupReportsAllConfigurationErrorsAndExitsBeforeListening()
     {
         using var folder = new TempFolder();
         var file = folder.Write("exporter.yaml", Bad);

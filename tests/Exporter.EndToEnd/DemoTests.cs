@@ -6,7 +6,7 @@ public sealed partial class DemoTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task TheDemoServesThreeMembersThatAreUp()
+    public async Task DemoReportsThreeMembersUpAndOneLeader()
     {
         await using var demo = await ExporterProcess.StartAsync(["demo"], Ct);
 
@@ -21,7 +21,7 @@ public sealed partial class DemoTests
     }
 
     [Fact]
-    public async Task EveryUrlThatTheDemoPrintsAnswers()
+    public async Task EveryUrlThatTheDemoPrintsResponds()
     {
         await using var demo = await ExporterProcess.StartAsync(["demo", "--clusters=2", "--scenario=disk-broken"], Ct);
         using var http = new HttpClient { Timeout = ExporterProcess.Patience };
@@ -47,7 +47,7 @@ public sealed partial class DemoTests
     }
 
     [Fact]
-    public async Task TheNextStepOnItsPageCanBePasted()
+    public async Task CommandSuggestedByTheDemoRunsSuccessfully()
     {
         await using var demo = await ExporterProcess.StartAsync(["demo"], Ct);
         await demo.Child.TypeAsync("switch balance Enable", Ct);
@@ -75,7 +75,7 @@ public sealed partial class DemoTests
     }
 
     [Fact]
-    public async Task ALeaderThatIsKilledByATypedLineShowsDownAndUpOnceStarted()
+    public async Task DemoLeaderIsDownAfterTheKillCommandAndUpAfterStart()
     {
         await using var demo = await ExporterProcess.StartAsync(["demo"], Ct);
         var healthy = await demo.ScrapeUntilAsync(
@@ -126,7 +126,7 @@ public sealed partial class DemoTests
     )]
     [InlineData("--config.check", "--config.check cannot be used here: the clusters are simulated\n")]
     [InlineData("--shard=0", "--shard cannot be used here: the clusters are simulated\n")]
-    public async Task FlagsOfTheDemoThatMakeNoSenseAreRefusedInWords(string flags, string expected)
+    public async Task DemoRejectsInvalidFlagsWithAnExplanation(string flags, string expected)
     {
         var (exit, _, error) = await ExporterProcess.RunAsync(["demo", .. flags.Split(' ')], Ct);
 

@@ -12,7 +12,7 @@ public sealed class DescriptorTests
     [InlineData(128, "GET /metr")]
     [InlineData(200, "GET /metrics HTTP/1.1\r\nHost: x\r\n")]
     [InlineData(160, "GET /metrics HTTP/1.1\r\nHost: x\r\n\r\n")]
-    public async Task ConnectionsThatAreLeftOpenTakeNothingFromPollsAndScrapes(int limit, string sent)
+    public async Task PollsAndScrapesSucceedWhenOpenConnectionsExceedTheDescriptorLimit(int limit, string sent)
     {
         NeedNative();
         await using var cluster = LocalCluster.Start();
@@ -79,7 +79,7 @@ public sealed class DescriptorTests
     }
 
     [Fact]
-    public async Task ALimitThatMayBeTooLowIsAWarningWithWhatItTakes()
+    public async Task LowDescriptorLimitLogsAWarningWithTheRequiredNumber()
     {
         NeedNative();
         await using var child = ProgramUnderTest.StartLimited(

@@ -7,7 +7,7 @@ public sealed class DirectAlertsTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task EachIncidentPagesOnceInTimeAndEndsAndARestartChangesNothing()
+    public async Task DirectAlertPagesOnceAndResolvesDespiteAnExporterRestart()
     {
         Programs.Need(AlertmanagerProcess.Program, AlertmanagerProcess.Program);
         using var receiver = new WebhookReceiver();
@@ -91,7 +91,7 @@ public sealed class DirectAlertsTests
     }
 
     [Fact]
-    public async Task ATestAlertIsTakenAndEndedAndWhoDoesNotTakeItIsSaid()
+    public async Task AlertingTestCommandReportsWhichAlertmanagersAcceptedTheAlert()
     {
         Programs.Need(AlertmanagerProcess.Program, AlertmanagerProcess.Program);
         using var receiver = new WebhookReceiver();

@@ -8,7 +8,7 @@ public sealed class DirectBesidePrometheusTests
     /// <summary>Prometheus sends the alert, is killed, and is restarted. The receiver must get exactly one firing and
     /// one resolved notification.</summary>
     [Fact]
-    public async Task BesidePrometheusThereIsOneNotificationAndWhenItDiesNothingEnds()
+    public async Task ExporterKeepsAnAlertFiringWithoutADuplicatePageWhenPrometheusDies()
     {
         AlertChain.Need();
         using var receiver = new WebhookReceiver();

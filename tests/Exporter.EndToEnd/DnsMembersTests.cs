@@ -8,7 +8,7 @@ public sealed class DnsMembersTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task AThousandClustersComeByDnsAMemberMovesAndTheResolverDies()
+    public async Task DnsDiscoveryFollowsRecordChangesAndKeepsMembersWhenDnsFails()
     {
         using var dns = new DnsServer();
         await using var cluster = LocalCluster.Start();
@@ -85,7 +85,7 @@ public sealed class DnsMembersTests
     }
 
     [Fact]
-    public async Task AVerbAsksWhomTheNameStandsFor()
+    public async Task StatusCommandResolvesDnsMembersAndWarnsWhenDnsFails()
     {
         using var dns = new DnsServer();
         await using var cluster = LocalCluster.Start();

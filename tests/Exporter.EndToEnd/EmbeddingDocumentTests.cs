@@ -6,7 +6,7 @@ public sealed class EmbeddingDocumentTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task TheExampleCompiles()
+    public async Task DocumentedEmbeddingExampleCompiles()
     {
         var document = await File.ReadAllTextAsync(
             Path.Combine(ProgramUnderTest.Repository, "docs/architecture.md"),

@@ -17,7 +17,7 @@ public sealed class EndingTests
     [Theory]
     [InlineData(PosixSignal.SIGTERM)]
     [InlineData(PosixSignal.SIGINT)]
-    public async Task AMemberThatHangsDoesNotHoldUpTheEnd(PosixSignal signal)
+    public async Task HungMemberDoesNotBlockShutdown(PosixSignal signal)
     {
         await using var cluster = LocalCluster.Start();
         cluster.Simulated.Hang(2);
@@ -37,7 +37,7 @@ public sealed class EndingTests
     }
 
     [Fact]
-    public async Task TheDemoEndsToo()
+    public async Task DemoExitsOnSigtermWhileMembersAreHung()
     {
         await using var demo = await ExporterProcess.StartAsync(["demo", "--scenario=follower-hung"], Ct);
         await demo.ReadyAsync(Ct);
@@ -49,7 +49,7 @@ public sealed class EndingTests
     }
 
     [Fact]
-    public async Task AScrapeInFlightMayFinishFirst()
+    public async Task ScrapeInFlightCompletesDuringShutdown()
     {
         using var folder = new TempFolder();
         await using var exporter = await ExporterProcess.StartAsync([$"--config.file={ManyMembers(folder)}"], Ct);
@@ -85,7 +85,7 @@ public sealed class EndingTests
     }
 
     [Fact]
-    public async Task AScrapeThatIsNeverReadIsCutAndHoldsUpNoEnd()
+    public async Task ScraperThatStopsReadingDoesNotBlockShutdown()
     {
         using var folder = new TempFolder();
         await using var exporter = await ExporterProcess.StartAsync([$"--config.file={ManyMembers(folder)}"], Ct);
@@ -99,7 +99,7 @@ public sealed class EndingTests
     }
 
     [Fact]
-    public async Task AThousandIdleConnectionsDoNotHoldUpTheEnd()
+    public async Task AThousandIdleConnectionsDoNotBlockShutdown()
     {
         await using var exporter = await ExporterProcess.StartAsync(["--clustermgr.url=http://127.0.0.1:1"], Ct);
         var idle = new List<TcpClient>();
@@ -134,7 +134,7 @@ public sealed class EndingTests
     }
 
     [Fact]
-    public async Task AnAddressThatIsTakenIsToldWithWhatToDo()
+    public async Task StartupFailsWithAHintWhenTheListenAddressIsInUse()
     {
         using var taken = new TcpListener(IPAddress.Loopback, 0);
         taken.Start();

@@ -7,7 +7,7 @@ public sealed class EssentialPagingTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task ALostQuorumPagesThroughPrometheusAndAlertmanager()
+    public async Task LostQuorumPagesThroughPrometheusAndAlertmanager()
     {
         AlertChain.Need();
         await using var clusters = new NamedClusters("prod");
@@ -37,7 +37,7 @@ public sealed class EssentialDirectPagingTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task ALostQuorumPagesDirectly()
+    public async Task LostQuorumPagesThroughAlertmanagerWithoutPrometheus()
     {
         Programs.Need(AlertmanagerProcess.Program, AlertmanagerProcess.Program);
         using var receiver = new WebhookReceiver();

@@ -8,7 +8,7 @@ public sealed class EssentialTests(Chromium chromium)
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task ItPollsServesReloadsAndStops()
+    public async Task ExporterServesMetricsReloadsOnSighupAndExitsOnSigterm()
     {
         using var folder = new TempFolder();
         await using var clusters = new NamedClusters("one", "two");
@@ -29,7 +29,7 @@ public sealed class EssentialTests(Chromium chromium)
     }
 
     [Fact]
-    public async Task ItsPageShowsWhatIsWrongInABrowser()
+    public async Task StatusPageShowsAnAlertInABrowser()
     {
         await using var demo = await ExporterProcess.StartAsync(["demo", "--scenario=auth-refused"], Ct);
         await using var opened = await chromium.OpenAsync(demo.Root);
@@ -70,7 +70,7 @@ public sealed class EssentialTests(Chromium chromium)
     };
 
     [Fact]
-    public async Task EachVerbWorks()
+    public async Task EveryCommandSucceedsWithSampleArguments()
     {
         await using var clusters = new NamedClusters("prod");
         using var alertmanager = new FakeAlertmanager();

@@ -9,7 +9,7 @@ public sealed class HeardPagesTests
     [InlineData("New; -New; New", "New; -New; New")] // a premature resolution is kept
     [InlineData("New; New Other", "New; New Other")] // a second page is kept
     [InlineData("-Old", "")]
-    public void WhatEndedBeforeIsNoNews(string notifications, string heard) =>
+    public void NotificationFilterDropsDuplicatesAndAlertsResolvedBeforeTheIncident(string notifications, string heard) =>
         Assert.Equal(heard, Write(HeardPages.Select(Read(notifications))));
 
     private static IEnumerable<Notification> Read(string text) =>

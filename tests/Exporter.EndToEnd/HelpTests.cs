@@ -5,7 +5,7 @@ public sealed partial class HelpTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task TheHelpOfEveryVerbShowsEveryFlagWithAnExample()
+    public async Task HelpOfEveryCommandHasAnExampleForEveryFlag()
     {
         var toAsk = new Queue<string[]>([
             [],
@@ -60,7 +60,7 @@ public sealed partial class HelpTests
     }
 
     [Fact]
-    public async Task TheVersionIsPrinted()
+    public async Task VersionFlagPrintsTheVersionOfTheBuildInfoMetric()
     {
         var (exit, output, error) = await ExporterProcess.RunAsync(["--version"], Ct);
 
@@ -120,7 +120,7 @@ public sealed partial class HelpTests
         "nothing follows --config.file; write --config.file=FILE, or leave the flag out\nclustermgr-exporter --help lists "
             + "all commands and flags\n"
     )]
-    public async Task ACommandLineThatCannotBeReadIsRefusedWithTheNearestWord(string arguments, string expected)
+    public async Task InvalidCommandLineIsRejectedWithASuggestion(string arguments, string expected)
     {
         var (exit, output, error) = await ExporterProcess.RunAsync(arguments.Split(' '), Ct);
 

@@ -14,7 +14,7 @@ public sealed class HostileAnswersTests
     [InlineData(7_700_000, 0)] // one very long string
     [InlineData(200, 8_000)] // many rows
     [InlineData(100_000, 60)] // long rows
-    public async Task PageLogAndMemoryStaySmall(int length, int rows)
+    public async Task MetricsLogAndMemoryStayBoundedWhenAMemberSendsHugeResponses(int length, int rows)
     {
         await using var hostile = await LoopbackServer.StartAsync(
             context => context.Response.WriteAsync(Answer(context.Request, length, rows), Ct),

@@ -8,7 +8,7 @@ public sealed class LiveAlertsTests(LiveIncidents incidents) : IClassFixture<Liv
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task ALostQuorumPagesOnceWithoutItsConsequencesAndResolves()
+    public async Task LostQuorumPagesOnceWithoutDependentAlertsAndResolves()
     {
         AlertChain.Need();
 
@@ -39,7 +39,7 @@ public sealed class LiveAlertsTests(LiveIncidents incidents) : IClassFixture<Liv
     }
 
     [Fact]
-    public async Task AClusterWhoseMembersLostEachOtherPagesThatItHasNoLeader()
+    public async Task NoLeaderPagesOnceWhenAllMembersArePartitioned()
     {
         AlertChain.Need();
 
@@ -49,7 +49,7 @@ public sealed class LiveAlertsTests(LiveIncidents incidents) : IClassFixture<Liv
     }
 
     [Fact]
-    public async Task AClusterThatIsDownAltogetherPagesOnce()
+    public async Task ClusterPagesOnceWhenAllMembersAreDown()
     {
         AlertChain.Need();
 
@@ -60,7 +60,7 @@ public sealed class LiveAlertsTests(LiveIncidents incidents) : IClassFixture<Liv
     }
 
     [Fact]
-    public async Task AnOrdinaryFailoverPagesNobody()
+    public async Task NormalLeaderFailoverDoesNotPage()
     {
         AlertChain.Need();
         await incidents.AllEndedAsync().WaitAsync(Ct);
@@ -80,7 +80,7 @@ public sealed class LiveAlertsTests(LiveIncidents incidents) : IClassFixture<Liv
     }
 
     [Fact]
-    public async Task OfAHealthyClusterNobodyHearsAnything()
+    public async Task HealthyClusterFiresNoAlerts()
     {
         AlertChain.Need();
         await incidents.AllEndedAsync().WaitAsync(Ct);
@@ -98,7 +98,7 @@ public sealed class LiveAlertsTests(LiveIncidents incidents) : IClassFixture<Liv
     }
 
     [Fact]
-    public async Task TheWatchdogGoesItsOwnWay()
+    public async Task WatchdogAlertIsSentRepeatedlyAndOnlyToItsOwnReceiver()
     {
         AlertChain.Need();
         await incidents.AllEndedAsync().WaitAsync(Ct);
@@ -120,7 +120,7 @@ public sealed class LiveAlertsTests(LiveIncidents incidents) : IClassFixture<Liv
     }
 
     [Fact]
-    public async Task NoRuleAndNoTemplateFailedInAllThatTime()
+    public async Task NoRuleOrTemplateFailsDuringTheIncidents()
     {
         AlertChain.Need();
         await incidents.AllEndedAsync().WaitAsync(Ct);

@@ -12,7 +12,7 @@ public sealed class ManyScrapesTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task AThousandScrapesDuringPollsNeverSeeHalfOfOne()
+    public async Task ConcurrentScrapesNeverSeeAPartiallyAppliedPoll()
     {
         // The high write rate gives every poll a different commit index.
         await using var left = LocalCluster.Start(new SimulatorOptions { WritesPerSecond = 500 });

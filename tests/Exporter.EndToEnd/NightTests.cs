@@ -125,7 +125,7 @@ public sealed class NightTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task EveryIncidentPagesOnceInTimeAndEndsWhenItIsOver()
+    public async Task EveryIncidentPagesAsExpectedAndResolvesDespiteMonitoringRestarts()
     {
         AlertChain.Need();
         // CLUSTERMGR_TEST_NIGHT=host runs only the incidents whose name contains "host".

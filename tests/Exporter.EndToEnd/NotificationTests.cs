@@ -26,7 +26,7 @@ public sealed class NotificationTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task EachReceiverGetsTheWorstIncidentOnceAndWithinItsLimit()
+    public async Task EachReceiverGetsTheMostSevereIncidentWithinItsMessageSizeLimit()
     {
         Programs.Need(AlertmanagerProcess.Program, AlertmanagerProcess.Program);
         await using var server = await LoopbackServer.StartAsync(ReceiveAsync, Ct);
@@ -47,7 +47,7 @@ public sealed class NotificationTests
     }
 
     [Fact]
-    public async Task TheProgramPrintsTheTemplate()
+    public async Task AlertingTemplateCommandPrintsTheShippedTemplate()
     {
         var printed = await ExporterProcess.RunAsync(["alerting", "template"], Ct);
 

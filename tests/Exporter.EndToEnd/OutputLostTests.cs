@@ -38,7 +38,7 @@ public sealed class OutputLostTests
 
     [Theory]
     [MemberData(nameof(Calls))]
-    public async Task OneLineOnStderrAndExitCode2(string call, string redirection)
+    public async Task CommandPrintsOneErrorLineAndExitsWith2WhenStdoutIsUnwritable(string call, string redirection)
     {
         await using var cluster = LocalCluster.Start();
         using var folder = new TempFolder();
@@ -70,7 +70,7 @@ public sealed class OutputLostTests
     }
 
     [Fact]
-    public async Task WhatOtherProgramsReadIsUtf8WhateverTheLocale()
+    public async Task DashboardJsonIsPrintedAsUtf8RegardlessOfTheLocale()
     {
         var locale = new Dictionary<string, string> { ["LC_ALL"] = "de_DE.ISO-8859-1" };
         var (exit, output, _) = await ExporterProcess.RunAsync(["dashboards", "cluster"], Ct, locale);
@@ -83,7 +83,7 @@ public sealed class OutputLostTests
     }
 
     [Fact]
-    public async Task AReaderThatHasSeenEnoughIsNoFault()
+    public async Task CommandSucceedsWhenTheReaderClosesThePipeEarly()
     {
         await using var child = ProgramUnderTest.StartRedirected("| head -c 10", ["man"]);
         Assert.Equal(0, await child.EndAsync(ExporterProcess.Patience, Ct));
@@ -95,7 +95,7 @@ public sealed class OutputLostTests
     [InlineData("serve --config.file= --config.check", "--config.file=")]
     [InlineData("status --config.file= --watch", "--config.file=")]
     [InlineData("task disable balance --reason= --yes", "--reason=")]
-    public async Task AFlagWithNothingBehindItTakesNotTheNext(string call, string flag)
+    public async Task FlagWithAnEmptyValueIsRejectedInsteadOfConsumingTheNextArgument(string call, string flag)
     {
         var (exit, output, error) = await ExporterProcess.RunAsync(call.Split(' '), Ct);
         Assert.Equal(

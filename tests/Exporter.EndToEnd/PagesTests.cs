@@ -5,7 +5,7 @@ public sealed class PagesTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task ReadyWaitsForTheFirstPollsEvenWhereEveryMemberHangsAndHealthyDoesNot()
+    public async Task ReadinessCheckWaitsForTheFirstPollsButHealthCheckDoesNot()
     {
         await using var cluster = LocalCluster.Start();
         foreach (var member in cluster.Simulated.Members)
@@ -48,7 +48,7 @@ public sealed class PagesTests
     }
 
     [Fact]
-    public async Task AClusterThatRefusesEveryConnectionIsReadyAndDown()
+    public async Task ExporterIsReadyAndReportsTheMemberDownWhenConnectionsAreRefused()
     {
         await using var exporter = await ExporterProcess.StartAsync(
             ["--clustermgr.url=http://127.0.0.1:1", "--clustermgr.member=m:1"],
@@ -64,7 +64,7 @@ public sealed class PagesTests
     }
 
     [Fact]
-    public async Task TheStatusPageNamesEveryClusterAndItsStateInWords()
+    public async Task StatusPageListsEveryClusterWithItsState()
     {
         await using var well = LocalCluster.Start(new SimulatorOptions { RefreshInterval = TimeSpan.FromSeconds(1) });
         await using var ill = LocalCluster.Start(new SimulatorOptions { RefreshInterval = TimeSpan.FromSeconds(1) });
@@ -102,7 +102,7 @@ public sealed class PagesTests
     }
 
     [Fact]
-    public async Task NamesThatAreMarkupStayText()
+    public async Task NamesContainingHtmlAreEscapedOnTheStatusPageAndIntactInMetrics()
     {
         const string Script = "<script>alert(1)</script>\"&'";
         await using var cluster = LocalCluster.Start(
@@ -154,7 +154,7 @@ public sealed class PagesTests
     }
 
     [Fact]
-    public async Task OtherPagesAndMethodsAreRefusedInWordsAndHeadAnswersAsGetWithoutABody()
+    public async Task UnknownPathReturns404PostReturns405AndHeadReturnsNoBody()
     {
         await using var exporter = await ExporterProcess.StartAsync(
             ["--clustermgr.url=http://127.0.0.1:1", "--web.telemetry-path=/prom/metrics"],

@@ -9,7 +9,7 @@ public sealed class PrometheusTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task PrometheusTakesEveryScrapeWithoutAComplaintAndAnswersWhatTheClusterSays()
+    public async Task PrometheusScrapesBothFormatsWithoutErrorsAndValuesMatchTheCluster()
     {
         Programs.Need("prometheus", "prometheus");
         await using var demo = await ExporterProcess.StartAsync(["demo", "--clusters=2"], Ct);

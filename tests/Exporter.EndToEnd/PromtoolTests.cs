@@ -7,7 +7,7 @@ public sealed class PromtoolTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task PromtoolAcceptsThePageOfEveryScenarioEarlyAndInItsBrokenState()
+    public async Task PromtoolAcceptsTheMetricsOfEveryScenarioBeforeAndAfterItsFault()
     {
         Programs.Need("promtool", "prometheus");
         await using var demo = await ExporterProcess.StartAsync(
@@ -48,7 +48,7 @@ public sealed class PromtoolTests
     }
 
     [Fact]
-    public async Task PromtoolIsAskedInAWayThatShowsWhatItRefuses()
+    public async Task PromtoolCheckFailsOnInvalidMetrics()
     {
         Programs.Need("promtool", "prometheus");
 

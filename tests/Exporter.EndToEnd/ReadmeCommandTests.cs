@@ -24,11 +24,11 @@ public sealed class ReadmeCommandTests
         ];
 
     [Fact]
-    public void TheReadmeHasCommands() => Assert.InRange(Commands.Count, 6, 30);
+    public void ReadmeContainsShellCommands() => Assert.InRange(Commands.Count, 6, 30);
 
     [Theory]
     [MemberData(nameof(Commands))]
-    public Task ItRuns(string command) =>
+    public Task ReadmeCommandRunsSuccessfully(string command) =>
         command switch
         {
             "dotnet run -c Release --project src/Exporter -- demo" => BuildsAndServesAsync(command),
@@ -73,7 +73,7 @@ public sealed class ReadmeCommandTests
     }
 
     [Fact]
-    public async Task PrometheusTakesItsConfiguration()
+    public async Task PrometheusStartsWithTheConfigurationFromTheReadme()
     {
         var config = Regex.Match(
             Readme,

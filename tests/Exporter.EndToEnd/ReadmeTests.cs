@@ -3,7 +3,7 @@ namespace ClustermgrExporter.EndToEnd;
 public sealed class ReadmeTests
 {
     [Fact]
-    public void TheTwoCommandsThatMatterAreTheFirstInTheReadme()
+    public void FirstShellBlockOfTheReadmeHasTheDemoAndTestCommands()
     {
         var file = Path.Combine(ProgramUnderTest.Repository, "README.md");
         Assert.SkipUnless(File.Exists(file), "there is no README.md yet");

@@ -14,7 +14,7 @@ public sealed class RealClusterTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task ARepairIsFollowedAndItsEndItsStandstillAndADeadSchedulerAreSeen()
+    public async Task ExporterReportsCompletedRepairPausedRepairAndDeadSchedulerOfARealCluster()
     {
         var script = Environment.GetEnvironmentVariable(Variable);
         Assert.SkipUnless(

@@ -6,7 +6,7 @@ public sealed class RehearseScrapedTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task APrometheusThatScrapesItFiresTheSameWithTheLabel()
+    public async Task PrometheusFiresAlertsWithTheRehearsalLabelWhenScrapingARehearsal()
     {
         AlertChain.Need();
         await using var rehearsal = await ExporterProcess.StartAsync(

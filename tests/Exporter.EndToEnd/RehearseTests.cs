@@ -13,7 +13,7 @@ public sealed class RehearseTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task ThePageArrivesAsForetoldAndEndsWithTheRehearsal()
+    public async Task RehearsalSendsThePredictedPageAndResolvesItAtTheEnd()
     {
         Programs.Need(AlertmanagerProcess.Program, AlertmanagerProcess.Program);
         using var receiver = new WebhookReceiver();
@@ -71,7 +71,7 @@ public sealed class RehearseTests
     }
 
     [Fact]
-    public async Task StoppedEarlyItEndsWhatItBegan()
+    public async Task InterruptedRehearsalResolvesItsAlerts()
     {
         Programs.Need(AlertmanagerProcess.Program, AlertmanagerProcess.Program);
         using var receiver = new WebhookReceiver();
@@ -99,7 +99,7 @@ public sealed class RehearseTests
     }
 
     [Fact]
-    public async Task WhereARealAlertFiresNobodyRehearses()
+    public async Task RehearsalRequiresForceWhileARealAlertIsFiring()
     {
         Programs.Need(AlertmanagerProcess.Program, AlertmanagerProcess.Program);
         using var receiver = new WebhookReceiver();
@@ -155,7 +155,7 @@ public sealed class RehearseTests
     }
 
     [Fact]
-    public async Task StoppedWhileAlertmanagerIsAskedItSaysThatNothingBegan()
+    public async Task RehearsalReportsNothingStartedWhenInterruptedDuringTheAlertmanagerCheck()
     {
         var asked = new TaskCompletionSource();
         await using var slow = await LoopbackServer.StartAsync(
@@ -218,7 +218,7 @@ public sealed class RehearseTests
         "rehearse quorum-lost --cluster=rehearsal --clustermgr.url=http://x:1",
         "--clustermgr.url cannot be used"
     )]
-    public async Task ACommandLineThatCannotBeRehearsedIsRefusedWithTheNextStep(string arguments, string expected)
+    public async Task RehearseRejectsInvalidArgumentsWithAHint(string arguments, string expected)
     {
         var (exit, output, error) = await ExporterProcess.RunAsync(arguments.Split(' '), Ct);
 

@@ -7,7 +7,7 @@ public sealed class ReloadTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task ASignalThatComesBeforeItServesIsObeyedOnceItDoes()
+    public async Task SighupDuringStartupTriggersAReloadInsteadOfKillingTheExporter()
     {
         using var folder = new TempFolder();
         await using var cluster = LocalCluster.Start();
@@ -59,7 +59,7 @@ public sealed class ReloadTests
     }
 
     [Fact]
-    public async Task AReloadTakesWhatIsGoodAndTouchesOnlyWhatChanged()
+    public async Task ReloadAppliesValidFilesRejectsInvalidOnesAndKeepsUnchangedClusters()
     {
         using var folder = new TempFolder();
         await using var stays = LocalCluster.Start();
@@ -104,7 +104,7 @@ public sealed class ReloadTests
     }
 
     [Fact]
-    public async Task AClusterWhoseMembersChangeIsPolledAnewAndItsNeighbourIsNot()
+    public async Task ReloadReplacesChangedMembersWithoutResettingOtherClusters()
     {
         using var folder = new TempFolder();
         await using var stays = LocalCluster.Start();
@@ -135,7 +135,7 @@ public sealed class ReloadTests
     }
 
     [Fact]
-    public async Task ManyReloadsAtOnceEndWithWhatTheFileSaysLast()
+    public async Task RapidReloadsEndWithTheLatestConfiguration()
     {
         using var folder = new TempFolder();
         await using var first = LocalCluster.Start();
@@ -164,7 +164,7 @@ public sealed class ReloadTests
     }
 
     [Fact]
-    public async Task AClusterThatGoesDuringItsIncidentIsOnThePageUntilItIsBack()
+    public async Task ClusterRemovedDuringAnIncidentIsReportedAsUnwatchedUntilAddedAgain()
     {
         const string unwatched = "clustermgr_exporter_cluster_unwatched_timestamp_seconds";
         using var folder = new TempFolder();

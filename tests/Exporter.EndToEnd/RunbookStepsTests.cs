@@ -31,7 +31,7 @@ public sealed partial class RunbookStepsTests
 
     [Theory]
     [MemberData(nameof(Commands))]
-    public async Task EveryCommandDoesWhatItIsThereFor(string command)
+    public async Task RunbookCommandRunsAgainstASimulatedCluster(string command)
     {
         await using var cluster = LocalCluster.Start(
             new SimulatorOptions

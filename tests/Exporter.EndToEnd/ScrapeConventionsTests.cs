@@ -9,7 +9,7 @@ public sealed class ScrapeConventionsTests(Chromium chromium)
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task PrometheusScrapesThroughTlsWithAPassword()
+    public async Task PrometheusScrapesOverTlsOnlyWithTheCorrectPassword()
     {
         await using var cluster = WatchedClusters.Cluster();
         using var folder = new TempFolder();
@@ -69,7 +69,7 @@ public sealed class ScrapeConventionsTests(Chromium chromium)
 
     /// <summary>Sends wrong passwords at a rate of 10,000 per minute for 15 seconds.</summary>
     [Fact]
-    public async Task AFloodOfWrongPasswordsDoesNotCostPrometheusOneScrape()
+    public async Task ScrapesSucceedDuringAFloodOfWrongPasswords()
     {
         await using var cluster = WatchedClusters.Cluster();
         using var folder = new TempFolder();
@@ -130,7 +130,7 @@ public sealed class ScrapeConventionsTests(Chromium chromium)
     }
 
     [Fact]
-    public async Task ABrowserAndCurlComeThroughTlsWithACertificateAndNotWithoutOne()
+    public async Task MutualTlsAcceptsOnlyClientsWithACertificate()
     {
         Programs.Need("curl", "curl");
         await using var cluster = WatchedClusters.Cluster();
@@ -210,7 +210,7 @@ public sealed class ScrapeConventionsTests(Chromium chromium)
     /// <summary>Each of two Prometheus servers scrapes some of the targets, and together they scrape all of
     /// them.</summary>
     [Fact]
-    public async Task TwoShareTheClustersOfOneExporterByDiscovery()
+    public async Task TwoPrometheusServersSplitTheClustersUsingHttpServiceDiscovery()
     {
         string[] names = ["prod-z0", "prod z1", "test"];
         await using var watched = await WatchedClusters.StartAsync(
@@ -260,7 +260,7 @@ public sealed class ScrapeConventionsTests(Chromium chromium)
     }
 
     [Fact]
-    public async Task SystemdPassesTheSocket()
+    public async Task ExporterServesOnTheSocketPassedBySystemd()
     {
         Programs.Need("systemd-socket-activate", "systemd");
         await using var cluster = WatchedClusters.Cluster();
@@ -312,7 +312,7 @@ public sealed class ScrapeConventionsTests(Chromium chromium)
     }
 
     [Fact]
-    public async Task WithoutASocketOfSystemdItSaysWhatIsMissing()
+    public async Task SystemdSocketFlagFailsWithAHintWhenNoSocketIsPassed()
     {
         await using var child = ProgramUnderTest.Start([
             "--clustermgr.url=http://127.0.0.1:9998",

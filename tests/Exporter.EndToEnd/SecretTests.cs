@@ -11,7 +11,7 @@ public sealed class SecretTests
     [InlineData(Right, "ok", "1", "--log.level=debug")]
     [InlineData(Wrong, "auth", "0", "--log.level=debug")]
     [InlineData(Wrong, "auth", "0", "--log.format=json")]
-    public async Task TheSecretOfAFileOpensItsClusterAndShowsNowhere(
+    public async Task ExporterAuthenticatesWithTheSecretFileAndNeverExposesTheSecret(
         string secret,
         string outcome,
         string up,
@@ -60,7 +60,7 @@ public sealed class SecretTests
     }
 
     [Fact]
-    public async Task ASecretOnTheCommandLineIsRefusedAndNotRepeated()
+    public async Task SecretOnTheCommandLineIsRejectedWithoutBeingPrinted()
     {
         foreach (
             var given in (string[][])

@@ -6,7 +6,7 @@ public sealed class ShardTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task EachClusterIsPolledByOneShardAndTheyAddUp()
+    public async Task EachClusterIsPolledByExactlyOneShard()
     {
         var clusters = Enumerable.Range(0, 6).Select(i => (Name: $"prod-z{i}", Cluster: LocalCluster.Start())).ToList();
         using var folder = new TempFolder();

@@ -7,7 +7,7 @@ public sealed class ShippedProgramTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task WhatIsTestedIsTheNativeProgramAndNoRuntimeThatCompiles()
+    public async Task BinaryUnderTestIsNativeAndLoadsNoDotnetRuntime()
     {
         NeedNative();
         await using var demo = await ExporterProcess.StartAsync(["demo"], Ct);
@@ -28,7 +28,7 @@ public sealed class ShippedProgramTests
     }
 
     [Fact]
-    public async Task ItOpensNoSocketForDiagnostics()
+    public async Task NativeBinaryOpensNoDiagnosticsSocket()
     {
         NeedNative();
         await using var demo = await ExporterProcess.StartAsync(["demo"], Ct);
@@ -42,7 +42,7 @@ public sealed class ShippedProgramTests
 
     /// <summary>Loading OpenSSL costs 4 MiB, of the 25 MiB that the exporter needs for one cluster.</summary>
     [Fact]
-    public async Task WithoutTlsAndPasswordsNoOpenSslIsLoaded()
+    public async Task OpenSslIsNotLoadedWithoutTlsOrPasswords()
     {
         NeedNative();
         await using var cluster = LocalCluster.Start();
@@ -60,7 +60,7 @@ public sealed class ShippedProgramTests
     }
 
     [Fact]
-    public async Task ItIsOneFileThatRunsAnywhere()
+    public async Task NativeBinaryIsASingleFileThatRunsFromAnyDirectory()
     {
         NeedNative();
         Assert.Equal(

@@ -7,7 +7,7 @@ public sealed class SidecarTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task TheCommandThatSimulatePrintsServesItsThreeMembers()
+    public async Task ExporterCommandPrintedBySimulatePollsAllThreeMembers()
     {
         await using var simulate = ProgramUnderTest.Start([
             "simulate",
@@ -39,7 +39,7 @@ public sealed class SidecarTests
     }
 
     [Fact]
-    public async Task SimulateSaysWhatToDoWhenAPortIsTaken()
+    public async Task SimulateFailsWithAHintWhenAPortIsInUse()
     {
         using var taken = new TcpListener(IPAddress.Loopback, 0);
         taken.Start();
@@ -58,7 +58,7 @@ public sealed class SidecarTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task ASidecarNamesItsMemberAfterTheMachineAndSaysNothingThatItCannotKnow(bool besideLeader)
+    public async Task SidecarNamesItsMemberAfterTheHostAndExportsClusterMetricsOnlyForALeader(bool besideLeader)
     {
         await using var cluster = LocalCluster.Start(new SimulatorOptions { FirstLeader = 1 });
         var member = cluster.Label(besideLeader ? 1UL : 2);
@@ -85,7 +85,7 @@ public sealed class SidecarTests
     }
 
     [Fact]
-    public async Task ThreeBesideTheirMembersWatchOneClusterByTheSameNames()
+    public async Task SidecarsDiscoverAllMembersAndUseTheSameMemberNames()
     {
         await using var cluster = await LocalCluster.StartOnHostsAsync(
             new SimulatorOptions { FirstLeader = 1, Secret = "testsecret" }
@@ -153,7 +153,7 @@ public sealed class SidecarTests
     }
 
     [Fact]
-    public async Task ASidecarTakesTheNamesThatItIsGivenByFlagsOrByEnvironment()
+    public async Task SidecarTakesClusterAndMemberNamesFromFlagsOrEnvironment()
     {
         await using var cluster = LocalCluster.Start();
         var url = $"http://{cluster.Members[0]}";
@@ -191,7 +191,7 @@ public sealed class SidecarTests
     }
 
     [Fact]
-    public async Task ThreeUrlsInOneVariableAreOneCluster()
+    public async Task CommaSeparatedUrlsInAnEnvironmentVariableFormOneCluster()
     {
         await using var cluster = LocalCluster.Start();
         await using var exporter = await ExporterProcess.StartAsync(

@@ -5,7 +5,7 @@ public sealed class SimulatorPortsTests
     private const int Processes = 60;
 
     [Fact]
-    public async Task AMemberCanBeKilledWhileAProcessIsBeingStarted()
+    public async Task SimulatedMemberCanBeKilledWhileAChildProcessIsStarting()
     {
         // Between fork and exec, a child process holds a copy of the simulator's sockets for about a millisecond.
         var starting = StartProcessesAsync();

@@ -7,7 +7,7 @@ public sealed class SiteRulesTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task ASeverityATimeAndAnAlertThatWasLeftOutAreThoseOfTheSite()
+    public async Task ExporterAlertsFollowTheSeveritiesDelaysAndOmissionsOfACustomRulesFile()
     {
         Programs.Need(AlertmanagerProcess.Program, AlertmanagerProcess.Program);
         using var receiver = new WebhookReceiver();

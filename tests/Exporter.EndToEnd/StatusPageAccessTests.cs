@@ -28,7 +28,7 @@ public sealed class StatusPageAccessTests(
 
     [Theory]
     [MemberData(nameof(Paths))]
-    public async Task AxeFindsNothingInLightAndDarkOnDesktopAndPhone(string path)
+    public async Task AxeFindsNoAccessibilityViolationsInLightAndDarkModeOnDesktopAndPhone(string path)
     {
         var axe = Path.Combine(ProgramUnderTest.Repository, "tests/web/node_modules/axe-core/axe.min.js");
         Assert.SkipUnless(
@@ -75,7 +75,7 @@ public sealed class StatusPageAccessTests(
 
     [Theory]
     [MemberData(nameof(Paths))]
-    public async Task APhoneNeverScrollsSideways(string path)
+    public async Task PagesDoNotScrollHorizontallyOnAPhone(string path)
     {
         foreach (var script in (bool[])[true, false])
         {
@@ -100,7 +100,7 @@ public sealed class StatusPageAccessTests(
     [InlineData(390)]
     [InlineData(900)]
     [InlineData(1280)]
-    public async Task TheNameOfAMemberIsNeverBroken(int width)
+    public async Task MemberNamesAreNeverWrapped(int width)
     {
         await using var opened = await OpenAsync(
             "?cluster=prod-lost",
@@ -125,7 +125,7 @@ public sealed class StatusPageAccessTests(
     }
 
     [Fact]
-    public async Task WithoutAScriptThePageTellsTheVerdictAndTheFindings()
+    public async Task StatusPageShowsHealthAndAlertsWithoutJavaScript()
     {
         await using var opened = await OpenAsync("", new() { JavaScriptEnabled = false });
         // Without JavaScript the page does not update itself. Reload it until all clusters have been polled.
@@ -162,7 +162,7 @@ public sealed class StatusPageAccessTests(
     }
 
     [Fact]
-    public async Task WhatIsNotKnownIsADashAndIsSaidAsNotKnown()
+    public async Task UnknownValueIsShownAsADashWithScreenReaderText()
     {
         await using var opened = await OpenAsync("?cluster=prod-lost");
 
@@ -173,7 +173,7 @@ public sealed class StatusPageAccessTests(
     }
 
     [Fact]
-    public async Task APhoneShowsWhatIsWrongFirstAndNoDashes()
+    public async Task PhoneLayoutShowsTheIncidentFirstAndHidesUnknownValues()
     {
         await using var opened = await OpenAsync(
             "?cluster=prod-lost",
@@ -193,7 +193,7 @@ public sealed class StatusPageAccessTests(
     }
 
     [Fact]
-    public async Task AClusterIsCopiedAsTextForATicketAndACommandForAShell()
+    public async Task CopyButtonsCopyTheClusterSummaryAndRunbookCommands()
     {
         await using var opened = await OpenAsync(
             "?cluster=prod-disk",
@@ -226,7 +226,7 @@ public sealed class StatusPageAccessTests(
 
     /// <summary>Browsers offer no clipboard API to a page that is loaded from another host over plain HTTP.</summary>
     [Fact]
-    public async Task WhereABrowserGivesAPageNoClipboardItIsCopiedByItsOldWay()
+    public async Task CopyButtonWorksWithoutTheClipboardApi()
     {
         await using var opened = await OpenAsync("?cluster=prod-disk");
         await opened.Page.EvaluateAsync(
@@ -248,7 +248,7 @@ public sealed class StatusPageAccessTests(
     }
 
     [Fact]
-    public async Task PageAndAssetsStayBelow150KilobytesAndComeFromOnePlace()
+    public async Task PageAndAssetsStayBelow150KilobytesAndComeFromOneOrigin()
     {
         await using var opened = await chromium.OpenAsync(three.Root);
         var bodies = new List<Task<byte[]>>();

@@ -9,7 +9,7 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task WhoTypesKeepsTheFieldWhileTheListFollows()
+    public async Task SearchFieldKeepsFocusWhileTheListIsFiltered()
     {
         await using var opened = await chromium.OpenAsync(thousand.Root);
         await opened.GoAsync("");
@@ -27,7 +27,7 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
     }
 
     [Fact]
-    public async Task WhoTypesKeepsTheFieldWhileANoticeComesAndGoes()
+    public async Task SearchFieldKeepsFocusWhileANoticeAppearsAndDisappears()
     {
         await using var opened = await chromium.OpenAsync(thousand.Root);
         await opened.GoAsync("?q=prod");
@@ -59,7 +59,7 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
     }
 
     [Fact]
-    public async Task TheKeyboardAloneFindsOpensAndLeavesACluster()
+    public async Task ClusterCanBeFoundOpenedAndLeftWithTheKeyboardAlone()
     {
         await using var opened = await chromium.OpenAsync(thousand.Root);
         await opened.GoAsync("");
@@ -99,7 +99,7 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
     }
 
     [Fact]
-    public async Task AnAddressWithASearchOpensTheFilteredListWorstFirst()
+    public async Task UrlWithSearchParametersOpensTheFilteredListSortedWorstFirst()
     {
         await using var opened = await chromium.OpenAsync(thousand.Root);
         await opened.GoAsync("?q=prod&findings=1");
@@ -130,7 +130,7 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
     }
 
     [Fact]
-    public async Task ALongListHasPages()
+    public async Task LongClusterListIsPaginated()
     {
         await using var opened = await chromium.OpenAsync(thousand.Root);
         await opened.GoAsync("");
@@ -149,7 +149,7 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
     }
 
     [Fact]
-    public async Task TheKeyboardSortsByAColumnAndTheAddressKeepsIt()
+    public async Task ListIsSortableByKeyboardAndTheUrlKeepsTheSortOrder()
     {
         await using var opened = await chromium.OpenAsync(thousand.Root);
         await opened.GoAsync("?q=prod");
@@ -187,7 +187,7 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
     }
 
     [Fact]
-    public async Task TheLinkToTheListEndsASearchThoughTheListIsShown()
+    public async Task ClustersLinkClearsTheSearch()
     {
         await using var opened = await chromium.OpenAsync(thousand.Root);
         await opened.GoAsync("?q=prod-disk");
@@ -204,7 +204,7 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
     /// <summary>The URL changes as soon as a cluster is clicked. Typing in the search field must not overwrite that
     /// URL.</summary>
     [Fact]
-    public async Task WhoTypesWhileAClusterIsWaitedForLosesNothing()
+    public async Task TypingInTheSearchFieldDoesNotCancelNavigationToACluster()
     {
         await using var opened = await chromium.OpenAsync(thousand.Root);
         await opened.GoAsync("?q=prod");

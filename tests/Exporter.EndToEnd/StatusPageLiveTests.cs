@@ -22,7 +22,7 @@ public sealed class StatusPageLiveTests(Chromium chromium, ITestOutputHelper out
         """;
 
     [Fact]
-    public async Task ALostLeaderIsSaidWithinTwoPollsWithoutAReload()
+    public async Task PageShowsADeadLeaderWithinTwoPollsWithoutReloading()
     {
         var cluster = WatchedClusters.Cluster();
         await using var watched = await WatchedClusters.StartAsync([("prod", cluster)], Ct);
@@ -58,7 +58,7 @@ public sealed class StatusPageLiveTests(Chromium chromium, ITestOutputHelper out
     }
 
     [Fact]
-    public async Task AnExporterThatIsGoneIsSaidWithTheAgeOfWhatIsShownAndItsReturnToo()
+    public async Task PageIsMarkedStaleWhileTheExporterIsDownAndRecoversAfterwards()
     {
         await using var cluster = WatchedClusters.Cluster();
         var exporter = await ExporterProcess.StartAsync(
@@ -119,7 +119,7 @@ public sealed class StatusPageLiveTests(Chromium chromium, ITestOutputHelper out
     }
 
     [Fact]
-    public async Task APageThatNobodySeesAsksNothingAndAsksAtOnceWhenItIsSeenAgain()
+    public async Task HiddenTabPausesUpdatesAndResumesWhenShown()
     {
         var cluster = WatchedClusters.Cluster();
         await using var watched = await WatchedClusters.StartAsync([("prod", cluster)], Ct, interval: "500ms");
@@ -144,7 +144,7 @@ public sealed class StatusPageLiveTests(Chromium chromium, ITestOutputHelper out
 
     /// <summary>A browser drops a click if its target moves between press and release.</summary>
     [Fact]
-    public async Task NothingMovesWhileThePointerIsPressed()
+    public async Task PageDoesNotUpdateWhileThePointerIsPressed()
     {
         var cluster = WatchedClusters.Cluster();
         await using var watched = await WatchedClusters.StartAsync([("prod", cluster)], Ct, interval: "200ms");
@@ -180,7 +180,7 @@ public sealed class StatusPageLiveTests(Chromium chromium, ITestOutputHelper out
 
     /// <summary>A hidden tab updates only its title and icon, once a minute.</summary>
     [Fact]
-    public async Task ATabThatNobodyLooksAtStillSaysHowItIs()
+    public async Task HiddenTabStillUpdatesItsTitleAndIcon()
     {
         var cluster = WatchedClusters.Cluster();
         await using var watched = await WatchedClusters.StartAsync([("prod", cluster)], Ct);
@@ -211,7 +211,7 @@ public sealed class StatusPageLiveTests(Chromium chromium, ITestOutputHelper out
     }
 
     [Fact]
-    public async Task WhatHasNotChangedIsNotSentAgain()
+    public async Task UnchangedPageIsAnsweredWith304NotModified()
     {
         var cluster = WatchedClusters.Cluster();
         await using var watched = await WatchedClusters.StartAsync(

@@ -27,7 +27,7 @@ public sealed class StatusPagePictureTests(Chromium chromium)
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task ThePicturesAreMadeOfTheDemoAndAreSmall()
+    public async Task DemoScreenshotsHaveTheExpectedDimensionsAndFileSize()
     {
         Programs.Need("chromium", "chromium");
         using var thrownAway = new TempFolder();

@@ -10,7 +10,7 @@ public sealed class StatusPageTextTests(Chromium chromium)
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task AClusterAndAnIdcThatAreCalledMarkupAreShownAsTheyAreCalled()
+    public async Task ClusterAndIdcNamesContainingHtmlAreShownAsText()
     {
         const string Name = "<img src=x onerror=alert(1)>\"'&",
             Idc = "<b onclick=alert(2)>\"\n";
@@ -41,7 +41,7 @@ public sealed class StatusPageTextTests(Chromium chromium)
     [Theory]
     [InlineData(200, "Something else answers than the exporter.")]
     [InlineData(502, "The exporter answers with 502.")]
-    public async Task APageOfSomethingElseIsToldAndNotShown(int status, string told)
+    public async Task ResponseThatIsNotFromTheExporterIsReportedAndNotRendered(int status, string told)
     {
         var cluster = WatchedClusters.Cluster();
         await using var watched = await WatchedClusters.StartAsync([("prod", cluster)], Ct);

@@ -13,11 +13,11 @@ public sealed class StatusTests
     [InlineData("--cluster=")]
     [InlineData("--config.file=/none")]
     [InlineData("prod")]
-    public async Task ForNagiosAMistakeIsNoFinding(string mistake) =>
+    public async Task UsageErrorExitsWith3WhenNagiosExitCodesAreSelected(string mistake) =>
         Assert.Equal(3, (await ExporterProcess.RunAsync(["status", "--exit-codes=nagios", mistake], Ct)).Exit);
 
     [Fact]
-    public async Task GivenAFollowerItFindsTheLeaderAndSaysWhomItCannotKnow()
+    public async Task StatusFindsTheLeaderFromAFollowerAndListsMembersItDidNotPoll()
     {
         await using var cluster = Started();
 
@@ -45,7 +45,7 @@ public sealed class StatusTests
     [InlineData(Secret, 0, "json")]
     [InlineData("s3cr3t-of-another-one", 2, "table")]
     [InlineData("s3cr3t-of-another-one", 2, "json")]
-    public async Task TheSecretOpensItsClusterAndShowsNowhere(string secret, int expected, string format)
+    public async Task StatusAuthenticatesWithTheSecretAndNeverPrintsIt(string secret, int expected, string format)
     {
         await using var cluster = Started(Secret);
         await using var watch = ProgramUnderTest.Start(
@@ -73,7 +73,7 @@ public sealed class StatusTests
     }
 
     [Fact]
-    public async Task WhoStopsItIsToldThatNothingIsKnown()
+    public async Task StatusExitsWith2WhenInterruptedBeforeAllMembersRespond()
     {
         using var hangs = new TcpListener(IPAddress.Loopback, 0);
         hangs.Start();
@@ -92,7 +92,7 @@ public sealed class StatusTests
 
     /// <summary>A Nagios check may take ten seconds, which is too short for two timeouts in a row.</summary>
     [Fact]
-    public async Task TheMembersAreAskedWhileTheExporterHangs()
+    public async Task StatusPollsMembersWithoutWaitingForAHungExporter()
     {
         using var exporter = new TcpListener(IPAddress.Loopback, 0);
         using var member = new TcpListener(IPAddress.Loopback, 0);

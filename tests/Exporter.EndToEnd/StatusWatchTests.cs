@@ -6,7 +6,7 @@ public sealed partial class StatusWatchTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task OnATerminalItHasColoursAndFitsUnlessToldOtherwise()
+    public async Task StatusFitsTheTerminalWidthAndUsesColorUnlessDisabled()
     {
         Programs.Need("script", "bsdutils");
         await using var cluster = Started();
@@ -48,7 +48,7 @@ public sealed partial class StatusWatchTests
     }
 
     [Fact]
-    public async Task AWatchInAPipeShowsOneStateAfterTheOtherAndEndsWithTheLast()
+    public async Task WatchInAPipeAppendsEachStateAndExitsWithTheCodeOfTheLast()
     {
         await using var cluster = Started();
         await using var watch = ProgramUnderTest.Start([
@@ -71,7 +71,7 @@ public sealed partial class StatusWatchTests
     }
 
     [Fact]
-    public async Task AWatchOnATerminalDrawsInPlaceAndNoLongerThanItIs()
+    public async Task WatchOnATerminalRedrawsInPlaceWithinTheTerminalHeight()
     {
         Programs.Need("script", "bsdutils");
         await using var cluster = Started();
@@ -91,7 +91,7 @@ public sealed partial class StatusWatchTests
     }
 
     [Fact]
-    public async Task AsJsonAWatchIsALineForEachState()
+    public async Task WatchWithJsonOutputPrintsOneLinePerUpdate()
     {
         await using var cluster = Started();
         await using var watch = ProgramUnderTest.Start([

@@ -6,7 +6,7 @@ public sealed class SystemdTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task ItSaysWhenItServesLivesReloadsAndStops()
+    public async Task ExporterSendsReadyWatchdogReloadingAndStoppingNotificationsToSystemd()
     {
         using var folder = new TempFolder();
         using var manager = new Socket(AddressFamily.Unix, SocketType.Dgram, ProtocolType.Unspecified);
@@ -45,7 +45,7 @@ public sealed class SystemdTests
     /// <summary>The exporter keeps running if the notify socket is missing and the watchdog is meant for another
     /// process.</summary>
     [Fact]
-    public async Task AManagerThatIsNotThereIsNoFault()
+    public async Task ExporterKeepsRunningWhenTheSystemdNotifySocketIsMissing()
     {
         await using var exporter = await ExporterProcess.StartAsync(
             ["--clustermgr.url=http://127.0.0.1:1"],

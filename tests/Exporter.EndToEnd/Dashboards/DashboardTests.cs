@@ -34,7 +34,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
 
     [Theory]
     [MemberData(nameof(Panels))]
-    public async Task APanelShowsWhatItIsThereToShow(string dashboard, string panel)
+    public async Task PanelQueriesReturnTheExpectedValues(string dashboard, string panel)
     {
         Programs.Need("prometheus", "prometheus");
         var facts = FactsOf(dashboard).Where(fact => fact.Panel == panel).ToList();
@@ -55,7 +55,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
 
     [Theory]
     [MemberData(nameof(Shipped))]
-    public void EverythingThatIsSaidOfADashboardIsSaidOfAPanelThatItHas(string dashboard)
+    public void EveryExpectedValueRefersToAnExistingPanelQuery(string dashboard)
     {
         Assert.SkipUnless(Programs.Exist("prometheus"), "prometheus is missing; tests/release.sh installs it");
 
@@ -68,7 +68,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
 
     [Theory]
     [MemberData(nameof(Shipped))]
-    public async Task EveryQueryCanBeAskedOfEveryCluster(string name)
+    public async Task EveryDashboardQueryRunsWithoutErrorForEveryCluster(string name)
     {
         Programs.Need("prometheus", "prometheus");
 
@@ -83,7 +83,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
 
     [Theory]
     [MemberData(nameof(Shipped))]
-    public async Task EveryVariableOffersWhatCanBeChosen(string name)
+    public async Task EveryDashboardVariableListsTheExpectedValues(string name)
     {
         Programs.Need("prometheus", "prometheus");
         var dashboard = Dashboards[name];
@@ -125,7 +125,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
     [InlineData("fleet", "Clusters", "F", "cluster", DashboardClusters.Healthy, DashboardClusters.Blind)]
     [InlineData("cluster", "Disks by IDC", "A", "idc", "z1")]
     [InlineData("cluster", "Term", "A", "member")]
-    public async Task WhatIsChosenIsShownAndNothingElse(
+    public async Task PanelShowsOnlyTheSelectedVariableValues(
         string name,
         string panel,
         string refId,
@@ -162,7 +162,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
     }
 
     [Fact]
-    public async Task AlertsAndChangesOfLeaderAreAnnotated()
+    public async Task DashboardsAnnotateAlertsAndLeaderChanges()
     {
         Programs.Need("prometheus", "prometheus");
         foreach (
@@ -213,7 +213,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
     }
 
     [Fact]
-    public async Task ARenamedMetricOrLabelIsMissed()
+    public async Task PanelCheckFailsWhenAMetricOrLabelIsRenamed()
     {
         Programs.Need("prometheus", "prometheus");
         var leader = Dashboards["cluster"].Queries.Single(query => query.Panel == "Leader");
