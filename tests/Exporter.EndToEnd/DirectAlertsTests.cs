@@ -82,7 +82,7 @@ public sealed class DirectAlertsTests
             await DirectPages.EndAsync(receiver, "no-quorum", exporter);
             Assert.Equal(2, receiver.Of(AlertChain.Pages, "no-quorum").Count);
             Assert.Empty(receiver.Of(AlertChain.Pages, "well"));
-            Assert.Contains(receiver.All, one => one.Receiver == AlertChain.Watchdog);
+            Assert.Contains(receiver.All, notification => notification.Receiver == AlertChain.Watchdog);
         }
         finally
         {

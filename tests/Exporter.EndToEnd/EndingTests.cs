@@ -81,7 +81,10 @@ public sealed class EndingTests
             ExpositionParser.Parse(body, MetricsFormat.Text004).All("clustermgr_exporter_clusters").Single().Value
         );
         // On a busy machine, shutdown may hit its five-second limit, and the exit code is then 143.
-        Assert.True(await exporter.Child.EndAsync(EndDeadline, Ct) is 0 or EndedByItsBound, exporter.Child.ToString());
+        Assert.True(
+            await exporter.Child.EndAsync(EndDeadline, Ct) is 0 or ShutdownTimeoutExitCode,
+            exporter.Child.ToString()
+        );
     }
 
     [Fact]
@@ -95,7 +98,10 @@ public sealed class EndingTests
 
         // The exit code is 0 after the three-second drain, or 143 if a busy machine hits the five-second shutdown
         // limit.
-        Assert.True(await exporter.Child.EndAsync(EndDeadline, Ct) is 0 or EndedByItsBound, exporter.Child.ToString());
+        Assert.True(
+            await exporter.Child.EndAsync(EndDeadline, Ct) is 0 or ShutdownTimeoutExitCode,
+            exporter.Child.ToString()
+        );
     }
 
     [Fact]
@@ -164,7 +170,7 @@ public sealed class EndingTests
         }
     }
 
-    private const int EndedByItsBound = 128 + 15;
+    private const int ShutdownTimeoutExitCode = 128 + 15;
 
     private const int ManyClusters = 1950;
 

@@ -17,10 +17,10 @@ public sealed class EssentialPagingTests
         await using var chain = await AlertChain.StartAsync(
             [exporter.Metrics],
             Ct,
-            ShippedAlerts.ImpatientRules(),
-            ShippedAlerts.Impatient
+            ShippedAlerts.RulesWithShortDelays(),
+            ShippedAlerts.ShortenRouteDelays
         );
-        await chain.SeesHealthAsync(1, Ct);
+        await chain.WaitUntilHealthyAsync(1, Ct);
 
         clusters["prod"].Simulated.Kill(2);
         clusters["prod"].Simulated.Kill(3);

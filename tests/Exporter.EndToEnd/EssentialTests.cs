@@ -42,7 +42,7 @@ public sealed class EssentialTests(Chromium chromium)
         await Assertions
             .Expect(opened.Page.Locator("main"))
             .ToContainTextAsync("MemberAuthRefused", new() { Timeout = (float)AlertChain.Patience.TotalMilliseconds });
-        opened.AssertQuiet();
+        opened.AssertNoBrowserErrors();
     }
 
     /// <summary>Sample arguments and expected output for each command. FILE stands for a configuration file with one

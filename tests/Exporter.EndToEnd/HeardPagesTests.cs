@@ -9,12 +9,14 @@ public sealed class HeardPagesTests
     [InlineData("New; -New; New", "New; -New; New")] // a premature resolution is kept
     [InlineData("New; New Other", "New; New Other")] // a second page is kept
     [InlineData("-Old", "")]
-    public void NotificationFilterDropsDuplicatesAndAlertsResolvedBeforeTheIncident(string notifications, string heard) =>
-        Assert.Equal(heard, Write(HeardPages.Select(Read(notifications))));
+    public void NotificationFilterDropsDuplicatesAndAlertsResolvedBeforeTheIncident(
+        string notifications,
+        string heard
+    ) => Assert.Equal(heard, Write(HeardPages.Select(Read(notifications))));
 
     private static IEnumerable<Notification> Read(string text) =>
         text.Split("; ")
-            .Select(one => one.Split(' ').Select(ReadAlert).ToImmutableArray())
+            .Select(notification => notification.Split(' ').Select(ReadAlert).ToImmutableArray())
             .Select(alerts => new Notification(
                 default,
                 "pages",
@@ -35,8 +37,8 @@ public sealed class HeardPagesTests
     private static string Write(IEnumerable<Notification> heard) =>
         string.Join(
             "; ",
-            heard.Select(one =>
-                string.Join(' ', one.Alerts.Select(alert => $"{(alert.Firing ? "" : "-")}{alert.Name}"))
+            heard.Select(notification =>
+                string.Join(' ', notification.Alerts.Select(alert => $"{(alert.Firing ? "" : "-")}{alert.Name}"))
             )
         );
 }

@@ -14,7 +14,7 @@ public sealed class LiveAlertsTests(LiveIncidents incidents) : IClassFixture<Liv
 
         var incident = await incidents.QuorumLost.WaitAsync(Ct);
 
-        incidents.PagedOnceFor(incident, "QuorumLost");
+        incidents.AssertPagedOnceFor(incident, "QuorumLost");
         // The resolved notification must list only the alert that was notified as firing.
         Assert.Equal(["QuorumLost"], incident.Resolved.Alerts.Select(alert => alert.Name));
         Assert.EndsWith(
@@ -45,7 +45,7 @@ public sealed class LiveAlertsTests(LiveIncidents incidents) : IClassFixture<Liv
 
         var incident = await incidents.NoLeader.WaitAsync(Ct);
 
-        incidents.PagedOnceFor(incident, "NoLeader");
+        incidents.AssertPagedOnceFor(incident, "NoLeader");
     }
 
     [Fact]
@@ -56,7 +56,7 @@ public sealed class LiveAlertsTests(LiveIncidents incidents) : IClassFixture<Liv
         var incident = await incidents.Blind.WaitAsync(Ct);
 
         // Either alert may fire first, depending on when the canary last ran.
-        incidents.PagedOnceFor(incident, "ClientsCannotWrite", "ClusterBlind");
+        incidents.AssertPagedOnceFor(incident, "ClientsCannotWrite", "ClusterBlind");
     }
 
     [Fact]
@@ -67,7 +67,7 @@ public sealed class LiveAlertsTests(LiveIncidents incidents) : IClassFixture<Liv
 
         Console.WriteLine(
             $"{LiveIncidents.Failover}: a failover; Prometheus: "
-                + $"{await incidents.Chain.CourseAsync(LiveIncidents.Failover, incidents.Fault, Ct)}"
+                + $"{await incidents.Chain.GetTimelineAsync(LiveIncidents.Failover, incidents.Fault, Ct)}"
         );
         Assert.NotEqual(
             incidents.Killed,
@@ -87,7 +87,7 @@ public sealed class LiveAlertsTests(LiveIncidents incidents) : IClassFixture<Liv
 
         Assert.DoesNotContain(
             incidents.Chain.Receiver.All,
-            one => one.Alerts.Any(alert => alert.Labels["cluster"] == LiveIncidents.Healthy)
+            notification => notification.Alerts.Any(alert => alert.Labels["cluster"] == LiveIncidents.Healthy)
         );
         Assert.Empty(
             await incidents.Chain.Prometheus.QueryAsync(
@@ -103,19 +103,21 @@ public sealed class LiveAlertsTests(LiveIncidents incidents) : IClassFixture<Liv
         AlertChain.Need();
         await incidents.AllEndedAsync().WaitAsync(Ct);
 
-        var heard = incidents.Chain.Receiver.All.Where(one => one.Receiver == AlertChain.Watchdog).ToList();
+        var heard = incidents
+            .Chain.Receiver.All.Where(notification => notification.Receiver == AlertChain.Watchdog)
+            .ToList();
         Console.WriteLine(
             string.Create(
                 CultureInfo.InvariantCulture,
                 $"the watchdog was heard at "
-                    + $"{string.Join(", ", heard.Select(one => $"{(one.At - incidents.Fault).TotalSeconds:0}"))} s"
+                    + $"{string.Join(", ", heard.Select(ping => $"{(ping.At - incidents.Fault).TotalSeconds:0}"))} s"
             )
         );
         Assert.True(heard.Count > 1);
-        Assert.All(heard, one => Assert.Equal(["Watchdog"], one.FiringAlerts));
+        Assert.All(heard, notification => Assert.Equal(["Watchdog"], notification.FiringAlerts));
         Assert.DoesNotContain(
             incidents.Chain.Receiver.All,
-            one => one.Receiver != AlertChain.Watchdog && one.Has("Watchdog")
+            notification => notification.Receiver != AlertChain.Watchdog && notification.Has("Watchdog")
         );
     }
 

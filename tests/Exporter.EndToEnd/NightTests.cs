@@ -134,8 +134,8 @@ public sealed class NightTests
 
         var faults = await Task.WhenAll(
             Incidents
-                .Where(one => one.Name.Contains(only, StringComparison.Ordinal))
-                .Select(one => StartAndPlayAsync(one, starting))
+                .Where(incident => incident.Name.Contains(only, StringComparison.Ordinal))
+                .Select(incident => StartAndPlayAsync(incident, starting))
         );
 
         Assert.True(faults.All(some => some.IsEmpty), string.Join('\n', faults.SelectMany(some => some)));
@@ -149,10 +149,10 @@ public sealed class NightTests
             new() { SchedulersRun = true, RefreshInterval = TimeSpan.FromSeconds(10) }
         );
         await using var central = await StartAsync(NightWatch.StartCentralAsync);
-        await using var beside = await StartAsync(NightWatch.StartBesideAsync);
+        await using var beside = await StartAsync(NightWatch.StartSidecarsAsync);
         await using var direct = await StartAsync(NightWatch.StartDirectAsync);
         ImmutableArray<NightWatch> watches = [central, beside, direct];
-        await Task.WhenAll(watches.Select(watch => watch.SeesHealthAsync(Ct)));
+        await Task.WhenAll(watches.Select(watch => watch.WaitUntilHealthyAsync(Ct)));
         var faults = await PlayAsync(incident, cluster.Simulated, watches);
         await RuleHealth.AssertAsync(central.Chain!, Ct);
         await RuleHealth.AssertAsync(beside.Chain!, Ct);
@@ -180,8 +180,8 @@ public sealed class NightTests
     )
     {
         var began = TimeProvider.System.GetUtcNow();
-        Tell($"{incident.Name} …");
-        var mend = incident.Begin(cluster);
+        PrintProgress($"{incident.Name} …");
+        var fix = incident.Begin(cluster);
         var nights = watches.Select(watch => new Night(watch, incident, began, watch.Pages.Count)).ToList();
         await Task.WhenAll(nights.Select(night => night.AwaitPageAsync()));
         var watched = incident.Restarted == RestartedProgram.Prometheus ? AfterRestart : AfterOtherRestart;
@@ -192,14 +192,14 @@ public sealed class NightTests
             await Task.Delay(rest, Ct);
         }
         await Task.WhenAll(nights.Select(night => night.ReadLastSummaryAsync()));
-        var mended = TimeProvider.System.GetUtcNow();
-        mend();
-        await Task.WhenAll(nights.Select(night => night.AwaitEndAsync(mended)));
-        nights.ForEach(night => Tell($"{incident.Name}, {night.Describe(mended)}"));
+        var fixedAt = TimeProvider.System.GetUtcNow();
+        fix();
+        await Task.WhenAll(nights.Select(night => night.AwaitEndAsync(fixedAt)));
+        nights.ForEach(night => PrintProgress($"{incident.Name}, {night.Describe(fixedAt)}"));
         return
         [
             .. nights
-                .SelectMany(night => night.FindFaults(mended).Concat(night.Compare(nights[0])))
+                .SelectMany(night => night.FindFaults(fixedAt).Concat(night.Compare(nights[0])))
                 .Select(fault => $"{incident.Name}, {fault}"),
         ];
     }
@@ -211,11 +211,11 @@ public sealed class NightTests
         private Notification? _end;
         private string _lastSummary = "";
 
-        private List<Notification> Heard => HeardPages.Select(watch.Pages.Skip(before));
+        private List<Notification> Received => HeardPages.Select(watch.Pages.Skip(before));
 
         public async Task AwaitPageAsync()
         {
-            _page = await WaitAsync(() => Heard.FirstOrDefault(one => one.Firing), incident.Limit);
+            _page = await WaitAsync(() => Received.FirstOrDefault(notification => notification.Firing), incident.Limit);
             await watch.RestartAsync(incident.Restarted, Ct);
         }
 
@@ -228,33 +228,41 @@ public sealed class NightTests
                     '\n',
                     alerts.Select(alert => alert["summary"]).Order(StringComparer.Ordinal)
                 );
-                Tell($"{watch}: first \"{_page?.Alerts[0].Annotations["summary"]}\", last \"{_lastSummary}\"");
+                PrintProgress($"{watch}: first \"{_page?.Alerts[0].Annotations["summary"]}\", last \"{_lastSummary}\"");
             }
         }
 
-        public async Task AwaitEndAsync(DateTimeOffset mended)
+        public async Task AwaitEndAsync(DateTimeOffset fixedAt)
         {
             _end = await WaitAsync(
-                () => Heard.LastOrDefault() is { Firing: false } last && last.At > mended ? last : null,
+                () => Received.LastOrDefault() is { Firing: false } last && last.At > fixedAt ? last : null,
                 _page is null ? AfterEnd : UntilOver
             );
-            await watch.SeesHealthAsync(Ct);
+            await watch.WaitUntilHealthyAsync(Ct);
         }
 
-        public IEnumerable<string> FindFaults(DateTimeOffset mended)
+        public IEnumerable<string> FindFaults(DateTimeOffset fixedAt)
         {
-            var heard = Heard;
+            var heard = Received;
             string[] faults =
             [
                 .. incident.Page is not null && _page is null ? new[] { $"no page within {incident.Limit}" } : [],
                 .. _page is not null && _end is null ? new[] { "its end was never told" } : [],
                 .. heard
-                    .Where(one => one.Firing && !one.FiringAlerts.SequenceEqual([incident.Page ?? ""]))
-                    .Select(one => $"a false page: {one}"),
-                .. heard.Where(one => one.Firing).Skip(1).Select(one => $"paged again: {one}"),
+                    .Where(notification =>
+                        notification.Firing && !notification.FiringAlerts.SequenceEqual([incident.Page ?? ""])
+                    )
+                    .Select(notification => $"a false page: {notification}"),
                 .. heard
-                    .Where(one => one.At < mended + incident.KeepsFiring && one.Alerts.Any(alert => !alert.Firing))
-                    .Select(one => $"said to be over too early: {one}"),
+                    .Where(notification => notification.Firing)
+                    .Skip(1)
+                    .Select(notification => $"paged again: {notification}"),
+                .. heard
+                    .Where(notification =>
+                        notification.At < fixedAt + incident.KeepsFiring
+                        && notification.Alerts.Any(alert => !alert.Firing)
+                    )
+                    .Select(notification => $"said to be over too early: {notification}"),
             ];
             return faults.Select(fault => $"{watch}: {fault}");
         }
@@ -273,7 +281,7 @@ public sealed class NightTests
                 yield return $"{watch}: fired at {fired:T}, {other}: at {otherFired:T}";
             }
             // Compare by prefix: the setup that fired later may have appended more evidence to the description.
-            var (words, others) = (GetWords(_page), GetWords(other._page));
+            var (words, others) = (GetPageText(_page), GetPageText(other._page));
             if (
                 !words.StartsWith(others, StringComparison.Ordinal)
                 && !others.StartsWith(words, StringComparison.Ordinal)
@@ -287,12 +295,12 @@ public sealed class NightTests
             }
         }
 
-        public string Describe(DateTimeOffset mended) =>
+        public string Describe(DateTimeOffset fixedAt) =>
             string.Create(
                 CultureInfo.InvariantCulture,
                 $"{watch}: {(_page is null ? "no page" : $"{string.Join(", ", _page.FiringAlerts)} after {(_page.At - began).TotalSeconds:0} s (fired after {(GetFiredAt(_page) - began).TotalSeconds:0} s)")}, "
                     + $"{incident.Restarted} restarted, "
-                    + $"{(_end is null ? "no end" : $"end {(_end.At - mended).TotalSeconds:0} s after it was fixed")}"
+                    + $"{(_end is null ? "no end" : $"end {(_end.At - fixedAt).TotalSeconds:0} s after it was fixed")}"
             );
 
         public override string ToString() => $"{watch}";
@@ -303,7 +311,7 @@ public sealed class NightTests
         /// <summary>The text of a page, for comparison between setups. "Writes at risk" is treated as "No client can
         /// write", because writes may start to fail between the two pages. The final summaries are read at the same
         /// time, and must match exactly.</summary>
-        private static string GetWords(Notification page) =>
+        private static string GetPageText(Notification page) =>
             string.Join(
                     '\n',
                     page.Alerts.Where(alert => alert.Firing)
@@ -331,7 +339,7 @@ public sealed class NightTests
     }
 
     /// <summary>Prints a progress message immediately; normal test output appears only when the test ends.</summary>
-    private static void Tell(string text) => TestContext.Current.SendDiagnosticMessage(text);
+    private static void PrintProgress(string text) => TestContext.Current.SendDiagnosticMessage(text);
 
     /// <param name="Begin">Injects the fault, and returns the action that fixes it.</param>
     /// <param name="Page">The only alert that may page; null if no alert may page.</param>

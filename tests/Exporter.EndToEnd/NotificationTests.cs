@@ -92,10 +92,11 @@ public sealed class NotificationTests
                 _ =>
                     Task.FromResult(
                         _posted
-                            .Where(one => one.Path.StartsWith($"/{host}", StringComparison.Ordinal))
-                            .Select(one => fields.Select(field => Read(one.Body, field)).ToList())
-                            .FirstOrDefault(one =>
-                                one[^1].Contains(isResolved ? "Resolved after" : "50 alerts", StringComparison.Ordinal)
+                            .Where(post => post.Path.StartsWith($"/{host}", StringComparison.Ordinal))
+                            .Select(post => fields.Select(field => Read(post.Body, field)).ToList())
+                            .FirstOrDefault(values =>
+                                values[^1]
+                                    .Contains(isResolved ? "Resolved after" : "50 alerts", StringComparison.Ordinal)
                             )
                     ),
                 () => string.Join('\n', _posted),

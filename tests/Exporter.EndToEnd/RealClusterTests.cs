@@ -45,8 +45,8 @@ public sealed class RealClusterTests
                 """
             );
             await using var exporter = await ExporterProcess.StartAsync([$"--config.file={file}"], Ct);
-            await HasAsync(exporter, "clustermgr_task_enabled{cluster=\"real\",task=\"disk_repair\"} 1");
-            await HasAsync(
+            await WaitForMetricAsync(exporter, "clustermgr_task_enabled{cluster=\"real\",task=\"disk_repair\"} 1");
+            await WaitForMetricAsync(
                 exporter,
                 "clustermgr_volumes_tolerance{cluster=\"real\",code_mode=\"EC3P3\",of=\"data\",left=\"3\"} 5"
             );
@@ -54,8 +54,13 @@ public sealed class RealClusterTests
             // Observe a complete repair. Use the fullest disk, so that there are volume units to repair.
             var disks = await FullestAsync();
             await cluster.TypeAsync($"broken {disks[0]}", Ct);
-            await SeenAsync(exporter, disks[0], disk => (int)disk["total"]! > 0);
-            await HasAsync(exporter, "clustermgr_disk_info{", $"disk_id=\"{disks[0]}\"", "state=\"repaired\"");
+            await WaitForDiskAsync(exporter, disks[0], disk => (int)disk["total"]! > 0);
+            await WaitForMetricAsync(
+                exporter,
+                "clustermgr_disk_info{",
+                $"disk_id=\"{disks[0]}\"",
+                "state=\"repaired\""
+            );
             await UntilAsync(
                 "its end is told",
                 async () =>
@@ -68,15 +73,20 @@ public sealed class RealClusterTests
             // Disable repair halfway. Running jobs finish and prepared jobs wait; in both cases the API must name the
             // disk_repair switch as the reason.
             await cluster.TypeAsync($"broken {disks[1]}", Ct);
-            await SeenAsync(exporter, disks[1], disk => (int)disk["total"]! > 0);
+            await WaitForDiskAsync(exporter, disks[1], disk => (int)disk["total"]! > 0);
             await cluster.TypeAsync("switch disk_repair false", Ct);
-            await SeenAsync(
+            await WaitForDiskAsync(
                 exporter,
                 disks[1],
-                disk => ((string?)disk["outlook"])!.Contains("disk_repair", default) && !Left(disk)
+                disk => ((string?)disk["outlook"])!.Contains("disk_repair", default) && !HasTimeEstimate(disk)
             );
             await cluster.TypeAsync("switch disk_repair true", Ct);
-            await HasAsync(exporter, "clustermgr_disk_info{", $"disk_id=\"{disks[1]}\"", "state=\"repaired\"");
+            await WaitForMetricAsync(
+                exporter,
+                "clustermgr_disk_info{",
+                $"disk_id=\"{disks[1]}\"",
+                "state=\"repaired\""
+            );
 
             // Kill the scheduler leader. The follower then responds with 502, and the job metrics must disappear.
             await cluster.TypeAsync("kill s1", Ct);
@@ -87,7 +97,7 @@ public sealed class RealClusterTests
             );
             Assert.NotNull((await ClusterAsync(exporter))["scheduler"]!["failure"]);
             await cluster.TypeAsync("start s1", Ct);
-            await HasAsync(exporter, "clustermgr_task_jobs{");
+            await WaitForMetricAsync(exporter, "clustermgr_task_jobs{");
         }
         finally
         {
@@ -115,20 +125,20 @@ public sealed class RealClusterTests
     }
 
     /// <summary>Whether the API gives an estimate of the remaining repair time for the disk.</summary>
-    private static bool Left(JsonNode disk) => disk["secondsLeft"] is not null;
+    private static bool HasTimeEstimate(JsonNode disk) => disk["secondsLeft"] is not null;
 
-    private static Task SeenAsync(ExporterProcess exporter, int disk, Func<JsonNode, bool> holds) =>
+    private static Task WaitForDiskAsync(ExporterProcess exporter, int disk, Func<JsonNode, bool> holds) =>
         UntilAsync(
             $"disk {disk} is under way",
             async () =>
                 (await ClusterAsync(exporter))["scheduler"]!["disks"]!
                     .AsArray()
-                    .Any(one => (string?)one!["id"] == $"{disk}" && holds(one)),
+                    .Any(entry => (string?)entry!["id"] == $"{disk}" && holds(entry)),
             exporter.Child
         );
 
     /// <summary>Waits for a line of /metrics that contains all the given strings.</summary>
-    private static Task HasAsync(ExporterProcess exporter, params string[] parts) =>
+    private static Task WaitForMetricAsync(ExporterProcess exporter, params string[] parts) =>
         UntilAsync(
             string.Join(' ', parts),
             async () =>

@@ -15,7 +15,7 @@ public sealed class RehearseScrapedTests
         );
         await using var chain = await AlertChain.StartAsync([rehearsal.Metrics], Ct);
 
-        var page = await TakesAsync(chain, rehearsal, one => one.Has("QuorumLost"));
+        var page = await WaitForNotificationAsync(chain, rehearsal, notification => notification.Has("QuorumLost"));
 
         Assert.Equal(("pages", "prod-z0-rehearsal"), (page.Receiver, page.Cluster));
         Assert.All(page.Alerts, alert => Assert.Equal("true", alert.Labels["rehearsal"]));
@@ -35,12 +35,12 @@ public sealed class RehearseScrapedTests
             () => rehearsal.Child,
             Ct
         );
-        await TakesAsync(chain, rehearsal, one => !one.Firing);
+        await WaitForNotificationAsync(chain, rehearsal, notification => !notification.Firing);
         rehearsal.Child.Signal(PosixSignal.SIGINT);
         Assert.Equal(0, await rehearsal.Child.EndAsync(ExporterProcess.Patience, Ct));
     }
 
-    private static async Task<Notification> TakesAsync(
+    private static async Task<Notification> WaitForNotificationAsync(
         AlertChain chain,
         ExporterProcess rehearsal,
         Func<Notification, bool> wanted
@@ -48,7 +48,7 @@ public sealed class RehearseScrapedTests
         await Eventually.FindAsync(
             AlertChain.Patience,
             "a notification",
-            _ => Task.FromResult(chain.Receiver.All.Find(one => wanted(one))),
+            _ => Task.FromResult(chain.Receiver.All.Find(notification => wanted(notification))),
             () => $"{chain}\n{rehearsal.Child}",
             Ct
         );

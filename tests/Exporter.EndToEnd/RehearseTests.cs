@@ -24,7 +24,7 @@ public sealed class RehearseTests
             "--duration=100s",
         ]);
 
-        var page = await TakesAsync(receiver, rehearsal, one => one.Firing);
+        var page = await WaitForNotificationAsync(receiver, rehearsal, notification => notification.Firing);
 
         Assert.Equal(("pages", Name), (page.Receiver, page.Cluster));
         var alert = Assert.Single(page.Alerts);
@@ -65,9 +65,9 @@ public sealed class RehearseTests
             rehearsal.Output,
             StringComparison.Ordinal
         );
-        var ended = await TakesAsync(receiver, rehearsal, one => !one.Firing);
+        var ended = await WaitForNotificationAsync(receiver, rehearsal, notification => !notification.Firing);
         Assert.Equal((page.GroupKey, "pages"), (ended.GroupKey, ended.Receiver));
-        Assert.DoesNotContain(receiver.All, one => one.Has("NoLeader"));
+        Assert.DoesNotContain(receiver.All, notification => notification.Has("NoLeader"));
     }
 
     [Fact]
@@ -80,7 +80,7 @@ public sealed class RehearseTests
             .. VerbArguments,
             $"--alertmanager.url={alertmanager.Url}",
         ]);
-        await TakesAsync(receiver, rehearsal, one => one.Has("QuorumLost"));
+        await WaitForNotificationAsync(receiver, rehearsal, notification => notification.Has("QuorumLost"));
 
         rehearsal.Signal(PosixSignal.SIGINT);
 
@@ -95,7 +95,7 @@ public sealed class RehearseTests
             () => alertmanager.Child,
             Ct
         );
-        await TakesAsync(receiver, rehearsal, one => !one.Firing);
+        await WaitForNotificationAsync(receiver, rehearsal, notification => !notification.Firing);
     }
 
     [Fact]
@@ -234,7 +234,7 @@ public sealed class RehearseTests
     private static string Routes(WebhookReceiver receiver) =>
         ShippedAlerts.Divide(ShippedAlerts.Alertmanager(receiver.Root), 10, "group_interval");
 
-    private static async Task<Notification> TakesAsync(
+    private static async Task<Notification> WaitForNotificationAsync(
         WebhookReceiver receiver,
         ChildProcess rehearsal,
         Func<Notification, bool> wanted
@@ -242,7 +242,7 @@ public sealed class RehearseTests
         await Eventually.FindAsync(
             AlertChain.Patience,
             "a notification",
-            _ => Task.FromResult(receiver.All.Find(one => wanted(one))),
+            _ => Task.FromResult(receiver.All.Find(notification => wanted(notification))),
             () => $"{string.Join('\n', receiver.All)}\n{rehearsal}",
             Ct
         );

@@ -8,7 +8,7 @@ public sealed partial class RunbookStepsTests
 {
     /// <summary>Commands that are skipped because they need more than the simulated cluster, such as a new member or
     /// local files.</summary>
-    private static readonly string[] Elsewhere =
+    private static readonly string[] Skipped =
     [
         "member add",
         "/member/add",
@@ -25,7 +25,7 @@ public sealed partial class RunbookStepsTests
                 .SelectMany(name => File.ReadLines(Path.Combine(ProgramUnderTest.Repository, "docs", name)))
                 .SelectMany(line => Command().Matches(line))
                 .Select(found => found.Value.Trim())
-                .Where(command => !Elsewhere.Any(part => command.Contains(part, StringComparison.Ordinal)))
+                .Where(command => !Skipped.Any(part => command.Contains(part, StringComparison.Ordinal)))
                 .Distinct(),
         ];
 
@@ -61,16 +61,19 @@ public sealed partial class RunbookStepsTests
             return;
         }
         string[] more = line.Contains("--clustermgr.url", StringComparison.Ordinal) ? [] : [$"--config.file={config}"];
-        string[] sure =
+        string[] confirmation =
             line.Split(' ') is [_, "status", ..] or [_, _, "list" or "show", ..] ? []
             // --force is needed because clustermgr still lists the blobnode as live, as it does just after a failure.
             : command.Contains("--host=BLOBNODE", StringComparison.Ordinal) ? ["--yes", "--force"]
             : ["--yes"];
 
-        var (exit, output, error) = await ExporterProcess.RunAsync([.. line.Split(' ')[1..], .. more, .. sure], Ct);
+        var (exit, output, error) = await ExporterProcess.RunAsync(
+            [.. line.Split(' ')[1..], .. more, .. confirmation],
+            Ct
+        );
 
         Assert.True(exit is 0 or 1 && output.Length > 0, $"{line}: {exit} {output}{error}");
-        Assert.True(sure.Length == 0 || exit == 0, $"{line}: {output}{error}");
+        Assert.True(confirmation.Length == 0 || exit == 0, $"{line}: {output}{error}");
     }
 
     private static string Fill(LocalCluster cluster, string name, string command)

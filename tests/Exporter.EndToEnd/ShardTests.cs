@@ -14,8 +14,8 @@ public sealed class ShardTests
             "exporter.yaml",
             "poll_interval: 1s\ntimeout: 1s\nclusters:\n"
                 + string.Concat(
-                    clusters.Select(one =>
-                        $"- name: {one.Name}\n  members: [{string.Join(", ", one.Cluster.Members.Select(member => $"'http://{member}'"))}]\n"
+                    clusters.Select(entry =>
+                        $"- name: {entry.Name}\n  members: [{string.Join(", ", entry.Cluster.Members.Select(member => $"'http://{member}'"))}]\n"
                     )
                 )
         );
@@ -44,7 +44,7 @@ public sealed class ShardTests
                 var info = page.One("clustermgr_exporter_shard_info");
                 Assert.Equal((shard, "2"), (info.Label("shard"), info.Label("total_shards")));
             }
-            Assert.Equal(clusters.Select(one => one.Name), polled.Order());
+            Assert.Equal(clusters.Select(entry => entry.Name), polled.Order());
 
             // A shard that does not poll the requested cluster must link to the shard that does.
             var other = (await first.ScrapeAsync(Ct)).All("clustermgr_up").First().Label("cluster");

@@ -49,7 +49,7 @@ public sealed class StatusPageAccessTests(
                 0
             );
         }
-        opened.AssertQuiet();
+        opened.AssertNoBrowserErrors();
     }
 
     private static async Task AssertNothingFoundAsync(IPage page, ColorScheme scheme, string options, int leastPasses)
@@ -158,7 +158,7 @@ public sealed class StatusPageAccessTests(
         await opened.Page.GetByText("1 related alert, with its runbook").First.ClickAsync();
         await opened.Page.GetByRole(AriaRole.Link, new() { Name = "runbook of DiskBroken" }).First.ClickAsync();
         await Assertions.Expect(opened.Page.Locator(":target")).ToContainTextAsync("ClustermgrDiskBroken");
-        opened.AssertQuiet();
+        opened.AssertNoBrowserErrors();
     }
 
     [Fact]
@@ -221,7 +221,7 @@ public sealed class StatusPageAccessTests(
         await Assertions.Expect(opened.Page.Locator("[role=status]")).ToHaveTextAsync("Copied.");
         var command = await opened.Page.EvaluateAsync<string>("() => navigator.clipboard.readText()");
         Assert.Contains("--cluster=prod-disk", command, StringComparison.Ordinal);
-        opened.AssertQuiet();
+        opened.AssertNoBrowserErrors();
     }
 
     /// <summary>Browsers offer no clipboard API to a page that is loaded from another host over plain HTTP.</summary>
@@ -244,7 +244,7 @@ public sealed class StatusPageAccessTests(
             await opened.Page.EvaluateAsync<string>("() => window.copied"),
             StringComparison.Ordinal
         );
-        opened.AssertQuiet();
+        opened.AssertNoBrowserErrors();
     }
 
     [Fact]
@@ -264,7 +264,7 @@ public sealed class StatusPageAccessTests(
 
         output.WriteLine($"page and assets: {total} bytes, not compressed");
         Assert.InRange(total, 10_000, MostBytes);
-        opened.AssertQuiet();
+        opened.AssertNoBrowserErrors();
     }
 
     private async Task<WatchedPage> OpenAsync(string path, BrowserNewContextOptions? options = null)

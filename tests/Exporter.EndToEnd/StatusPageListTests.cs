@@ -23,7 +23,7 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
         await Assertions.Expect(page.Locator("#shown")).ToHaveTextAsync("1 of 1,000 clusters");
         Assert.Equal(["c0123"], await ShownAsync(page));
         await Assertions.Expect(page.Locator("#q")).ToBeFocusedAsync();
-        opened.AssertQuiet();
+        opened.AssertNoBrowserErrors();
     }
 
     [Fact]
@@ -95,7 +95,7 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
         await Assertions.Expect(page.Locator("h1")).ToHaveTextAsync("prod-disk");
         await page.GoBackAsync();
         await Assertions.Expect(page.Locator("a:text-is('prod-disk')")).ToBeFocusedAsync(); // the focus is restored
-        opened.AssertQuiet();
+        opened.AssertNoBrowserErrors();
     }
 
     [Fact]
@@ -126,7 +126,7 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
         await Assertions.Expect(opened.Page.Locator(".match")).ToContainTextAsync("matches ");
         await opened.Page.Locator("#q").FillAsync("nosuch");
         await Assertions.Expect(opened.Page.Locator(".none")).ToHaveTextAsync("No cluster matches.");
-        opened.AssertQuiet();
+        opened.AssertNoBrowserErrors();
     }
 
     [Fact]
@@ -145,7 +145,7 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
 
         await opened.Page.Locator("#q").FillAsync("c"); // a search starts at the first page again
         await Assertions.Expect(shown).ToContainTextAsync("1 to 100 of ");
-        opened.AssertQuiet();
+        opened.AssertNoBrowserErrors();
     }
 
     [Fact]
@@ -183,7 +183,7 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
         await Assertions.Expect(page.Locator("#shown")).ToHaveTextAsync("3 of 1,000 clusters");
         await Assertions.Expect(page.Locator(".clusters tbody th").First).ToHaveTextAsync("prod-disk");
         await Assertions.Expect(page.Locator("th[aria-sort]")).ToHaveTextAsync("Broken disks");
-        opened.AssertQuiet();
+        opened.AssertNoBrowserErrors();
     }
 
     [Fact]
@@ -198,7 +198,7 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
         await Assertions.Expect(opened.Page.Locator("#shown")).ToHaveTextAsync("1 to 100 of 1,000 clusters");
         await Assertions.Expect(opened.Page.Locator("#q")).ToHaveValueAsync("");
         await Assertions.Expect(opened.Page.Locator("h1")).ToBeFocusedAsync();
-        opened.AssertQuiet();
+        opened.AssertNoBrowserErrors();
     }
 
     /// <summary>The URL changes as soon as a cluster is clicked. Typing in the search field must not overwrite that
@@ -225,7 +225,7 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
         held.SetResult();
         await Assertions.Expect(opened.Page.Locator("h1")).ToHaveTextAsync("prod-disk");
         Assert.EndsWith("/?cluster=prod-disk", opened.Page.Url, StringComparison.Ordinal);
-        opened.AssertQuiet();
+        opened.AssertNoBrowserErrors();
     }
 
     private static async Task TabToAsync(IPage page, string link)

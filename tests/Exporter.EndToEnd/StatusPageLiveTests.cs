@@ -54,7 +54,7 @@ public sealed class StatusPageLiveTests(Chromium chromium, ITestOutputHelper out
                 + $"{string.Join(", ", polls.Select(at => $"{(at - lost).TotalSeconds:0.00} s"))}"
         );
         Assert.InRange(polls.Count, 0, 2); // 0 if a poll that was already in flight detected the loss
-        opened.AssertQuiet();
+        opened.AssertNoBrowserErrors();
     }
 
     [Fact]
@@ -110,7 +110,7 @@ public sealed class StatusPageLiveTests(Chromium chromium, ITestOutputHelper out
             await opened.Page.EvaluateAsync<string>("() => getComputedStyle(document.querySelector('main')).filter")
         );
         Assert.Equal("never loaded again", await opened.Page.EvaluateAsync<string>("() => window.marker"));
-        opened.AssertQuiet(complaint =>
+        opened.AssertNoBrowserErrors(complaint =>
             // While the exporter is down, the browser logs refused, reset or closed connections. These are expected.
             complaint.Contains("ERR_CONNECTION_", StringComparison.Ordinal)
             || complaint.Contains("ERR_SOCKET_NOT_CONNECTED", StringComparison.Ordinal)
@@ -126,11 +126,11 @@ public sealed class StatusPageLiveTests(Chromium chromium, ITestOutputHelper out
         await using var opened = await chromium.OpenAsync(watched.Root);
         await opened.GoAsync("");
 
-        await SeenAsync(opened.Page, hidden: true);
+        await SetVisibilityAsync(opened.Page, hidden: true);
         var before = Reads(opened);
         await Task.Delay(TimeSpan.FromSeconds(3), Ct); // six poll intervals
         var hidden = Reads(opened) - before;
-        await SeenAsync(opened.Page, hidden: false);
+        await SetVisibilityAsync(opened.Page, hidden: false);
 
         Assert.Equal(0, hidden);
         await Eventually.HoldsAsync(
@@ -175,7 +175,7 @@ public sealed class StatusPageLiveTests(Chromium chromium, ITestOutputHelper out
 
         Assert.Equal(0, changes[0]);
         Assert.NotEqual(0, changes[1]);
-        opened.AssertQuiet();
+        opened.AssertNoBrowserErrors();
     }
 
     /// <summary>A hidden tab updates only its title and icon, once a minute.</summary>
@@ -189,7 +189,7 @@ public sealed class StatusPageLiveTests(Chromium chromium, ITestOutputHelper out
         await opened.GoAsync("");
         await Assertions.Expect(opened.Page).ToHaveTitleAsync(new Regex("^healthy · prod"));
 
-        await SeenAsync(opened.Page, hidden: true);
+        await SetVisibilityAsync(opened.Page, hidden: true);
         foreach (var follower in cluster.Simulated.Followers)
         {
             cluster.Simulated.Kill(follower);
@@ -241,15 +241,15 @@ public sealed class StatusPageLiveTests(Chromium chromium, ITestOutputHelper out
                 if (answers.Count > seen)
                 {
                     seen = answers.Count;
-                    await SeenAsync(opened.Page, hidden: true);
-                    await SeenAsync(opened.Page, hidden: false); // showing the tab triggers a request
+                    await SetVisibilityAsync(opened.Page, hidden: true);
+                    await SetVisibilityAsync(opened.Page, hidden: false); // showing the tab triggers a request
                 }
                 return answers.Contains(304);
             },
             () => string.Join(' ', answers),
             Ct
         );
-        opened.AssertQuiet();
+        opened.AssertNoBrowserErrors();
     }
 
     private static Regex NotHealthy => new("^prod: [A-Za-z ]+: ");
@@ -286,7 +286,7 @@ public sealed class StatusPageLiveTests(Chromium chromium, ITestOutputHelper out
     private static bool IsRead(IRequest request) => request.ResourceType == "fetch";
 
     /// <summary>Simulates hiding or showing the browser tab.</summary>
-    private static async Task SeenAsync(IPage page, bool hidden) =>
+    private static async Task SetVisibilityAsync(IPage page, bool hidden) =>
         await page.EvaluateAsync(
             """
             hidden => {

@@ -74,7 +74,7 @@ public sealed class StatusPagePictureTests(Chromium chromium)
             }
             var file = Path.Combine(folder, $"{name}.png");
             await opened.Page.ScreenshotAsync(new() { Path = file });
-            opened.AssertQuiet();
+            opened.AssertNoBrowserErrors();
 
             var png = await File.ReadAllBytesAsync(file, Ct);
             Assert.Equal((width * (int)scale, height * (int)scale), (Size(png, 16), Size(png, 20)));

@@ -33,7 +33,7 @@ public sealed class StatusPageTextTests(Chromium chromium)
 
         await opened.GoAsync($"?cluster={Uri.EscapeDataString(Name)}");
         await Assertions.Expect(opened.Page.Locator("h1")).ToHaveTextAsync(Name);
-        opened.AssertQuiet();
+        opened.AssertNoBrowserErrors();
     }
 
     /// <summary>The foreign response could be, for example, the login page of a proxy whose session has
@@ -64,6 +64,6 @@ public sealed class StatusPageTextTests(Chromium chromium)
 
         await Assertions.Expect(opened.Page.Locator("h1")).ToHaveTextAsync("prod");
         Assert.Equal(0, await opened.Page.EvaluateAsync<int>(Injected));
-        opened.AssertQuiet(complaint => complaint.Contains("502", StringComparison.Ordinal));
+        opened.AssertNoBrowserErrors(complaint => complaint.Contains("502", StringComparison.Ordinal));
     }
 }

@@ -58,7 +58,7 @@ public sealed class StatusTests
             ],
             new Dictionary<string, string> { ["CM_SECRET"] = secret }
         );
-        await SaysAsync(watch, expected == 2 ? "MemberAuthRefused" : "healthy");
+        await WaitForOutputAsync(watch, expected == 2 ? "MemberAuthRefused" : "healthy");
         var processes = await File.ReadAllTextAsync($"/proc/{watch.Id}/cmdline", Ct);
         watch.Signal(PosixSignal.SIGINT);
 
@@ -111,7 +111,7 @@ public sealed class StatusTests
         Assert.False(waiting.Poll(0, SelectMode.SelectRead), "it had given up on the exporter");
     }
 
-    private static Task SaysAsync(ChildProcess child, string text) =>
+    private static Task WaitForOutputAsync(ChildProcess child, string text) =>
         Eventually.HoldsAsync(
             ExporterProcess.Patience,
             text,

@@ -57,11 +57,11 @@ public sealed partial class StatusWatchTests
             "--watch=200ms",
             "--clustermgr.timeout=30s",
         ]);
-        await SaysAsync(watch, "clustermgr: healthy\n");
+        await WaitForOutputAsync(watch, "clustermgr: healthy\n");
 
         cluster.Simulated.Kill(3);
-        await SaysAsync(watch, " (before: healthy)\n* ");
-        await SaysAsync(watch, "ticket  MemberDown");
+        await WaitForOutputAsync(watch, " (before: healthy)\n* ");
+        await WaitForOutputAsync(watch, "ticket  MemberDown");
         watch.Signal(PosixSignal.SIGINT);
 
         Assert.Equal(1, await watch.EndAsync(ExporterProcess.Patience, Ct));
@@ -81,10 +81,10 @@ public sealed partial class StatusWatchTests
             new Dictionary<string, string> { ["TERM"] = "xterm", ["NO_COLOR"] = "" }
         );
         // The output is longer than the terminal's 50 lines, so a message reports how many lines were cut off.
-        await SaysAsync(watch, "lines more than fit here; Ctrl-C ends it");
+        await WaitForOutputAsync(watch, "lines more than fit here; Ctrl-C ends it");
 
         cluster.Simulated.SetSwitch("balance", "Enable");
-        await SaysAsync(watch, "\u001b[33;7mticket\u001b[0m");
+        await WaitForOutputAsync(watch, "\u001b[33;7mticket\u001b[0m");
 
         var frames = watch.Output.Replace("\r", "", StringComparison.Ordinal).Split("\u001b[H")[1..^1];
         Assert.All(frames, frame => Assert.True(frame.Split('\n').Length <= 50, frame));
@@ -117,7 +117,7 @@ public sealed partial class StatusWatchTests
         );
     }
 
-    private static Task SaysAsync(ChildProcess child, string text) =>
+    private static Task WaitForOutputAsync(ChildProcess child, string text) =>
         Eventually.HoldsAsync(
             ExporterProcess.Patience,
             text,

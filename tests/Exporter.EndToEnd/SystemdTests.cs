@@ -22,23 +22,23 @@ public sealed class SystemdTests
             [KeyValuePair.Create("NOTIFY_SOCKET", path), KeyValuePair.Create("WATCHDOG_USEC", "200000")]
         );
 
-        Assert.Equal("READY=1\nSTATUS=serving 1 cluster", await HeardAsync(manager));
+        Assert.Equal("READY=1\nSTATUS=serving 1 cluster", await ReceiveMessageAsync(manager));
         // The exporter sends several watchdog pings per watchdog interval, so that one late ping does no harm.
         for (var i = 0; i < 5; i++)
         {
-            Assert.Equal("WATCHDOG=1", await HeardAsync(manager));
+            Assert.Equal("WATCHDOG=1", await ReceiveMessageAsync(manager));
         }
 
         exporter.Child.Signal(PosixSignal.SIGHUP);
-        var reloading = await AfterSignsOfLifeAsync(manager);
+        var reloading = await ReceiveSkippingWatchdogAsync(manager);
         Assert.Matches("^RELOADING=1\nMONOTONIC_USEC=[0-9]+$", reloading);
         // MONOTONIC_USEC must be this machine's monotonic time, at most a minute ago.
         var now = System.Diagnostics.Stopwatch.GetTimestamp() / (System.Diagnostics.Stopwatch.Frequency / 1_000_000.0);
         Assert.InRange(double.Parse(reloading.Split('=')[2]), now - 60_000_000, now);
-        Assert.Equal("READY=1\nSTATUS=serving 1 cluster", await AfterSignsOfLifeAsync(manager));
+        Assert.Equal("READY=1\nSTATUS=serving 1 cluster", await ReceiveSkippingWatchdogAsync(manager));
 
         exporter.Child.Signal(PosixSignal.SIGTERM);
-        Assert.Equal("STOPPING=1", await AfterSignsOfLifeAsync(manager));
+        Assert.Equal("STOPPING=1", await ReceiveSkippingWatchdogAsync(manager));
         Assert.Equal(0, await exporter.Child.EndAsync(TimeSpan.FromSeconds(20), Ct));
     }
 
@@ -68,17 +68,17 @@ public sealed class SystemdTests
         Assert.Equal(0, await exporter.Child.EndAsync(TimeSpan.FromSeconds(20), Ct));
     }
 
-    private static async Task<string> AfterSignsOfLifeAsync(Socket manager)
+    private static async Task<string> ReceiveSkippingWatchdogAsync(Socket manager)
     {
-        string heard;
+        string message;
         do
         {
-            heard = await HeardAsync(manager);
-        } while (heard == "WATCHDOG=1");
-        return heard;
+            message = await ReceiveMessageAsync(manager);
+        } while (message == "WATCHDOG=1");
+        return message;
     }
 
-    private static async Task<string> HeardAsync(Socket manager)
+    private static async Task<string> ReceiveMessageAsync(Socket manager)
     {
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(Ct);
         patience.CancelAfter(ExporterProcess.Patience);

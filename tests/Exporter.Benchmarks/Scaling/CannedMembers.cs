@@ -9,7 +9,7 @@ internal sealed class CannedMembers : HttpMessageHandler
 {
     private const string Pattern = "10.0.0.";
 
-    private readonly ConcurrentDictionary<(int Member, string Path), (HttpStatusCode Status, string Body)> _said =
+    private readonly ConcurrentDictionary<(int Member, string Path), (HttpStatusCode Status, string Body)> _responses =
         new();
     private readonly HttpMessageInvoker _simulated;
 
@@ -35,16 +35,16 @@ internal sealed class CannedMembers : HttpMessageHandler
         var last = url.Host.LastIndexOf('.') + 1;
         var member = url.Host[last] - '0';
         var path = url.PathAndQuery;
-        if (!_said.TryGetValue((member, path), out var said))
+        if (!_responses.TryGetValue((member, path), out var cached))
         {
-            using var asked = new HttpRequestMessage(HttpMethod.Get, $"http://{Pattern}{member}:9998{path}");
-            using var answer = await _simulated.SendAsync(asked, ct);
-            said = (answer.StatusCode, await answer.Content.ReadAsStringAsync(ct));
-            _said[(member, path)] = said;
+            using var forwarded = new HttpRequestMessage(HttpMethod.Get, $"http://{Pattern}{member}:9998{path}");
+            using var answer = await _simulated.SendAsync(forwarded, ct);
+            cached = (answer.StatusCode, await answer.Content.ReadAsStringAsync(ct));
+            _responses[(member, path)] = cached;
         }
         await Task.Yield(); // continue on the thread pool, as after real socket I/O
-        var body = said.Body.Replace(Pattern, url.Host[..last], StringComparison.Ordinal);
-        return new HttpResponseMessage(said.Status)
+        var body = cached.Body.Replace(Pattern, url.Host[..last], StringComparison.Ordinal);
+        return new HttpResponseMessage(cached.Status)
         {
             Content = new StringContent(body, Encoding.UTF8, "application/json"),
         };

@@ -76,7 +76,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
         {
             foreach (var query in Dashboards[name].Queries)
             {
-                await AskAsync(Chosen(name, cluster), query);
+                await RunQueryAsync(Chosen(name, cluster), query);
             }
         }
     }
@@ -145,14 +145,15 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
         }
         var chosen = Chosen(name, DashboardClusters.Hung);
         chosen = chosen with { Chosen = chosen.Chosen.SetItem(variable, [.. values]) };
-        var query = Dashboards[name].Queries.Single(one => one.Panel == panel && one.RefId == refId);
+        var query = Dashboards[name]
+            .Queries.Single(panelQuery => panelQuery.Panel == panel && panelQuery.RefId == refId);
 
         IReadOnlyList<Element> seen = [];
         await Eventually.HoldsAsync(
             ExporterProcess.Patience,
             $"{panel} of {string.Join(", ", values)} alone",
             async _ =>
-                (seen = await AskAsync(chosen, query))
+                (seen = await RunQueryAsync(chosen, query))
                     .Select(element => element.Labels[variable])
                     .Order()
                     .SequenceEqual(values.Order()),
@@ -192,9 +193,10 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
                 ]
         )
         {
-            var query = Dashboards[dashboard].Annotations.Single(one => Dashboard.Text(one, "name") == annotation)[
-                "target"
-            ]!["expr"]!.GetValue<string>();
+            var query = Dashboards[dashboard]
+                .Annotations.Single(definition => Dashboard.Text(definition, "name") == annotation)["target"]![
+                "expr"
+            ]!.GetValue<string>();
             IReadOnlyList<Element> seen = [];
             await Eventually.HoldsAsync(
                 ExporterProcess.Patience,
@@ -202,7 +204,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
                 async stop =>
                 {
                     clusters.Elect();
-                    seen = await EverAsync(Chosen(dashboard, cluster).Of(query), stop);
+                    seen = await QuerySinceStartAsync(Chosen(dashboard, cluster).Of(query), stop);
                     return seen.Any(element => Has(element, label));
                 },
                 () => Show(seen),
@@ -217,7 +219,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
     {
         Programs.Need("prometheus", "prometheus");
         var leader = Dashboards["cluster"].Queries.Single(query => query.Panel == "Leader");
-        var fact = FactsOf("cluster").First(one => one.Panel == "Leader");
+        var fact = FactsOf("cluster").First(expected => expected.Panel == "Leader");
         await HoldsAsync("cluster", leader, fact);
 
         foreach (
@@ -234,7 +236,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
                 Expression = leader.Expression.Replace(right, wrong, StringComparison.Ordinal),
             };
             Assert.NotEqual(leader, renamed);
-            Assert.False(Holds(fact, await AskAsync(Chosen("cluster", fact.Cluster), renamed)), wrong);
+            Assert.False(Holds(fact, await RunQueryAsync(Chosen("cluster", fact.Cluster), renamed)), wrong);
         }
     }
 
@@ -264,7 +266,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
         await Eventually.HoldsAsync(
             ExporterProcess.Patience,
             fact.ToString(),
-            async _ => Holds(fact, seen = await AskAsync(Chosen(dashboard, fact.Cluster), query)),
+            async _ => Holds(fact, seen = await RunQueryAsync(Chosen(dashboard, fact.Cluster), query)),
             () => $"{Chosen(dashboard, fact.Cluster).Of(query.Expression)}\n{Show(seen)}",
             Ct
         );
@@ -281,7 +283,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
 
     /// <summary>Runs a panel's query and returns its current values; for a range query, the samples at the end of the
     /// range.</summary>
-    private async Task<IReadOnlyList<Element>> AskAsync(Interpolation chosen, PanelQuery query)
+    private async Task<IReadOnlyList<Element>> RunQueryAsync(Interpolation chosen, PanelQuery query)
     {
         var expression = chosen.Of(query.Expression);
         if (query.Instant)
@@ -304,7 +306,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
 
     /// <summary>Returns every series that the expression has yielded since Prometheus started, with its last
     /// value.</summary>
-    private async Task<IReadOnlyList<Element>> EverAsync(string expression, CancellationToken ct) =>
+    private async Task<IReadOnlyList<Element>> QuerySinceStartAsync(string expression, CancellationToken ct) =>
         [
             .. (
                 await RangeAsync(

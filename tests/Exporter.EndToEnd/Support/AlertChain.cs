@@ -69,7 +69,7 @@ internal sealed class AlertChain : IAsyncDisposable
     }
 
     /// <summary>Waits until a PromQL query returns at least one series.</summary>
-    public Task SeesAsync(string expression, CancellationToken ct) =>
+    public Task WaitForSeriesAsync(string expression, CancellationToken ct) =>
         Eventually.HoldsAsync(
             Patience,
             expression,
@@ -81,8 +81,8 @@ internal sealed class AlertChain : IAsyncDisposable
 
     /// <summary>Waits until Prometheus reports the given number of clusters with a leader and a fault tolerance of one
     /// member.</summary>
-    public Task SeesHealthAsync(int clusters, CancellationToken ct) =>
-        SeesAsync(
+    public Task WaitUntilHealthyAsync(int clusters, CancellationToken ct) =>
+        WaitForSeriesAsync(
             $"count(cluster:clustermgr_leader_answers:bool == 1 and on (cluster) clustermgr_cluster_quorum_margin == 1) "
                 + $"== {clusters}",
             ct
@@ -117,7 +117,7 @@ internal sealed class AlertChain : IAsyncDisposable
     public Task<Notification> PageAsync(string cluster, CancellationToken ct) =>
         FirstAsync(
             $"a page of {cluster}",
-            one => one is { Receiver: Pages, Firing: true } && one.Cluster == cluster,
+            notification => notification is { Receiver: Pages, Firing: true } && notification.Cluster == cluster,
             ct
         );
 
@@ -125,13 +125,13 @@ internal sealed class AlertChain : IAsyncDisposable
     public Task<Notification> ResolvedAsync(string cluster, CancellationToken ct) =>
         FirstAsync(
             $"the end of the page of {cluster}",
-            one => one is { Receiver: Pages, Firing: false } && one.Cluster == cluster,
+            notification => notification is { Receiver: Pages, Firing: false } && notification.Cluster == cluster,
             ct
         );
 
     /// <summary>Returns a timeline of the cluster's alerts: when each was pending or firing, in seconds after the
     /// fault.</summary>
-    public async Task<string> CourseAsync(string cluster, DateTimeOffset fault, CancellationToken ct)
+    public async Task<string> GetTimelineAsync(string cluster, DateTimeOffset fault, CancellationToken ct)
     {
         var query = Uri.EscapeDataString($"ALERTS{{cluster=\"{cluster}\"}}");
         var answer = await Prometheus.GetAsync(

@@ -104,8 +104,8 @@ internal sealed partial class AlertmanagerProcess : IAsyncDisposable
             .. JsonNode
                 .Parse(await _http.GetStringAsync($"/api/v2/alerts?active=true&filter=alertname=%22{alert}%22", ct))!
                 .AsArray()
-                .Select(one =>
-                    one![part]!
+                .Select(entry =>
+                    entry![part]!
                         .AsObject()
                         .ToImmutableDictionary(label => label.Key, label => label.Value!.GetValue<string>())
                 ),

@@ -23,7 +23,10 @@ internal static class DirectPages
         Eventually.FindAsync(
             patience ?? AlertChain.Patience,
             $"a page of {cluster}",
-            _ => Task.FromResult(receiver.Of(AlertChain.Pages, cluster).FirstOrDefault(one => one.Firing)),
+            _ =>
+                Task.FromResult(
+                    receiver.Of(AlertChain.Pages, cluster).FirstOrDefault(notification => notification.Firing)
+                ),
             () => $"{string.Join('\n', receiver.All)}\n{exporter.Child}",
             TestContext.Current.CancellationToken
         );
@@ -32,7 +35,10 @@ internal static class DirectPages
         Eventually.FindAsync(
             AlertChain.Patience,
             $"the end of the page of {cluster}",
-            _ => Task.FromResult(receiver.Of(AlertChain.Pages, cluster).FirstOrDefault(one => !one.Firing)),
+            _ =>
+                Task.FromResult(
+                    receiver.Of(AlertChain.Pages, cluster).FirstOrDefault(notification => !notification.Firing)
+                ),
             () => $"{string.Join('\n', receiver.All)}\n{exporter.Child}",
             TestContext.Current.CancellationToken
         );

@@ -10,10 +10,13 @@ internal static class HeardPages
     {
         var fired = new HashSet<string>(StringComparer.Ordinal);
         var heard = new List<Notification>();
-        foreach (var one in notifications)
+        foreach (var notification in notifications)
         {
-            fired.UnionWith(one.FiringAlerts);
-            var own = one with { Alerts = [.. one.Alerts.Where(alert => fired.Contains(alert.Name))] };
+            fired.UnionWith(notification.FiringAlerts);
+            var own = notification with
+            {
+                Alerts = [.. notification.Alerts.Where(alert => fired.Contains(alert.Name))],
+            };
             if (own.Alerts.Length > 0 && heard.LastOrDefault() is var last && !IsSame(last, own))
             {
                 heard.Add(own);
@@ -22,8 +25,9 @@ internal static class HeardPages
         return heard;
     }
 
-    private static bool IsSame(Notification? one, Notification other) =>
-        one is not null
-        && one.Alerts.Select(alert => (alert.Name, alert.Firing))
+    private static bool IsSame(Notification? notification, Notification other) =>
+        notification is not null
+        && notification
+            .Alerts.Select(alert => (alert.Name, alert.Firing))
             .SequenceEqual(other.Alerts.Select(alert => (alert.Name, alert.Firing)));
 }

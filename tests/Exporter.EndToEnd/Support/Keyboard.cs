@@ -4,12 +4,12 @@ namespace ClustermgrExporter.EndToEnd.Support;
 /// next. Safe for concurrent callers.</summary>
 internal sealed class Keyboard(ChildProcess child) : IDisposable
 {
-    private readonly SemaphoreSlim _one = new(1);
+    private readonly SemaphoreSlim _gate = new(1);
     private int _typed;
 
     public async Task TypeAsync(IEnumerable<string> lines, CancellationToken ct)
     {
-        await _one.WaitAsync(ct);
+        await _gate.WaitAsync(ct);
         try
         {
             foreach (var line in lines)
@@ -32,9 +32,9 @@ internal sealed class Keyboard(ChildProcess child) : IDisposable
         }
         finally
         {
-            _one.Release();
+            _gate.Release();
         }
     }
 
-    public void Dispose() => _one.Dispose();
+    public void Dispose() => _gate.Dispose();
 }

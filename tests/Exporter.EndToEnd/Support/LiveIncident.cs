@@ -5,13 +5,13 @@ internal sealed record LiveIncident(
     string Cluster,
     DateTimeOffset Fault,
     Notification Page,
-    DateTimeOffset Mended,
+    DateTimeOffset FixedAt,
     Notification Resolved
 )
 {
     public TimeSpan UntilPaged => Page.At - Fault;
 
-    public TimeSpan UntilResolved => Resolved.At - Mended;
+    public TimeSpan UntilResolved => Resolved.At - FixedAt;
 
     /// <summary>Waits for the page, fixes the fault, waits for the resolved notification, and prints how long each step
     /// took.</summary>
@@ -21,28 +21,28 @@ internal sealed record LiveIncident(
         string cluster,
         DateTimeOffset fault,
         Func<CancellationToken, Task> paged,
-        Func<CancellationToken, Task> mend,
+        Func<CancellationToken, Task> fix,
         CancellationToken ct
     )
     {
         var page = await chain.PageAsync(cluster, ct);
         await paged(ct);
-        var mended = TimeProvider.System.GetUtcNow();
-        await mend(ct);
+        var fixedAt = TimeProvider.System.GetUtcNow();
+        await fix(ct);
         var resolved = await chain.ResolvedAsync(cluster, ct);
-        var incident = new LiveIncident(cluster, fault, page, mended, resolved);
-        await incident.SayAsync(chain, ct);
+        var incident = new LiveIncident(cluster, fault, page, fixedAt, resolved);
+        await incident.PrintAsync(chain, ct);
         return incident;
     }
 
-    private async Task SayAsync(AlertChain chain, CancellationToken ct)
+    private async Task PrintAsync(AlertChain chain, CancellationToken ct)
     {
-        var course = await chain.CourseAsync(Cluster, Fault, ct);
+        var course = await chain.GetTimelineAsync(Cluster, Fault, ct);
         Console.WriteLine(
             string.Create(
                 CultureInfo.InvariantCulture,
                 $"{Cluster}: page [{string.Join(", ", Page.FiringAlerts)}] {UntilPaged.TotalSeconds:0.0} s after "
-                    + $"the fault, mended after {(Mended - Fault).TotalSeconds:0.0} s, resolved "
+                    + $"the fault, fixed after {(FixedAt - Fault).TotalSeconds:0.0} s, resolved "
                     + $"{UntilResolved.TotalSeconds:0.0} s later; Prometheus: {course}"
             )
         );

@@ -39,7 +39,7 @@ public sealed class LiveIncidents : IAsyncLifetime
         await _demo.ReadyAsync(ct);
         _keyboard = new Keyboard(_demo.Child);
         _chain = await AlertChain.StartAsync([_demo.Metrics], ct);
-        await Chain.SeesHealthAsync(5, ct);
+        await Chain.WaitUntilHealthyAsync(5, ct);
 
         Killed = await LeaderAsync(Failover, ct);
         var leader = await LeaderAsync("demo-2", ct);
@@ -86,28 +86,28 @@ public sealed class LiveIncidents : IAsyncLifetime
 
     /// <summary>Asserts that the incident caused exactly one page, with exactly one of the given alerts, and one
     /// resolved notification in the same alert group.</summary>
-    internal void PagedOnceFor(LiveIncident incident, params string[] oneOf)
+    internal void AssertPagedOnceFor(LiveIncident incident, params string[] oneOf)
     {
         var heard = Chain.Receiver.Of(AlertChain.Pages, incident.Cluster);
         Assert.Contains(Assert.Single(incident.Page.FiringAlerts), oneOf);
         // Count pages only before the fix. During recovery, an inhibited alert may outlast the inhibiting alert by one
         // evaluation, and Alertmanager may notify it.
-        Assert.Equal([incident.Page], heard.Where(one => one.At < incident.Mended));
-        Assert.Equal([incident.Resolved], heard.Where(one => !one.Firing));
+        Assert.Equal([incident.Page], heard.Where(notification => notification.At < incident.FixedAt));
+        Assert.Equal([incident.Resolved], heard.Where(notification => !notification.Firing));
         Assert.Equal(incident.Resolved, heard[^1]);
-        Assert.Single(heard.Select(one => one.GroupKey).Distinct());
+        Assert.Single(heard.Select(notification => notification.GroupKey).Distinct());
         // The resolved notification may also list alerts that were inhibited throughout the incident.
         Assert.Contains(incident.Resolved.Alerts, ended => oneOf.Contains(ended.Name));
         // The incident is too short for any ticket-severity alert to be notified.
         Assert.DoesNotContain(
             Chain.Receiver.All,
-            one => one.Receiver == AlertChain.Tickets && one.Cluster == incident.Cluster
+            notification => notification.Receiver == AlertChain.Tickets && notification.Cluster == incident.Cluster
         );
     }
 
     private Task<LiveIncident> PlayAsync(
         string cluster,
-        IEnumerable<string> mending,
+        IEnumerable<string> fixCommands,
         Func<CancellationToken, Task> paged
     ) =>
         LiveIncident.PlayAsync(
@@ -115,7 +115,7 @@ public sealed class LiveIncidents : IAsyncLifetime
             cluster,
             Fault,
             paged,
-            stop => _keyboard!.TypeAsync(mending.Select(line => $"{cluster} {line}"), stop),
+            stop => _keyboard!.TypeAsync(fixCommands.Select(line => $"{cluster} {line}"), stop),
             _end.Token
         );
 

@@ -44,10 +44,10 @@ internal sealed class NightWatch : IAsyncDisposable
 
     /// <summary>Starts one sidecar per member, each configured with only its own member, and a Prometheus that scrapes
     /// them.</summary>
-    public static async Task<NightWatch> StartBesideAsync(LocalCluster cluster, string name, CancellationToken ct)
+    public static async Task<NightWatch> StartSidecarsAsync(LocalCluster cluster, string name, CancellationToken ct)
     {
         var watch = new NightWatch("beside the members", name);
-        await watch.StartExportersBesideAsync(cluster, alerting: "", ct);
+        await watch.StartSidecarExportersAsync(cluster, alerting: "", ct);
         watch.Chain = await AlertChain.StartAsync(watch._exporters.Select(exporter => exporter.Metrics), ct);
         return watch;
     }
@@ -61,11 +61,11 @@ internal sealed class NightWatch : IAsyncDisposable
             ct
         );
         var alerting = $"alerting: {{ alertmanagers: [{{ url: {watch._alertmanager.Url} }}], when: always }}";
-        await watch.StartExportersBesideAsync(cluster, alerting, ct);
+        await watch.StartSidecarExportersAsync(cluster, alerting, ct);
         return watch;
     }
 
-    public async Task SeesHealthAsync(CancellationToken ct)
+    public async Task WaitUntilHealthyAsync(CancellationToken ct)
     {
         foreach (var exporter in _exporters)
         {
@@ -83,7 +83,7 @@ internal sealed class NightWatch : IAsyncDisposable
         }
         if (Chain is not null)
         {
-            await Chain.SeesAsync("cluster:clustermgr_leader_answers:bool == 1", ct);
+            await Chain.WaitForSeriesAsync("cluster:clustermgr_leader_answers:bool == 1", ct);
         }
     }
 
@@ -121,7 +121,7 @@ internal sealed class NightWatch : IAsyncDisposable
 
     public override string ToString() => _name;
 
-    private async Task StartExportersBesideAsync(LocalCluster cluster, string alerting, CancellationToken ct)
+    private async Task StartSidecarExportersAsync(LocalCluster cluster, string alerting, CancellationToken ct)
     {
         var port = await FreePorts.FindAsync(1);
         foreach (var member in cluster.Members)

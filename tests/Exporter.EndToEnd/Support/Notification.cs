@@ -18,7 +18,7 @@ internal sealed record Notification(
     public IEnumerable<string> FiringAlerts =>
         Alerts.Where(alert => alert.Firing).Select(alert => alert.Name).Distinct().Order(StringComparer.Ordinal);
 
-    public bool Has(string alert) => Alerts.Any(one => one.Firing && one.Name == alert);
+    public bool Has(string alert) => Alerts.Any(notified => notified.Firing && notified.Name == alert);
 
     public static Notification Read(string receiver, JsonNode body, DateTimeOffset at) =>
         new(

@@ -88,7 +88,7 @@ internal static class ProgramUnderTest
     private static (string Program, string[] Before) Find()
     {
         var built = Path.Combine(AppContext.BaseDirectory, $"{Name}.dll");
-        var why = Unfit(Published, built);
+        var why = GetUnusableReason(Published, built);
         if (MustBeShipped && why is not null)
         {
             throw new InvalidOperationException(
@@ -100,7 +100,7 @@ internal static class ProgramUnderTest
     }
 
     /// <summary>Returns why the published binary cannot be used, or null if it is native and up to date.</summary>
-    private static string? Unfit(string published, string built) =>
+    private static string? GetUnusableReason(string published, string built) =>
         !File.Exists(published) ? "does not exist"
         : File.Exists($"{published}.dll") ? "is not a native build: there is a .dll beside it"
         : File.GetLastWriteTimeUtc(published) < File.GetLastWriteTimeUtc(built) ? $"is older than {built}"

@@ -27,10 +27,11 @@ internal static partial class ShippedAlerts
         Replace(Read("alertmanager.example.yaml"), ("- url: http://127.0.0.1:5001/", $"- url: {receiver}", 4));
 
     /// <summary>Returns the shipped rules with `for` and `keep_firing_for` divided by 20.</summary>
-    public static string ImpatientRules() => Divide(Rules, 20, "for", "keep_firing_for");
+    public static string RulesWithShortDelays() => Divide(Rules, 20, "for", "keep_firing_for");
 
     /// <summary>Returns the Alertmanager configuration with group_wait and group_interval divided by 20.</summary>
-    public static string Impatient(string alertmanager) => Divide(alertmanager, 20, "group_wait", "group_interval");
+    public static string ShortenRouteDelays(string alertmanager) =>
+        Divide(alertmanager, 20, "group_wait", "group_interval");
 
     /// <summary>Divides the durations of the given YAML keys. Ranges in PromQL expressions stay unchanged.</summary>
     public static string Divide(string text, int divisor, params IEnumerable<string> keys)

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 
 namespace ClustermgrExporter.EndToEnd.Support;
 
-/// <summary>A browser page that records its requests and errors, for AssertQuiet to check.</summary>
+/// <summary>A browser page that records its requests and errors, for AssertNoBrowserErrors to check.</summary>
 internal sealed class WatchedPage : IAsyncDisposable
 {
     private readonly IBrowserContext _context;
@@ -51,7 +51,7 @@ internal sealed class WatchedPage : IAsyncDisposable
 
     /// <summary>Asserts that no request went to another host, and that the browser reported no error and no policy
     /// violation.</summary>
-    public void AssertQuiet(Func<string, bool>? expected = null)
+    public void AssertNoBrowserErrors(Func<string, bool>? expected = null)
     {
         Assert.DoesNotContain(_complaints, complaint => expected?.Invoke(complaint) != true);
         Assert.NotEmpty(_requests);

@@ -29,7 +29,7 @@ internal sealed class WebhookReceiver : IDisposable
         ];
 
     public IReadOnlyList<Notification> Of(string receiver, string cluster) =>
-        [.. All.Where(one => one.Receiver == receiver && one.Cluster == cluster)];
+        [.. All.Where(notification => notification.Receiver == receiver && notification.Cluster == cluster)];
 
     public void Dispose() => _server.Dispose();
 
