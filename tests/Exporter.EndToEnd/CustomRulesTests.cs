@@ -1,12 +1,13 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>The rules that a site gives its Prometheus also decide what the exporter shows and sends.</summary>
+/// <summary>A site's customized Prometheus rules (rules_file) also determine which alerts the exporter shows and
+/// sends.</summary>
 public sealed class CustomRulesTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task ASeverityATimeAndAnAlertThatWasLeftOutAreThoseOfTheSite()
+    public async Task ExporterAlertsFollowTheSeveritiesDelaysAndOmissionsOfACustomRulesFile()
     {
         Programs.Need(AlertmanagerProcess.Program, AlertmanagerProcess.Program);
         using var receiver = new WebhookReceiver();

@@ -1,12 +1,12 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>The first command of the README, as a new user types it.</summary>
+/// <summary>Runs the demo command, which is the first command in the README, as a new user would.</summary>
 public sealed partial class DemoTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task TheDemoServesThreeMembersThatAreUp()
+    public async Task DemoReportsThreeMembersUpAndOneLeader()
     {
         await using var demo = await ExporterProcess.StartAsync(["demo"], Ct);
 
@@ -21,7 +21,7 @@ public sealed partial class DemoTests
     }
 
     [Fact]
-    public async Task EveryUrlThatTheDemoPrintsAnswers()
+    public async Task EveryUrlThatTheDemoPrintsResponds()
     {
         await using var demo = await ExporterProcess.StartAsync(["demo", "--clusters=2", "--scenario=disk-broken"], Ct);
         using var http = new HttpClient { Timeout = ExporterProcess.Patience };
@@ -38,7 +38,7 @@ public sealed partial class DemoTests
         Assert.True(urls.Count >= 2 + 6, $"too few URLs: {demo.Child}");
         foreach (var url in urls)
         {
-            // The address of a member is printed without a path; it serves /stat.
+            // The demo prints member URLs without a path, so request /stat from them.
             var uri = new Uri(url);
             var isMember = uri.Authority != demo.Metrics.Authority && uri.AbsolutePath == "/";
             using var answer = await http.GetAsync(isMember ? new Uri(uri, "/stat") : uri, Ct);
@@ -47,7 +47,7 @@ public sealed partial class DemoTests
     }
 
     [Fact]
-    public async Task TheNextStepOnItsPageCanBePasted()
+    public async Task CommandSuggestedByTheDemoRunsSuccessfully()
     {
         await using var demo = await ExporterProcess.StartAsync(["demo"], Ct);
         await demo.Child.TypeAsync("switch balance Enable", Ct);
@@ -75,7 +75,7 @@ public sealed partial class DemoTests
     }
 
     [Fact]
-    public async Task ALeaderThatIsKilledByATypedLineShowsDownAndUpOnceStarted()
+    public async Task DemoLeaderIsDownAfterTheKillCommandAndUpAfterStart()
     {
         await using var demo = await ExporterProcess.StartAsync(["demo"], Ct);
         var healthy = await demo.ScrapeUntilAsync(
@@ -100,7 +100,7 @@ public sealed partial class DemoTests
         Assert.True(killed.Success, $"no answer to the line: {demo.Child}");
 
         await demo.Child.TypeAsync($"start {killed.Groups[1].Value}", Ct);
-        // It only listens once it knows a leader; the other members may take up to 21 s to elect one.
+        // A restarted member listens only once it knows a leader, and the election may take up to 21 s.
         await demo.ScrapeUntilAsync(
             "it is up again",
             page => page.All("clustermgr_up", $"member={leader}").Any(up => up.Text == "1"),
@@ -126,7 +126,7 @@ public sealed partial class DemoTests
     )]
     [InlineData("--config.check", "--config.check cannot be used here: the clusters are simulated\n")]
     [InlineData("--shard=0", "--shard cannot be used here: the clusters are simulated\n")]
-    public async Task FlagsOfTheDemoThatMakeNoSenseAreRefusedInWords(string flags, string expected)
+    public async Task DemoRejectsInvalidFlagsWithAnExplanation(string flags, string expected)
     {
         var (exit, _, error) = await ExporterProcess.RunAsync(["demo", .. flags.Split(' ')], Ct);
 

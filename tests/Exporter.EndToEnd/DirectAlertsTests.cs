@@ -1,13 +1,13 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>Pages without Prometheus: the exporter, a real Alertmanager with the shipped routes, and a receiver of
-/// notifications.</summary>
+/// <summary>Tests alerting without Prometheus: the exporter sends alerts to a real Alertmanager with the shipped
+/// routes, which notifies a webhook.</summary>
 public sealed class DirectAlertsTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task EachIncidentPagesOnceInTimeAndEndsAndARestartChangesNothing()
+    public async Task DirectAlertPagesOnceAndResolvesDespiteAnExporterRestart()
     {
         Programs.Need(AlertmanagerProcess.Program, AlertmanagerProcess.Program);
         using var receiver = new WebhookReceiver();
@@ -70,7 +70,7 @@ public sealed class DirectAlertsTests
                 )
             );
 
-            // Killed and started again during the incident: no alert ends, and none is sent twice.
+            // Kill and restart the exporter during the incident: no alert may resolve or be notified twice.
             await exporter.DisposeAsync();
             exporter = await ExporterProcess.StartAsync(arguments, Ct);
             await Task.Delay(TimeSpan.FromSeconds(45), Ct);
@@ -82,7 +82,7 @@ public sealed class DirectAlertsTests
             await DirectPages.EndAsync(receiver, "no-quorum", exporter);
             Assert.Equal(2, receiver.Of(AlertChain.Pages, "no-quorum").Count);
             Assert.Empty(receiver.Of(AlertChain.Pages, "well"));
-            Assert.Contains(receiver.All, one => one.Receiver == AlertChain.Watchdog);
+            Assert.Contains(receiver.All, notification => notification.Receiver == AlertChain.Watchdog);
         }
         finally
         {
@@ -91,7 +91,7 @@ public sealed class DirectAlertsTests
     }
 
     [Fact]
-    public async Task ATestAlertIsTakenAndEndedAndWhoDoesNotTakeItIsSaid()
+    public async Task AlertingTestCommandReportsWhichAlertmanagersAcceptedTheAlert()
     {
         Programs.Need(AlertmanagerProcess.Program, AlertmanagerProcess.Program);
         using var receiver = new WebhookReceiver();

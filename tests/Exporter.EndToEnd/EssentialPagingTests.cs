@@ -1,13 +1,13 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>A lost quorum reaches a person, by Prometheus. The waits of rules and routes are shortened.</summary>
+/// <summary>Checks that a lost quorum pages through Prometheus, with shortened delays in rules and routes.</summary>
 [Trait("Run", "always")]
 public sealed class EssentialPagingTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task ALostQuorumPagesThroughPrometheusAndAlertmanager()
+    public async Task LostQuorumPagesThroughPrometheusAndAlertmanager()
     {
         AlertChain.Need();
         await using var clusters = new NamedClusters("prod");
@@ -17,10 +17,10 @@ public sealed class EssentialPagingTests
         await using var chain = await AlertChain.StartAsync(
             [exporter.Metrics],
             Ct,
-            ShippedAlerts.ImpatientRules(),
-            ShippedAlerts.Impatient
+            ShippedAlerts.RulesWithShortDelays(),
+            ShippedAlerts.ShortenRouteDelays
         );
-        await chain.SeesHealthAsync(1, Ct);
+        await chain.WaitUntilHealthyAsync(1, Ct);
 
         clusters["prod"].Simulated.Kill(2);
         clusters["prod"].Simulated.Kill(3);
@@ -29,14 +29,15 @@ public sealed class EssentialPagingTests
     }
 }
 
-/// <summary>The same without Prometheus. Tests of two classes run at the same time.</summary>
+/// <summary>Checks that a lost quorum pages without Prometheus. This is a separate class so that it runs in parallel
+/// with EssentialPagingTests.</summary>
 [Trait("Run", "always")]
 public sealed class EssentialDirectPagingTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task ALostQuorumPagesDirectly()
+    public async Task LostQuorumPagesThroughAlertmanagerWithoutPrometheus()
     {
         Programs.Need(AlertmanagerProcess.Program, AlertmanagerProcess.Program);
         using var receiver = new WebhookReceiver();

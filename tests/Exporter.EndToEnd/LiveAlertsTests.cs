@@ -1,20 +1,21 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>From a fault to the pager, with real programs: the exporter, Prometheus with the shipped rules and
-/// intervals, Alertmanager with the shipped routes. The time from the fault to the receiver is printed.</summary>
+/// <summary>Tests the path from a fault to a page with real programs: the exporter, Prometheus with the shipped rules
+/// and intervals, and Alertmanager with the shipped routes. Prints the time from each fault to its
+/// notification.</summary>
 public sealed class LiveAlertsTests(LiveIncidents incidents) : IClassFixture<LiveIncidents>
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task ALostQuorumPagesOnceWithoutItsConsequencesAndResolves()
+    public async Task LostQuorumPagesOnceWithoutDependentAlertsAndResolves()
     {
         AlertChain.Need();
 
         var incident = await incidents.QuorumLost.WaitAsync(Ct);
 
-        incidents.PagedOnceFor(incident, "QuorumLost");
-        // The notification of the end lists no alert that was never sent.
+        incidents.AssertPagedOnceFor(incident, "QuorumLost");
+        // The resolved notification must list only the alert that was notified as firing.
         Assert.Equal(["QuorumLost"], incident.Resolved.Alerts.Select(alert => alert.Name));
         Assert.EndsWith(
             "/runbooks.md?cluster=demo-2#clustermgrquorumlost",
@@ -38,35 +39,35 @@ public sealed class LiveAlertsTests(LiveIncidents incidents) : IClassFixture<Liv
     }
 
     [Fact]
-    public async Task AClusterWhoseMembersLostEachOtherPagesThatItHasNoLeader()
+    public async Task NoLeaderPagesOnceWhenAllMembersArePartitioned()
     {
         AlertChain.Need();
 
         var incident = await incidents.NoLeader.WaitAsync(Ct);
 
-        incidents.PagedOnceFor(incident, "NoLeader");
+        incidents.AssertPagedOnceFor(incident, "NoLeader");
     }
 
     [Fact]
-    public async Task AClusterThatIsDownAltogetherPagesOnce()
+    public async Task ClusterPagesOnceWhenAllMembersAreDown()
     {
         AlertChain.Need();
 
         var incident = await incidents.Blind.WaitAsync(Ct);
 
-        // Which comes first depends on when the canary tried last.
-        incidents.PagedOnceFor(incident, "ClientsCannotWrite", "ClusterBlind");
+        // Either alert may fire first, depending on when the canary last ran.
+        incidents.AssertPagedOnceFor(incident, "ClientsCannotWrite", "ClusterBlind");
     }
 
     [Fact]
-    public async Task AnOrdinaryFailoverPagesNobody()
+    public async Task NormalLeaderFailoverDoesNotPage()
     {
         AlertChain.Need();
         await incidents.AllEndedAsync().WaitAsync(Ct);
 
         Console.WriteLine(
             $"{LiveIncidents.Failover}: a failover; Prometheus: "
-                + $"{await incidents.Chain.CourseAsync(LiveIncidents.Failover, incidents.Fault, Ct)}"
+                + $"{await incidents.Chain.GetTimelineAsync(LiveIncidents.Failover, incidents.Fault, Ct)}"
         );
         Assert.NotEqual(
             incidents.Killed,
@@ -79,14 +80,14 @@ public sealed class LiveAlertsTests(LiveIncidents incidents) : IClassFixture<Liv
     }
 
     [Fact]
-    public async Task OfAHealthyClusterNobodyHearsAnything()
+    public async Task HealthyClusterFiresNoAlerts()
     {
         AlertChain.Need();
         await incidents.AllEndedAsync().WaitAsync(Ct);
 
         Assert.DoesNotContain(
             incidents.Chain.Receiver.All,
-            one => one.Alerts.Any(alert => alert.Labels["cluster"] == LiveIncidents.Healthy)
+            notification => notification.Alerts.Any(alert => alert.Labels["cluster"] == LiveIncidents.Healthy)
         );
         Assert.Empty(
             await incidents.Chain.Prometheus.QueryAsync(
@@ -97,29 +98,31 @@ public sealed class LiveAlertsTests(LiveIncidents incidents) : IClassFixture<Liv
     }
 
     [Fact]
-    public async Task TheWatchdogGoesItsOwnWay()
+    public async Task WatchdogAlertIsSentRepeatedlyAndOnlyToItsOwnReceiver()
     {
         AlertChain.Need();
         await incidents.AllEndedAsync().WaitAsync(Ct);
 
-        var heard = incidents.Chain.Receiver.All.Where(one => one.Receiver == AlertChain.Watchdog).ToList();
+        var heard = incidents
+            .Chain.Receiver.All.Where(notification => notification.Receiver == AlertChain.Watchdog)
+            .ToList();
         Console.WriteLine(
             string.Create(
                 CultureInfo.InvariantCulture,
                 $"the watchdog was heard at "
-                    + $"{string.Join(", ", heard.Select(one => $"{(one.At - incidents.Fault).TotalSeconds:0}"))} s"
+                    + $"{string.Join(", ", heard.Select(ping => $"{(ping.At - incidents.Fault).TotalSeconds:0}"))} s"
             )
         );
         Assert.True(heard.Count > 1);
-        Assert.All(heard, one => Assert.Equal(["Watchdog"], one.FiringAlerts));
+        Assert.All(heard, notification => Assert.Equal(["Watchdog"], notification.FiringAlerts));
         Assert.DoesNotContain(
             incidents.Chain.Receiver.All,
-            one => one.Receiver != AlertChain.Watchdog && one.Has("Watchdog")
+            notification => notification.Receiver != AlertChain.Watchdog && notification.Has("Watchdog")
         );
     }
 
     [Fact]
-    public async Task NoRuleAndNoTemplateFailedInAllThatTime()
+    public async Task NoRuleOrTemplateFailsDuringTheIncidents()
     {
         AlertChain.Need();
         await incidents.AllEndedAsync().WaitAsync(Ct);

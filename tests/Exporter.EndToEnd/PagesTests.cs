@@ -5,7 +5,7 @@ public sealed class PagesTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task ReadyWaitsForTheFirstPollsEvenWhereEveryMemberHangsAndHealthyDoesNot()
+    public async Task ReadinessCheckWaitsForTheFirstPollsButHealthCheckDoesNot()
     {
         await using var cluster = LocalCluster.Start();
         foreach (var member in cluster.Simulated.Members)
@@ -48,7 +48,7 @@ public sealed class PagesTests
     }
 
     [Fact]
-    public async Task AClusterThatRefusesEveryConnectionIsReadyAndDown()
+    public async Task ExporterIsReadyAndReportsTheMemberDownWhenConnectionsAreRefused()
     {
         await using var exporter = await ExporterProcess.StartAsync(
             ["--clustermgr.url=http://127.0.0.1:1", "--clustermgr.member=m:1"],
@@ -64,7 +64,7 @@ public sealed class PagesTests
     }
 
     [Fact]
-    public async Task TheStatusPageNamesEveryClusterAndItsStateInWords()
+    public async Task StatusPageListsEveryClusterWithItsState()
     {
         await using var well = LocalCluster.Start(new SimulatorOptions { RefreshInterval = TimeSpan.FromSeconds(1) });
         await using var ill = LocalCluster.Start(new SimulatorOptions { RefreshInterval = TimeSpan.FromSeconds(1) });
@@ -102,7 +102,7 @@ public sealed class PagesTests
     }
 
     [Fact]
-    public async Task NamesThatAreMarkupStayText()
+    public async Task NamesContainingHtmlAreEscapedOnTheStatusPageAndIntactInMetrics()
     {
         const string Script = "<script>alert(1)</script>\"&'";
         await using var cluster = LocalCluster.Start(
@@ -142,11 +142,11 @@ public sealed class PagesTests
         Assert.DoesNotContain("<img", html, StringComparison.OrdinalIgnoreCase);
         Assert.Contains(Script, WebUtility.HtmlDecode(html), StringComparison.Ordinal);
         Assert.Contains("<img src=x onerror=alert(2)>", WebUtility.HtmlDecode(html), StringComparison.Ordinal);
-        // The exposition contains them unchanged.
+        // /metrics must carry the names unchanged as label values.
         Assert.All(page.All("clustermgr_up"), up => Assert.Equal(Script, up.Label("cluster")));
         Assert.Equal("<img src=x onerror=alert(2)>", page.All("clustermgr_disk_info").Single().Label("idc"));
         Assert.Contains(page.All("clustermgr_disks_registered"), disks => disks.Label("idc") == "z\"1\\\n");
-        // No value adds a line to the log.
+        // A newline in a name must not inject a line into the log.
         Assert.All(
             exporter.Child.Error.Split('\n', StringSplitOptions.RemoveEmptyEntries),
             line => Assert.StartsWith("ts=", line, StringComparison.Ordinal)
@@ -154,7 +154,7 @@ public sealed class PagesTests
     }
 
     [Fact]
-    public async Task OtherPagesAndMethodsAreRefusedInWordsAndHeadAnswersAsGetWithoutABody()
+    public async Task UnknownPathReturns404PostReturns405AndHeadReturnsNoBody()
     {
         await using var exporter = await ExporterProcess.StartAsync(
             ["--clustermgr.url=http://127.0.0.1:1", "--web.telemetry-path=/prom/metrics"],
@@ -206,7 +206,7 @@ public sealed class PagesTests
                 )
         );
 
-    /// <summary>The row of a cluster, from its name to the end.</summary>
+    /// <summary>The HTML table row of a cluster, starting at its name; "" if the cluster is not listed.</summary>
     private static string RowOf(string html, string cluster)
     {
         var start = html.IndexOf($">{cluster}<", StringComparison.Ordinal);

@@ -7,7 +7,7 @@ public sealed class PromtoolTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task PromtoolAcceptsThePageOfEveryScenarioEarlyAndInItsBrokenState()
+    public async Task PromtoolAcceptsTheMetricsOfEveryScenarioBeforeAndAfterItsFault()
     {
         Programs.Need("promtool", "prometheus");
         await using var demo = await ExporterProcess.StartAsync(
@@ -17,7 +17,7 @@ public sealed class PromtoolTests
         await demo.ReadyAsync(Ct);
         await AcceptsAsync(await demo.TextAsync("/metrics", Ct));
 
-        // Every step up to that time has been printed and polled.
+        // Wait until the demo has logged every scenario step that is due by BrokenDeadline.
         var steps = Scenario
             .All.SelectMany(scenario => scenario.Steps)
             .Where(step => step.At <= BrokenDeadline)
@@ -48,7 +48,7 @@ public sealed class PromtoolTests
     }
 
     [Fact]
-    public async Task PromtoolIsAskedInAWayThatShowsWhatItRefuses()
+    public async Task PromtoolCheckFailsOnInvalidMetrics()
     {
         Programs.Need("promtool", "prometheus");
 

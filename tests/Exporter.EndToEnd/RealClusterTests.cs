@@ -1,12 +1,12 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>A real cluster with real schedulers and a blobnode, if the machine has them: a disk is repaired, a repair
-/// is switched off half way, a scheduler is killed.</summary>
+/// <summary>Tests against a real CubeFS cluster with schedulers and a blobnode, if CubeFS is installed: repairs a disk,
+/// disables a second repair halfway, and kills a scheduler.</summary>
 public sealed class RealClusterTests
 {
     private const string Variable = "CLUSTERMGR_REAL";
 
-    /// <summary>Far from the ports of other tests and programs.</summary>
+    /// <summary>The cluster's base port, chosen to avoid the ports of other tests and programs.</summary>
     private const int FirstPort = 27_400;
 
     private static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(4);
@@ -14,7 +14,7 @@ public sealed class RealClusterTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task ARepairIsFollowedAndItsEndItsStandstillAndADeadSchedulerAreSeen()
+    public async Task ExporterReportsCompletedRepairPausedRepairAndDeadSchedulerOfARealCluster()
     {
         var script = Environment.GetEnvironmentVariable(Variable);
         Assert.SkipUnless(
@@ -45,17 +45,22 @@ public sealed class RealClusterTests
                 """
             );
             await using var exporter = await ExporterProcess.StartAsync([$"--config.file={file}"], Ct);
-            await HasAsync(exporter, "clustermgr_task_enabled{cluster=\"real\",task=\"disk_repair\"} 1");
-            await HasAsync(
+            await WaitForMetricAsync(exporter, "clustermgr_task_enabled{cluster=\"real\",task=\"disk_repair\"} 1");
+            await WaitForMetricAsync(
                 exporter,
                 "clustermgr_volumes_tolerance{cluster=\"real\",code_mode=\"EC3P3\",of=\"data\",left=\"3\"} 5"
             );
 
-            // A whole repair is observed, of a disk with units to repair.
+            // Observe a complete repair. Use the fullest disk, so that there are volume units to repair.
             var disks = await FullestAsync();
             await cluster.TypeAsync($"broken {disks[0]}", Ct);
-            await SeenAsync(exporter, disks[0], disk => (int)disk["total"]! > 0);
-            await HasAsync(exporter, "clustermgr_disk_info{", $"disk_id=\"{disks[0]}\"", "state=\"repaired\"");
+            await WaitForDiskAsync(exporter, disks[0], disk => (int)disk["total"]! > 0);
+            await WaitForMetricAsync(
+                exporter,
+                "clustermgr_disk_info{",
+                $"disk_id=\"{disks[0]}\"",
+                "state=\"repaired\""
+            );
             await UntilAsync(
                 "its end is told",
                 async () =>
@@ -65,19 +70,25 @@ public sealed class RealClusterTests
                 cluster
             );
 
-            // Switched off half way: running jobs finish, prepared jobs stay, and the page says why in both cases.
+            // Disable repair halfway. Running jobs finish and prepared jobs wait; in both cases the API must name the
+            // disk_repair switch as the reason.
             await cluster.TypeAsync($"broken {disks[1]}", Ct);
-            await SeenAsync(exporter, disks[1], disk => (int)disk["total"]! > 0);
+            await WaitForDiskAsync(exporter, disks[1], disk => (int)disk["total"]! > 0);
             await cluster.TypeAsync("switch disk_repair false", Ct);
-            await SeenAsync(
+            await WaitForDiskAsync(
                 exporter,
                 disks[1],
-                disk => ((string?)disk["outlook"])!.Contains("disk_repair", default) && !Left(disk)
+                disk => ((string?)disk["outlook"])!.Contains("disk_repair", default) && !HasTimeEstimate(disk)
             );
             await cluster.TypeAsync("switch disk_repair true", Ct);
-            await HasAsync(exporter, "clustermgr_disk_info{", $"disk_id=\"{disks[1]}\"", "state=\"repaired\"");
+            await WaitForMetricAsync(
+                exporter,
+                "clustermgr_disk_info{",
+                $"disk_id=\"{disks[1]}\"",
+                "state=\"repaired\""
+            );
 
-            // The leading scheduler dies: the other answers 502 for it, and outdated data is removed.
+            // Kill the scheduler leader. The follower then responds with 502, and the job metrics must disappear.
             await cluster.TypeAsync("kill s1", Ct);
             await UntilAsync(
                 "nothing is known any more",
@@ -86,16 +97,16 @@ public sealed class RealClusterTests
             );
             Assert.NotNull((await ClusterAsync(exporter))["scheduler"]!["failure"]);
             await cluster.TypeAsync("start s1", Ct);
-            await HasAsync(exporter, "clustermgr_task_jobs{");
+            await WaitForMetricAsync(exporter, "clustermgr_task_jobs{");
         }
         finally
         {
-            cluster.Signal(PosixSignal.SIGTERM); // it stops the processes that it has started
+            cluster.Signal(PosixSignal.SIGTERM); // the script then stops its CubeFS processes
             await UntilAsync("the cluster has ended", () => cluster.Ended, cluster);
         }
     }
 
-    /// <summary>Ids of the disks with the most units of volumes.</summary>
+    /// <summary>Returns the disk IDs, ordered by their number of volume units, fullest first.</summary>
     private static async Task<int[]> FullestAsync()
     {
         using var http = new HttpClient();
@@ -113,21 +124,21 @@ public sealed class RealClusterTests
         ];
     }
 
-    /// <summary>Whether a time left is shown.</summary>
-    private static bool Left(JsonNode disk) => disk["secondsLeft"] is not null;
+    /// <summary>Whether the API gives an estimate of the remaining repair time for the disk.</summary>
+    private static bool HasTimeEstimate(JsonNode disk) => disk["secondsLeft"] is not null;
 
-    private static Task SeenAsync(ExporterProcess exporter, int disk, Func<JsonNode, bool> holds) =>
+    private static Task WaitForDiskAsync(ExporterProcess exporter, int disk, Func<JsonNode, bool> holds) =>
         UntilAsync(
             $"disk {disk} is under way",
             async () =>
                 (await ClusterAsync(exporter))["scheduler"]!["disks"]!
                     .AsArray()
-                    .Any(one => (string?)one!["id"] == $"{disk}" && holds(one)),
+                    .Any(entry => (string?)entry!["id"] == $"{disk}" && holds(entry)),
             exporter.Child
         );
 
-    /// <summary>Waits for a line of /metrics that contains all parts.</summary>
-    private static Task HasAsync(ExporterProcess exporter, params string[] parts) =>
+    /// <summary>Waits for a line of /metrics that contains all the given strings.</summary>
+    private static Task WaitForMetricAsync(ExporterProcess exporter, params string[] parts) =>
         UntilAsync(
             string.Join(' ', parts),
             async () =>

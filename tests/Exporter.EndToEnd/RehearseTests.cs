@@ -2,7 +2,8 @@ using System.Net.Http.Json;
 
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>rehearse with a real Alertmanager with the shipped routes, and a receiver of notifications.</summary>
+/// <summary>Runs the rehearse command against a real Alertmanager with the shipped routes and a webhook
+/// receiver.</summary>
 public sealed class RehearseTests
 {
     private const string Name = "prod-z0";
@@ -12,7 +13,7 @@ public sealed class RehearseTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task ThePageArrivesAsForetoldAndEndsWithTheRehearsal()
+    public async Task RehearsalSendsThePredictedPageAndResolvesItAtTheEnd()
     {
         Programs.Need(AlertmanagerProcess.Program, AlertmanagerProcess.Program);
         using var receiver = new WebhookReceiver();
@@ -23,7 +24,7 @@ public sealed class RehearseTests
             "--duration=100s",
         ]);
 
-        var page = await TakesAsync(receiver, rehearsal, one => one.Firing);
+        var page = await WaitForNotificationAsync(receiver, rehearsal, notification => notification.Firing);
 
         Assert.Equal(("pages", Name), (page.Receiver, page.Cluster));
         var alert = Assert.Single(page.Alerts);
@@ -58,19 +59,19 @@ public sealed class RehearseTests
             rehearsal.Output,
             StringComparison.Ordinal
         );
-        Assert.DoesNotContain("NoLeader", rehearsal.Output, StringComparison.Ordinal); // it gives way to QuorumLost
+        Assert.DoesNotContain("NoLeader", rehearsal.Output, StringComparison.Ordinal); // suppressed by QuorumLost
         Assert.Contains(
             "what should have reached its receiver:\n  QuorumLost  page  sent at ",
             rehearsal.Output,
             StringComparison.Ordinal
         );
-        var ended = await TakesAsync(receiver, rehearsal, one => !one.Firing);
+        var ended = await WaitForNotificationAsync(receiver, rehearsal, notification => !notification.Firing);
         Assert.Equal((page.GroupKey, "pages"), (ended.GroupKey, ended.Receiver));
-        Assert.DoesNotContain(receiver.All, one => one.Has("NoLeader"));
+        Assert.DoesNotContain(receiver.All, notification => notification.Has("NoLeader"));
     }
 
     [Fact]
-    public async Task StoppedEarlyItEndsWhatItBegan()
+    public async Task InterruptedRehearsalResolvesItsAlerts()
     {
         Programs.Need(AlertmanagerProcess.Program, AlertmanagerProcess.Program);
         using var receiver = new WebhookReceiver();
@@ -79,7 +80,7 @@ public sealed class RehearseTests
             .. VerbArguments,
             $"--alertmanager.url={alertmanager.Url}",
         ]);
-        await TakesAsync(receiver, rehearsal, one => one.Has("QuorumLost"));
+        await WaitForNotificationAsync(receiver, rehearsal, notification => notification.Has("QuorumLost"));
 
         rehearsal.Signal(PosixSignal.SIGINT);
 
@@ -94,11 +95,11 @@ public sealed class RehearseTests
             () => alertmanager.Child,
             Ct
         );
-        await TakesAsync(receiver, rehearsal, one => !one.Firing);
+        await WaitForNotificationAsync(receiver, rehearsal, notification => !notification.Firing);
     }
 
     [Fact]
-    public async Task WhereARealAlertFiresNobodyRehearses()
+    public async Task RehearsalRequiresForceWhileARealAlertIsFiring()
     {
         Programs.Need(AlertmanagerProcess.Program, AlertmanagerProcess.Program);
         using var receiver = new WebhookReceiver();
@@ -154,7 +155,7 @@ public sealed class RehearseTests
     }
 
     [Fact]
-    public async Task StoppedWhileAlertmanagerIsAskedItSaysThatNothingBegan()
+    public async Task RehearsalReportsNothingStartedWhenInterruptedDuringTheAlertmanagerCheck()
     {
         var asked = new TaskCompletionSource();
         await using var slow = await LoopbackServer.StartAsync(
@@ -171,14 +172,13 @@ public sealed class RehearseTests
         rehearsal.Signal(PosixSignal.SIGINT);
 
         Assert.Equal(1, await rehearsal.EndAsync(ExporterProcess.Patience, Ct));
-        // It waits for three seconds; a busy machine may take as long to handle the signal.
+        // The request to Alertmanager times out after 3 s. On a busy machine that may happen before SIGINT is handled.
         Assert.Matches(
             "^(stopped; nothing was started|nothing was started: .* cannot be used: no answer within 3 s.*)\n$",
             rehearsal.Error
         );
     }
 
-    /// <summary>An Alertmanager that no longer accepts alerts does not stop it; the last line reports it.</summary>
     [Theory]
     [InlineData("rehearse", "no scenario is named; there are: healthy, leader-lost, ")]
     [InlineData(
@@ -218,22 +218,23 @@ public sealed class RehearseTests
         "rehearse quorum-lost --cluster=rehearsal --clustermgr.url=http://x:1",
         "--clustermgr.url cannot be used"
     )]
-    public async Task ACommandLineThatCannotBeRehearsedIsRefusedWithTheNextStep(string arguments, string expected)
+    public async Task RehearseRejectsInvalidArgumentsWithAHint(string arguments, string expected)
     {
         var (exit, output, error) = await ExporterProcess.RunAsync(arguments.Split(' '), Ct);
 
-        // An Alertmanager that does not answer is not an error of the command line.
+        // An unreachable Alertmanager is a runtime failure (exit code 1), not a usage error (exit code 2).
         var code = expected.StartsWith("nothing was started", StringComparison.Ordinal) ? 1 : 2;
         Assert.Equal((code, ""), (exit, output));
         Assert.StartsWith(expected, error, StringComparison.Ordinal);
         Assert.DoesNotContain("s3cr3t", error, StringComparison.Ordinal);
     }
 
-    /// <summary>The shipped routes with a shorter group_interval, after which an end is sent.</summary>
+    /// <summary>The shipped routes with a tenth of the group_interval, so that resolved notifications arrive
+    /// sooner.</summary>
     private static string Routes(WebhookReceiver receiver) =>
         ShippedAlerts.Divide(ShippedAlerts.Alertmanager(receiver.Root), 10, "group_interval");
 
-    private static async Task<Notification> TakesAsync(
+    private static async Task<Notification> WaitForNotificationAsync(
         WebhookReceiver receiver,
         ChildProcess rehearsal,
         Func<Notification, bool> wanted
@@ -241,7 +242,7 @@ public sealed class RehearseTests
         await Eventually.FindAsync(
             AlertChain.Patience,
             "a notification",
-            _ => Task.FromResult(receiver.All.Find(one => wanted(one))),
+            _ => Task.FromResult(receiver.All.Find(notification => wanted(notification))),
             () => $"{string.Join('\n', receiver.All)}\n{rehearsal}",
             Ct
         );

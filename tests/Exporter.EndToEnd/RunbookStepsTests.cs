@@ -2,12 +2,13 @@ using System.Text.Json.Nodes;
 
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>Each command of the runbooks, as it stands there, with the names of a simulated cluster filled
-/// in.</summary>
+/// <summary>Runs each command in the runbooks as written, with its placeholders filled in from a simulated
+/// cluster.</summary>
 public sealed partial class RunbookStepsTests
 {
-    /// <summary>Those that are asked by more than their words: addresses of a new member, files of the host.</summary>
-    private static readonly string[] Elsewhere =
+    /// <summary>Commands that are skipped because they need more than the simulated cluster, such as a new member or
+    /// local files.</summary>
+    private static readonly string[] Skipped =
     [
         "member add",
         "/member/add",
@@ -24,13 +25,13 @@ public sealed partial class RunbookStepsTests
                 .SelectMany(name => File.ReadLines(Path.Combine(ProgramUnderTest.Repository, "docs", name)))
                 .SelectMany(line => Command().Matches(line))
                 .Select(found => found.Value.Trim())
-                .Where(command => !Elsewhere.Any(part => command.Contains(part, StringComparison.Ordinal)))
+                .Where(command => !Skipped.Any(part => command.Contains(part, StringComparison.Ordinal)))
                 .Distinct(),
         ];
 
     [Theory]
     [MemberData(nameof(Commands))]
-    public async Task EveryCommandDoesWhatItIsThereFor(string command)
+    public async Task RunbookCommandRunsAgainstASimulatedCluster(string command)
     {
         await using var cluster = LocalCluster.Start(
             new SimulatorOptions
@@ -46,7 +47,7 @@ public sealed partial class RunbookStepsTests
             "exporter.yaml",
             $"clusters: [{{ name: prod, members: [{string.Join(", ", cluster.Flags.Select(flag => flag.Split('=')[1]))}] }}]"
         );
-        // What comes before it in the same list.
+        // These commands need a read-only disk, which an earlier step of their runbook provides.
         if (command.Contains("drop ", StringComparison.Ordinal) || command.Contains(" off ", StringComparison.Ordinal))
         {
             cluster.Simulated.SetDiskReadonly(1, value: true);
@@ -60,16 +61,19 @@ public sealed partial class RunbookStepsTests
             return;
         }
         string[] more = line.Contains("--clustermgr.url", StringComparison.Ordinal) ? [] : [$"--config.file={config}"];
-        string[] sure =
+        string[] confirmation =
             line.Split(' ') is [_, "status", ..] or [_, _, "list" or "show", ..] ? []
-            // A host that was lost a moment ago is still listed as live.
+            // --force is needed because clustermgr still lists the blobnode as live, as it does just after a failure.
             : command.Contains("--host=BLOBNODE", StringComparison.Ordinal) ? ["--yes", "--force"]
             : ["--yes"];
 
-        var (exit, output, error) = await ExporterProcess.RunAsync([.. line.Split(' ')[1..], .. more, .. sure], Ct);
+        var (exit, output, error) = await ExporterProcess.RunAsync(
+            [.. line.Split(' ')[1..], .. more, .. confirmation],
+            Ct
+        );
 
         Assert.True(exit is 0 or 1 && output.Length > 0, $"{line}: {exit} {output}{error}");
-        Assert.True(sure.Length == 0 || exit == 0, $"{line}: {output}{error}");
+        Assert.True(confirmation.Length == 0 || exit == 0, $"{line}: {output}{error}");
     }
 
     private static string Fill(LocalCluster cluster, string name, string command)

@@ -11,7 +11,7 @@ public sealed class SecretTests
     [InlineData(Right, "ok", "1", "--log.level=debug")]
     [InlineData(Wrong, "auth", "0", "--log.level=debug")]
     [InlineData(Wrong, "auth", "0", "--log.format=json")]
-    public async Task TheSecretOfAFileOpensItsClusterAndShowsNowhere(
+    public async Task ExporterAuthenticatesWithTheSecretFileAndNeverExposesTheSecret(
         string secret,
         string outcome,
         string up,
@@ -56,11 +56,11 @@ public sealed class SecretTests
             seen + exporter.Child.Output + exporter.Child.Error,
             StringComparison.OrdinalIgnoreCase
         );
-        Assert.Contains("127.0.0.1", exporter.Child.Error, StringComparison.Ordinal); // it has logged something
+        Assert.Contains("127.0.0.1", exporter.Child.Error, StringComparison.Ordinal); // the log is not empty
     }
 
     [Fact]
-    public async Task ASecretOnTheCommandLineIsRefusedAndNotRepeated()
+    public async Task SecretOnTheCommandLineIsRejectedWithoutBeingPrinted()
     {
         foreach (
             var given in (string[][])

@@ -1,12 +1,12 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>Two exporters share one file.</summary>
+/// <summary>Runs two exporters as shards of the same configuration file.</summary>
 public sealed class ShardTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task EachClusterIsPolledByOneShardAndTheyAddUp()
+    public async Task EachClusterIsPolledByExactlyOneShard()
     {
         var clusters = Enumerable.Range(0, 6).Select(i => (Name: $"prod-z{i}", Cluster: LocalCluster.Start())).ToList();
         using var folder = new TempFolder();
@@ -14,8 +14,8 @@ public sealed class ShardTests
             "exporter.yaml",
             "poll_interval: 1s\ntimeout: 1s\nclusters:\n"
                 + string.Concat(
-                    clusters.Select(one =>
-                        $"- name: {one.Name}\n  members: [{string.Join(", ", one.Cluster.Members.Select(member => $"'http://{member}'"))}]\n"
+                    clusters.Select(entry =>
+                        $"- name: {entry.Name}\n  members: [{string.Join(", ", entry.Cluster.Members.Select(member => $"'http://{member}'"))}]\n"
                     )
                 )
         );
@@ -44,9 +44,9 @@ public sealed class ShardTests
                 var info = page.One("clustermgr_exporter_shard_info");
                 Assert.Equal((shard, "2"), (info.Label("shard"), info.Label("total_shards")));
             }
-            Assert.Equal(clusters.Select(one => one.Name), polled.Order());
+            Assert.Equal(clusters.Select(entry => entry.Name), polled.Order());
 
-            // The wrong shard links to the right one.
+            // A shard that does not poll the requested cluster must link to the shard that does.
             var other = (await first.ScrapeAsync(Ct)).All("clustermgr_up").First().Label("cluster");
             using var answer = await second.GetAsync($"/?cluster={other}", Ct);
             Assert.Contains($"href=\"{first.Root}?cluster={other}\"", await answer.Content.ReadAsStringAsync(Ct));

@@ -1,12 +1,13 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>Asserts that all tests here run the program that ships.</summary>
+/// <summary>Checks that the end-to-end tests run the native binary that is released, and checks that binary's
+/// properties.</summary>
 public sealed class ShippedProgramTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task WhatIsTestedIsTheNativeProgramAndNoRuntimeThatCompiles()
+    public async Task BinaryUnderTestIsNativeAndLoadsNoDotnetRuntime()
     {
         NeedNative();
         await using var demo = await ExporterProcess.StartAsync(["demo"], Ct);
@@ -27,7 +28,7 @@ public sealed class ShippedProgramTests
     }
 
     [Fact]
-    public async Task ItOpensNoSocketForDiagnostics()
+    public async Task NativeBinaryOpensNoDiagnosticsSocket()
     {
         NeedNative();
         await using var demo = await ExporterProcess.StartAsync(["demo"], Ct);
@@ -39,9 +40,9 @@ public sealed class ShippedProgramTests
         Assert.Empty(Directory.GetFiles(Path.GetTempPath(), $"dotnet-diagnostic-{demo.Child.Id}-*"));
     }
 
-    /// <summary>It takes 4 MiB of the 25 that one cluster takes.</summary>
+    /// <summary>Loading OpenSSL costs 4 MiB, of the 25 MiB that the exporter needs for one cluster.</summary>
     [Fact]
-    public async Task WithoutTlsAndPasswordsNoOpenSslIsLoaded()
+    public async Task OpenSslIsNotLoadedWithoutTlsOrPasswords()
     {
         NeedNative();
         await using var cluster = LocalCluster.Start();
@@ -59,7 +60,7 @@ public sealed class ShippedProgramTests
     }
 
     [Fact]
-    public async Task ItIsOneFileThatRunsAnywhere()
+    public async Task NativeBinaryIsASingleFileThatRunsFromAnyDirectory()
     {
         NeedNative();
         Assert.Equal(

@@ -1,12 +1,13 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>One cluster configured by flags: all its members, or only the local one.</summary>
+/// <summary>Tests an exporter that is configured by flags for one cluster: with all members, or as a sidecar with only
+/// the local member.</summary>
 public sealed class SidecarTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task TheCommandThatSimulatePrintsServesItsThreeMembers()
+    public async Task ExporterCommandPrintedBySimulatePollsAllThreeMembers()
     {
         await using var simulate = ProgramUnderTest.Start([
             "simulate",
@@ -38,7 +39,7 @@ public sealed class SidecarTests
     }
 
     [Fact]
-    public async Task SimulateSaysWhatToDoWhenAPortIsTaken()
+    public async Task SimulateFailsWithAHintWhenAPortIsInUse()
     {
         using var taken = new TcpListener(IPAddress.Loopback, 0);
         taken.Start();
@@ -57,7 +58,7 @@ public sealed class SidecarTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task ASidecarNamesItsMemberAfterTheMachineAndSaysNothingThatItCannotKnow(bool besideLeader)
+    public async Task SidecarNamesItsMemberAfterTheHostAndExportsClusterMetricsOnlyForALeader(bool besideLeader)
     {
         await using var cluster = LocalCluster.Start(new SimulatorOptions { FirstLeader = 1 });
         var member = cluster.Label(besideLeader ? 1UL : 2);
@@ -84,7 +85,7 @@ public sealed class SidecarTests
     }
 
     [Fact]
-    public async Task ThreeBesideTheirMembersWatchOneClusterByTheSameNames()
+    public async Task SidecarsDiscoverAllMembersAndUseTheSameMemberNames()
     {
         await using var cluster = await LocalCluster.StartOnHostsAsync(
             new SimulatorOptions { FirstLeader = 1, Secret = "testsecret" }
@@ -152,7 +153,7 @@ public sealed class SidecarTests
     }
 
     [Fact]
-    public async Task ASidecarTakesTheNamesThatItIsGivenByFlagsOrByEnvironment()
+    public async Task SidecarTakesClusterAndMemberNamesFromFlagsOrEnvironment()
     {
         await using var cluster = LocalCluster.Start();
         var url = $"http://{cluster.Members[0]}";
@@ -190,7 +191,7 @@ public sealed class SidecarTests
     }
 
     [Fact]
-    public async Task ThreeUrlsInOneVariableAreOneCluster()
+    public async Task CommaSeparatedUrlsInAnEnvironmentVariableFormOneCluster()
     {
         await using var cluster = LocalCluster.Start();
         await using var exporter = await ExporterProcess.StartAsync(
@@ -215,7 +216,7 @@ public sealed class SidecarTests
         Assert.Equal(cluster.Members.Order(), page.All("clustermgr_up").Select(up => up.Label("member")).Order());
         Assert.Contains(
             "CLUSTERMGR_EXPORTER_CLUSTERMGR_CLUSTR matches no flag and is ignored; did you mean "
-                + "\\\"CLUSTERMGR_EXPORTER_CLUSTERMGR_CLUSTER\\\"?", // escaped, as the message is quoted
+                + "\\\"CLUSTERMGR_EXPORTER_CLUSTERMGR_CLUSTER\\\"?", // the log escapes quotes
             exporter.Child.Error,
             StringComparison.Ordinal
         );

@@ -5,9 +5,9 @@ public sealed class SimulatorPortsTests
     private const int Processes = 60;
 
     [Fact]
-    public async Task AMemberCanBeKilledWhileAProcessIsBeingStarted()
+    public async Task SimulatedMemberCanBeKilledWhileAChildProcessIsStarting()
     {
-        // A process being started has a copy of each of our sockets for about a millisecond.
+        // Between fork and exec, a child process holds a copy of the simulator's sockets for about a millisecond.
         var starting = StartProcessesAsync();
         var killed = 0;
         while (!starting.IsCompleted)

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>The list of a thousand clusters.</summary>
+/// <summary>Tests the cluster list of the status page with a thousand clusters.</summary>
 public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixture thousand, Chromium chromium)
     : IClassFixture<StatusPageListTests.ThousandClusterFixture>
 {
@@ -9,7 +9,7 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task WhoTypesKeepsTheFieldWhileTheListFollows()
+    public async Task SearchFieldKeepsFocusWhileTheListIsFiltered()
     {
         await using var opened = await chromium.OpenAsync(thousand.Root);
         await opened.GoAsync("");
@@ -23,11 +23,11 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
         await Assertions.Expect(page.Locator("#shown")).ToHaveTextAsync("1 of 1,000 clusters");
         Assert.Equal(["c0123"], await ShownAsync(page));
         await Assertions.Expect(page.Locator("#q")).ToBeFocusedAsync();
-        opened.AssertQuiet();
+        opened.AssertNoBrowserErrors();
     }
 
     [Fact]
-    public async Task WhoTypesKeepsTheFieldWhileANoticeComesAndGoes()
+    public async Task SearchFieldKeepsFocusWhileANoticeAppearsAndDisappears()
     {
         await using var opened = await chromium.OpenAsync(thousand.Root);
         await opened.GoAsync("?q=prod");
@@ -59,7 +59,7 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
     }
 
     [Fact]
-    public async Task TheKeyboardAloneFindsOpensAndLeavesACluster()
+    public async Task ClusterCanBeFoundOpenedAndLeftWithTheKeyboardAlone()
     {
         await using var opened = await chromium.OpenAsync(thousand.Root);
         await opened.GoAsync("");
@@ -72,7 +72,7 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
         await page.Keyboard.PressAsync("Space");
         await Assertions.Expect(page.Locator("#shown")).ToHaveTextAsync("2 of 1,000 clusters");
         Assert.Equal(["prod-disk", "prod-lost"], (await ShownAsync(page)).Order());
-        // this polls; waiting for a change could miss it
+        // ToHaveURLAsync polls the URL. Waiting for a navigation event instead could miss the change.
         await Assertions.Expect(page).ToHaveURLAsync(new Regex(@"/\?q=prod&findings=1$"));
 
         await TabToAsync(page, "prod-disk");
@@ -94,43 +94,43 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
         await page.GoBackAsync();
         await Assertions.Expect(page.Locator("h1")).ToHaveTextAsync("prod-disk");
         await page.GoBackAsync();
-        await Assertions.Expect(page.Locator("a:text-is('prod-disk')")).ToBeFocusedAsync(); // where the focus was
-        opened.AssertQuiet();
+        await Assertions.Expect(page.Locator("a:text-is('prod-disk')")).ToBeFocusedAsync(); // the focus is restored
+        opened.AssertNoBrowserErrors();
     }
 
     [Fact]
-    public async Task AnAddressWithASearchOpensTheFilteredListWorstFirst()
+    public async Task UrlWithSearchParametersOpensTheFilteredListSortedWorstFirst()
     {
         await using var opened = await chromium.OpenAsync(thousand.Root);
         await opened.GoAsync("?q=prod&findings=1");
 
-        // The healthy cluster may have a finding for a moment, where a busy machine has delayed its polls.
+        // Use a retrying assertion: if a busy machine delays polls, the healthy cluster may briefly have a finding.
         await Assertions.Expect(opened.Page.Locator("#shown")).ToHaveTextAsync("2 of 1,000 clusters");
         Assert.Equal(["prod-disk", "prod-lost"], (await ShownAsync(opened.Page)).Order());
         await opened.Page.Locator("#q").FillAsync("");
         await Assertions.Expect(opened.Page.Locator("#shown")).ToHaveTextAsync("1 to 100 of 999 clusters");
         await opened.Page.Locator("#findings").UncheckAsync();
         await Assertions.Expect(opened.Page.Locator("#shown")).ToHaveTextAsync("1 to 100 of 1,000 clusters");
-        // worst first, so the healthy cluster comes after a thousand that do not answer
+        // The list is sorted worst first, so the healthy cluster comes after the unreachable ones, on a later page.
         Assert.Equal(100, (await ShownAsync(opened.Page)).Count);
         Assert.DoesNotContain("prod-well", await ShownAsync(opened.Page));
         using var http = new HttpClient { BaseAddress = thousand.Root };
         using var list = JsonDocument.Parse(await http.GetStringAsync("api/v1/clusters", Ct));
         await opened
             .Page.Locator("#q")
-            // as named by an alert
+            // Search for a member name, as an operator would copy it from an alert.
             .FillAsync(list.RootElement.GetProperty("clusters")[1].GetProperty("memberNames")[2].GetString()!);
         await Assertions.Expect(opened.Page.Locator("#shown")).ToHaveTextAsync("1 of 1,000 clusters");
         Assert.Equal(["prod-disk"], await ShownAsync(opened.Page));
-        // the row does not show that name
+        // The cluster's row does not show member names, so the page must explain why the row matches.
         await Assertions.Expect(opened.Page.Locator(".match")).ToContainTextAsync("matches ");
         await opened.Page.Locator("#q").FillAsync("nosuch");
         await Assertions.Expect(opened.Page.Locator(".none")).ToHaveTextAsync("No cluster matches.");
-        opened.AssertQuiet();
+        opened.AssertNoBrowserErrors();
     }
 
     [Fact]
-    public async Task ALongListHasPages()
+    public async Task LongClusterListIsPaginated()
     {
         await using var opened = await chromium.OpenAsync(thousand.Root);
         await opened.GoAsync("");
@@ -145,16 +145,16 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
 
         await opened.Page.Locator("#q").FillAsync("c"); // a search starts at the first page again
         await Assertions.Expect(shown).ToContainTextAsync("1 to 100 of ");
-        opened.AssertQuiet();
+        opened.AssertNoBrowserErrors();
     }
 
     [Fact]
-    public async Task TheKeyboardSortsByAColumnAndTheAddressKeepsIt()
+    public async Task ListIsSortableByKeyboardAndTheUrlKeepsTheSortOrder()
     {
         await using var opened = await chromium.OpenAsync(thousand.Root);
         await opened.GoAsync("?q=prod");
         var page = opened.Page;
-        // A busy machine delays polls, and for a moment the healthy cluster may not seem to answer.
+        // Use a retrying assertion: if a busy machine delays polls, the healthy cluster may briefly seem down.
         await Assertions
             .Expect(page.Locator(".clusters tbody th"))
             .ToHaveTextAsync(["prod-lost", "prod-disk", "prod-well"]);
@@ -178,16 +178,16 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
         await Assertions.Expect(sorted).ToHaveTextAsync("Broken disks");
         await Assertions
             .Expect(page.Locator(".clusters tbody th"))
-            .ToHaveTextAsync(["prod-disk", "prod-well", "prod-lost"]); // the number of the last one is unknown
+            .ToHaveTextAsync(["prod-disk", "prod-well", "prod-lost"]); // prod-lost has an unknown count
         await page.ReloadAsync();
         await Assertions.Expect(page.Locator("#shown")).ToHaveTextAsync("3 of 1,000 clusters");
         await Assertions.Expect(page.Locator(".clusters tbody th").First).ToHaveTextAsync("prod-disk");
         await Assertions.Expect(page.Locator("th[aria-sort]")).ToHaveTextAsync("Broken disks");
-        opened.AssertQuiet();
+        opened.AssertNoBrowserErrors();
     }
 
     [Fact]
-    public async Task TheLinkToTheListEndsASearchThoughTheListIsShown()
+    public async Task ClustersLinkClearsTheSearch()
     {
         await using var opened = await chromium.OpenAsync(thousand.Root);
         await opened.GoAsync("?q=prod-disk");
@@ -198,12 +198,13 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
         await Assertions.Expect(opened.Page.Locator("#shown")).ToHaveTextAsync("1 to 100 of 1,000 clusters");
         await Assertions.Expect(opened.Page.Locator("#q")).ToHaveValueAsync("");
         await Assertions.Expect(opened.Page.Locator("h1")).ToBeFocusedAsync();
-        opened.AssertQuiet();
+        opened.AssertNoBrowserErrors();
     }
 
-    /// <summary>The address is already that of the cluster: typed text must not change it.</summary>
+    /// <summary>The URL changes as soon as a cluster is clicked. Typing in the search field must not overwrite that
+    /// URL.</summary>
     [Fact]
-    public async Task WhoTypesWhileAClusterIsWaitedForLosesNothing()
+    public async Task TypingInTheSearchFieldDoesNotCancelNavigationToACluster()
     {
         await using var opened = await chromium.OpenAsync(thousand.Root);
         await opened.GoAsync("?q=prod");
@@ -224,7 +225,7 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
         held.SetResult();
         await Assertions.Expect(opened.Page.Locator("h1")).ToHaveTextAsync("prod-disk");
         Assert.EndsWith("/?cluster=prod-disk", opened.Page.Url, StringComparison.Ordinal);
-        opened.AssertQuiet();
+        opened.AssertNoBrowserErrors();
     }
 
     private static async Task TabToAsync(IPage page, string link)
@@ -245,7 +246,8 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
             "() => [...document.querySelectorAll('.clusters tbody th')].map(name => name.textContent)"
         );
 
-    /// <summary>Three simulated clusters, and others that refuse every connection.</summary>
+    /// <summary>Test fixture with three simulated clusters, and 997 clusters whose members refuse
+    /// connections.</summary>
     public sealed class ThousandClusterFixture : IAsyncLifetime
     {
         private WatchedClusters? _watched;

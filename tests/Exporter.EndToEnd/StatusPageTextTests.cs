@@ -1,16 +1,16 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>Names and values that look like markup stay text.</summary>
+/// <summary>The status page must show names and values that contain HTML as plain text.</summary>
 public sealed class StatusPageTextTests(Chromium chromium)
 {
-    /// <summary>Counts the elements that exist only if a value became markup.</summary>
+    /// <summary>JavaScript that counts the elements that exist only if a value was interpreted as HTML.</summary>
     private const string Injected =
         "() => document.querySelectorAll('main img, main script, main iframe, main [onerror], main [style]').length";
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task AClusterAndAnIdcThatAreCalledMarkupAreShownAsTheyAreCalled()
+    public async Task ClusterAndIdcNamesContainingHtmlAreShownAsText()
     {
         const string Name = "<img src=x onerror=alert(1)>\"'&",
             Idc = "<b onclick=alert(2)>\"\n";
@@ -33,14 +33,15 @@ public sealed class StatusPageTextTests(Chromium chromium)
 
         await opened.GoAsync($"?cluster={Uri.EscapeDataString(Name)}");
         await Assertions.Expect(opened.Page.Locator("h1")).ToHaveTextAsync(Name);
-        opened.AssertQuiet();
+        opened.AssertNoBrowserErrors();
     }
 
-    /// <summary>For example a proxy whose login has expired.</summary>
+    /// <summary>The foreign response could be, for example, the login page of a proxy whose session has
+    /// expired.</summary>
     [Theory]
     [InlineData(200, "Something else answers than the exporter.")]
     [InlineData(502, "The exporter answers with 502.")]
-    public async Task APageOfSomethingElseIsToldAndNotShown(int status, string told)
+    public async Task ResponseThatIsNotFromTheExporterIsReportedAndNotRendered(int status, string told)
     {
         var cluster = WatchedClusters.Cluster();
         await using var watched = await WatchedClusters.StartAsync([("prod", cluster)], Ct);
@@ -63,6 +64,6 @@ public sealed class StatusPageTextTests(Chromium chromium)
 
         await Assertions.Expect(opened.Page.Locator("h1")).ToHaveTextAsync("prod");
         Assert.Equal(0, await opened.Page.EvaluateAsync<int>(Injected));
-        opened.AssertQuiet(complaint => complaint.Contains("502", StringComparison.Ordinal));
+        opened.AssertNoBrowserErrors(complaint => complaint.Contains("502", StringComparison.Ordinal));
     }
 }

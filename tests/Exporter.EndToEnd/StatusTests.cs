@@ -6,17 +6,18 @@ public sealed class StatusTests
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    /// <summary>To Nagios 1 and 2 are findings, and 2 pages.</summary>
+    /// <summary>Nagios treats exit codes 1 and 2 as WARNING and CRITICAL, so a usage error must exit with 3
+    /// (UNKNOWN).</summary>
     [Theory, Trait("Run", "always")]
     [InlineData("--clustr=x")]
     [InlineData("--cluster=")]
     [InlineData("--config.file=/none")]
     [InlineData("prod")]
-    public async Task ForNagiosAMistakeIsNoFinding(string mistake) =>
+    public async Task UsageErrorExitsWith3WhenNagiosExitCodesAreSelected(string mistake) =>
         Assert.Equal(3, (await ExporterProcess.RunAsync(["status", "--exit-codes=nagios", mistake], Ct)).Exit);
 
     [Fact]
-    public async Task GivenAFollowerItFindsTheLeaderAndSaysWhomItCannotKnow()
+    public async Task StatusFindsTheLeaderFromAFollowerAndListsMembersItDidNotPoll()
     {
         await using var cluster = Started();
 
@@ -44,7 +45,7 @@ public sealed class StatusTests
     [InlineData(Secret, 0, "json")]
     [InlineData("s3cr3t-of-another-one", 2, "table")]
     [InlineData("s3cr3t-of-another-one", 2, "json")]
-    public async Task TheSecretOpensItsClusterAndShowsNowhere(string secret, int expected, string format)
+    public async Task StatusAuthenticatesWithTheSecretAndNeverPrintsIt(string secret, int expected, string format)
     {
         await using var cluster = Started(Secret);
         await using var watch = ProgramUnderTest.Start(
@@ -57,7 +58,7 @@ public sealed class StatusTests
             ],
             new Dictionary<string, string> { ["CM_SECRET"] = secret }
         );
-        await SaysAsync(watch, expected == 2 ? "MemberAuthRefused" : "healthy");
+        await WaitForOutputAsync(watch, expected == 2 ? "MemberAuthRefused" : "healthy");
         var processes = await File.ReadAllTextAsync($"/proc/{watch.Id}/cmdline", Ct);
         watch.Signal(PosixSignal.SIGINT);
 
@@ -72,7 +73,7 @@ public sealed class StatusTests
     }
 
     [Fact]
-    public async Task WhoStopsItIsToldThatNothingIsKnown()
+    public async Task StatusExitsWith2WhenInterruptedBeforeAllMembersRespond()
     {
         using var hangs = new TcpListener(IPAddress.Loopback, 0);
         hangs.Start();
@@ -89,9 +90,9 @@ public sealed class StatusTests
         Assert.Equal(("", "interrupted before every member responded\n"), (status.Output, status.Error));
     }
 
-    /// <summary>A check of Nagios has ten seconds, which two time-outs in a row exceed.</summary>
+    /// <summary>A Nagios check may take ten seconds, which is too short for two timeouts in a row.</summary>
     [Fact]
-    public async Task TheMembersAreAskedWhileTheExporterHangs()
+    public async Task StatusPollsMembersWithoutWaitingForAHungExporter()
     {
         using var exporter = new TcpListener(IPAddress.Loopback, 0);
         using var member = new TcpListener(IPAddress.Loopback, 0);
@@ -110,7 +111,7 @@ public sealed class StatusTests
         Assert.False(waiting.Poll(0, SelectMode.SelectRead), "it had given up on the exporter");
     }
 
-    private static Task SaysAsync(ChildProcess child, string text) =>
+    private static Task WaitForOutputAsync(ChildProcess child, string text) =>
         Eventually.HoldsAsync(
             ExporterProcess.Patience,
             text,

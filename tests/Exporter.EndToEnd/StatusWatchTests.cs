@@ -1,12 +1,12 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>status on a terminal, and status --watch.</summary>
+/// <summary>Tests the status command on a terminal, and status --watch.</summary>
 public sealed partial class StatusWatchTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task OnATerminalItHasColoursAndFitsUnlessToldOtherwise()
+    public async Task StatusFitsTheTerminalWidthAndUsesColorUnlessDisabled()
     {
         Programs.Need("script", "bsdutils");
         await using var cluster = Started();
@@ -48,7 +48,7 @@ public sealed partial class StatusWatchTests
     }
 
     [Fact]
-    public async Task AWatchInAPipeShowsOneStateAfterTheOtherAndEndsWithTheLast()
+    public async Task WatchInAPipeAppendsEachStateAndExitsWithTheCodeOfTheLast()
     {
         await using var cluster = Started();
         await using var watch = ProgramUnderTest.Start([
@@ -57,11 +57,11 @@ public sealed partial class StatusWatchTests
             "--watch=200ms",
             "--clustermgr.timeout=30s",
         ]);
-        await SaysAsync(watch, "clustermgr: healthy\n");
+        await WaitForOutputAsync(watch, "clustermgr: healthy\n");
 
         cluster.Simulated.Kill(3);
-        await SaysAsync(watch, " (before: healthy)\n* ");
-        await SaysAsync(watch, "ticket  MemberDown");
+        await WaitForOutputAsync(watch, " (before: healthy)\n* ");
+        await WaitForOutputAsync(watch, "ticket  MemberDown");
         watch.Signal(PosixSignal.SIGINT);
 
         Assert.Equal(1, await watch.EndAsync(ExporterProcess.Patience, Ct));
@@ -71,7 +71,7 @@ public sealed partial class StatusWatchTests
     }
 
     [Fact]
-    public async Task AWatchOnATerminalDrawsInPlaceAndNoLongerThanItIs()
+    public async Task WatchOnATerminalRedrawsInPlaceWithinTheTerminalHeight()
     {
         Programs.Need("script", "bsdutils");
         await using var cluster = Started();
@@ -80,18 +80,18 @@ public sealed partial class StatusWatchTests
             ["status", .. cluster.Flags, "--watch=200ms", "--clustermgr.timeout=30s"],
             new Dictionary<string, string> { ["TERM"] = "xterm", ["NO_COLOR"] = "" }
         );
-        // The table has more than the 50 lines of the terminal; a message says how many are cut off.
-        await SaysAsync(watch, "lines more than fit here; Ctrl-C exits");
+        // The output is longer than the terminal's 50 lines, so a message reports how many lines were cut off.
+        await WaitForOutputAsync(watch, "lines more than fit here; Ctrl-C exits");
 
         cluster.Simulated.SetSwitch("balance", "Enable");
-        await SaysAsync(watch, "\u001b[33;7mticket\u001b[0m");
+        await WaitForOutputAsync(watch, "\u001b[33;7mticket\u001b[0m");
 
         var frames = watch.Output.Replace("\r", "", StringComparison.Ordinal).Split("\u001b[H")[1..^1];
         Assert.All(frames, frame => Assert.True(frame.Split('\n').Length <= 50, frame));
     }
 
     [Fact]
-    public async Task AsJsonAWatchIsALineForEachState()
+    public async Task WatchWithJsonOutputPrintsOneLinePerUpdate()
     {
         await using var cluster = Started();
         await using var watch = ProgramUnderTest.Start([
@@ -117,7 +117,7 @@ public sealed partial class StatusWatchTests
         );
     }
 
-    private static Task SaysAsync(ChildProcess child, string text) =>
+    private static Task WaitForOutputAsync(ChildProcess child, string text) =>
         Eventually.HoldsAsync(
             ExporterProcess.Patience,
             text,

@@ -2,15 +2,14 @@ using System.Collections.Concurrent;
 
 namespace ClustermgrExporter.Benchmarks.Scaling;
 
-/// <summary>
-/// Members without sockets: replays the answers of one healthy simulated cluster, with the addresses of the requested
-/// member. Thousands of clusters then cost nothing themselves, and only the exporter is measured.
-/// </summary>
+/// <summary>An in-memory transport that replays the responses of one healthy simulated cluster, rewritten to the
+/// requested member's addresses. Thousands of clusters then cost almost nothing, so only the exporter is
+/// measured.</summary>
 internal sealed class CannedMembers : HttpMessageHandler
 {
     private const string Pattern = "10.0.0.";
 
-    private readonly ConcurrentDictionary<(int Member, string Path), (HttpStatusCode Status, string Body)> _said =
+    private readonly ConcurrentDictionary<(int Member, string Path), (HttpStatusCode Status, string Body)> _responses =
         new();
     private readonly HttpMessageInvoker _simulated;
 
@@ -27,7 +26,7 @@ internal sealed class CannedMembers : HttpMessageHandler
         _simulated = new HttpMessageInvoker(new SimulatorHandler([cluster], TimeProvider.System));
     }
 
-    /// <summary>host:port of a member, from 1, of a cluster, from 1; all of them differ.</summary>
+    /// <summary>Returns a unique host:port for a member. Cluster and member numbers start at 1.</summary>
     public static string Address(int cluster, int member) => $"{Prefix(cluster)}{member}:9998";
 
     protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken ct)
@@ -36,16 +35,16 @@ internal sealed class CannedMembers : HttpMessageHandler
         var last = url.Host.LastIndexOf('.') + 1;
         var member = url.Host[last] - '0';
         var path = url.PathAndQuery;
-        if (!_said.TryGetValue((member, path), out var said))
+        if (!_responses.TryGetValue((member, path), out var cached))
         {
-            using var asked = new HttpRequestMessage(HttpMethod.Get, $"http://{Pattern}{member}:9998{path}");
-            using var answer = await _simulated.SendAsync(asked, ct);
-            said = (answer.StatusCode, await answer.Content.ReadAsStringAsync(ct));
-            _said[(member, path)] = said;
+            using var forwarded = new HttpRequestMessage(HttpMethod.Get, $"http://{Pattern}{member}:9998{path}");
+            using var answer = await _simulated.SendAsync(forwarded, ct);
+            cached = (answer.StatusCode, await answer.Content.ReadAsStringAsync(ct));
+            _responses[(member, path)] = cached;
         }
-        await Task.Yield(); // as an answer of a socket goes on, on a thread of the pool
-        var body = said.Body.Replace(Pattern, url.Host[..last], StringComparison.Ordinal);
-        return new HttpResponseMessage(said.Status)
+        await Task.Yield(); // continue on the thread pool, as after real socket I/O
+        var body = cached.Body.Replace(Pattern, url.Host[..last], StringComparison.Ordinal);
+        return new HttpResponseMessage(cached.Status)
         {
             Content = new StringContent(body, Encoding.UTF8, "application/json"),
         };

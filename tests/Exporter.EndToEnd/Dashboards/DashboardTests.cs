@@ -3,8 +3,8 @@ using Element = (System.Collections.Immutable.ImmutableDictionary<string, string
 
 namespace ClustermgrExporter.EndToEnd.Dashboards;
 
-/// <summary>Every query of every dashboard, as Grafana sends it, against a real Prometheus that scrapes real exporters
-/// on healthy and broken clusters.</summary>
+/// <summary>Sends every dashboard query, as Grafana would, to a real Prometheus that scrapes real exporters of healthy
+/// and broken clusters.</summary>
 public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<DashboardClusters>
 {
     private static readonly ImmutableDictionary<string, Dashboard> Dashboards = Dashboard.Names.ToImmutableDictionary(
@@ -34,7 +34,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
 
     [Theory]
     [MemberData(nameof(Panels))]
-    public async Task APanelShowsWhatItIsThereToShow(string dashboard, string panel)
+    public async Task PanelQueriesReturnTheExpectedValues(string dashboard, string panel)
     {
         Programs.Need("prometheus", "prometheus");
         var facts = FactsOf(dashboard).Where(fact => fact.Panel == panel).ToList();
@@ -42,7 +42,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
             .Queries.Where(query => query.Panel == panel)
             .ToDictionary(query => query.RefId);
 
-        // Every query needs a fact, or it could show anything.
+        // Every query of the panel needs at least one expected value; otherwise the query is untested.
         Assert.Equal(
             queries.Keys.Order(),
             facts.Where(fact => !fact.Absent).Select(fact => fact.RefId).Distinct().Order()
@@ -55,7 +55,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
 
     [Theory]
     [MemberData(nameof(Shipped))]
-    public void EverythingThatIsSaidOfADashboardIsSaidOfAPanelThatItHas(string dashboard)
+    public void EveryExpectedValueRefersToAnExistingPanelQuery(string dashboard)
     {
         Assert.SkipUnless(Programs.Exist("prometheus"), "prometheus is missing; tests/release.sh installs it");
 
@@ -68,7 +68,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
 
     [Theory]
     [MemberData(nameof(Shipped))]
-    public async Task EveryQueryCanBeAskedOfEveryCluster(string name)
+    public async Task EveryDashboardQueryRunsWithoutErrorForEveryCluster(string name)
     {
         Programs.Need("prometheus", "prometheus");
 
@@ -76,14 +76,14 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
         {
             foreach (var query in Dashboards[name].Queries)
             {
-                await AskAsync(Chosen(name, cluster), query);
+                await RunQueryAsync(Chosen(name, cluster), query);
             }
         }
     }
 
     [Theory]
     [MemberData(nameof(Shipped))]
-    public async Task EveryVariableOffersWhatCanBeChosen(string name)
+    public async Task EveryDashboardVariableListsTheExpectedValues(string name)
     {
         Programs.Need("prometheus", "prometheus");
         var dashboard = Dashboards[name];
@@ -98,7 +98,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
                 "member" => [.. DashboardClusters.Names.SelectMany(cluster => clusters.Members(cluster))],
                 var other => throw new InvalidOperationException($"no expected values for {other}"),
             };
-            // label_values(SELECTOR, LABEL): the values of that label within the time range.
+            // Translate Grafana's label_values(SELECTOR, LABEL) into a request to the label values API.
             var query = Chosen(name, DashboardClusters.Healthy).Of(Dashboard.Text(variable["query"], "query"));
             var selector = query["label_values(".Length..query.LastIndexOf(',')];
             var label = query[(query.LastIndexOf(',') + 2)..^1];
@@ -125,7 +125,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
     [InlineData("fleet", "Clusters", "F", "cluster", DashboardClusters.Healthy, DashboardClusters.Blind)]
     [InlineData("cluster", "Disks by IDC", "A", "idc", "z1")]
     [InlineData("cluster", "Term", "A", "member")]
-    public async Task WhatIsChosenIsShownAndNothingElse(
+    public async Task PanelShowsOnlyTheSelectedVariableValues(
         string name,
         string panel,
         string refId,
@@ -134,7 +134,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
     )
     {
         Programs.Need("prometheus", "prometheus");
-        // The dots in their names must be escaped.
+        // Select real member names: their dots test that values are escaped in regular expressions.
         if (variable == "member")
         {
             values =
@@ -145,14 +145,15 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
         }
         var chosen = Chosen(name, DashboardClusters.Hung);
         chosen = chosen with { Chosen = chosen.Chosen.SetItem(variable, [.. values]) };
-        var query = Dashboards[name].Queries.Single(one => one.Panel == panel && one.RefId == refId);
+        var query = Dashboards[name]
+            .Queries.Single(panelQuery => panelQuery.Panel == panel && panelQuery.RefId == refId);
 
         IReadOnlyList<Element> seen = [];
         await Eventually.HoldsAsync(
             ExporterProcess.Patience,
             $"{panel} of {string.Join(", ", values)} alone",
             async _ =>
-                (seen = await AskAsync(chosen, query))
+                (seen = await RunQueryAsync(chosen, query))
                     .Select(element => element.Labels[variable])
                     .Order()
                     .SequenceEqual(values.Order()),
@@ -162,7 +163,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
     }
 
     [Fact]
-    public async Task AlertsAndChangesOfLeaderAreAnnotated()
+    public async Task DashboardsAnnotateAlertsAndLeaderChanges()
     {
         Programs.Need("prometheus", "prometheus");
         foreach (
@@ -192,9 +193,10 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
                 ]
         )
         {
-            var query = Dashboards[dashboard].Annotations.Single(one => Dashboard.Text(one, "name") == annotation)[
-                "target"
-            ]!["expr"]!.GetValue<string>();
+            var query = Dashboards[dashboard]
+                .Annotations.Single(definition => Dashboard.Text(definition, "name") == annotation)["target"]![
+                "expr"
+            ]!.GetValue<string>();
             IReadOnlyList<Element> seen = [];
             await Eventually.HoldsAsync(
                 ExporterProcess.Patience,
@@ -202,7 +204,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
                 async stop =>
                 {
                     clusters.Elect();
-                    seen = await EverAsync(Chosen(dashboard, cluster).Of(query), stop);
+                    seen = await QuerySinceStartAsync(Chosen(dashboard, cluster).Of(query), stop);
                     return seen.Any(element => Has(element, label));
                 },
                 () => Show(seen),
@@ -213,11 +215,11 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
     }
 
     [Fact]
-    public async Task ARenamedMetricOrLabelIsMissed()
+    public async Task PanelCheckFailsWhenAMetricOrLabelIsRenamed()
     {
         Programs.Need("prometheus", "prometheus");
         var leader = Dashboards["cluster"].Queries.Single(query => query.Panel == "Leader");
-        var fact = FactsOf("cluster").First(one => one.Panel == "Leader");
+        var fact = FactsOf("cluster").First(expected => expected.Panel == "Leader");
         await HoldsAsync("cluster", leader, fact);
 
         foreach (
@@ -234,7 +236,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
                 Expression = leader.Expression.Replace(right, wrong, StringComparison.Ordinal),
             };
             Assert.NotEqual(leader, renamed);
-            Assert.False(Holds(fact, await AskAsync(Chosen("cluster", fact.Cluster), renamed)), wrong);
+            Assert.False(Holds(fact, await RunQueryAsync(Chosen("cluster", fact.Cluster), renamed)), wrong);
         }
     }
 
@@ -246,7 +248,8 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
             _ => ExporterFacts.Of(clusters).All,
         };
 
-    /// <summary>On the dashboard Cluster one cluster is selected, on the others all are.</summary>
+    /// <summary>The variable values for a query: the given cluster on the Cluster dashboard, and all clusters on the
+    /// others.</summary>
     private static Interpolation Chosen(string dashboard, string cluster) =>
         new(
             Dashboards[dashboard],
@@ -263,7 +266,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
         await Eventually.HoldsAsync(
             ExporterProcess.Patience,
             fact.ToString(),
-            async _ => Holds(fact, seen = await AskAsync(Chosen(dashboard, fact.Cluster), query)),
+            async _ => Holds(fact, seen = await RunQueryAsync(Chosen(dashboard, fact.Cluster), query)),
             () => $"{Chosen(dashboard, fact.Cluster).Of(query.Expression)}\n{Show(seen)}",
             Ct
         );
@@ -278,8 +281,9 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
     private static bool Has(Element element, IEnumerable<(string Name, string Value)> labels) =>
         labels.All(label => element.Labels.GetValueOrDefault(label.Name) == label.Value);
 
-    /// <summary>The current content of the panel; for a range query, the last values.</summary>
-    private async Task<IReadOnlyList<Element>> AskAsync(Interpolation chosen, PanelQuery query)
+    /// <summary>Runs a panel's query and returns its current values; for a range query, the samples at the end of the
+    /// range.</summary>
+    private async Task<IReadOnlyList<Element>> RunQueryAsync(Interpolation chosen, PanelQuery query)
     {
         var expression = chosen.Of(query.Expression);
         if (query.Instant)
@@ -300,8 +304,9 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
         ];
     }
 
-    /// <summary>All results at any time since the start.</summary>
-    private async Task<IReadOnlyList<Element>> EverAsync(string expression, CancellationToken ct) =>
+    /// <summary>Returns every series that the expression has yielded since Prometheus started, with its last
+    /// value.</summary>
+    private async Task<IReadOnlyList<Element>> QuerySinceStartAsync(string expression, CancellationToken ct) =>
         [
             .. (
                 await RangeAsync(

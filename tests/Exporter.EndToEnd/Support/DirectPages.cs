@@ -1,9 +1,11 @@
 namespace ClustermgrExporter.EndToEnd.Support;
 
-/// <summary>Pages that are sent without Prometheus.</summary>
+/// <summary>Helpers for tests in which the exporter sends alerts directly to Alertmanager, without
+/// Prometheus.</summary>
 internal static class DirectPages
 {
-    /// <summary>With the shipped routes, but a shorter wait for the notification of an end.</summary>
+    /// <summary>Starts Alertmanager with the shipped routes and a shorter group_interval, so that resolved
+    /// notifications arrive sooner.</summary>
     public static Task<AlertmanagerProcess> AlertmanagerAsync(WebhookReceiver receiver) =>
         AlertmanagerProcess.StartAsync(
             ShippedAlerts
@@ -21,7 +23,10 @@ internal static class DirectPages
         Eventually.FindAsync(
             patience ?? AlertChain.Patience,
             $"a page of {cluster}",
-            _ => Task.FromResult(receiver.Of(AlertChain.Pages, cluster).FirstOrDefault(one => one.Firing)),
+            _ =>
+                Task.FromResult(
+                    receiver.Of(AlertChain.Pages, cluster).FirstOrDefault(notification => notification.Firing)
+                ),
             () => $"{string.Join('\n', receiver.All)}\n{exporter.Child}",
             TestContext.Current.CancellationToken
         );
@@ -30,13 +35,17 @@ internal static class DirectPages
         Eventually.FindAsync(
             AlertChain.Patience,
             $"the end of the page of {cluster}",
-            _ => Task.FromResult(receiver.Of(AlertChain.Pages, cluster).FirstOrDefault(one => !one.Firing)),
+            _ =>
+                Task.FromResult(
+                    receiver.Of(AlertChain.Pages, cluster).FirstOrDefault(notification => !notification.Firing)
+                ),
             () => $"{string.Join('\n', receiver.All)}\n{exporter.Child}",
             TestContext.Current.CancellationToken
         );
 }
 
-/// <summary>Simulated clusters by name, and their part of a configuration.</summary>
+/// <summary>Starts one simulated cluster per name, and provides the `clusters:` section of the exporter's
+/// configuration.</summary>
 internal sealed class NamedClusters(params string[] names) : IAsyncDisposable
 {
     private readonly Dictionary<string, LocalCluster> _all = names.ToDictionary(

@@ -7,7 +7,7 @@ internal enum RestartedProgram
     Alertmanager,
 }
 
-/// <summary>Exporters of one cluster, and the programs between them and a person.</summary>
+/// <summary>One monitoring setup for NightTests: the exporters of a cluster, and their alerting pipeline.</summary>
 internal sealed class NightWatch : IAsyncDisposable
 {
     private readonly string _name;
@@ -24,7 +24,7 @@ internal sealed class NightWatch : IAsyncDisposable
         _cluster = cluster;
     }
 
-    /// <summary>Null without Prometheus.</summary>
+    /// <summary>The Prometheus pipeline; null if the exporters send alerts directly to Alertmanager.</summary>
     public AlertChain? Chain { get; private set; }
 
     public AlertmanagerProcess Alertmanager => Chain?.Alertmanager ?? _alertmanager!;
@@ -42,16 +42,17 @@ internal sealed class NightWatch : IAsyncDisposable
         return watch;
     }
 
-    /// <summary>An exporter beside each member, which is told of that member alone.</summary>
-    public static async Task<NightWatch> StartBesideAsync(LocalCluster cluster, string name, CancellationToken ct)
+    /// <summary>Starts one sidecar per member, each configured with only its own member, and a Prometheus that scrapes
+    /// them.</summary>
+    public static async Task<NightWatch> StartSidecarsAsync(LocalCluster cluster, string name, CancellationToken ct)
     {
         var watch = new NightWatch("beside the members", name);
-        await watch.StartExportersBesideAsync(cluster, alerting: "", ct);
+        await watch.StartSidecarExportersAsync(cluster, alerting: "", ct);
         watch.Chain = await AlertChain.StartAsync(watch._exporters.Select(exporter => exporter.Metrics), ct);
         return watch;
     }
 
-    /// <summary>The same, but they send the alerts themselves.</summary>
+    /// <summary>Starts one sidecar per member. The sidecars send alerts directly to Alertmanager.</summary>
     public static async Task<NightWatch> StartDirectAsync(LocalCluster cluster, string name, CancellationToken ct)
     {
         var watch = new NightWatch("beside the members without Prometheus", name) { _receiver = new() };
@@ -60,11 +61,11 @@ internal sealed class NightWatch : IAsyncDisposable
             ct
         );
         var alerting = $"alerting: {{ alertmanagers: [{{ url: {watch._alertmanager.Url} }}], when: always }}";
-        await watch.StartExportersBesideAsync(cluster, alerting, ct);
+        await watch.StartSidecarExportersAsync(cluster, alerting, ct);
         return watch;
     }
 
-    public async Task SeesHealthAsync(CancellationToken ct)
+    public async Task WaitUntilHealthyAsync(CancellationToken ct)
     {
         foreach (var exporter in _exporters)
         {
@@ -82,7 +83,7 @@ internal sealed class NightWatch : IAsyncDisposable
         }
         if (Chain is not null)
         {
-            await Chain.SeesAsync("cluster:clustermgr_leader_answers:bool == 1", ct);
+            await Chain.WaitForSeriesAsync("cluster:clustermgr_leader_answers:bool == 1", ct);
         }
     }
 
@@ -120,7 +121,7 @@ internal sealed class NightWatch : IAsyncDisposable
 
     public override string ToString() => _name;
 
-    private async Task StartExportersBesideAsync(LocalCluster cluster, string alerting, CancellationToken ct)
+    private async Task StartSidecarExportersAsync(LocalCluster cluster, string alerting, CancellationToken ct)
     {
         var port = await FreePorts.FindAsync(1);
         foreach (var member in cluster.Members)
