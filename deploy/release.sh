@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Builds all files of a release, reproducibly: the same commit gives the same bytes.
 #   deploy/release.sh [DIR]      DIR is artifacts/release by default
-# It builds archives of the program for x64 and arm64, Debian packages, a .NET tool, a bill of materials (CycloneDX) and
-# checksums.
+# It builds archives of the program for x64 and arm64, Debian packages, the Helm chart, a .NET tool, a bill of materials
+# (CycloneDX) and checksums.
 # The version is that of Directory.Build.props. Needs the tools that tests/release.sh installs.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -31,12 +31,12 @@ if tag=$(git describe --exact-match --match 'v*' HEAD 2>/dev/null) && [ "$tag" !
 fi
 
 # Files that users copy from must name the tagged version.
-if [ -n "${tag:-}" ] && grep -rnE '(clustermgr-exporter:|newTag: |clustermgr-exporter[_-])[0-9]+\.[0-9]+\.[0-9]+' deploy docs/deploy.md | grep -vF "${tag#v}" >&2; then
+if [ -n "${tag:-}" ] && grep -rnE '(clustermgr-exporter:|newTag: |^version: |^appVersion: |clustermgr-exporter[_-])[0-9]+\.[0-9]+\.[0-9]+' deploy docs/deploy.md | grep -vF "${tag#v}" >&2; then
   echo "these name another version than $tag; change them in the commit that is tagged" >&2
   exit 1
 fi
 
-# The other files of the archives, the same for all architectures.
+# Collect the files that the archives of all architectures share.
 share=$work/share
 mkdir -p "$share/completions"
 cp -r LICENSE README.md CHANGELOG.md exporter.example.yaml alerts dashboards "$share"
@@ -55,6 +55,9 @@ for machine in x64 arm64; do
   deploy/deb/build.sh "$work/$machine/clustermgr-exporter" "$version" "$out" "$([ $machine = x64 ] && echo amd64 || echo arm64)" "$tool"
 done
 
+step "Helm chart"
+deploy/helm/package.sh "$version" "$out"
+
 step ".NET tool"
 dotnet pack src/Exporter -c Release -o "$out" -p:ContinuousIntegrationBuild=true -p:RunAnalyzers=false -v quiet --nologo
 dotnet run deploy/NormalizePackage.cs -- "$out/clustermgr-exporter.$version.nupkg" "$SOURCE_DATE_EPOCH"
@@ -62,10 +65,10 @@ dotnet run deploy/NormalizePackage.cs -- "$out/clustermgr-exporter.$version.nupk
 step "list of what is in it"
 dotnet tool restore >/dev/null
 dotnet CycloneDX src/Exporter/Exporter.csproj -o "$out" -fn "clustermgr-exporter-$version.cdx.json" -F Json -sv "$version" -sn clustermgr-exporter -st Application -ns -dpr >/dev/null
-# The time of the commit, not the current time.
+# CycloneDX writes the current time. Replace it with the commit's, so that the file is reproducible.
 sed -i -E "s/(\"timestamp\": \")[^\"]*/\1$(date -u -d "@$SOURCE_DATE_EPOCH" +%Y-%m-%dT%H:%M:%SZ)/" "$out/clustermgr-exporter-$version.cdx.json"
 
 step "checksums"
-sums=$(cd "$out" && LC_ALL=C sha256sum -- *) # whole before its own file is there
+sums=$(cd "$out" && LC_ALL=C sha256sum -- *) # computed first, so that SHA256SUMS does not list itself
 tee "$out/SHA256SUMS" <<<"$sums"
 echo "made $version in $out"

@@ -7,15 +7,16 @@ jobs=()     # names of what was started in the background
 groups=()   # their process groups
 logs=$(mktemp -d)
 
-# Compilers live for seconds: the runtime's profiling of code for later optimization costs them a third of their time.
+# A command prefix for compilers. They run for only seconds, and the .NET runtime's profiling for later optimization would
+# take a third of that time.
 short_lived=(env DOTNET_TieredPGO=0 DOTNET_EnableWriteXorExecute=0 DOTNET_GCgen0size=0x4000000)
 
-# Under nohup SIGHUP is ignored, in the background of a script SIGINT and SIGQUIT, and whatever is started there inherits
-# that, and cannot be told to reload or to end. GNU's env gives the signals their meaning back; another env cannot.
+# nohup ignores SIGHUP, and a script's background jobs ignore SIGINT and SIGQUIT. Child processes inherit that, so a test
+# could not signal an exporter to reload or exit. This command prefix restores the default handlers; it needs GNU env.
 as_in_a_terminal=()
 env --default-signal=HUP,INT,QUIT true 2>/dev/null && as_in_a_terminal=(env --default-signal=HUP,INT,QUIT)
 
-# Runs also when interrupted: nothing that a test has started outlives the script.
+# Kills the background jobs and their children when the script exits or is interrupted.
 clean_up() {
   local group
   for group in "${groups[@]}"; do kill -TERM -- "-$group" 2>/dev/null; done
@@ -32,7 +33,7 @@ trap 'exit 143' TERM HUP
 clock() { printf '%d:%02d' $((SECONDS / 60)) $((SECONDS % 60)); }
 say() { printf '\n== %s (after %s)\n' "$*" "$(clock)"; }
 
-# Repeats the failures, so that they are seen at the end of a long log, and ends the script.
+# Repeats the failures at the end of the log, prints the counts, and exits.
 finish() {
   if [ ${#failures[@]} -ne 0 ]; then
     say "what failed"
@@ -44,7 +45,8 @@ finish() {
   exit
 }
 
-# A check is a command that must succeed; it counts as one test. Exit code 77 means skipped; it has printed the reason.
+# Runs a command and counts it as one test. A command that skips itself prints the reason and exits with 77.
+#   check NAME COMMAND…
 check() {
   local name=$1 ended=0
   shift
@@ -62,7 +64,7 @@ check() {
   esac
 }
 
-# Starts a command in the background, in a process group of its own, which clean_up ends as a whole.
+# Starts a command in the background, in a separate process group, so that clean_up can kill its children too.
 #   start NAME COMMAND…
 start() {
   local name=$1
@@ -79,7 +81,7 @@ start() {
   jobs+=("$name")
 }
 
-# Waits for a background command, shows its output, and returns its exit code. Says every half a minute what still runs.
+# Waits for a background command, shows its output, and returns its exit code. Lists the running jobs every 30 s.
 await() {
   local name=$1 waited=0 job running
   until [ -e "$logs/$name.ended" ]; do
@@ -93,18 +95,18 @@ await() {
   return "$(cat "$logs/$name.ended")"
 }
 
-# Runs a command for which everything else goes first.
+# Runs a CPU-bound command at the lowest priority, so that it does not delay tests that have deadlines.
 calculate() (
   renice -n 19 "$BASHPID" >/dev/null
   "$@"
 )
 
-# Installs what is missing. Debian's packages may start services too; those are left alone.
+# Installs the Debian package of each missing program or file. Services that the packages start are left running.
 #   install_programs PROGRAM_OR_FILE=PACKAGE…
 install_programs() {
-  local missing=() one
-  for one in "$@"; do
-    command -v "${one%%=*}" >/dev/null || [ -e "${one%%=*}" ] || missing+=("${one#*=}")
+  local missing=() entry
+  for entry in "$@"; do
+    command -v "${entry%%=*}" >/dev/null || [ -e "${entry%%=*}" ] || missing+=("${entry#*=}")
   done
   [ ${#missing[@]} -eq 0 ] && return
   if [ "$(id -u)" -ne 0 ] || ! command -v apt-get >/dev/null; then
@@ -114,8 +116,31 @@ install_programs() {
   apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -qq --no-install-recommends "${missing[@]}" >/dev/null
 }
 
-# csharpier decides where a line of C# breaks. Names, braces and modifiers are held by the build itself (.editorconfig,
-# EnforceCodeStyleInBuild).
+# Installs the npm packages of each directory, unless they are newer than its lock file.
+#   install_npm_packages DIRECTORY…
+install_npm_packages() {
+  local folder
+  for folder in "$@"; do
+    [ "$folder/node_modules/.package-lock.json" -nt "$folder/package-lock.json" ] && continue
+    npm ci --prefix "$folder" --ignore-scripts --no-audit --no-fund --loglevel=error && touch "$folder/node_modules/.package-lock.json" || return
+  done
+}
+
+# Puts helm, kubectl, kube-apiserver and etcd on PATH. If one is missing, all are installed from conda-forge into artifacts.
+install_kubernetes_tools() {
+  local prefix=$PWD/artifacts/kubernetes-tools
+  PATH=$prefix/bin:$PATH
+  hash helm kubectl kube-apiserver etcd 2>/dev/null && return
+  if ! command -v micromamba >/dev/null; then
+    echo "the tests of the Helm chart need helm, kubectl, kube-apiserver and etcd. Put them on PATH, or install" \
+      "micromamba and run again: it then installs them from conda-forge into artifacts/kubernetes-tools" >&2
+    return 1
+  fi
+  micromamba create -y -q -p "$prefix" -c conda-forge kubernetes-helm=4 kubernetes-client=1.34 kubernetes-server=1.34 etcd
+}
+
+# Checks the line breaks of C# with csharpier, and the length of comments, which csharpier ignores. The build enforces
+# names, braces and modifiers (.editorconfig, EnforceCodeStyleInBuild).
 check_format() {
   local long
   dotnet tool restore >/dev/null && "${short_lived[@]}" dotnet csharpier check . || return 1
@@ -127,22 +152,21 @@ check_format() {
 run_tests() {
   local project=$1
   shift
-  # Incidents are played in memory: with a small youngest generation an eighth of the time goes into collections.
-  # Code is compiled faster into memory that is both writable and executable.
+  # Simulated incidents allocate heavily: with the default size of generation 0, garbage collection takes an eighth of the
+  # time. Turning off W^X (write xor execute) speeds up the JIT compiler.
   DOTNET_GCgen0size=0x4000000 DOTNET_EnableWriteXorExecute=0 \
     "${as_in_a_terminal[@]}" dotnet "tests/$project/bin/Release/net10.0/$project.dll" -noColor -result-xml "$logs/$project.xml" "$@"
 }
 
-# For minutes of Exporter.Tests. By default the runtime puts off optimizing for as long as tests call new code, which is
-# about a minute, and collects garbage on one processor while the others wait.
+# Runs Exporter.Tests with runtime settings for a run of several minutes. By default, .NET delays optimization while tests
+# keep calling new code (about a minute), and collects garbage on one processor while the others wait.
 run_long_tests() {
   DOTNET_TC_CallCountingDelayMs=0 DOTNET_TC_CallCountThreshold=800 \
     DOTNET_gcServer=1 DOTNET_gcConcurrent=0 DOTNET_GCDynamicAdaptationMode=0 \
-    run_tests Exporter.Tests -maxThreads 1.5x "$@" # some of them wait
+    run_tests Exporter.Tests -maxThreads 1.5x "$@" # more threads than processors, because some tests wait
 }
 
-# The tests that failed, each with the first lines of its message: xunit begins each with its name and "[FAIL]", and indents
-# what belongs to it.
+# Prints each failed test of a log with the first lines of its message. xunit prints "NAME [FAIL]", then indented details.
 failed_tests() {
   awk '/\[(FAIL|ERROR)\]$/ { shown = 12 } /^[^ ]/ { shown = 0 } shown > 0 { print substr($0, 1, 1000); shown-- }' "$1" | head -n 150
 }
@@ -152,7 +176,7 @@ count_tests() {
   local project=$1 ended=0 counts total errors broken left idle
   say "tests of $project"
   await "$project" || ended=$?
-  # "   Exporter.Tests  Total: 752, Errors: 0, Failed: 2, Skipped: 1, Not Run: 0, Time: 144.387s"
+  # xunit's summary: "   Exporter.Tests  Total: 752, Errors: 0, Failed: 2, Skipped: 1, Not Run: 0, Time: 144.387s"
   counts=$(sed -nE 's/.* Total: ([0-9]+), Errors: ([0-9]+), Failed: ([0-9]+), Skipped: ([0-9]+), Not Run: ([0-9]+).*/\1 \2 \3 \4 \5/p' "$logs/$project" | tail -1)
   if [ -z "$counts" ]; then
     failed=$((failed + 1))
@@ -164,7 +188,7 @@ count_tests() {
   failed=$((failed + broken + errors))
   skipped=$((skipped + left + idle))
   [ $((broken + errors)) -eq 0 ] || failures+=("$(failed_tests "$logs/$project")")
-  # A run that crashes after the count, in another thread or in its clean-up, has failed.
+  # The test process can still crash after its summary, in a background thread or during cleanup. That is a failure too.
   if [ "$ended" -ne 0 ] && [ $((broken + errors)) -eq 0 ]; then
     failed=$((failed + 1))
     failures+=("$project ended with $ended once its tests had passed; its last words:" "$(tail -n 40 "$logs/$project")")

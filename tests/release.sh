@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# May this be shipped? Checks what tests/run-all.sh leaves out: packages, the native program in all end-to-end tests,
+# Runs the checks that tests/run-all.sh leaves out: packages, the Helm chart, all end-to-end tests with the native program,
 # dashboards, faulty rules, promtool on incidents of every alert, and benchmarks. About 35 minutes on two cores.
 # Run it before a release, and when a change touches packaging, dashboards, rules or performance.
 # The last line is "N passed, N failed, N skipped"; the exit code is 0 only if nothing failed and something ran.
@@ -10,16 +10,7 @@ cd "$(dirname "$0")/.."
 pages=$logs/pages
 mkdir "$pages"
 
-# Installs the npm packages of the tests from the lock files, if those are newer.
-install_npm_packages() {
-  local folder
-  for folder in tests/web tests/manifests tests/dashboards-drawn; do
-    [ $folder/node_modules/.package-lock.json -nt $folder/package-lock.json ] && continue
-    npm ci --prefix $folder --ignore-scripts --no-audit --no-fund --loglevel=error && touch $folder/node_modules/.package-lock.json || return
-  done
-}
-
-# Each kind of publish has lock files of its own, and only a restore of that kind updates them.
+# Checks that the NuGet lock files are current. Each runtime identifier has separate ones, which only its restore updates.
 lock_files() {
   local machine
   for machine in linux-x64 linux-arm64; do
@@ -32,10 +23,10 @@ lock_files() {
   return 1
 }
 
-# Every command of the Dockerfile, as it stands there.
+# Runs the Dockerfile's RUN commands unchanged on this machine, which publishes the native program.
 run_dockerfile_commands() {
   local command
-  rm -rf artifacts/clustermgr-exporter # what an earlier publish of another kind has left there
+  rm -rf artifacts/clustermgr-exporter # an earlier publish with other settings may have left files
   while IFS= read -r command; do
     echo "+ $command"
     case $command in apt-get*) [ "$(id -u)" -eq 0 ] || { echo "not root: left out"; continue; } ;; esac
@@ -47,13 +38,13 @@ promtool_accepts_every_page() {
   local made refused
   made=$(find "$pages" -name '*.txt' | wc -l)
   echo "$made pages"
-  [ "$made" -gt 0 ] || return 1 # nothing to accept is no acceptance
+  [ "$made" -gt 0 ] || return 1 # the tests must have written metrics pages, or this check proves nothing
   refused=$(find "$pages" -name '*.txt' -print0 \
     | xargs -0 -r -P 2 -I {} sh -c 'promtool check metrics < {} > {}.said 2>&1 && [ ! -s {}.said ] || { echo {}; head -3 {}.said; }')
   [ -z "$refused" ] || { echo "$refused" | head -40; return 1; }
 }
 
-# Compares bytes and ratios of the build from the Dockerfile's commands with the recorded ones.
+# Benchmarks the native program, and compares its sizes and speed ratios with the recorded bounds.
 performance_gate() {
   EXPORTER=$PWD/artifacts/clustermgr-exporter/clustermgr-exporter tests/Exporter.Benchmarks/run.sh check --quick
 }
@@ -63,20 +54,22 @@ check "programs that the tests use" install_programs \
   groff=groff-base clang=clang /usr/include/zlib.h=zlib1g-dev aarch64-linux-gnu-gcc=gcc-aarch64-linux-gnu \
   /usr/share/doc/libc6-dev-arm64-cross=libc6-dev-arm64-cross qemu-aarch64=qemu-user lintian=lintian \
   systemd-analyze=systemd wrk=wrk || finish
-check "npm packages that the tests use" install_npm_packages || finish
+check "npm packages that the tests use" install_npm_packages tests/web tests/manifests tests/dashboards-drawn || finish
+check "Helm and the Kubernetes API server" install_kubernetes_tools || finish
 check "lock files of the packages" lock_files
 check "build, with warnings as errors" "${short_lived[@]}" dotnet build Exporter.sln -c Release -v minimal || finish
-# That build has run the analyzers. Whatever else is compiled from the same sources needs only the output.
+# The build above has run the analyzers, so later builds of the same sources can skip them.
 export RunAnalyzers=false
 check "every command of the Dockerfile" run_dockerfile_commands || finish
 
 check "units of systemd" tests/packaging/systemd.sh
 check "manifests of Kubernetes, by the published schemas" node tests/manifests/check.mjs
-# Both mostly wait, and have the processors when they need them: one thing at a time calculates beside them, at the lowest
-# priority. The end-to-end tests run the program that was just built, or fail.
+check "Helm chart: linted, installed, upgraded, uninstalled" env -u EXPORTER tests/packaging/helm.sh
+# The end-to-end and dashboard tests mostly wait, but have deadlines. So only one CPU-bound job runs beside them, at the
+# lowest priority. CLUSTERMGR_TEST_SHIPPED makes the end-to-end tests fail unless they run the native program.
 CLUSTERMGR_TEST_SHIPPED=1 start Exporter.EndToEnd run_tests Exporter.EndToEnd -trait- Run=night
 start dashboards node tests/dashboards-drawn/draw.mjs
-# In one process, which plays each incident once for all of them.
+# These test classes share one process, so that each simulated incident runs only once.
 filters=(-filter '/[Run=release]')
 for class in Matrix JsonReader Variant RestartedExporter Forecast; do filters+=(-filter "/*/*/${class}Tests"); done
 CLUSTERMGR_TEST_PAGES=$pages INCIDENT=. EXPLORE=10-19 start Exporter.Tests calculate run_long_tests "${filters[@]}"

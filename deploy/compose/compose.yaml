@@ -7,11 +7,11 @@ name: clustermgr
 services:
   exporter:
     build: ../..
-    image: clustermgr-exporter:1.3.0
+    image: clustermgr-exporter:1.4.0
     command: [demo, --clusters=3, --web.listen-address=:19998]
     # command: [--config.file=/etc/clustermgr-exporter/exporter.yaml]
     environment:
-      CLUSTERMGR_EXPORTER_WEB_EXTERNAL_URL: http://127.0.0.1:19998/ # where links in alerts lead
+      CLUSTERMGR_EXPORTER_WEB_EXTERNAL_URL: http://127.0.0.1:19998/ # the base URL of links in alerts
     volumes:
       - ./exporter.yaml:/etc/clustermgr-exporter/exporter.yaml:ro
     ports: ["127.0.0.1:19998:19998"]
@@ -19,7 +19,7 @@ services:
     cap_drop: [ALL]
     security_opt: ["no-new-privileges:true"]
     restart: unless-stopped
-    # demo reads commands from its input: docker attach clustermgr-exporter-1
+    # The demo reads commands that break the cluster from stdin: docker attach clustermgr-exporter-1
     stdin_open: true
 
   prometheus:

@@ -19,16 +19,16 @@ umask 022
 debian=${version%%+*}
 debian=${debian/-/\~}
 
-# The newest version of the C library that the program asks for.
+# The package depends on the highest glibc version among the program's symbols.
 glibc=$(grep -aoE 'GLIBC_2\.[0-9]+' "$program" | sort -uV | tail -1)
 
 root=$(mktemp -d)
-chmod 755 "$root" # the directory into which dpkg-deb -x unpacks gets this mode
+chmod 755 "$root" # dpkg-deb -x applies this mode to its target directory
 trap 'rm -rf "$root"' EXIT
 
 put() { install -D -m "${3:-644}" "$1" "$root/$2"; }
 make() { mkdir -p "$(dirname "$root/$1")" && cat >"$root/$1"; }
-# Without the file name and time, which would differ.
+# gzip -n omits the file name and time, which would make the package irreproducible.
 packed() { gzip -9n | make "$1"; }
 
 put "$program" usr/bin/clustermgr-exporter 755

@@ -1,24 +1,17 @@
-// Checks every manifest of deploy/kubernetes against the published schemas: values with the validators generated from
-// them, and unknown fields with the types generated from them. Resolves kustomizations: every named file must exist,
-// and every file must be named. The sidecar's patch is applied to a StatefulSet first.
-import { execFileSync } from "node:child_process";
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+// Checks the kustomizations of deploy/kubernetes: every named file exists, every file is named, and every object fits
+// its published schema. The sidecar's patch is applied to a StatefulSet first.
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { loadAll } from "js-yaml";
+import { findSchemaFaults, parse } from "./schemas.mjs";
 
 const here = dirname(fileURLToPath(import.meta.url));
 const root = resolve(here, "../../deploy/kubernetes");
 const faults = [];
 const documents = []; // the documents of every file: {where, object}
 
-const packageOf = (apiVersion) =>
-  apiVersion.startsWith("monitoring.coreos.com/")
-    ? `@kubernetes-models/prometheus-operator/${apiVersion}`
-    : `kubernetes-models/${apiVersion}`;
-
 const read = (file) =>
-  loadAll(readFileSync(file, "utf8")).map((object, i) => ({ where: `${relative(root, file)}${i ? `[${i}]` : ""}`, object }));
+  parse(readFileSync(file, "utf8")).map((object, i) => ({ where: `${relative(root, file)}${i ? `[${i}]` : ""}`, object }));
 
 const seen = new Set();
 
@@ -52,10 +45,10 @@ function kustomization(folder) {
   for (const { name, files } of object.configMapGenerator ?? []) {
     const data = {};
     for (const entry of files) {
-      const [key, one] = entry.includes("=") ? entry.split("=") : [entry, entry];
-      named.add(one);
-      if (!existsSync(join(folder, one))) faults.push(`${relative(root, file)}: ${one} is not there`);
-      else data[key] = readFileSync(join(folder, one), "utf8");
+      const [key, source] = entry.includes("=") ? entry.split("=") : [entry, entry];
+      named.add(source);
+      if (!existsSync(join(folder, source))) faults.push(`${relative(root, file)}: ${source} is not there`);
+      else data[key] = readFileSync(join(folder, source), "utf8");
     }
     const labels = object.generatorOptions?.labels;
     const map = { apiVersion: "v1", kind: "ConfigMap", metadata: { name, ...(labels && { labels }) }, data };
@@ -63,17 +56,17 @@ function kustomization(folder) {
     if (JSON.stringify(map).length > 256 << 10) faults.push(`${relative(root, file)}: ${name} is too large to apply`);
     documents.push({ where: `${relative(root, file)}: ${name}`, object: map });
   }
-  // Patches in the file itself change single fields.
+  // Inline patches are skipped: they only change single fields.
   for (const { path } of (object.patches ?? []).filter((patch) => patch.path)) {
     named.add(path);
     documents.push(...read(join(folder, path)).map(({ where, object: patch }) => ({ where, object: patched(patch) })));
   }
-  for (const one of folder.startsWith(root) ? readdirSync(folder) : []) {
-    if (!named.has(one)) faults.push(`${relative(root, folder)}/${one} belongs to no kustomization`);
+  for (const entry of folder.startsWith(root) ? readdirSync(folder) : []) {
+    if (!named.has(entry)) faults.push(`${relative(root, folder)}/${entry} belongs to no kustomization`);
   }
 }
 
-// A member's StatefulSet with the patch applied: containers are merged by name.
+// Returns a minimal StatefulSet of clustermgr with the sidecar's patch applied.
 function patched(patch) {
   const spec = patch.spec.template.spec;
   return {
@@ -93,44 +86,8 @@ for (const folder of readdirSync(root)) {
   if (!seen.has(join(root, folder))) kustomization(join(root, folder));
 }
 
-const lines = ["// Made by check.mjs of the manifests."];
-const origins = [];
-for (const { where, object } of documents) {
-  const module = `${packageOf(object.apiVersion)}/${object.kind}`;
-  let model;
-  try {
-    model = (await import(module))[object.kind];
-  } catch {
-    faults.push(`${where}: no published schema of ${object.apiVersion} ${object.kind}`);
-    continue;
-  }
-  try {
-    new model(object).validate();
-  } catch (error) {
-    faults.push(`${where}: ${error.message}`);
-  }
-  lines.push(`export const _${origins.length}: import("${module}").I${object.kind} = ${JSON.stringify(object)};`);
-  origins.push(where);
-}
-
-// The type check of literals rejects undeclared fields.
-const folder = mkdtempSync(join(here, ".types-"));
-try {
-  const file = join(folder, "manifests.ts");
-  writeFileSync(file, lines.join("\n"));
-  execFileSync(
-    join(here, "node_modules/.bin/tsc"),
-    ["--noEmit", "--strict", "--skipLibCheck", "--module", "nodenext", "--moduleResolution", "nodenext", file],
-    { encoding: "utf8", stdio: "pipe" },
-  );
-} catch (error) {
-  for (const line of `${error.stdout ?? error}`.trim().split("\n")) {
-    const at = /manifests\.ts\((\d+),\d+\): (.*)/.exec(line);
-    faults.push(at ? `${origins[at[1] - 2]}: ${at[2]}` : line);
-  }
-} finally {
-  rmSync(folder, { recursive: true });
-}
+documents.push(...read(resolve(here, "../../alerts/alertmanager-config.yaml")));
+faults.push(...(await findSchemaFaults(documents)));
 
 // Checks beyond the schemas: referenced ports, labels and volumes exist, and nothing runs as root.
 const find = (kind) => documents.filter(({ object }) => object.kind === kind);

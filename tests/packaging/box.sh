@@ -41,10 +41,10 @@ box_boot() {
     mount -t cgroup -o none,name=systemd systemd "$root/sys/fs/cgroup/systemd"
   fi
   ip link set lo up
-  # No service of this machine starts in it, but packages may start their services.
+  # Disable the services inherited from the host, and allow newly installed packages to start theirs.
   rm -f "$root/usr/sbin/policy-rc.d"
   find "$root/etc/systemd/system" -path '*.wants/*' -delete
-  # A real root, not a chroot: in a chroot, services cannot get their own mount namespaces.
+  # Use pivot_root: under chroot, systemd cannot give services their own mount namespaces.
   cd "$root"
   mkdir -p mnt
   pivot_root . mnt

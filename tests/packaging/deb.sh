@@ -33,7 +33,7 @@ say "installed: $(box systemctl --version | head -1)"
 mkdir -p "$work/in"
 cp "$old" "$work/in/old.deb"
 cp "$new" "$work/in/new.deb"
-# The folder of the packages, inside the box.
+# Copy the packages into the disposable machine.
 nsenter -t "$box_leader" -m -r -w sh -c 'mkdir -p /root/in'
 for file in old new; do
   nsenter -t "$box_leader" -m -r -w sh -c "cat >/root/in/$file.deb" <"$work/in/$file.deb"
@@ -47,9 +47,9 @@ box id clustermgr-exporter >/dev/null || fail "no user was made"
 [ "$(box systemctl is-active clustermgr-exporter || true)" = inactive ] || fail "it runs without a configuration"
 [ "$(box systemctl is-enabled clustermgr-exporter)" = enabled ] || fail "it is not enabled"
 
-# Checks a served page. The page is stored in a variable, since grep may end before curl does.
+# Succeeds if the page at path $1 matches $2. No pipe is used: grep -q could close it early, which makes curl fail.
 served() { local page; page=$(box curl -sSf "http://127.0.0.1:19998$1") && grep -q "$2" <<<"$page"; }
-# Waits for up to a minute, since the machine may be busy.
+# Retries a command until it succeeds, for up to a minute.
 soon() { for _ in $(seq 120); do "$@" && return 0; sleep 0.5; done; return 1; }
 
 say "a sidecar needs no file: its flags are in /etc/default"
@@ -75,7 +75,7 @@ grep -q '^NoNewPrivs:[[:space:]]*1' <<<"$status" || fail "it may gain privileges
 grep -qE '^CapBnd:[[:space:]]*0+$' <<<"$status" || fail "it has capabilities"
 box nsenter -t "$pid" -m sh -c 'touch /etc/x 2>/dev/null || touch /usr/x 2>/dev/null || touch /var/lib/x 2>/dev/null' && fail "it can write to the machine's files"
 
-# Names resolve without netlink, other processes' /proc and other users.
+# The unit's sandbox blocks netlink and hides other processes and users. Host names must still resolve.
 soon served /metrics 'member="localhost:1",endpoint="stat",outcome="refused"' || fail "names do not resolve under its restrictions"
 
 say "its state"
@@ -123,7 +123,7 @@ say "by a socket of systemd's"
 box sh -c 'echo "ARGS=\"--web.systemd-socket\"" >/etc/default/clustermgr-exporter'
 box sh -c 'systemctl stop clustermgr-exporter && systemctl enable --now clustermgr-exporter.socket && systemctl start clustermgr-exporter' 2>/dev/null
 soon served /-/healthy healthy || fail "it does not serve at the socket"
-# During the restart a client waits, and is not refused.
+# systemd holds the socket during a restart, so a request must wait instead of being refused.
 box systemctl restart --no-block clustermgr-exporter
 served /-/healthy healthy || fail "a client was refused while it was exchanged"
 

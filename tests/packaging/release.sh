@@ -19,7 +19,7 @@ version=$("$OLDPWD/artifacts/clustermgr-exporter/clustermgr-exporter" --version 
 echo "-- two builds of one commit are the same, byte for byte"
 tar -xzf "clustermgr-exporter-$version-linux-x64.tar.gz" -C "$work"
 cmp "$OLDPWD/artifacts/clustermgr-exporter/clustermgr-exporter" "$work/clustermgr-exporter-$version-linux-x64/clustermgr-exporter"
-# The same for the Debian package, built again in the same clone.
+# A second build of the Debian package must be identical too.
 (cd "$work/clone" && SOURCE_DATE_EPOCH=$(git log -1 --format=%ct) deploy/deb/build.sh \
   "$work/clustermgr-exporter-$version-linux-x64/clustermgr-exporter" "$version" "$work/again" >/dev/null 2>&1)
 cmp ./*_amd64.deb "$work"/again/*_amd64.deb
@@ -29,6 +29,7 @@ sha256sum --quiet -c SHA256SUMS
 [ "$(wc -l <SHA256SUMS)" -eq "$(find . -type f ! -name SHA256SUMS | wc -l)" ] || fail "a file has no checksum"
 [ "$(dpkg-deb -f ./*_amd64.deb Version)" = "${version/-/\~}" ] || fail "the package is of another version"
 [ -e "clustermgr-exporter.$version.nupkg" ] || fail "the tool is of another version"
+tar -xzOf "clustermgr-exporter-$version.tgz" clustermgr-exporter/Chart.yaml | grep -xF "appVersion: $version" || fail "the chart is of another version"
 grep -q "\"version\": \"$version\"" "clustermgr-exporter-$version.cdx.json" || fail "the list of parts is of another version"
 for part in Refit Serilog YamlDotNet prometheus-net.AspNetCore; do
   grep -q "\"name\": \"$part\"" "clustermgr-exporter-$version.cdx.json" || fail "$part is not listed"
@@ -37,7 +38,7 @@ done
 echo "-- what is in the archive works"
 "$work/clustermgr-exporter-$version-linux-x64/clustermgr-exporter" --config.file="$work/clustermgr-exporter-$version-linux-x64/exporter.example.yaml" --config.check
 tar -xzf "clustermgr-exporter-$version-linux-arm64.tar.gz" -C "$work"
-# Only the version: the emulator has no arm64 OpenSSL.
+# Only --version is run for arm64, because the emulator has no OpenSSL for it.
 [ "$(qemu-aarch64 -L /usr/aarch64-linux-gnu "$work/clustermgr-exporter-$version-linux-arm64/clustermgr-exporter" --version | sed -nE '1s/\+.*//p')" = "$version" ] \
   || fail "the program for arm64 does not run"
 

@@ -1,4 +1,4 @@
-# The common parts of central and central-alerting. Apply one of those: kubectl apply -k deploy/kubernetes/central
+# The common parts of central, central-alerting and sharded. Apply one of those, not this directory.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -1,5 +1,5 @@
-# Ingress: scrapes and users, from its own namespace and from those named here. Egress: DNS, members and services of
-# clusters, Alertmanager. If yours use other ports (a proxy, https), add them here.
+# The exporter accepts connections from its own namespace and from monitoring. It may connect to DNS, CubeFS and
+# Alertmanager on their default ports. Add the other ports that you use, such as those of an HTTP proxy or of https.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -20,12 +20,13 @@ spec:
     - ports:
         - { protocol: UDP, port: 53 }
         - { protocol: TCP, port: 53 }
-        - { protocol: UDP, port: 5353 } # OpenShift's
+        - { protocol: UDP, port: 5353 } # OpenShift's DNS pods
         - { protocol: TCP, port: 5353 }
     - ports:
         - { protocol: TCP, port: 9998 } # clustermgr
-        - { protocol: TCP, port: 9800 } # its scheduler
-        - { protocol: TCP, port: 8889 } # its blobnodes
-        - { protocol: TCP, port: 9600 } # its proxies
+        - { protocol: TCP, port: 9800 } # schedulers
+        - { protocol: TCP, port: 8899 } # blobnodes, in CubeFS's stock configuration and in cubefs-helm
+        - { protocol: TCP, port: 8889 } # blobnodes, in CubeFS's documentation
+        - { protocol: TCP, port: 9600 } # proxies
         - { protocol: TCP, port: 9500 } # access services, for a canary
         - { protocol: TCP, port: 9093 } # Alertmanager

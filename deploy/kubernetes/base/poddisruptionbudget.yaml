@@ -1,4 +1,4 @@
-# A drain evicts only one of the two at a time.
+# Draining nodes evicts only one exporter at a time.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

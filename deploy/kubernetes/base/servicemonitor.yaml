@@ -12,5 +12,5 @@ spec:
       # The rules need an interval of 30 s at most; 15 s is recommended.
       interval: 15s
       scrapeTimeout: 10s
-      # cluster is the exporter's own label.
+      # Without honorLabels, target labels displace the exporter's labels cluster, endpoint and service.
       honorLabels: true

@@ -7,5 +7,6 @@ alerting:
   alertmanagers:
     - url: http://alertmanager-operated.monitoring.svc:9093
   when: unscraped
-  # The Prometheus operator adds this label to all alerts: NAMESPACE/NAME of your Prometheus. Without it an alert is sent twice.
+  # The Prometheus operator adds this label to all alerts: NAMESPACE/NAME of your Prometheus. The exporter's alerts need
+  # the same label, or Alertmanager treats them as different alerts and notifies twice.
   external_labels: { prometheus: monitoring/k8s }

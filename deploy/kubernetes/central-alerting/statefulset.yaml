@@ -11,7 +11,7 @@ spec:
   selector:
     matchLabels: { app.kubernetes.io/name: clustermgr-exporter }
   volumeClaimTemplates:
-    # The state takes a few kilobytes.
+    # The volume holds the alert state, which takes a few kilobytes, and the incident history.
     - metadata:
         name: state
         labels: { app.kubernetes.io/name: clustermgr-exporter }
@@ -26,7 +26,7 @@ spec:
       serviceAccountName: clustermgr-exporter
       automountServiceAccountToken: false
       enableServiceLinks: false
-      # Scrapes in flight may finish; the exporter ends by itself within 5 s.
+      # The exporter finishes running scrapes, and exits within 5 s.
       terminationGracePeriodSeconds: 15
       securityContext:
         runAsNonRoot: true
@@ -42,13 +42,13 @@ spec:
             matchLabels: { app.kubernetes.io/name: clustermgr-exporter }
       containers:
         - name: exporter
-          image: clustermgr-exporter:1.3.0
+          image: clustermgr-exporter:1.4.0
           args:
             - --config.file=/etc/clustermgr-exporter/exporter.yaml
-            # Where links in alerts lead: your Ingress. By default they name the pod, which no browser finds.
+            # Set the URL of your Ingress. Without it, links in alerts contain the pod's name, which browsers cannot resolve.
             # - --web.external-url=https://clustermgr.example.com/
             - --storage.path=/var/lib/clustermgr-exporter
-          # For the commands that pages and alerts offer.
+          # The status page and alerts use these variables in the kubectl commands that they suggest.
           env:
             - name: POD_NAME
               valueFrom:
@@ -59,7 +59,7 @@ spec:
             - { name: CONTAINER_NAME, value: exporter }
           ports:
             - { name: http, containerPort: 19998 }
-          # Ready once every cluster was polled or timed out once.
+          # /-/ready succeeds once the first poll of every cluster has finished or timed out.
           startupProbe:
             httpGet: { path: /-/ready, port: http }
             periodSeconds: 2

@@ -5,7 +5,7 @@ metadata:
   labels: { app.kubernetes.io/name: clustermgr-exporter }
 spec:
   replicas: 2
-  # An old pod is removed once a new one has been ready, and scraped, for a while.
+  # A rollout removes an old pod only after Prometheus has had time to scrape the new one.
   minReadySeconds: 45
   strategy:
     type: RollingUpdate
@@ -19,7 +19,7 @@ spec:
       serviceAccountName: clustermgr-exporter
       automountServiceAccountToken: false
       enableServiceLinks: false
-      # Scrapes in flight may finish; the exporter ends by itself within 5 s.
+      # The exporter finishes running scrapes, and exits within 5 s.
       terminationGracePeriodSeconds: 15
       securityContext:
         runAsNonRoot: true
@@ -35,12 +35,12 @@ spec:
             matchLabels: { app.kubernetes.io/name: clustermgr-exporter }
       containers:
         - name: exporter
-          image: clustermgr-exporter:1.3.0
+          image: clustermgr-exporter:1.4.0
           args:
             - --config.file=/etc/clustermgr-exporter/exporter.yaml
-            # Where links in alerts lead: your Ingress. By default they name the pod, which no browser finds.
+            # Set the URL of your Ingress. Without it, links in alerts contain the pod's name, which browsers cannot resolve.
             # - --web.external-url=https://clustermgr.example.com/
-          # For the commands that pages and alerts offer.
+          # The status page and alerts use these variables in the kubectl commands that they suggest.
           env:
             - name: POD_NAME
               valueFrom:
@@ -51,7 +51,7 @@ spec:
             - { name: CONTAINER_NAME, value: exporter }
           ports:
             - { name: http, containerPort: 19998 }
-          # Ready once every cluster was polled or timed out once.
+          # /-/ready succeeds once the first poll of every cluster has finished or timed out.
           startupProbe:
             httpGet: { path: /-/ready, port: http }
             periodSeconds: 2

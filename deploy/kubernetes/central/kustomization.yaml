@@ -7,10 +7,11 @@ resources:
   - ../base
   - deployment.yaml
 configMapGenerator:
-  # Its name ends with a hash of its content: a change causes a rollout, and an invalid file does not become ready.
+  # The ConfigMap's name ends with a hash of its content, so a change starts a rollout. If the new file is invalid, the
+  # new pod never becomes ready, and the old pods keep running.
   - name: clustermgr-exporter
     files: [exporter.yaml]
 images:
   - name: clustermgr-exporter
     newName: registry.example.com/clustermgr-exporter
-    newTag: 1.3.0
+    newTag: 1.4.0

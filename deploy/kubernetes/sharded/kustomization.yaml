@@ -8,7 +8,7 @@ resources:
   - ../base
   - statefulset.yaml
 patches:
-  # Headless, as a StatefulSet needs it.
+  # A StatefulSet needs a headless Service.
   - target: { kind: Service, name: clustermgr-exporter }
     patch: |
       - { op: add, path: /spec/clusterIP, value: None }
@@ -18,4 +18,4 @@ configMapGenerator:
 images:
   - name: clustermgr-exporter
     newName: registry.example.com/clustermgr-exporter
-    newTag: 1.3.0
+    newTag: 1.4.0

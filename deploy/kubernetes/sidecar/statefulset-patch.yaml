@@ -9,15 +9,15 @@ spec:
     spec:
       containers:
         - name: exporter
-          image: registry.example.com/clustermgr-exporter:1.3.0
+          image: registry.example.com/clustermgr-exporter:1.4.0
           args:
             - --clustermgr.url=http://127.0.0.1:9998
             # The same name for all sidecars of one cluster.
             - --clustermgr.cluster=prod-z0
             - --clustermgr.member=$(POD_NAME):9998
-            # Remembers the other members while its container restarts.
+            # Keeps the list of discovered members across restarts of the container.
             - --storage.path=/var/lib/clustermgr-exporter
-          # For the commands that pages and alerts offer.
+          # The status page and alerts use these variables in the kubectl commands that they suggest.
           env:
             - name: POD_NAME
               valueFrom:
@@ -29,7 +29,7 @@ spec:
           ports:
             - { name: exporter, containerPort: 19998 }
           readinessProbe:
-            httpGet: { path: /-/healthy, port: exporter } # does not take the member out of service
+            httpGet: { path: /-/healthy, port: exporter } # not /-/ready: an unready sidecar would remove the member from its Service
           livenessProbe:
             httpGet: { path: /-/healthy, port: exporter }
             periodSeconds: 20

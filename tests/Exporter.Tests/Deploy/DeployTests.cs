@@ -12,7 +12,7 @@ public sealed partial class DeployTests
     [InlineData("kubernetes/central/exporter.yaml")]
     [InlineData("kubernetes/central-alerting/exporter.yaml")]
     [InlineData("kubernetes/sharded/exporter.yaml")]
-    public void ItsConfigurationsAreValid(string file)
+    public void ShippedConfigurationsLoadWithoutErrorsOrWarnings(string file)
     {
         var loaded = ConfigLoader.Load(Path.Combine(RepositoryRoot, file), new Dictionary<string, string>());
         Assert.Empty(loaded.Errors);
@@ -25,7 +25,7 @@ public sealed partial class DeployTests
     [InlineData("kubernetes/central-alerting/statefulset.yaml")]
     [InlineData("kubernetes/sharded/statefulset.yaml")]
     [InlineData("kubernetes/sidecar/statefulset-patch.yaml")]
-    public void TheProgramTakesTheArgumentsOfAPod(string file)
+    public void PodArgumentsAreValidAndTheEnvironmentIdentifiesTheContainer(string file)
     {
         var container = (YamlMappingNode)Yaml(file).Map("spec").Map("template").Map("spec").List("containers").Single();
         var arguments = container.Words("args").ToList();
@@ -37,7 +37,7 @@ public sealed partial class DeployTests
     }
 
     [Fact]
-    public async Task TheServicesOfComposeStartWithWhatIsThere()
+    public async Task ComposeMountsExistingFilesAndItsConfigurationsAreValid()
     {
         var services = Yaml("compose/compose.yaml").Map("services");
         var exporter = services.Map("exporter");
@@ -51,7 +51,7 @@ public sealed partial class DeployTests
                 Assert.EndsWith(":ro", volume, StringComparison.Ordinal);
             }
         }
-        // In one folder, as they are mounted.
+        // promtool looks for the rules next to the configuration, where Compose mounts them.
         using var folder = new TempFolder();
         File.Copy(AlertFiles.InRepository(AlertFiles.Rules), Path.Combine(folder.Path, "clustermgr.rules.yaml"));
         var prometheus = folder.Write("prometheus.yaml", Text("compose/prometheus.yaml"));
@@ -62,9 +62,8 @@ public sealed partial class DeployTests
         Assert.True(exit == 0, said);
     }
 
-    /// <summary>It must scrape like the example that explains the settings.</summary>
     [Fact]
-    public void ThePrometheusOfComposeIsTheExamples()
+    public void ComposePrometheusHasTheIntervalsOfTheExampleAndHonorsLabels()
     {
         var made = Yaml("compose/prometheus.yaml");
         var example = AlertFiles.Yaml("alerts/prometheus.example.yaml");
@@ -76,14 +75,14 @@ public sealed partial class DeployTests
     }
 
     [Fact]
-    public void TheProgramTakesWhatTheUnitGivesIt()
+    public void SystemdUnitAndItsExampleArgumentsAreValidCommandLines()
     {
         var unit = Text("systemd/clustermgr-exporter.service");
         var start = ExecStart().Match(unit).Groups[1].Value;
         Assert.Equal("", CommandCalls.Complaint(start.Replace(" $ARGS", "", StringComparison.Ordinal)));
         var examples = Arguments()
             .Matches(Text("systemd/clustermgr-exporter.default"))
-            .Select(one => one.Groups[1].Value);
+            .Select(match => match.Groups[1].Value);
         Assert.Equal(2, examples.Count());
         Assert.All(examples, example => Assert.Equal("", CommandCalls.Complaint(example)));
     }
@@ -95,7 +94,7 @@ public sealed partial class DeployTests
     [InlineData("ARGS=--log.level=debug --clustermgr.url=http://a:9998", true)]
     [InlineData("ARGS=--config.file=/srv/exporter.yaml", true)]
     [InlineData("CLUSTERMGR_EXPORTER_CLUSTERMGR_URL=http://a:9998", true)]
-    public async Task TheUnitIsSkippedWithoutAConfiguration(string set, bool starts)
+    public async Task SystemdUnitIsSkippedWithoutAConfiguration(string set, bool starts)
     {
         var condition = ExecCondition().Match(Text("systemd/clustermgr-exporter.service")).Groups[1].Value;
         var (exit, _) = await ExternalTool.RunAsync("env", ["-i", set, "sh", "-c", condition], null, Ct);
@@ -103,7 +102,7 @@ public sealed partial class DeployTests
     }
 
     [Fact]
-    public void TheImageRunsAsNobodyOfNoteAndChecksItself()
+    public void DockerfileHasANonRootUserAHealthCheckAndPinnedImages()
     {
         var image = AlertFiles.Text("Dockerfile");
         Assert.Contains("\nUSER 1654:1654\n", image, StringComparison.Ordinal);
@@ -113,9 +112,8 @@ public sealed partial class DeployTests
         Assert.DoesNotMatch("(?m)^FROM [^ ]+(:latest)?( AS .*)?$(?<!:[0-9].*)", image);
     }
 
-    /// <summary>All files that people copy from use the same version.</summary>
     [Fact]
-    public void EveryImageHasOneVersion() =>
+    public void AllManifestsUseTheSameImageVersion() =>
         Assert.Single(
             Directory
                 .EnumerateFiles(RepositoryRoot, "*.yaml", SearchOption.AllDirectories)
@@ -125,7 +123,7 @@ public sealed partial class DeployTests
         );
 
     [Fact]
-    public void TheProgramTakesEveryCallOfTheDocument()
+    public void CommandLinesInDeployDocumentAreValid()
     {
         var calls = Markdown
             .Blocks(AlertFiles.Text("docs/deploy.md").Split('\n'))
@@ -137,11 +135,10 @@ public sealed partial class DeployTests
         Assert.All(calls, call => Assert.Equal("", CommandCalls.Complaint(call)));
     }
 
-    /// <summary>Every file of this repository that the document names exists.</summary>
     [Fact]
-    public void WhatTheDocumentNamesIsThere()
+    public void RepositoryPathsInDeployDocumentExist()
     {
-        var named = Named().Matches(AlertFiles.Text("docs/deploy.md")).Select(one => one.Groups[1].Value).ToList();
+        var named = Named().Matches(AlertFiles.Text("docs/deploy.md")).Select(match => match.Groups[1].Value).ToList();
         Assert.NotEmpty(named);
         Assert.All(named, path => Assert.True(Path.Exists(AlertFiles.InRepository(path)), path));
     }
@@ -162,7 +159,7 @@ public sealed partial class DeployTests
     [GeneratedRegex("""HEALTHCHECK .* CMD \["/usr/bin/clustermgr-exporter", "(\w+)"\]""")]
     private static partial Regex HealthCheck();
 
-    [GeneratedRegex("""(?:image: .*clustermgr-exporter:|newTag: )([\w.-]+)""")]
+    [GeneratedRegex("""(?:image: .*clustermgr-exporter:|newTag: |appVersion: )([\w.-]+)""")]
     private static partial Regex Version();
 
     [GeneratedRegex("""(?<![\w/.-])((?:deploy|alerts|dashboards)/[\w/.-]*\w)""")]

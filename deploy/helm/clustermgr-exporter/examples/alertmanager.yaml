@@ -1,0 +1,14 @@
+# Rules, routes and inhibitions for the Prometheus operator. Use this file together with one that has your clusters.
+# The receivers are webhooks whose URLs are in a Secret:
+#   kubectl create secret generic clustermgr-receivers -n monitoring --from-file=pages --from-file=tickets --from-file=watchdog
+serviceMonitor: { enabled: true }
+prometheusRule: { enabled: true }
+alertmanagerConfig:
+  enabled: true
+  receivers:
+    pages:
+      webhookConfigs: [{ urlSecret: { name: clustermgr-receivers, key: pages }, sendResolved: true }]
+    tickets:
+      webhookConfigs: [{ urlSecret: { name: clustermgr-receivers, key: tickets }, sendResolved: true }]
+    watchdog:
+      webhookConfigs: [{ urlSecret: { name: clustermgr-receivers, key: watchdog }, sendResolved: false }]

@@ -1,0 +1,1 @@
+../../../../alerts/alertmanager.example.yaml

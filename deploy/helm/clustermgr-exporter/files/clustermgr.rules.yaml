@@ -1,0 +1,1 @@
+../../../../alerts/clustermgr.rules.yaml

@@ -1,0 +1,67 @@
+{{- define "clustermgr-exporter.name" -}}
+{{ .Values.nameOverride | default .Chart.Name | trunc 63 | trimSuffix "-" }}
+{{- end }}
+
+{{/* At most 42 characters: a StatefulSet's name may have 52, and a shard adds up to 10. */}}
+{{- define "clustermgr-exporter.fullname" -}}
+{{- $name := include "clustermgr-exporter.name" . }}
+{{- $fullname := contains $name .Release.Name | ternary .Release.Name (printf "%s-%s" .Release.Name $name) }}
+{{- .Values.fullnameOverride | default $fullname | trunc 42 | trimSuffix "-" }}
+{{- end }}
+
+{{- define "clustermgr-exporter.selectorLabels" -}}
+app.kubernetes.io/name: {{ include "clustermgr-exporter.name" . | quote }}
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
+{{- end }}
+
+{{/* Arguments: the root context, then any number of label maps. No map can replace a selector label. */}}
+{{- define "clustermgr-exporter.labels" -}}
+{{- $root := first . }}
+{{- $labels := dict
+  "helm.sh/chart" (printf "%s-%s" $root.Chart.Name $root.Chart.Version | replace "+" "_")
+  "app.kubernetes.io/version" ($root.Chart.AppVersion | replace "+" "_")
+  "app.kubernetes.io/managed-by" $root.Release.Service }}
+{{- $selector := include "clustermgr-exporter.selectorLabels" $root | fromYaml }}
+{{- range concat (list $root.Values.commonLabels) (rest .) (list $selector) }}
+  {{- $labels = mergeOverwrite $labels (. | default dict) }}
+{{- end }}
+{{- toYaml $labels }}
+{{- end }}
+
+{{/* The name, namespace and labels of an object. The arguments are those of clustermgr-exporter.labels. */}}
+{{- define "clustermgr-exporter.metadata" -}}
+name: {{ include "clustermgr-exporter.fullname" (first .) }}
+namespace: {{ (first .).Release.Namespace | quote }}
+labels: {{- include "clustermgr-exporter.labels" . | nindent 2 }}
+{{- end }}
+
+{{- define "clustermgr-exporter.serviceAccountName" -}}
+{{- $account := .Values.serviceAccount }}
+{{- $account.name | default ($account.create | ternary (include "clustermgr-exporter.fullname" .) "default") }}
+{{- end }}
+
+{{/* The exporter serves all its pages, including metrics and health checks, below the path of its external URL. */}}
+{{- define "clustermgr-exporter.pathPrefix" -}}
+{{ (urlParse .Values.externalUrl).path | trimSuffix "/" }}
+{{- end }}
+
+{{/* The files of the ConfigMap. The exporter has the shipped rules built in, and needs a file only if they differ. */}}
+{{- define "clustermgr-exporter.files" -}}
+{{- $config := deepCopy .Values.config }}
+{{- if not (or $config.clusters $config.cluster_files) }}
+  {{- fail "config has no clusters: set config.clusters or config.cluster_files" }}
+{{- end }}
+{{- $files := dict }}
+{{- $rules := include "clustermgr-exporter.rules" . }}
+{{- if ne $rules (.Files.Get "files/clustermgr.rules.yaml" | fromYaml | toYaml) }}
+  {{- if $config.rules_file }}
+    {{- fail "config.rules_file would hide the changes in rules and alertmanagerConfig from the exporter: remove it" }}
+  {{- end }}
+  {{- $_ := set $files "clustermgr.rules.yaml" (printf "%s\n" $rules) }}
+  {{- $_ = set $config "rules_file" "clustermgr.rules.yaml" }}
+{{- end }}
+{{- if and .Values.rules.severity.page (not $config.page_severities) }}
+  {{- $_ := set $config "page_severities" (list .Values.rules.severity.page "critical" | uniq) }}
+{{- end }}
+{{- toYaml (set $files "exporter.yaml" (printf "%s\n" (toYaml $config))) }}
+{{- end }}

@@ -1,0 +1,22 @@
+{{- if .Values.alertmanagerConfig.enabled }}
+{{- $receivers := .Values.alertmanagerConfig.receivers }}
+{{- if not (and $receivers.pages $receivers.tickets) }}
+  {{- fail "set alertmanagerConfig.receivers.pages and .tickets, or alerts reach nobody; see examples/alertmanager.yaml" }}
+{{- end }}
+{{- $example := .Files.Get "files/alertmanager.example.yaml" | fromYaml }}
+apiVersion: monitoring.coreos.com/v1alpha1
+kind: AlertmanagerConfig
+metadata: {{- include "clustermgr-exporter.metadata" (list . .Values.alertmanagerConfig.labels) | nindent 2 }}
+spec:
+  {{- /* The example's root route is for the site's other alerts. Its only child is the route of ours. */}}
+  route: {{- include "clustermgr-exporter.toOperatorFormat" (list . (first $example.route.routes)) | nindent 4 }}
+  inhibitRules:
+    {{- range $example.inhibit_rules }}
+    - {{ include "clustermgr-exporter.toOperatorFormat" (list $ .) | indent 6 | trim }}
+    {{- end }}
+  receivers:
+    {{- range list "pages" "tickets" "watchdog" }}
+    - name: clustermgr-{{ . }}
+      {{- with get $receivers . }}{{ toYaml . | nindent 6 }}{{ end }}
+    {{- end }}
+{{- end }}

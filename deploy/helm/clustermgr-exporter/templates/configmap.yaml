@@ -1,0 +1,4 @@
+apiVersion: v1
+kind: ConfigMap
+metadata: {{- include "clustermgr-exporter.metadata" (list .) | nindent 2 }}
+data: {{- include "clustermgr-exporter.files" . | nindent 2 }}
