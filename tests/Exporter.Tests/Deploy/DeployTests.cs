@@ -12,7 +12,7 @@ public sealed partial class DeployTests
     [InlineData("kubernetes/central/exporter.yaml")]
     [InlineData("kubernetes/central-alerting/exporter.yaml")]
     [InlineData("kubernetes/sharded/exporter.yaml")]
-    public void DeploymentConfigsLoadWithoutErrorsOrWarnings(string file)
+    public void ShippedConfigurationsLoadWithoutErrorsOrWarnings(string file)
     {
         var loaded = ConfigLoader.Load(Path.Combine(RepositoryRoot, file), new Dictionary<string, string>());
         Assert.Empty(loaded.Errors);
@@ -25,7 +25,7 @@ public sealed partial class DeployTests
     [InlineData("kubernetes/central-alerting/statefulset.yaml")]
     [InlineData("kubernetes/sharded/statefulset.yaml")]
     [InlineData("kubernetes/sidecar/statefulset-patch.yaml")]
-    public void KubernetesContainerArgumentsParseWithoutErrors(string file)
+    public void PodArgumentsAreValidAndTheEnvironmentIdentifiesTheContainer(string file)
     {
         var container = (YamlMappingNode)Yaml(file).Map("spec").Map("template").Map("spec").List("containers").Single();
         var arguments = container.Words("args").ToList();
@@ -37,7 +37,7 @@ public sealed partial class DeployTests
     }
 
     [Fact]
-    public async Task ComposeServicesHaveValidCommandsMountsAndConfigs()
+    public async Task ComposeMountsExistingFilesAndItsConfigurationsAreValid()
     {
         var services = Yaml("compose/compose.yaml").Map("services");
         var exporter = services.Map("exporter");
@@ -51,7 +51,7 @@ public sealed partial class DeployTests
                 Assert.EndsWith(":ro", volume, StringComparison.Ordinal);
             }
         }
-        // Put the rules and the configuration into one directory, as Compose mounts them.
+        // promtool looks for the rules next to the configuration, where Compose mounts them.
         using var folder = new TempFolder();
         File.Copy(AlertFiles.InRepository(AlertFiles.Rules), Path.Combine(folder.Path, "clustermgr.rules.yaml"));
         var prometheus = folder.Write("prometheus.yaml", Text("compose/prometheus.yaml"));
@@ -63,7 +63,7 @@ public sealed partial class DeployTests
     }
 
     [Fact]
-    public void ComposePrometheusUsesTheScrapeSettingsOfTheExample()
+    public void ComposePrometheusHasTheIntervalsOfTheExampleAndHonorsLabels()
     {
         var made = Yaml("compose/prometheus.yaml");
         var example = AlertFiles.Yaml("alerts/prometheus.example.yaml");
@@ -75,7 +75,7 @@ public sealed partial class DeployTests
     }
 
     [Fact]
-    public void SystemdUnitArgumentsParseWithoutErrors()
+    public void SystemdUnitAndItsExampleArgumentsAreValidCommandLines()
     {
         var unit = Text("systemd/clustermgr-exporter.service");
         var start = ExecStart().Match(unit).Groups[1].Value;
@@ -102,7 +102,7 @@ public sealed partial class DeployTests
     }
 
     [Fact]
-    public void DockerImageRunsAsNonRootAndHasAHealthCheck()
+    public void DockerfileHasANonRootUserAHealthCheckAndPinnedImages()
     {
         var image = AlertFiles.Text("Dockerfile");
         Assert.Contains("\nUSER 1654:1654\n", image, StringComparison.Ordinal);
@@ -123,7 +123,7 @@ public sealed partial class DeployTests
         );
 
     [Fact]
-    public void DeployGuideCommandLinesParseWithoutErrors()
+    public void CommandLinesInDeployDocumentAreValid()
     {
         var calls = Markdown
             .Blocks(AlertFiles.Text("docs/deploy.md").Split('\n'))
@@ -136,7 +136,7 @@ public sealed partial class DeployTests
     }
 
     [Fact]
-    public void FilesMentionedInTheDeployGuideExist()
+    public void RepositoryPathsInDeployDocumentExist()
     {
         var named = Named().Matches(AlertFiles.Text("docs/deploy.md")).Select(match => match.Groups[1].Value).ToList();
         Assert.NotEmpty(named);
@@ -159,7 +159,7 @@ public sealed partial class DeployTests
     [GeneratedRegex("""HEALTHCHECK .* CMD \["/usr/bin/clustermgr-exporter", "(\w+)"\]""")]
     private static partial Regex HealthCheck();
 
-    [GeneratedRegex("""(?:image: .*clustermgr-exporter:|newTag: )([\w.-]+)""")]
+    [GeneratedRegex("""(?:image: .*clustermgr-exporter:|newTag: |appVersion: )([\w.-]+)""")]
     private static partial Regex Version();
 
     [GeneratedRegex("""(?<![\w/.-])((?:deploy|alerts|dashboards)/[\w/.-]*\w)""")]
