@@ -104,7 +104,7 @@ internal sealed class InputSeries(TimeSpan interval)
         );
         text.Append(CultureInfo.InvariantCulture, $"tests:\n- interval: {Seconds(interval)}\n  input_series:\n");
         var series = _runs.Where(entry =>
-            metrics.Contains(entry.Key[..one.Key.IndexOf('{', StringComparison.Ordinal)])
+            metrics.Contains(entry.Key[..entry.Key.IndexOf('{', StringComparison.Ordinal)])
         );
         foreach (var (name, runs) in series)
         {
