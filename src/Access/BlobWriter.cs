@@ -2,7 +2,6 @@ using System.Security.Cryptography;
 
 namespace ClustermgrExporter.Access;
 
-/// <summary>The result of one canary write.</summary>
 /// <param name="Answer">The result as of the ten-second request timeout.</param>
 /// <param name="Reason">A more specific error that may arrive later; empty if there is none.</param>
 /// <param name="Flaw">Why the write is inconclusive for this cluster; empty if it is valid.</param>
@@ -24,7 +23,6 @@ internal sealed class BlobWriter(AccessClient client, int size, LeftBlobs left, 
 
     private static readonly Task<string> NoReason = Task.FromResult("");
 
-    /// <summary>Whether any write to the cluster has succeeded.</summary>
     private bool _hasWritten;
 
     /// <summary>Why the last successful write was inconclusive. Reused for failed writes, which do not show the target

@@ -70,7 +70,6 @@ public sealed class Canary(
         }
     }
 
-    /// <summary>Deletes the canary's remaining blobs at shutdown.</summary>
     public async Task CleanUpAsync()
     {
         using var stop = new CancellationTokenSource(CleanupTimeout, time);

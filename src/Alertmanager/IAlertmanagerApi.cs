@@ -4,7 +4,6 @@ namespace ClustermgrExporter.Alerting;
 
 internal interface IAlertmanagerApi
 {
-    /// <param name="alerts">A JSON array of alerts.</param>
     [Post("/api/v2/alerts")]
     Task<HttpResponseMessage> PostAlertsAsync([Body] HttpContent alerts, CancellationToken ct);
 

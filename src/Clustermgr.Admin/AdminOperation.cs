@@ -105,7 +105,6 @@ public sealed class AdminOperation(
         return null;
     }
 
-    /// <summary>Prints a line unless it was already shown.</summary>
     /// <param name="key">Identifies the line when its text varies; default: the text itself.</param>
     private void Show(string line, Action<string> write, string? key = null)
     {
@@ -262,7 +261,6 @@ public sealed class AdminOperation(
 /// <param name="Wait">How long to wait for a write to take effect in the cluster.</param>
 public sealed record WriteOptions(bool Yes, bool DryRun, bool Force, TimeSpan Wait);
 
-/// <summary>Polls the cluster until it shows the expected result or the timeout expires.</summary>
 internal static class ChangeWatcher
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(0.5);
@@ -300,7 +298,6 @@ internal static class ChangeWatcher
     }
 }
 
-/// <summary>The exit codes of the admin commands.</summary>
 public static class AdminResult
 {
     /// <summary>The change was made and verified, no change was needed, or the listing was printed.</summary>

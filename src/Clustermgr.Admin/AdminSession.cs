@@ -2,7 +2,6 @@ using Clustermgr.Configuration;
 
 namespace Clustermgr.Admin;
 
-/// <summary>The environment of an admin command: output streams, user prompt, variables and connections.</summary>
 /// <param name="Ask">Prompts the user and returns the typed line, or null at the end of input. The delegate is null if
 /// stdin is not a terminal.</param>
 public sealed record AdminSession(

@@ -4,7 +4,6 @@ namespace Clustermgr.Admin;
 
 /// <summary>Reads one cluster on demand for the admin commands, with the same collectors as <c>serve</c>.</summary>
 /// <param name="transport">The HTTP handler, which this view disposes.</param>
-/// <param name="reportProgress">Receives a progress message before a long wait.</param>
 public sealed class ClusterView(
     ClusterConfig cluster,
     ExporterConfig config,

@@ -1,6 +1,5 @@
 namespace Clustermgr.Admin;
 
-/// <summary>Looks up raft peers by node ID and formats them for messages.</summary>
 public static class PeerLookup
 {
     public static PeerView? Find(ClusterAnalysis analysis, ulong id) =>

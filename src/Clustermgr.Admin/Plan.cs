@@ -1,6 +1,5 @@
 namespace Clustermgr.Admin;
 
-/// <summary>A reason not to send a write.</summary>
 /// <param name="Forcible">True if --force overrides the objection. False if the write would be ineffective or too
 /// damaging.</param>
 public sealed record Objection(string Text, bool Forcible = false)
@@ -14,7 +13,6 @@ public sealed record GuardResult(ImmutableArray<Objection> Objections, Immutable
 {
     public static readonly GuardResult Allowed = new([], []);
 
-    /// <summary>Adds a warning, unless it is empty.</summary>
     public GuardResult WithWarning(string warning) =>
         warning.Length == 0 ? this : this with { Warnings = Warnings.Add(warning) };
 
@@ -25,7 +23,6 @@ public sealed record GuardResult(ImmutableArray<Objection> Objections, Immutable
 /// effect.</summary>
 public sealed record Plan
 {
-    /// <summary>Lines that describe the current state of the cluster to the user.</summary>
     public required ImmutableArray<string> Facts { get; init; }
 
     /// <summary>An extra line about the write's target, which may change without a new confirmation; "" to omit
@@ -50,7 +47,6 @@ public sealed record Plan
     public required string FollowUpCommand { get; init; }
 }
 
-/// <param name="Reached">Whether the write has taken effect.</param>
 /// <param name="Sentence">A description of the observed state, without a final period.</param>
 public sealed record Observation(bool Reached, string Sentence);
 

@@ -1,6 +1,5 @@
 namespace Clustermgr.Admin;
 
-/// <summary>Refuses writes to a cluster that has no quorum to commit them.</summary>
 public static class QuorumGuard
 {
     private const string TwoClustersHint = "they belong to two clusters; name members of one only";

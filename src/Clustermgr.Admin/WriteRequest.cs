@@ -3,7 +3,6 @@ using System.Text.Encodings.Web;
 
 namespace Clustermgr.Admin;
 
-/// <summary>A POST request to clustermgr, with its JSON body.</summary>
 public sealed record WriteRequest(string Path, string Body)
 {
     private const int LearnerType = 1,
@@ -40,8 +39,6 @@ public sealed record WriteRequest(string Path, string Body)
         $"\"{JsonEncodedText.Encode(text, JavaScriptEncoder.UnsafeRelaxedJsonEscaping)}\"";
 }
 
-/// <param name="RaftHost">The host:port of the member's raft transport.</param>
-/// <param name="NodeHost">The host:port of the member's HTTP API.</param>
 public sealed record NewMember(ulong Id, string RaftHost, string NodeHost, bool Learner);
 
 /// <summary>A request body that can be sent only once, even if the HTTP handler retries.</summary>

@@ -1,7 +1,5 @@
 namespace ClustermgrSimulator;
 
-/// <summary>Changes the disks, switches, services and space of a simulated cluster. Changes that go through raft need a
-/// quorum.</summary>
 public static class ContentActions
 {
     public static IReadOnlyList<uint> GetDisksOfVolume(this SimulatedCluster cluster, uint volume) =>
@@ -46,7 +44,6 @@ public static class ContentActions
             return id;
         });
 
-    /// <param name="share">The used fraction of the disk, from 0 to 1.</param>
     public static void SetDiskUse(this SimulatedCluster cluster, uint disk, double share) =>
         cluster.Update(() =>
         {
@@ -93,11 +90,9 @@ public static class ContentActions
 
     /// <summary>Takes the instances of a service offline or online, and returns how many changed.</summary>
     /// <param name="name">SCHEDULER, PROXY, ACCESS, BLOBNODE, WORKER or SHARDNODE.</param>
-    /// <param name="idc">Null for every IDC.</param>
     public static int SetService(this SimulatedCluster cluster, string name, bool online, string? idc = null) =>
         cluster.SetOnline(s => s.Name == name && (idc is null || s.Idc == idc), online);
 
-    /// <summary>Uses up the free space of every volume.</summary>
     public static void FillVolumes(this SimulatedCluster cluster) => cluster.Update(() => cluster.State.Volumes.Fill());
 
     public static void SetFillRate(this SimulatedCluster cluster, double bytesPerSecond) =>

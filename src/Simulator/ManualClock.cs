@@ -57,7 +57,6 @@ public sealed class ManualClock(DateTimeOffset start) : TimeProvider
         }
     }
 
-    /// <summary>When the next timer is due; null if no timer is pending.</summary>
     public DateTimeOffset? NextDue
     {
         get

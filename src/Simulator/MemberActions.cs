@@ -1,6 +1,5 @@
 namespace ClustermgrSimulator;
 
-/// <summary>Injects failures and membership changes into a simulated cluster.</summary>
 public static class MemberActions
 {
     /// <summary>Simulates kill -9: open connections are reset and new ones are refused.</summary>
@@ -97,14 +96,12 @@ public static class MemberActions
     public static void Heal(this SimulatedCluster cluster, ulong member) =>
         cluster.UpdateLinks(member, m => m.IsolatedAt = null);
 
-    /// <summary>Whether the hosts of two members can reach each other.</summary>
     public static bool AreConnected(this SimulatedCluster cluster, ulong first, ulong second) =>
         first == second
         || cluster.Update(() =>
             !cluster.State.Raft.Members.Exists(m => (m.Id == first || m.Id == second) && m.IsolatedAt is not null)
         );
 
-    /// <summary>Sets the faults in the member's responses. <see cref="MemberFaults.None"/> clears them.</summary>
     public static void SetFaults(this SimulatedCluster cluster, ulong member, MemberFaults faults) =>
         cluster.UpdateMember(
             member,
@@ -134,7 +131,6 @@ public static class MemberActions
     public static void DelayApply(this SimulatedCluster cluster, ulong member, ulong entries) =>
         cluster.UpdateMember(member, m => m.ApplyBacklog = entries);
 
-    /// <summary>Starts a leadership transfer, like POST /leadership/transfer. The transfer completes later.</summary>
     public static void TransferLeadership(this SimulatedCluster cluster, ulong target) =>
         cluster.UpdateMember(target, cluster.State.Raft.Transfer);
 

@@ -3,7 +3,6 @@ using ClustermgrSimulator.Access;
 
 namespace ClustermgrSimulator;
 
-/// <summary>The faults of a service process, other than being stopped.</summary>
 public enum ProcessFault
 {
     None,
@@ -22,7 +21,6 @@ public enum ProcessFault
     Starting,
 }
 
-/// <summary>How a firewall treats the exporter's requests to blobnodes, proxies and schedulers.</summary>
 public enum Firewall
 {
     Off,
@@ -43,7 +41,6 @@ public static class ProcessActions
             cluster.NotifyServices();
         });
 
-    /// <summary>Sets the fault on all matching service instances, and returns their number.</summary>
     public static int SetProcessFault(
         this SimulatedCluster cluster,
         Predicate<SimulatedService> which,

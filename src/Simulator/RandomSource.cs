@@ -13,7 +13,6 @@ internal sealed class RandomSource(ulong seed)
 
     public ulong Next() => Mix(_state += 0x9E3779B97F4A7C15);
 
-    /// <summary>Returns a number in the range [0, 1).</summary>
     public double NextDouble() => (Next() >> 11) * (1.0 / (1UL << 53));
 
     public int NextInt(int limit) => (int)(NextDouble() * limit);

@@ -29,7 +29,6 @@ public sealed record DiskChangeRequest(DiskChange Change, ulong? Disk, string Ho
         : IsOfShardnode is true ? TaskReading.ShardDiskRepair
         : TaskReading.DiskRepair;
 
-    /// <summary>The state of the disks after the change.</summary>
     public DiskState Goal =>
         Change switch
         {

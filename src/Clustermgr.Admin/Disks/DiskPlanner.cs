@@ -2,7 +2,6 @@ namespace Clustermgr.Admin.Disks;
 
 /// <summary>Plans a disk change, with one write request per disk.</summary>
 /// <param name="call">Builds the full command line for a subcommand on the same cluster.</param>
-/// <param name="reportProgress">Receives progress messages during the volume scan.</param>
 public sealed class DiskPlanner(DiskChangeRequest order, Func<string, string> call, Action<string> reportProgress)
 {
     /// <summary>A host that has been down for less than this may just be rebooting.</summary>

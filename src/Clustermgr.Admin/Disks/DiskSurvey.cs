@@ -1,7 +1,5 @@
 namespace Clustermgr.Admin.Disks;
 
-/// <summary>The disks of a cluster, read in preparation for a disk change.</summary>
-/// <param name="Analysis">The cluster's analysis, including its services and code modes.</param>
 public sealed record DiskSurvey(
     DiskChangeRequest Order,
     ClusterAnalysis Analysis,

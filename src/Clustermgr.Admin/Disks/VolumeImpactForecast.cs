@@ -1,6 +1,5 @@
 namespace Clustermgr.Admin.Disks;
 
-/// <summary>Predicts the effect on volumes when disks are taken out of use.</summary>
 public sealed class VolumeImpactForecast
 {
     private const int MaxFailures = 3;
@@ -38,14 +37,12 @@ public sealed class VolumeImpactForecast
     /// <summary>The volumes for whose moved unit no eligible disk has a free chunk.</summary>
     public SortedSet<ulong> WithoutTarget { get; } = [];
 
-    /// <summary>The volumes with an unknown code mode, whose required number of units is therefore unknown.</summary>
     public SortedSet<ulong> OfUnknownCodeMode { get; } = [];
 
     public double CountUsableChunks(string idc) => _candidates[idc].Sum(disk => (double)disk.UsableChunks!.Value);
 
     /// <summary>Reads the volumes on the target disks, or scans all volumes if few hosts can take their
     /// units.</summary>
-    /// <param name="reportProgress">Receives progress messages during a scan.</param>
     /// <returns>Null if the volumes could not be read completely.</returns>
     public static async Task<VolumeImpactForecast?> ReadAsync(
         DiskSurvey survey,

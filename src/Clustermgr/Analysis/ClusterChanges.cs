@@ -1,6 +1,5 @@
 namespace Clustermgr.Analysis;
 
-/// <summary>An event that happened between two snapshots of a cluster.</summary>
 /// <param name="Kind">leader, member, quorum, disk, switch, clients or finding.</param>
 /// <param name="Subject">The member, disk or switch; empty for the whole cluster.</param>
 /// <param name="Bad">True for a failure; false for a recovery or a neutral change.</param>

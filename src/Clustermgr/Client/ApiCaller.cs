@@ -62,7 +62,6 @@ internal sealed class ApiCaller(ClientOptions options, TimeProvider time)
 public delegate T? BodyParser<out T>(ReadOnlyMemory<byte> utf8, out string reason)
     where T : class;
 
-/// <summary>How to interpret the responses of one endpoint.</summary>
 /// <param name="ErrorMapper">Converts an error's status and text to a value; null keeps it an error.</param>
 /// <param name="IsUniversal">True if every clustermgr has the endpoint, so that a 404 means a wrong server.</param>
 public sealed record ResponseFormat<T>(

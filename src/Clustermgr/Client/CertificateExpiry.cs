@@ -4,7 +4,6 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Clustermgr.Client;
 
-/// <summary>Records the expiry time of the server's TLS certificate on each request.</summary>
 public sealed class CertificateExpiry : DelegatingHandler
 {
     private static readonly HttpRequestOptionsKey<DateTimeOffset> Key = new("certificate-expiry");

@@ -17,7 +17,6 @@ public static class HttpApi
     /// <param name="transport">Not disposed with the client, because the members of a cluster share it.</param>
     public static T Create<T>(HttpMessageHandler transport, Uri baseUrl) => Create<T>(CreateClient(transport, baseUrl));
 
-    /// <summary>Creates a client that signs its requests if the options contain a secret.</summary>
     public static T Create<T>(HttpMessageHandler transport, ClientOptions options, TimeProvider time) =>
         Create<T>(CreateClient(transport, options, time));
 

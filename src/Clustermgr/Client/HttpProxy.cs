@@ -1,13 +1,11 @@
 namespace Clustermgr.Client;
 
-/// <summary>An HTTP proxy with optional basic authentication. Equality compares the password by value.</summary>
 public sealed record HttpProxy(Uri Url, Login? Login = null)
 {
     public bool Equals(HttpProxy? other) => Url == other?.Url && (Login?.Matches(other.Login) ?? other.Login is null);
 
     public override int GetHashCode() => Url.GetHashCode();
 
-    /// <summary>Wraps a handler so that it authenticates to the proxy, if there is a proxy.</summary>
     public static HttpMessageHandler AddLogin(HttpProxy? proxy, HttpMessageHandler connections) =>
         proxy is null ? connections : new Handler(proxy.Login, connections);
 

@@ -17,7 +17,6 @@ public sealed class NameResolver(Func<string, Task<IPAddress[]>> lookup)
     /// <summary>Addresses from the configured DNS servers, which the system resolver may not know.</summary>
     private static readonly ConcurrentDictionary<string, IPAddress[]> Overrides = new(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>The result of the last successful lookup of each name.</summary>
     private readonly ConcurrentDictionary<string, IPAddress[]> _cache = new(StringComparer.OrdinalIgnoreCase);
 
     private readonly SemaphoreSlim _slots = new(MaxLookups);

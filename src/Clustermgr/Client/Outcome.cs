@@ -1,6 +1,5 @@
 namespace Clustermgr.Client;
 
-/// <summary>The result of one request to a member. Metrics, logs and pages all use these names.</summary>
 public enum Outcome
 {
     /// <summary>The member itself sent a valid response.</summary>
@@ -13,7 +12,6 @@ public enum Outcome
 
     Dns,
 
-    /// <summary>The TLS handshake failed: certificate, name or protocol.</summary>
     Tls,
 
     /// <summary>403: the token is missing or wrong.</summary>
@@ -31,17 +29,14 @@ public enum Outcome
     /// <summary>The response came from a member of a different cluster.</summary>
     OtherCluster,
 
-    /// <summary>Any other HTTP error status.</summary>
     HttpError,
 
-    /// <summary>The response exceeds the size limit.</summary>
     TooLarge,
 
     /// <summary>The body is truncated or is not the expected JSON.</summary>
     Invalid,
 }
 
-/// <summary>Why a server did not respond to a request.</summary>
 public enum Unresponsiveness
 {
     /// <summary>The process is hung: its host accepts new connections and data, but no response comes.</summary>
@@ -51,7 +46,6 @@ public enum Unresponsiveness
     Unreachable,
 }
 
-/// <summary>The groups of requests that are polled, each on its own schedule.</summary>
 public enum Endpoint
 {
     /// <summary>GET /stat.</summary>
@@ -73,7 +67,6 @@ public enum Endpoint
     Scheduler,
 }
 
-/// <summary>Converts enum values to the snake_case names used in labels, logs and JSON.</summary>
 public static class LabelNames
 {
     public static readonly Outcome[] Outcomes = Enum.GetValues<Outcome>();
@@ -86,7 +79,6 @@ public static class LabelNames
     public static string ToLabel<T>(T value)
         where T : struct, Enum => Names<T>.ByValue[value];
 
-    /// <summary>Converts DisksSilent to disks_silent.</summary>
     public static string ToSnakeCase(string name) => string.Concat(name.Select(ToSnakeCase));
 
     private static class Names<T>
@@ -100,10 +92,7 @@ public static class LabelNames
         $"{(index > 0 && char.IsAsciiLetterUpper(letter) ? "_" : "")}{char.ToLowerInvariant(letter)}";
 }
 
-/// <summary>The result of one request: a parsed value, or the reason for the failure.</summary>
-/// <param name="Value">Null unless the outcome is Ok.</param>
 /// <param name="Detail">An error text without secrets, such as "connection refused"; empty on success.</param>
-/// <param name="At">When the request completed or failed.</param>
 public readonly record struct Answer<T>(Outcome Outcome, T? Value, string Detail, DateTimeOffset At, TimeSpan Took)
     where T : class
 {

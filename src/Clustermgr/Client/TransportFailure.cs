@@ -4,7 +4,6 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Clustermgr.Client;
 
-/// <summary>Converts an exception thrown before the response headers to an outcome and an error text.</summary>
 public static class TransportFailure
 {
     private const string Unresolved = "the host name does not resolve; check the URL and DNS";

@@ -2,7 +2,6 @@ namespace Clustermgr.Collection;
 
 public delegate void RequestObserver(in CompletedRequest request);
 
-/// <param name="Detail">The error text; empty on success.</param>
 public readonly record struct CompletedRequest(
     string Cluster,
     string Member,
@@ -12,7 +11,6 @@ public readonly record struct CompletedRequest(
     string Detail
 );
 
-/// <summary>Sends requests to the members of one cluster, and applies each response to the cluster's state.</summary>
 public sealed class ClusterCollector(
     ImmutableArray<ClustermgrClient> clients,
     ClusterState state,

@@ -1,6 +1,5 @@
 namespace Clustermgr.Collection;
 
-/// <summary>Creates a cluster's collectors from its configuration, for both polling and one-off checks.</summary>
 public sealed class CollectorFactory(TimeProvider time, RequestObserver? requestObserver = null)
 {
     private readonly ProbeBudget _probeBudget = new();

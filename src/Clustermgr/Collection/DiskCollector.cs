@@ -157,7 +157,6 @@ public sealed class DiskCollector(ClusterCollector cluster)
     }
 
     /// <summary>Lists a blobnode's normal, read-only and dropping disks. Returns null if a request fails.</summary>
-    /// <param name="host">The blobnode's URL.</param>
     public async Task<ImmutableArray<ListedDisk>?> ListInUseAsync(string host, CancellationToken ct)
     {
         var round = new ReadRound();

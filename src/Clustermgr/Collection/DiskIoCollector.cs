@@ -1,6 +1,5 @@
 namespace Clustermgr.Collection;
 
-/// <summary>Reads disk I/O counters from the blobnodes that respond to probes.</summary>
 public sealed class DiskIoCollector(
     PollSettings config,
     ProbeClient client,

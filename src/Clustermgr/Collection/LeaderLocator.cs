@@ -24,7 +24,6 @@ public static class LeaderLocator
         );
 
     /// <summary>Finds and verifies the leader if members report one that is not configured.</summary>
-    /// <param name="createClient">Creates a client with the cluster's secret and certificates.</param>
     public static async Task<LeaderLocation> FindAsync(
         ClusterConfig cluster,
         ClusterAnalysis analysis,
@@ -138,10 +137,8 @@ public sealed record LeaderLocation
 {
     public static readonly LeaderLocation Nothing = new();
 
-    /// <summary>The discovered leader, after its identity was verified.</summary>
     public MemberConfig? Leader { get; init; }
 
-    /// <summary>The raft status that the discovered leader reported.</summary>
     public RaftReading? Raft { get; init; }
 
     /// <summary>An error text if the reported leader does not respond from this host.</summary>

@@ -25,7 +25,6 @@ public sealed class ListScanner<TBatch, TScan>(
 
     private const int MaxBatches = 100_000;
 
-    /// <summary>The number of consecutive failures after which the scan is aborted.</summary>
     public int MaxFailures { get; init; } = int.MaxValue;
 
     /// <summary>Returns null if the list exceeds the size limits or too many requests fail.</summary>
@@ -89,7 +88,6 @@ public sealed class ListScanner<TBatch, TScan>(
 /// <summary>The fractions of a member's time that a scan may use (its duty cycle).</summary>
 public static class ScanShare
 {
-    /// <summary>For background scans.</summary>
     public const double Background = 0.02;
 
     /// <summary>For scans that a user waits for, and during incidents.</summary>

@@ -18,8 +18,6 @@ public sealed class NormalDiskCollector(ClusterCollector cluster)
     }
 
     /// <summary>Lists the disks in all states. Returns null if the scan was aborted.</summary>
-    /// <param name="share">One of <see cref="ScanShare"/>.</param>
-    /// <param name="onProgress">Called with the number of disks read so far.</param>
     public async Task<DiskInventory?> ListDisksAsync(double share, Action<int> onProgress, CancellationToken ct)
     {
         await cluster.Services.CollectAsync(ct);

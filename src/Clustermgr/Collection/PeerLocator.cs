@@ -7,7 +7,6 @@ namespace Clustermgr.Collection;
 public static class PeerLocator
 {
     /// <param name="named">The configured member.</param>
-    /// <param name="isKnown">Returns true for node IDs that need no discovery.</param>
     public static async Task<LocatedPeers> FindAsync(
         ClusterConfig cluster,
         MemberConfig named,
@@ -90,7 +89,6 @@ public static class PeerLocator
     private static async Task<ulong?> ReadClusterIdAsync(ClustermgrClient client, CancellationToken ct) =>
         (await client.ListServicesAsync(ct)).Value?.Instances.FirstOrDefault()?.ClusterId;
 
-    /// <summary>Returns the peer's raft address without the port.</summary>
     public static string GetHost(PeerReading peer) => MemberIdentity.HostOf(peer.Host);
 
     /// <summary>Guesses a peer's HTTP address. Returns null if it is invalid, unreachable or already

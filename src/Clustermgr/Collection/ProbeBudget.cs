@@ -2,7 +2,6 @@ using System.Threading.Channels;
 
 namespace Clustermgr.Collection;
 
-/// <summary>Limits the rate and concurrency of blobnode probes across all clusters.</summary>
 public sealed class ProbeBudget
 {
     public const int MaxConcurrent = 64;

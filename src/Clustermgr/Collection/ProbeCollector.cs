@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 
 namespace Clustermgr.Collection;
 
-/// <summary>Decides which blobnodes, proxies and schedulers of a cluster are due, and probes them.</summary>
 public sealed class ProbeCollector(
     ClusterConfig cluster,
     PollSettings config,
@@ -38,7 +37,6 @@ public sealed class ProbeCollector(
     private int _blobnodes;
     private bool _isCounted;
 
-    /// <summary>Probes the hosts that are due.</summary>
     /// <param name="ct">Must be the same in every call. Cancelling it releases the cluster's share of the
     /// budget.</param>
     public async Task<bool> CollectAsync(CancellationToken ct)
@@ -60,7 +58,6 @@ public sealed class ProbeCollector(
         return true;
     }
 
-    /// <summary>Probes all hosts, for a one-off check.</summary>
     public async Task SweepAsync(CancellationToken ct)
     {
         // Probe hosts with an expired heartbeat first, since a deadline may cut the sweep short.

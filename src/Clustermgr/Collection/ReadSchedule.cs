@@ -1,7 +1,5 @@
 namespace Clustermgr.Collection;
 
-/// <summary>Decides whether to repeat a read before its interval has elapsed. </summary>
-/// <param name="hasSucceeded">Whether the last read succeeded.</param>
 /// <param name="earlyReads">The number of early reads since the last regular one.</param>
 public delegate bool EarlyRead(bool hasSucceeded, int earlyReads);
 

@@ -13,7 +13,6 @@ public sealed class SharedTransports(NameResolver names, TimeSpan? shortIdle = n
     private readonly Lock _gate = new();
     private readonly ConcurrentDictionary<PoolKey, SharedPool> _shared = [];
 
-    /// <summary>The number of connection pools in use.</summary>
     public int Count => _shared.Count;
 
     /// <summary>Returns a lease on a shared pool. Disposing the last lease closes the pool.</summary>

@@ -1,19 +1,15 @@
 namespace Clustermgr.Configuration;
 
-/// <summary>The settings of the canary, which writes and reads a small blob through access services.</summary>
 public sealed record CanaryConfig
 {
     public required ImmutableArray<CanaryAddress> Access { get; init; }
 
     public TimeSpan Interval { get; init; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>The size of the test blob, in bytes.</summary>
     public int Size { get; init; } = 4 << 10;
 
-    /// <summary>Null when the access services require no token.</summary>
     public Secret? Secret { get; init; }
 
-    /// <inheritdoc cref="ClusterConfig.Tls"/>
     public TlsConfig? Tls { get; init; }
 
     public HttpProxy? Proxy { get; init; }

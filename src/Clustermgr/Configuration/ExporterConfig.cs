@@ -1,6 +1,5 @@
 namespace Clustermgr.Configuration;
 
-/// <summary>The polling settings shared by all clusters.</summary>
 public record PollSettings
 {
     public TimeSpan PollInterval { get; init; } = TimeSpan.FromSeconds(5);
@@ -11,7 +10,6 @@ public record PollSettings
     /// <summary>How often the task switches are read. Each key costs one linearizable read.</summary>
     public TimeSpan TaskInterval { get; init; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>How often the disks that are not normal are listed.</summary>
     public TimeSpan DiskInterval { get; init; } = TimeSpan.FromSeconds(60);
 
     public TimeSpan ServiceInterval { get; init; } = TimeSpan.FromSeconds(60);
@@ -39,7 +37,6 @@ public record PollSettings
     public PollSettings ToPollSettings() => new(this);
 }
 
-/// <summary>The complete, validated configuration of the exporter.</summary>
 public sealed record ExporterConfig : PollSettings
 {
     private static readonly ImmutableArray<string> DefaultPageSeverities = ["page", "critical"];
@@ -91,12 +88,9 @@ public sealed record ExporterConfig : PollSettings
 }
 
 /// <summary>This exporter's shard when several exporters divide the clusters among them.</summary>
-/// <param name="Shard">The zero-based index of the shard.</param>
-/// <param name="Count">The number of shards.</param>
 /// <param name="Clusters">The number of clusters in all shards together.</param>
 public sealed record ClusterShare(int Shard, int Count, int Clusters);
 
-/// <summary>A Prometheus rules file: its absolute path and its contents.</summary>
 public sealed record RulesFile(string Path, string Text);
 
 /// <summary>The URLs of related services; each is null if it is not configured.</summary>
@@ -117,13 +111,11 @@ public sealed record ClusterConfig
     /// <summary>The configured members, plus those from <see cref="Sources"/> once DNS names are resolved.</summary>
     public required ImmutableArray<MemberConfig> Members { get; init; }
 
-    /// <summary>DNS names that resolve to additional members.</summary>
     public ImmutableArray<MemberSource> Sources { get; init; } = [];
 
     /// <summary>True when <see cref="Members"/> includes the members of <see cref="Sources"/>.</summary>
     public bool Resolved { get; init; }
 
-    /// <summary>Null when the cluster requires no token.</summary>
     public Secret? Secret { get; init; }
 
     /// <summary>Null to use the system trust store and no client certificate.</summary>
@@ -135,7 +127,6 @@ public sealed record ClusterConfig
     /// <summary>The schedulers to poll; empty to poll those registered with clustermgr.</summary>
     public ImmutableArray<Uri> Schedulers { get; init; } = [];
 
-    /// <summary>Null when the schedulers require no token.</summary>
     public Secret? SchedulerSecret { get; init; }
 
     public CanaryConfig? Canary { get; init; }
@@ -150,7 +141,6 @@ public sealed record ClusterConfig
     /// <summary>True if only one member is configured, by flag, and the other members are unknown.</summary>
     public bool Sidecar { get; init; }
 
-    /// <summary>Whether a sidecar discovers the other members from the leader's peer list.</summary>
     public bool DiscoversPeers { get; init; } = true;
 
     /// <summary>The name of a sidecar's own member once it has discovered the other members; otherwise null.</summary>
@@ -193,7 +183,6 @@ public sealed record ClusterConfig
 /// <param name="Url">scheme://host:port, plus a path prefix if the member is behind a reverse proxy.</param>
 public sealed record MemberConfig(string Name, Uri Url)
 {
-    /// <inheritdoc cref="MemberUrl.FormatAddress"/>
     public string Address => MemberUrl.FormatAddress(Url);
 }
 

@@ -8,7 +8,6 @@ public readonly record struct FileText(string? Text, string Problem, bool IsWorl
 
     private static readonly UTF8Encoding StrictUtf8 = new(false, throwOnInvalidBytes: true);
 
-    /// <summary>Reads a file, and returns I/O and encoding errors instead of throwing them.</summary>
     /// <param name="latin1">True to accept any byte, since a PEM file may have comments in any encoding.</param>
     public static FileText Read(string path, int maxBytes, bool latin1 = false)
     {

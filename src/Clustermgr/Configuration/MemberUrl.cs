@@ -62,7 +62,6 @@ public sealed record MemberUrl(Uri Url, string Label, string Address)
 
     public bool IsLoopback => ReachesThisMachine(Url);
 
-    /// <summary>Whether the URL's host is a loopback address or localhost.</summary>
     public static bool ReachesThisMachine(Uri url) =>
         ParseIp(url.DnsSafeHost) is { } ip
             ? IPAddress.IsLoopback(ip)

@@ -1,9 +1,7 @@
 namespace Clustermgr.Configuration;
 
-/// <summary>Parses user-supplied URLs, such as those of an exporter or an Alertmanager.</summary>
 public static class WebUrl
 {
-    /// <summary>Returns null unless the text is an absolute http or https URL with a host.</summary>
     public static Uri? Parse(string text) =>
         Uri.TryCreate(text, UriKind.Absolute, out var url) && url.Scheme is "http" or "https" && url.Host.Length > 0
             ? url

@@ -1,6 +1,5 @@
 namespace Clustermgr.Formatting;
 
-/// <summary>Parses and formats durations in Prometheus syntax, such as 500ms, 5s or 1m30s.</summary>
 public static partial class DurationText
 {
     public static readonly TimeSpan Min = TimeSpan.FromMilliseconds(100);

@@ -2,7 +2,6 @@ using System.Text.Unicode;
 
 namespace Clustermgr.Parsing;
 
-/// <summary>Thrown by a parser for an invalid response body, and caught in <see cref="JsonBody"/>.</summary>
 internal sealed class InvalidBodyException(string reason) : Exception(reason);
 
 internal static class JsonBody

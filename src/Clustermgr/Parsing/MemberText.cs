@@ -1,6 +1,5 @@
 namespace Clustermgr.Parsing;
 
-/// <summary>Sanitizes text from a member's response for use in labels, logs and pages.</summary>
 internal static class MemberText
 {
     public const int MaxBytes = Thresholds.MaxTextBytes;

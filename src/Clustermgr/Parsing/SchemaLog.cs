@@ -1,6 +1,5 @@
 namespace Clustermgr.Parsing;
 
-/// <summary>Records the missing and unknown fields of a response, each path once.</summary>
 /// <param name="strict">Rejects a response with a missing field, and ignores unknown fields. Used for lists, where
 /// partial data would give wrong counts.</param>
 internal sealed class SchemaLog(bool strict)

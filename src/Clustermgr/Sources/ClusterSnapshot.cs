@@ -21,7 +21,6 @@ public sealed record ClusterSnapshot
 
     public required AnalysisSettings Settings { get; init; }
 
-    /// <summary>The members, in the order of the configuration.</summary>
     public required ImmutableArray<MemberRecord> Members { get; init; }
 
     /// <summary>The task switches, in the order of <see cref="TaskSwitches.Keys"/>.</summary>
@@ -173,7 +172,6 @@ public sealed record AnalysisSettings(
     /// <summary>Zero if schedulers are not polled.</summary>
     public TimeSpan SchedulerInterval { get; init; }
 
-    /// <summary>Whether blobnodes, proxies and schedulers are probed.</summary>
     public bool Probes { get; init; }
 
     public bool MeasuresDisks { get; init; }
@@ -181,13 +179,10 @@ public sealed record AnalysisSettings(
     /// <summary>Zero if volumes are not scanned.</summary>
     public TimeSpan VolumeScanInterval { get; init; }
 
-    /// <inheritdoc cref="Configuration.ClusterConfig.Beside"/>
     public string? Beside { get; init; }
 
-    /// <inheritdoc cref="Configuration.ClusterConfig.UnfoundMembers"/>
     public string UnfoundMembers { get; init; } = "";
 
-    /// <inheritdoc cref="Configuration.ClusterConfig.CommandFlags"/>
     public string CommandFlags { get; init; } = "";
 
     public ImmutableSortedDictionary<string, string> Labels { get; init; } =

@@ -5,11 +5,9 @@ public interface IListBatch
     /// <summary>An empty batch ends the list, whatever its marker.</summary>
     bool IsEmpty { get; }
 
-    /// <summary>The pagination cursor for the next batch.</summary>
     ulong Marker { get; }
 }
 
-/// <summary>The accumulated result of all batches of a list.</summary>
 public interface IListScan<in TBatch, out TScan>
 {
     /// <summary>A list is complete once it has this fraction of the leader's count, since rows change during a

@@ -69,10 +69,8 @@ public static class Thresholds
     /// <summary>Maximum number of jobs shown for a disk whose repair or drop is stalled.</summary>
     public const int MaxJobsOfDisk = 5;
 
-    /// <summary>Maximum number of unlocking volumes that one cluster may expose.</summary>
     public const int MaxUnlockingVolumes = 20;
 
-    /// <summary>Maximum number of hosts with few free chunks that one cluster may expose.</summary>
     public const int MaxSparseHosts = 64;
 
     /// <summary>Maximum number of IDCs, and of offline hosts, of one service.</summary>

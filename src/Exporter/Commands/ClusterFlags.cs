@@ -25,7 +25,6 @@ internal sealed class ClusterFlags(bool mustBeNamed = false, bool takesSeveral =
 
     public bool AreGiven(FlagValues values) => All.Any(values.IsGiven);
 
-    /// <summary>Loads the configuration, and adds an error if more than one cluster is selected.</summary>
     public ConfigResult LoadOne(FlagValues values)
     {
         var loaded = Load(values);
@@ -138,7 +137,6 @@ internal sealed class ClusterFlags(bool mustBeNamed = false, bool takesSeveral =
             };
     }
 
-    /// <summary>Formats cluster names for a message, truncating a long list with "and N more".</summary>
     public static string List(ImmutableArray<ClusterConfig> clusters, string prefix = "") =>
         string.Join(", ", clusters.Take(MaxNames).Select(cluster => prefix + cluster.Name))
         + (clusters.Length > MaxNames ? $" and {clusters.Length - MaxNames} more" : "");

@@ -1,7 +1,5 @@
 namespace ClustermgrExporter.Commands;
 
-/// <summary>The exit codes of all commands, and their descriptions for the help, the man page and
-/// docs/cli.md.</summary>
 internal static class ExitCodes
 {
     /// <summary>Success. For status: the cluster is healthy. For a write: the effect was verified.</summary>

@@ -42,7 +42,6 @@ internal sealed record ExporterAddress(Uri Url, string? Socket, Login? Login = n
         }
     }
 
-    /// <param name="transport">Replaces the network connection in tests.</param>
     public HttpClient Connect(TimeSpan timeout, int maxBytes, HttpMessageHandler? transport = null)
     {
         var client = new HttpClient(transport ?? CreateTransport())

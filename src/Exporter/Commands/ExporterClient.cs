@@ -6,7 +6,6 @@ using ClustermgrExporter.Polling.History;
 namespace ClustermgrExporter.Commands;
 
 /// <summary>Reads the API of a running exporter. Every failure is an <see cref="ExporterException"/>.</summary>
-/// <param name="transport">Replaces the connection in tests.</param>
 internal sealed class ExporterClient(ExporterAddress address, TimeSpan timeout, HttpMessageHandler? transport = null)
     : IDisposable
 {

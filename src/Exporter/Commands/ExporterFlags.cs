@@ -3,7 +3,6 @@ using Clustermgr.Client;
 
 namespace ClustermgrExporter.Commands;
 
-/// <summary>The flags for the address, CA and credentials of a running exporter.</summary>
 internal sealed class ExporterFlags(string purpose = ExporterFlags.ForCommands)
 {
     public const string Name = "--exporter";

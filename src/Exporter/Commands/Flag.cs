@@ -32,7 +32,6 @@ internal static class Flag
     }
 }
 
-/// <summary>A flag with a fixed set of allowed values.</summary>
 internal sealed class WordOption(string name, string[] words) : Option<string>(name)
 {
     public string[] Words => words;

@@ -15,7 +15,6 @@ internal sealed class FlagValues(
 
     public string MachineName => machineName;
 
-    /// <summary>The exit code to use if <see cref="Errors"/> is not empty.</summary>
     public int UsageCode { get; set; } = ExitCodes.Usage;
 
     public List<string> Errors { get; } = [];

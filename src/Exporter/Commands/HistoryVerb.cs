@@ -2,7 +2,6 @@ using ClustermgrExporter.Polling.History;
 
 namespace ClustermgrExporter.Commands;
 
-/// <summary>Prints the incidents that a running exporter has recorded.</summary>
 internal static class HistoryVerb
 {
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(10);

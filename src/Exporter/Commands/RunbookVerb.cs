@@ -1,6 +1,5 @@
 namespace ClustermgrExporter.Commands;
 
-/// <summary>Prints the runbook of an alert, without needing a running exporter.</summary>
 internal static partial class RunbookVerb
 {
     public static Command Create()
@@ -94,7 +93,6 @@ internal static partial class RunbookVerb
         return filler.IsPlain ? filler.Fill(entry) : entry;
     }
 
-    /// <summary>Strips Markdown syntax for display in a terminal.</summary>
     private static string ToPlainText(string markdown) =>
         Fence().Replace(Link().Replace(markdown, "$1"), "").Replace("**", "", StringComparison.Ordinal);
 

@@ -4,7 +4,6 @@ namespace ClustermgrExporter.Commands;
 /// settings.</summary>
 internal sealed class SourceFlags
 {
-    /// <summary>The configuration file that is used if neither --config.file nor --clustermgr.url is given.</summary>
     public const string DefaultFile = "/etc/clustermgr-exporter/exporter.yaml";
 
     private readonly Option<string> _configFile = Flag.Text(
@@ -99,7 +98,6 @@ internal sealed class SourceFlags
         }
     }
 
-    /// <summary>All flags, in the order in which the help and error messages list them.</summary>
     public ImmutableArray<Option> All { get; }
 
     /// <summary>Returns --config.file and --rules.file from the command line only: environment variables may be meant
@@ -213,7 +211,6 @@ internal sealed class SourceFlags
 /// changed file or secret takes effect.</summary>
 internal sealed record ConfigSource(string? File, UrlSource? Urls)
 {
-    /// <inheritdoc cref="ConfigResult.Origin"/>
     public string Origin { get; init; } = "";
 
     /// <summary>True if <see cref="SourceFlags.DefaultFile"/> is used because no source was given.</summary>
@@ -225,7 +222,6 @@ internal sealed record ConfigSource(string? File, UrlSource? Urls)
     /// <summary>The value of --rules.file, which overrides the rules file in the configuration.</summary>
     public FlagValue? Rules { get; init; }
 
-    /// <summary>The name of the source in messages.</summary>
     public string Name => File ?? "the command line";
 
     public ConfigResult Load(IReadOnlyDictionary<string, string> environment)

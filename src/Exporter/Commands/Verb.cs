@@ -7,11 +7,9 @@ internal delegate VerbRun VerbReader(FlagValues values, AdminSession session);
 /// <summary>Runs a command and returns one of the <see cref="ExitCodes"/>.</summary>
 internal delegate Task<int> VerbRun(CancellationToken ct);
 
-/// <summary>A CLI command with its help text, arguments, flags and action.</summary>
 internal sealed class Verb : Command
 {
     /// <param name="description">A summary sentence, then details, exit codes and an example.</param>
-    /// <param name="symbols">The arguments and flags, in help order.</param>
     public Verb(string name, string description, IReadOnlyList<Symbol> symbols, VerbReader read)
         : base(name, description) => Define(this, symbols, read);
 

@@ -2,9 +2,6 @@ using System.Runtime.InteropServices;
 
 namespace ClustermgrExporter.Commands;
 
-/// <summary>The output of the version command.</summary>
-/// <param name="Runtime">For example ".NET 10.0.12".</param>
-/// <param name="Platform">For example "linux-x64".</param>
 internal sealed record VersionDocument(string Version, string Revision, string Runtime, string Platform);
 
 internal static class VersionVerb

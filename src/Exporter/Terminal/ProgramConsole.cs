@@ -29,7 +29,6 @@ internal static class ProgramConsole
     /// is typed.</summary>
     public static StreamReader OpenIn() => new(Console.OpenStandardInput(), Console.InputEncoding);
 
-    /// <summary>Returns the terminal size, or null if stdout is not a terminal.</summary>
     public static (int Columns, int Lines)? Size()
     {
         if (Console.IsOutputRedirected)

@@ -74,7 +74,6 @@ internal sealed class ReportPrinter(TerminalFormat format)
                 .Where(i => old is null || (!grid.Columns[i].IsVolatile && row.Cells[i].Text != old.Cells[i].Text)),
         ];
 
-    /// <summary>Appends rows of plain text as an aligned table.</summary>
     public static void Add(StringBuilder text, ImmutableArray<ImmutableArray<string>> rows)
     {
         if (!rows.IsEmpty)

@@ -8,7 +8,6 @@ internal sealed class OutputLostException(string reason) : IOException(reason)
     /// <summary>True if stdout is closed; false for other failures, such as a full disk.</summary>
     public bool IsClosed { get; init; }
 
-    /// <summary>A one-line error message for the user, with a suggested fix.</summary>
     public string Hint =>
         $"cannot write to stdout: {Message}{(IsClosed ? "; redirect it, for example with > FILE or | less" : "")}";
 }

@@ -1,7 +1,6 @@
 namespace ClustermgrExporter.Terminal;
 
 /// <param name="Columns">The output width. Wider tables drop their optional columns.</param>
-/// <param name="Colour">Whether to emit ANSI color sequences.</param>
 /// <param name="Wraps">Whether to wrap long lines. Off in pipes, so that grep sees whole sentences.</param>
 internal sealed record TerminalFormat(int Columns, bool Colour, bool Wraps)
 {

@@ -2,7 +2,6 @@ using ClustermgrExporter.Exposition.Families;
 
 namespace ClustermgrExporter.Alerting;
 
-/// <summary>Whether an alert pages the on-call engineer or only opens a ticket.</summary>
 internal enum Severity
 {
     Ticket,
@@ -18,7 +17,6 @@ internal sealed record Alert(string Name, Severity Severity, string Subject, str
 {
     public static readonly TimeSpan Outlook = TimeSpan.FromHours(1);
 
-    /// <summary>The summary annotation: a short title for the alert.</summary>
     public string Summary { get; init; } = Sentence;
 
     /// <summary>The labels that identify the subject. Name and key together are unique within a cluster.</summary>
@@ -55,7 +53,6 @@ internal sealed record Alert(string Name, Severity Severity, string Subject, str
 
     public DateTimeOffset? FiredAt { get; init; }
 
-    /// <summary>The HTML anchor of the alert's runbook.</summary>
     public string Anchor => $"clustermgr{Name.ToLowerInvariant()}";
 
     /// <summary>Finds the condition that raised this alert. If only a PromQL rule decides the condition, or it has
@@ -68,7 +65,6 @@ internal sealed record Alert(string Name, Severity Severity, string Subject, str
     public bool IsLongPending(DateTimeOffset now) => FiresAt - now > Outlook;
 }
 
-/// <summary>The result of evaluating the rules for one cluster.</summary>
 /// <param name="Alerts">Pages before tickets, each in rule order, which puts causes before consequences.</param>
 /// <param name="Failure">Why a rule could not be evaluated; empty if all rules were evaluated.</param>
 internal sealed record AlertList(ImmutableArray<Alert> Alerts, string Failure)

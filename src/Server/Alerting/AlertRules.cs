@@ -4,7 +4,6 @@ using ClustermgrExporter.Alerting.Templates;
 namespace ClustermgrExporter.Alerting;
 
 /// <summary>A recording or alerting rule, as in Prometheus.</summary>
-/// <param name="Name">The name of the recorded series, or the full alert name.</param>
 internal sealed record Rule(
     string Name,
     bool IsAlert,
@@ -15,11 +14,9 @@ internal sealed record Rule(
     ImmutableArray<KeyValuePair<string, AlertTemplate>> Annotations
 )
 {
-    /// <summary>The name without the prefix "Clustermgr".</summary>
     public string ShortName =>
         Name.StartsWith(DirectRules.Prefix, StringComparison.Ordinal) ? Name[DirectRules.Prefix.Length..] : Name;
 
-    /// <summary>The condition with the same name as this alert, or null if there is none.</summary>
     public ConditionKind? Kind { get; } =
         ConditionKind.Find(LabelNames.ToSnakeCase(Name.Replace(DirectRules.Prefix, "", StringComparison.Ordinal)));
 
@@ -112,7 +109,6 @@ internal sealed class AlertRules
 
     public bool UsesMetric(string metric) => _lookbackSeconds.ContainsKey(metric);
 
-    /// <summary>Whether any rule or annotation reads the series with this metric name and these labels.</summary>
     public bool UsesSeries(string metric, LabelSet labels) =>
         _annotationMetrics.Contains(metric) || _selectors[metric].Any(selector => selector.Matches(labels));
 
@@ -154,7 +150,6 @@ internal sealed class AlertRules
 
     public AlertRules WithFailure(string failure) => new(All, PageSeverities) { Failure = failure };
 
-    /// <summary>Sets the values of the severity label that count as pages rather than tickets.</summary>
     public AlertRules WithPageSeverities(ImmutableArray<string> severities) =>
         new(All, severities) { Failure = Failure };
 

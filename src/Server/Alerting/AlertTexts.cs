@@ -5,7 +5,6 @@ namespace ClustermgrExporter.Alerting;
 
 /// <summary>The deployment-wide values that alert templates can use.</summary>
 /// <param name="ExternalLabels">The configured external labels, plus docs_url if the exporter serves pages.</param>
-/// <param name="Page">The external URL of this exporter; null if it serves no pages.</param>
 internal sealed record AlertTemplateGlobals(ImmutableSortedDictionary<string, string> ExternalLabels, Uri? Page)
 {
     private const string DocsUrl = "docs_url";
@@ -34,7 +33,6 @@ internal sealed record AlertTexts(ImmutableArray<KeyValuePair<string, string>> A
     /// <summary>The command annotation, with label values shell-quoted; empty if the rule has none.</summary>
     public string Command { get; private init; } = "";
 
-    /// <summary>The error from rendering a template; null if all templates rendered.</summary>
     public string? Failure { get; private init; }
 
     public string Summary => Find("summary") ?? Sentence;

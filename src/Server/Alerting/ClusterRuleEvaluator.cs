@@ -28,7 +28,6 @@ internal sealed class ClusterRuleEvaluator
     /// <summary>The time of the first evaluation, in monotonic seconds.</summary>
     private double? _firstEvaluatedAt;
 
-    /// <summary>Member names by raft node ID.</summary>
     private readonly Dictionary<string, string> _memberNames = new(StringComparer.Ordinal);
     private AlertRules _readers;
     private RuleEvaluator _evaluator;
@@ -186,7 +185,6 @@ internal sealed class ClusterRuleEvaluator
             Failures.Select(failure => $"{failure.Key}: {failure.Value}").FirstOrDefault(Rules.Failure)
         );
 
-    /// <summary>Returns the pending and firing alerts with their texts, most severe first.</summary>
     public IEnumerable<Alert> GetAlerts(IEnumerable<ActiveAlert> alerts, Instant at, DateTimeOffset wall) =>
         alerts
             .Where(alert => !DirectRules.IsWatchdog(alert.Rule))
@@ -195,7 +193,6 @@ internal sealed class ClusterRuleEvaluator
             .ThenBy(alert => $"{alert.Labels}", StringComparer.Ordinal)
             .Select(alert => CreateAlert(alert, at, wall));
 
-    /// <summary>Drops samples that are older than the lookback of every rule.</summary>
     public void Prune() => Store.Forget(_readers.GetLookbackSeconds, Active.Select(alert => alert.Labels));
 
     public void Restore(IEnumerable<ActiveAlert> alerts) => _evaluator.Restore(alerts);

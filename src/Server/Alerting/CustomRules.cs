@@ -7,7 +7,6 @@ internal static partial class CustomRules
     /// Prometheus, so the exporter ignores matchers on them.</summary>
     public const string SelectorComment = "# The series are selected by these labels: ";
 
-    /// <summary>Labels that Prometheus adds to every scraped series.</summary>
     private static readonly ImmutableArray<string> TargetLabels = ["job", "instance"];
 
     /// <summary>Validates the configured rules file and adds its errors and warnings to the result.</summary>
@@ -216,7 +215,6 @@ internal static partial class CustomRules
 
     private static readonly string[] IgnoredGroupKeys = ["query_offset", "limit"];
 
-    /// <summary>Severities that are known not to page.</summary>
     private static readonly HashSet<string> NonPagingSeverities = new(StringComparer.OrdinalIgnoreCase)
     {
         "",

@@ -10,7 +10,6 @@ internal static class DirectRules
         StringComparer.Ordinal
     );
 
-    /// <summary>The common prefix of all built-in alert names.</summary>
     public const string Prefix = "Clustermgr";
 
     private const string Watchdog = "ClustermgrWatchdog";
@@ -31,7 +30,6 @@ internal static class DirectRules
 
     private static readonly Lazy<AlertRules> Shipped = new(() => AlertRules.Parse(ReadShippedText(), ShippedFile));
 
-    /// <summary>Returns the built-in rules.</summary>
     public static AlertRules LoadShipped() => Shipped.Value;
 
     /// <summary>Loads the rules file of a validated configuration, or the built-in rules if it names no file.</summary>
@@ -46,7 +44,6 @@ internal static class DirectRules
 
     public static string ReadShippedText() => Assets.ReadText(ShippedFile);
 
-    /// <summary>Selects the rules that are evaluated separately for each cluster.</summary>
     public static AlertRules SelectClusterRules(AlertRules rules) =>
         rules.Where(rule => IsSent(rule) && !IsExporterRule(rule, rules.All) && !CountsSidecars(rule));
 

@@ -22,7 +22,6 @@ internal sealed class ActiveAlert(Rule rule, LabelSet labels, double activeAt)
 
     public AlertState State { get; set; }
 
-    /// <summary>The value of the rule's expression when it last matched.</summary>
     public double Value { get; set; }
 
     /// <summary>When the rule's expression began to match.</summary>
@@ -53,7 +52,6 @@ internal sealed class ActiveAlert(Rule rule, LabelSet labels, double activeAt)
 
     private double _renderedAt = double.NaN;
 
-    /// <summary>Whether this exporter has sent the alert to Alertmanager.</summary>
     public bool WasSent { get; set; }
 
     /// <summary>Returns the alert's texts, and renders them again if the expression currently matches.</summary>
@@ -77,12 +75,10 @@ internal sealed class ActiveAlert(Rule rule, LabelSet labels, double activeAt)
 /// <summary>Evaluates recording and alerting rules on a series store, with the semantics of Prometheus.</summary>
 internal sealed class RuleEvaluator(AlertRules rules, SeriesStore store)
 {
-    /// <summary>The name of the metric that lists pending and firing alerts, as in Prometheus.</summary>
     public const string Alerts = "ALERTS";
 
     private Dictionary<(Rule, LabelSet), ActiveAlert> _active = [];
 
-    /// <summary>The pending and firing alerts.</summary>
     public IReadOnlyCollection<ActiveAlert> Active => _active.Values;
 
     /// <summary>The error message of each rule that failed in the latest evaluation, by rule name.</summary>

@@ -2,7 +2,6 @@ using ClustermgrExporter.Alerting.PromQl;
 
 namespace ClustermgrExporter.Alerting;
 
-/// <summary>The services that rule evaluation and alert delivery depend on.</summary>
 internal sealed record AlertingServices(
     ClusterRegistry Registry,
     ExporterMetrics ExporterMetrics,
@@ -67,7 +66,6 @@ internal sealed class RuleMonitor : IAsyncDisposable
         _site = AlertTemplateGlobals.Create(null, Page);
     }
 
-    /// <summary>The external URL of this exporter, used for links in alerts.</summary>
     public Uri Page
     {
         get;
@@ -241,7 +239,6 @@ internal sealed class RuleMonitor : IAsyncDisposable
         _times.RemoveLast();
     }
 
-    /// <summary>Takes samples, evaluates the rules and sends the alerts.</summary>
     /// <param name="now">The monotonic time in seconds.</param>
     private void EvaluateOnce(double now)
     {
@@ -339,7 +336,6 @@ internal sealed class RuleMonitor : IAsyncDisposable
         }
     }
 
-    /// <summary>Logs rule and template failures when they change.</summary>
     private void LogFailures()
     {
         var failures = string.Join(

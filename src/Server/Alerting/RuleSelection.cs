@@ -20,7 +20,6 @@ internal sealed class RuleSelection
 
     public AlertRules ClusterRules { get; }
 
-    /// <summary>The number of custom rules that the exporter cannot evaluate.</summary>
     public int Skipped { get; }
 
     public bool HasWatchdog => All.All.Any(DirectRules.IsWatchdog);

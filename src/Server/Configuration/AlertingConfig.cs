@@ -2,7 +2,6 @@ using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>The alerting section, which lets the exporter send alerts to Alertmanager without Prometheus.</summary>
 internal sealed record AlertingConfig
 {
     public required ImmutableArray<AlertmanagerConfig> Alertmanagers { get; init; }
@@ -49,10 +48,8 @@ internal sealed record AlertmanagerConfig(Uri Url)
 {
     public string Name { get; } = Url.GetLeftPart(UriPartial.Path).TrimEnd('/');
 
-    /// <summary>The credentials from basic_auth or authorization; null if neither is set.</summary>
     public Login? Login { get; init; }
 
-    /// <summary>The headers from http_headers. A name may occur more than once.</summary>
     public ImmutableArray<(string Name, Secret Value)> Headers { get; init; } = [];
 
     public TlsConfig? Tls { get; init; }

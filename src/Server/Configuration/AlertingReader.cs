@@ -6,7 +6,6 @@ internal sealed partial class AlertingReader(ConfigContext context)
 
     private static readonly Uri PlaceholderUrl = new("https://unread");
 
-    /// <summary>Reads the alerting section. Returns null if it is absent or is not a mapping.</summary>
     public AlertingConfig? Read(ConfigSection top)
     {
         if (top.Section("alerting") is not { } section)

@@ -11,7 +11,6 @@ internal static class CanaryReader
 
     private static readonly TimeSpan MinInterval = TimeSpan.FromSeconds(5);
 
-    /// <summary>Reads a cluster's canary section. Returns null if there is none.</summary>
     public static CanaryConfig? Read(ConfigSection cluster, ConfigContext context)
     {
         if (cluster.Section("canary") is not { } section)

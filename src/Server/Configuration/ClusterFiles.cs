@@ -31,7 +31,6 @@ internal static class ClusterFiles
 
     public static bool IsPattern(string path) => Path.GetFileName(path).AsSpan().ContainsAny('*', '?');
 
-    /// <summary>Reads and validates the entries of cluster_files, and returns them as absolute paths.</summary>
     public static ImmutableArray<string> ReadPatterns(ConfigSection top, ConfigContext context)
     {
         var patterns = ImmutableArray.CreateBuilder<string>();

@@ -1,6 +1,5 @@
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>Reads the clusters of one file.</summary>
 /// <param name="usedNames">The cluster names and member addresses seen so far, to detect duplicates.</param>
 internal sealed class ClusterReader(ConfigContext context, NameRegistry usedNames)
 {

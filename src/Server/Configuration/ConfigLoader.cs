@@ -1,7 +1,5 @@
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>Shared state for reading a configuration file.</summary>
-/// <param name="Folder">The base directory for relative paths.</param>
 internal sealed record ConfigContext(
     string Folder,
     IReadOnlyDictionary<string, string> Environment,

@@ -1,7 +1,6 @@
 namespace ClustermgrExporter.Configuration;
 
 /// <summary>The result of reading a configuration. Errors and warnings are ready to print, in file order.</summary>
-/// <param name="Config">The configuration; null if there are errors.</param>
 internal sealed record ConfigResult(
     ExporterConfig? Config,
     ImmutableArray<string> Errors,
@@ -16,7 +15,6 @@ internal sealed record ConfigResult(
     /// starts, because Prometheus needs its metrics.</summary>
     public string RulesFailure { get; init; } = "";
 
-    /// <summary>The alerting section; null if alerting is disabled.</summary>
     public AlertingConfig? Alerting { get; init; }
 
     /// <summary>The configuration before it was narrowed to some clusters, used to find which cluster a member belongs

@@ -1,6 +1,5 @@
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>Parses the text of a setting.</summary>
 /// <param name="error">Why the text is invalid, worded to follow the setting's name; empty on success.</param>
 internal delegate T? SettingParser<T>(string text, out string error);
 
@@ -78,12 +77,10 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
             .Select((node, i) => Open(node, $"{GetPath(key)}[{i}]", problems, refused))
             .OfType<ConfigSection>();
 
-    /// <summary>Reports an error at a key. The message is the key's path followed by the reason.</summary>
     public void Error(string key, string reason) => problems.Error(GetLine(key), $"{GetPath(key)} {reason}");
 
     public void Warning(string key, string reason) => problems.Warning(GetLine(key), $"{GetPath(key)} {reason}");
 
-    /// <summary>Reports an error if the key is missing.</summary>
     public void Require(string key, string advice)
     {
         if (!Has(key))
@@ -141,7 +138,6 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
     }
 
     /// <summary>Reads an http or https URL. Returns null if the key is absent or the URL is invalid.</summary>
-    /// <param name="example">A valid URL to show in the error message.</param>
     /// <param name="secret">Hides the value in messages, for URLs whose path may be a password.</param>
     public Uri? HttpUrl(string key, string example, bool secret = false) =>
         Parse(
@@ -158,7 +154,6 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
             }
         );
 
-    /// <summary>Reads an integer within inclusive bounds.</summary>
     /// <param name="advice">The error text that follows an invalid value.</param>
     public int? Number(string key, int min, int max, string advice) =>
         Parse<int?>(
@@ -179,7 +174,6 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
     /// <summary>Reads a duration that may also be 0, which disables the feature.</summary>
     public TimeSpan? DurationOrOff(string key) => Text(key) is { } text && IsZero(text) ? TimeSpan.Zero : Duration(key);
 
-    /// <summary>Whether the text is a zero duration, such as "0" or "0s".</summary>
     public static bool IsZero(string text) => text == "0" || DurationText.ParseUnbounded(text) == TimeSpan.Zero;
 
     public bool? Flag(string key) =>
@@ -193,7 +187,6 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
             }
         );
 
-    /// <summary>Reads a name, which must be usable as a label value.</summary>
     public string? Name(string key)
     {
         if (Text(key) is not { } name)
@@ -262,7 +255,6 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
         return null;
     }
 
-    /// <summary>Reads a list of strings. The result is empty if the key is absent.</summary>
     public ImmutableArray<string> Texts(string key) =>
         [.. (List(key) ?? []).Select((node, i) => ReadText(node, $"{GetPath(key)}[{i}]")).OfType<string>()];
 

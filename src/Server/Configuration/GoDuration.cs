@@ -1,9 +1,7 @@
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>Parses durations in the format of Go and Prometheus, such as 1.5s or 1h30m.</summary>
 internal static partial class GoDuration
 {
-    /// <summary>Returns null if the text is not a duration.</summary>
     public static double? ParseSeconds(string text)
     {
         var match = Pattern.Match(text);

@@ -1,6 +1,5 @@
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>An address to listen on: TCP endpoints, a Unix socket, or an inherited socket.</summary>
 /// <param name="EndPoints">The TCP endpoints; empty for all IPv4 and IPv6 addresses.</param>
 /// <param name="Port">The TCP port; 0 for any free port.</param>
 internal sealed record ListenAddress(ImmutableArray<IPEndPoint> EndPoints, int Port)
@@ -12,7 +11,6 @@ internal sealed record ListenAddress(ImmutableArray<IPEndPoint> EndPoints, int P
     /// <summary>The Linux limit on the length of a Unix socket path.</summary>
     private const int MaxSocketPathBytes = 107;
 
-    /// <summary>The path of the Unix socket; null for other kinds of address.</summary>
     public string? SocketPath { get; init; }
 
     /// <summary>The file descriptor of a socket passed in by systemd; null for other kinds of address.</summary>

@@ -12,7 +12,6 @@ internal static partial class LoginReader
         ["secrets"] = "is refused: a secret does not belong in this file; name one that holds it by files",
     };
 
-    /// <summary>Reads basic_auth or authorization. Returns null if neither is set.</summary>
     public static Login? ReadLogin(ConfigSection server, ConfigContext context)
     {
         var authorization = server.Section("authorization", RefusedKeys, hideUnknownKeys: true);
@@ -32,7 +31,6 @@ internal static partial class LoginReader
     }
 
     /// <summary>Reads the keys proxy_url and proxy_auth, each preceded by <paramref name="prefix"/>.</summary>
-    /// <param name="tls">The TLS settings of the requests that go through the proxy, if any.</param>
     public static HttpProxy? ReadProxy(ConfigSection section, ConfigContext context, TlsConfig? tls, string prefix = "")
     {
         var (key, loginKey) = ($"{prefix}proxy_url", $"{prefix}proxy_auth");

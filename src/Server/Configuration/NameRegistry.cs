@@ -20,5 +20,4 @@ internal sealed class NameRegistry
     }
 }
 
-/// <summary>A position in the configuration, with a key path such as clusters[0].members[1].</summary>
 internal sealed record ConfigPosition(string File, string Path, int Line);

@@ -124,7 +124,6 @@ internal static class RootReader
         return null;
     }
 
-    /// <summary>Reads the clusters of one file.</summary>
     /// <param name="mayBeEmpty">True if other files can supply the clusters.</param>
     public static ImmutableArray<ClusterConfig> ReadClusters(
         ConfigSection top,

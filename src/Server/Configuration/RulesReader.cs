@@ -1,12 +1,9 @@
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>Reads the text of the user's Prometheus rules file.</summary>
 internal static class RulesReader
 {
     private const int MaxBytes = 4 << 20;
 
-    /// <param name="folder">The base directory for a relative path.</param>
-    /// <param name="error">Why the file cannot be read; empty on success.</param>
     public static RulesFile? Read(string path, string folder, out string error)
     {
         var full = Path.GetFullPath(Path.Combine(folder, path));

@@ -8,7 +8,6 @@ internal static partial class SecretSource
 {
     private const int MaxBytes = 16 << 10;
 
-    /// <summary>The warning for a value that has literal quotes around it.</summary>
     public const string QuotesAreKept =
         "has quotes around it, and they are part of it; remove them unless they are meant: docker's --env-file keeps "
         + "quotes";

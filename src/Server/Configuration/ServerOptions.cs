@@ -1,9 +1,6 @@
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>The options of the exporter's HTTP server.</summary>
-/// <param name="TelemetryPath">The path of the metrics endpoint, with a leading slash.</param>
 /// <param name="WebConfigFile">The TLS and authentication file; null for plain HTTP without passwords.</param>
-/// <param name="HealthWithoutAuth">Whether /-/healthy and /-/ready are exempt from authentication.</param>
 internal sealed record ServerOptions(
     ImmutableArray<ListenAddress> Listen,
     string TelemetryPath,
@@ -25,7 +22,6 @@ internal sealed record ServerOptions(
     /// <summary>The URLs of other exporters, which poll other clusters.</summary>
     public ImmutableArray<Uri> PeerUrls { get; init; } = [];
 
-    /// <summary>Whether POST /-/reload is enabled.</summary>
     public bool EnableLifecycle { get; init; }
 
     /// <summary>The maximum number of open connections; null to derive it from the file descriptor limit.</summary>

@@ -5,8 +5,6 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>Reads tls_server_config of the web configuration.</summary>
-/// <param name="folder">The base directory for relative paths.</param>
 internal sealed class ServerTlsReader(string folder, DateTimeOffset now)
 {
     private const string Inline =

@@ -1,6 +1,5 @@
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>Reads a tls section, which has the same keys as Prometheus' tls_config.</summary>
 internal static class TlsReader
 {
     public static TlsConfig? Read(ConfigSection cluster, ConfigContext context)

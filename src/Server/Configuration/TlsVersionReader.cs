@@ -3,13 +3,10 @@ using System.Security.Authentication;
 
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>Reads min_version and max_version of tls_server_config.</summary>
 internal static class TlsVersionReader
 {
-    /// <summary>The TLS version names, oldest first.</summary>
     private static readonly string[] Names = ["TLS10", "TLS11", "TLS12", "TLS13"];
 
-    /// <summary>Returns the allowed TLS versions; SslProtocols.None if the settings are invalid.</summary>
     public static SslProtocols Read(ConfigSection tls)
     {
         var min = ReadVersion(tls, "min_version", "TLS12");
@@ -48,7 +45,6 @@ internal static class TlsVersionReader
     }
 }
 
-/// <summary>Reads cipher_suites of tls_server_config.</summary>
 internal static class TlsCipherSuiteReader
 {
     /// <summary>The cipher suites for TLS 1.2 and earlier that Go considers secure.</summary>

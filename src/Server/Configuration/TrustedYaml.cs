@@ -14,7 +14,6 @@ internal static class TrustedYaml
             : root;
     }
 
-    /// <summary>Returns the value of a key, or null if the mapping does not have the key.</summary>
     public static YamlNode? Find(this YamlNode map, string key) =>
         map.Entries.FirstOrDefault(entry => entry.Key.Text == key).Value;
 

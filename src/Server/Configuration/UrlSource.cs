@@ -1,8 +1,6 @@
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>A setting given by a command-line flag or an environment variable.</summary>
 /// <param name="Origin">The name of the flag or variable, for messages.</param>
-/// <param name="ByFlag">True for a flag, false for an environment variable.</param>
 internal sealed record FlagValue(string Text, string Origin, bool ByFlag);
 
 /// <summary>A cluster configured by flags instead of a file. A single URL selects sidecar mode; several URLs are the

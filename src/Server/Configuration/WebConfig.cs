@@ -4,13 +4,10 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace ClustermgrExporter.Configuration;
 
-/// <summary>The TLS, authentication and HTTP settings from --web.config.file.</summary>
 internal sealed record WebConfig
 {
-    /// <summary>The default: plain HTTP without authentication.</summary>
     public static WebConfig None { get; } = new();
 
-    /// <summary>Whether the file exists but contains no settings.</summary>
     public bool IsBlank { get; init; }
 
     /// <summary>The TLS settings; null for plain HTTP.</summary>
@@ -19,7 +16,6 @@ internal sealed record WebConfig
     /// <summary>Whether HTTP/2 is enabled. It is offered only over TLS.</summary>
     public bool Http2 { get; init; } = true;
 
-    /// <summary>Headers that are added to every response.</summary>
     public ImmutableArray<KeyValuePair<string, string>> Headers { get; init; } = [];
 
     public RateLimit? RateLimit { get; init; }
@@ -32,7 +28,6 @@ internal sealed record WebConfig
     public ImmutableArray<string> Files { get; init; } = [];
 }
 
-/// <summary>The server's TLS settings, with the certificates already loaded.</summary>
 internal sealed record ServerTls
 {
     /// <summary>The server certificate with its private key and intermediate certificates.</summary>
@@ -52,7 +47,6 @@ internal sealed record ServerTls
     public ImmutableArray<TlsCipherSuite> CipherSuites { get; init; } = [];
 }
 
-/// <summary>The policy for client certificates. The names are those of Go's tls.ClientAuthType.</summary>
 internal enum ClientCertificates
 {
     NoClientCert,
@@ -66,7 +60,6 @@ internal enum ClientCertificates
 /// <paramref name="Burst"/>.</summary>
 internal sealed record RateLimit(TimeSpan Interval, int Burst);
 
-/// <summary>The result of reading the web configuration. Config is null if there are errors.</summary>
 internal sealed record WebConfigResult(
     WebConfig? Config,
     ImmutableArray<string> Errors,

@@ -177,7 +177,6 @@ internal static class WebConfigReader
     }
 }
 
-/// <summary>Parses bcrypt hashes, which consist of a prefix such as $2y$10$ and 53 characters.</summary>
 internal static class BcryptHash
 {
     private const int Letters = 53;

@@ -13,9 +13,7 @@ internal enum YamlKind
     Refused,
 }
 
-/// <summary>One node of a YAML document.</summary>
 /// <param name="Line">The 1-based line number.</param>
-/// <param name="Text">The value of a scalar.</param>
 /// <param name="Plain">Whether the scalar is unquoted, in which case "null" and "~" mean null.</param>
 internal sealed record YamlNode(YamlKind Kind, int Line, string Text = "", bool Plain = false)
 {
@@ -203,7 +201,6 @@ internal sealed class YamlTree(string text, ConfigProblems problems, bool hasAli
     private static int GetLine(ParsingEvent parsed) => (int)parsed.Start.Line;
 }
 
-/// <summary>Turns YAML parser errors into messages that explain how to fix them.</summary>
 internal static partial class YamlSyntax
 {
     public const string TooDeep = "nested too deeply; no setting is deeper than four levels";
@@ -238,7 +235,6 @@ internal static partial class YamlSyntax
         return (line, $"not YAML: {complaint}; check indentation, colons and quotes here and on the line before");
     }
 
-    /// <summary>Returns the 1-based line number of a match.</summary>
     public static int GetLine(Match match, string text) => 1 + text.AsSpan(0, match.Index).Count('\n');
 
     /// <summary>Matches control characters. YamlDotNet treats U+0000 as end of file and would silently drop the rest;

@@ -3,7 +3,6 @@ using DnsClient.Protocol;
 
 namespace ClustermgrExporter.Discovery;
 
-/// <summary>The result of resolving one DNS name to members.</summary>
 /// <param name="Members">The members, sorted by address; empty after a failure.</param>
 /// <param name="Failure">Why the lookup failed; empty on success. A failure never means "no members".</param>
 internal sealed record DnsAnswer(ImmutableArray<MemberConfig> Members, string Failure = "")

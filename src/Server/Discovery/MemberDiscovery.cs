@@ -1,6 +1,5 @@
 namespace ClustermgrExporter.Discovery;
 
-/// <inheritdoc cref="DnsLookup.ResolveAsync"/>
 internal delegate Task<DnsAnswer> ResolveMembers(
     MemberSource source,
     ImmutableArray<IPEndPoint> servers,
@@ -19,7 +18,6 @@ internal sealed class MemberDiscovery(ResolveMembers resolve, Func<Task> onChang
     /// <summary>How long startup, a reload or a periodic refresh waits for slow lookups.</summary>
     public static readonly TimeSpan ResolveTimeout = TimeSpan.FromSeconds(5);
 
-    /// <summary>The maximum number of concurrent lookups. Each lookup uses two sockets.</summary>
     private const int MaxLookups = 16;
 
     private readonly SemaphoreSlim _lookups = new(MaxLookups);
@@ -99,7 +97,6 @@ internal sealed class MemberDiscovery(ResolveMembers resolve, Func<Task> onChang
         await (_running ?? Task.CompletedTask);
     }
 
-    /// <summary>Cancels all lookups and releases their waiters.</summary>
     public Task StopAsync() => _stop.CancelAsync();
 
     private static HashSet<MemberSource> Sources(ExporterConfig config) =>
@@ -249,7 +246,6 @@ internal sealed class MemberDiscovery(ResolveMembers resolve, Func<Task> onChang
         /// <summary>The fully qualified name that resolved; null before the first successful lookup.</summary>
         public string? Resolved { get; set; }
 
-        /// <summary>The error of the last lookup; empty if it succeeded.</summary>
         public string Failure { get; set; } = "";
 
         public Task Lookup { get; set; } = Task.CompletedTask;

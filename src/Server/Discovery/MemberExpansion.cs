@@ -1,13 +1,11 @@
 namespace ClustermgrExporter.Discovery;
 
-/// <summary>The known members behind a DNS name.</summary>
 /// <param name="Fresh">False if the latest lookup failed, so the members are from an earlier lookup.</param>
 internal readonly record struct KnownMembers(ImmutableArray<MemberConfig> Members, bool Fresh);
 
 /// <summary>A warning about a member that was skipped because it belongs to another cluster.</summary>
 internal sealed record MemberConflict(string Cluster, string Sentence);
 
-/// <summary>Replaces DNS names with the members that they resolve to.</summary>
 internal static class MemberExpansion
 {
     /// <param name="known">Returns the members of a DNS name; none if the name has never resolved.</param>
@@ -44,7 +42,6 @@ internal static class MemberExpansion
     }
 
     /// <summary>Resolves all names once, within <see cref="MemberDiscovery.ResolveTimeout"/> in total.</summary>
-    /// <param name="failures">Receives a message for each name that did not resolve.</param>
     public static async Task<ExporterConfig> ResolveAsync(
         ExporterConfig config,
         DnsLookup lookup,

@@ -18,7 +18,6 @@ internal sealed class NeighbourNames
 
     public bool WasRefused => !_refusing.IsEmpty;
 
-    /// <param name="exporter">The base URL of the other sidecar.</param>
     /// <returns>The member's name, or null if the request fails or the sidecar does not know the member.</returns>
     public async Task<string?> FindAsync(
         Uri exporter,

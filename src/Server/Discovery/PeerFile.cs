@@ -4,7 +4,6 @@ using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Discovery;
 
-/// <summary>The content of members.json.</summary>
 /// <param name="Own">The URL of the sidecar's own member.</param>
 internal sealed record FoundPeers(int Version, string Own, ImmutableArray<FoundPeer> Others);
 

@@ -26,16 +26,13 @@ internal class ClusterSummary(ClusterPage page, int maxFindings, string runbooks
     /// pending for days.</summary>
     public string Verdict => LabelNames.ToLabel(Judge());
 
-    /// <summary>The verdict as human-readable text.</summary>
     public string Words => page.VerdictText;
 
     public int Pages => page.Pages;
     public int Tickets => page.Alerts.Length - Pages;
 
-    /// <summary>Whether clients can write; null if unknown.</summary>
     public ClientAnswerDocument? ClientWrites => Describe(Analysis.Writes);
 
-    /// <summary>Whether clients can read; null if unknown.</summary>
     public ClientAnswerDocument? ClientReads => Describe(Analysis.Reads);
 
     private ClientAnswerDocument? Describe(ClientAnswer? answer) =>
@@ -93,11 +90,9 @@ internal class ClusterSummary(ClusterPage page, int maxFindings, string runbooks
             ));
 }
 
-/// <summary>Whether clients can write, or read, as reported in the JSON API.</summary>
 /// <param name="Answer">One of yes, sometimes and no.</param>
 /// <param name="Reason">The obstacle, as in clustermgr_client_write_obstacle_info; null if there is none.</param>
 /// <param name="Where">The affected members, IDCs or code modes; empty if all are affected.</param>
-/// <param name="Words">The whole answer as human-readable text.</param>
 /// <param name="TriedAt">The time of the last canary request; null without a canary.</param>
 /// <param name="WorkedAt">The time of the last successful canary request; null if there was none.</param>
 internal sealed record ClientAnswerDocument(
@@ -110,7 +105,6 @@ internal sealed record ClientAnswerDocument(
     string? WorkedAt
 );
 
-/// <summary>An incident in the JSON API: one root cause with its impact and remediation.</summary>
 internal sealed class IncidentDocument(Incident incident, ClusterAnalysis analysis)
 {
     public string Cause => incident.Cause;
@@ -124,7 +118,6 @@ internal sealed class IncidentDocument(Incident incident, ClusterAnalysis analys
     /// <summary>The risk of data loss as text; empty unless the incident is about hosts or disks.</summary>
     public string Risk => $"{incident.Risk}";
 
-    /// <summary>The remediation steps, in the order in which to perform them.</summary>
     public IEnumerable<RemediationDocument> Advice =>
         incident.Remediation.Select(remedy => new RemediationDocument(
             LabelNames.ToLabel(remedy.Action),
@@ -145,9 +138,7 @@ internal sealed class IncidentDocument(Incident incident, ClusterAnalysis analys
             .Distinct();
 }
 
-/// <summary>One remediation step in the JSON API.</summary>
 /// <param name="Deed">The action, such as stop_member or start_member.</param>
-/// <param name="Text">The step as a human-readable sentence.</param>
 /// <param name="Command">The CLI command that performs the step; empty if there is none.</param>
 internal sealed record RemediationDocument(string Deed, ImmutableArray<string> Targets, string Text, string Command);
 
@@ -174,7 +165,6 @@ internal sealed class ClusterListEntry(ClusterPage page, string runbooks)
         Analysis.Snapshot.Members.Select(member => member.Name).OrderBy(name => name != Beside);
 }
 
-/// <summary>The full JSON document for one cluster.</summary>
 internal class ClusterDetail(ClusterPage page, string runbooks) : ClusterSummary(page, int.MaxValue, runbooks)
 {
     private ClusterSnapshot Snapshot => Analysis.Snapshot;

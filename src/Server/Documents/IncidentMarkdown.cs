@@ -1,6 +1,5 @@
 namespace ClustermgrExporter.Documents;
 
-/// <summary>Formats an incident as Markdown for a post-mortem.</summary>
 internal static partial class IncidentMarkdown
 {
     /// <summary>The precision of an incident's end time: the 10 s evaluation interval plus a margin.</summary>

@@ -33,7 +33,6 @@ internal sealed class TaskDocument(ClusterAnalysis analysis, TaskReading task)
     public long? Working => task.Working;
     public long? Finishing => task.Finishing;
 
-    /// <summary>The total number of jobs for all disks that are being repaired or dropped.</summary>
     public long? Total => _jobs.Total;
 
     public long? Done => _jobs.Done;
@@ -58,6 +57,5 @@ internal sealed class DiskProgressDocument(ClusterAnalysis analysis, DiskProgres
     /// <summary>When a job was last seen to finish or, if none has finished, when the disk was first seen.</summary>
     public string AdvancedAt => JsonText.FormatTime(analysis.Snapshot.ToWallClock(disk.AdvancedAt));
 
-    /// <summary>The estimated time to completion as short human-readable text.</summary>
     public string Outlook => $"{ProgressFacts.DescribeOutlook(analysis, disk)}";
 }

@@ -16,7 +16,6 @@ internal sealed class RiskDocument(VolumeRisk risk)
     public bool Bound => risk.Worst?.IsWorstCase is true;
 }
 
-/// <summary>The result of the last complete volume scan.</summary>
 internal sealed class VolumeScanDocument(ClusterSnapshot snapshot, VolumeScan scan)
 {
     public string At => JsonText.FormatTime(snapshot.ToWallClock(scan.At));
@@ -28,7 +27,6 @@ internal sealed class VolumeScanDocument(ClusterSnapshot snapshot, VolumeScan sc
     public long NothingLeft => scan.CountWithDataLeft(left => left <= 0);
     public long OneLeft => scan.CountWithDataLeft(left => left == 1);
 
-    /// <summary>The number of volumes with a code mode that the exporter does not know.</summary>
     public long Unknown => scan.Unknown;
 
     public IEnumerable<VolumeCountDocument> Counts =>
@@ -46,7 +44,6 @@ internal sealed class VolumeScanDocument(ClusterSnapshot snapshot, VolumeScan sc
     public IEnumerable<WorstVolumeDocument> Worst => scan.Worst.Select(WorstVolumeDocument.Create);
 }
 
-/// <summary>The number of volumes with a given code mode and number of missing units.</summary>
 /// <param name="Missing">The number of unreadable units per volume.</param>
 /// <param name="DataLeft">How many more units can be lost without data loss; −1 if data may already be lost; null for
 /// an unknown code mode.</param>
@@ -64,7 +61,6 @@ internal sealed class HostChunksDocument(ClusterSnapshot snapshot, HostChunks ch
 {
     public string At => JsonText.FormatTime(snapshot.ToWallClock(chunks.At));
 
-    /// <summary>The number of hosts with writable disks.</summary>
     public int Hosts => chunks.Hosts.Values.Count(host => host.Disks > 0);
 
     public long MedianFree => median;
@@ -79,5 +75,4 @@ internal sealed class HostChunksDocument(ClusterSnapshot snapshot, HostChunks ch
             .Select(host => new HostSpaceDocument(host.Host, host.Idc, host.Disks, host.Free));
 }
 
-/// <summary>A host with its number of writable disks and of free chunks.</summary>
 internal sealed record HostSpaceDocument(string Host, string Idc, int Disks, long Free);

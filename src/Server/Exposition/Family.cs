@@ -12,7 +12,6 @@ internal enum MetricType
     Histogram,
 }
 
-/// <summary>A metric family: its metadata, and the pre-encoded constant parts of its output.</summary>
 internal sealed class Family
 {
     private readonly byte[] _text;
@@ -62,10 +61,8 @@ internal sealed class Family
     public string Help { get; }
     public string Notes { get; }
 
-    /// <summary>The OpenMetrics unit: "seconds", "bytes", or "" for a metric without a unit.</summary>
     public string Unit { get; }
 
-    /// <summary>Returns the HELP, TYPE and UNIT lines.</summary>
     public ReadOnlySpan<byte> Header(MetricsFormat format) =>
         format == MetricsFormat.OpenMetrics1 ? _openMetrics : _text;
 

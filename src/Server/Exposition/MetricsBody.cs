@@ -28,7 +28,6 @@ internal sealed class MetricsBody(ImmutableArray<ClusterPage> clusters, Exporter
     }
 }
 
-/// <summary>The exporter's own metrics, rendered in both exposition formats.</summary>
 /// <param name="openMetrics">The OpenMetrics text, including the final "# EOF".</param>
 internal sealed class ExporterLines(byte[] text, byte[] openMetrics)
 {

@@ -20,7 +20,6 @@ internal readonly struct SampleValue(Int128? integer, double? real)
     /// <summary>Converts a time to Unix seconds with millisecond precision.</summary>
     public static SampleValue Time(DateTimeOffset? at) => at?.ToUnixTimeMilliseconds() / 1000.0;
 
-    /// <summary>Converts the value to a double. Throws if the value is absent.</summary>
     public double ToDouble() => real ?? (double)integer!.Value;
 
     /// <summary>Formats a present value into a buffer of <see cref="MaxLength"/> bytes. Returns the length.</summary>

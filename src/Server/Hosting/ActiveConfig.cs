@@ -43,7 +43,6 @@ internal sealed class ActiveConfig : IAsyncDisposable
         static () => Task.CompletedTask;
     private volatile ConfigState _state;
 
-    /// <param name="config">The initial configuration, which <see cref="StartAsync"/> applies.</param>
     /// <param name="descriptors">The file descriptor limit of the process; null if there is none.</param>
     /// <param name="storage">The directory for state that survives a restart; null to store nothing.</param>
     public ActiveConfig(
@@ -73,7 +72,6 @@ internal sealed class ActiveConfig : IAsyncDisposable
 
     public PeerDiscovery Peers { get; }
 
-    /// <summary>The configuration status that the exporter's own metrics report.</summary>
     public ConfigState State =>
         _state.WithoutExpired(_time.GetUtcNow()) with
         {
@@ -154,7 +152,6 @@ internal sealed class ActiveConfig : IAsyncDisposable
         _readWeb is { } read ? ReadAsync(_web, () => Task.FromResult(read()), isRequest) : Task.FromResult(true);
 
     /// <summary>Reloads a configuration source and logs the result. Automatic retries do not repeat errors.</summary>
-    /// <returns>Whether the source was valid.</returns>
     private async Task<bool> ReadAsync(Source source, Func<Task<ReloadResult>> read, bool isRequest)
     {
         var isValid = false;
@@ -339,7 +336,6 @@ internal sealed class ActiveConfig : IAsyncDisposable
     /// <param name="Hint">The remediation that is logged after the errors of a failed reload.</param>
     private sealed record Source(string What, string Hint)
     {
-        /// <summary>Whether the last reload of this source succeeded.</summary>
         public bool IsValid { get; set; } = true;
 
         public ImmutableArray<string> Errors { get; set; } = [];
@@ -347,7 +343,6 @@ internal sealed class ActiveConfig : IAsyncDisposable
 
     private readonly record struct ReloadResult(ImmutableArray<string> Warnings, ImmutableArray<string> Errors)
     {
-        /// <summary>The success message for the log; "" to log nothing.</summary>
         public string SuccessMessage { get; init; } = "";
     }
 }

@@ -2,7 +2,6 @@ using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Hosting;
 
-/// <summary>Options for embedding the exporter in another ASP.NET Core application.</summary>
 public sealed class ClustermgrExporterOptions
 {
     /// <summary>Path of a configuration file (see exporter.example.yaml); null to use <see cref="Members"/>.</summary>

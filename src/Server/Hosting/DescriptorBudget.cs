@@ -59,7 +59,6 @@ internal static partial class DescriptorBudget
         );
     }
 
-    /// <summary>Returns the maximum number of concurrent connections to the exporter's HTTP server.</summary>
     public static int ForScrapes(ExporterConfig config, long? limit) =>
         limit is not { } max
             ? MaxScrapes
@@ -85,6 +84,5 @@ internal static partial class DescriptorBudget
             cluster.Members.Length + (cluster.Resolved ? 0 : TypicalMembers * (long)cluster.Sources.Length)
         );
 
-    /// <summary>The layout of libc's <c>struct rlimit</c>.</summary>
     private readonly record struct ResourceLimit(ulong Soft, ulong Hard);
 }

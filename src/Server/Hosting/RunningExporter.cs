@@ -6,7 +6,6 @@ using ClustermgrExporter.Web.Access;
 
 namespace ClustermgrExporter.Hosting;
 
-/// <summary>Polls the clusters, serves HTTP and sends alerts until it is disposed.</summary>
 internal sealed class RunningExporter : IAsyncDisposable
 {
     private readonly ExporterTelemetry _telemetry;
@@ -116,7 +115,6 @@ internal sealed class RunningExporter : IAsyncDisposable
                 : Array.Empty<(string, string)>(),
         ];
 
-    /// <returns>The URL of the status page, for links in alerts.</returns>
     private async Task<Uri> ServeAsync(ServerOptions options, WebConfig web, int connections, ILogger log)
     {
         var access = new AccessGate(web, options.HealthWithoutAuth);

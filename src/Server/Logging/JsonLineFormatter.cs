@@ -4,7 +4,6 @@ using Serilog.Formatting.Json;
 
 namespace ClustermgrExporter.Logging;
 
-/// <summary>Writes each log event as one line of JSON, with the same keys as <see cref="LogfmtFormatter"/>.</summary>
 internal sealed class JsonLineFormatter(bool withStacks) : ITextFormatter
 {
     private static readonly JsonValueFormatter Values = new(typeTagName: null);

@@ -10,7 +10,6 @@ internal enum LogFormat
     Json,
 }
 
-/// <summary>Sets up logging to stderr, one line per event. Stdout is reserved for command output.</summary>
 internal static class LoggingSetup
 {
     private const int MaxWaiting = 10_000;
@@ -52,7 +51,6 @@ internal static class LoggingSetup
 /// <summary>Logs every request to a member at debug level. Other levels log only state changes.</summary>
 internal static class RequestLog
 {
-    /// <summary>Returns null if debug logging is disabled.</summary>
     public static RequestObserver? CreateObserver(ILogger log) =>
         !log.IsEnabled(LogEventLevel.Debug)
             ? null

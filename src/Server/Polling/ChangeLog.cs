@@ -102,7 +102,6 @@ internal sealed class ChangeLog(ILogger log, string cluster, SteadyClock clock)
         line.Write(level, "{Sentence:l}{More:l}", change.Sentence, suffix);
     }
 
-    /// <summary>The throttling state of one subject, such as a member or a disk.</summary>
     private sealed class SubjectWindow(DateTimeOffset began)
     {
         public DateTimeOffset Start { get; set; } = began;

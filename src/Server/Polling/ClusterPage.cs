@@ -2,7 +2,6 @@ using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Polling;
 
-/// <summary>Reports an exception that prevented a metric family from being rendered.</summary>
 internal delegate void RenderFault(string family, Exception fault);
 
 /// <summary>An immutable view of one cluster's analysis and alerts, so that readers never see a partial update. Metrics
@@ -27,7 +26,6 @@ internal sealed record ClusterPage(ClusterAnalysis Analysis, RenderFault? Fault 
 
     public string VerdictText => $"{VerdictMessage}";
 
-    /// <summary>The number of pending or firing alerts with the severity "page".</summary>
     public int Pages => Alerts.Count(alert => alert.Severity == Severity.Page);
 
     public int FiringPages => Alerts.Count(alert => alert is { Severity: Severity.Page, FiresAt: null });

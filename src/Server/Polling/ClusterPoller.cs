@@ -17,7 +17,6 @@ internal sealed class ClusterPoller(
 
     public ClusterPublication Publication => publication;
 
-    /// <summary>Whether a poll of every member has completed, successfully or not.</summary>
     public bool PolledOnce => Publication.Snapshot.PolledOnce;
 
     /// <summary>Whether this poller can keep running unchanged under a new configuration.</summary>

@@ -72,7 +72,6 @@ internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory h
         return changed;
     }
 
-    /// <summary>Publishes the result of a rule evaluation.</summary>
     /// <param name="isPreview">True for a provisional result, which is shown but not logged or recorded.</param>
     public void Publish(AlertList alerts, bool isPreview)
     {

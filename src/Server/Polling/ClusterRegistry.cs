@@ -33,7 +33,6 @@ internal sealed class ClusterRegistry(
     private volatile PartitionCheck? _partitionCheck;
     private volatile OrderedDictionary<string, RunningPoller> _pollers = [];
 
-    /// <summary>The pollers, in configuration order.</summary>
     public IEnumerable<ClusterPoller> Clusters => _pollers.Values.Select(polled => polled.Poller);
 
     /// <summary>The longest poll interval of all clusters.</summary>
@@ -68,7 +67,6 @@ internal sealed class ClusterRegistry(
 
     public IncidentArchive Incidents { get; } = new(time);
 
-    /// <summary>The configured URLs of Grafana, Prometheus and Alertmanager.</summary>
     public PageLinks Links { get; private set; } = new();
 
     /// <summary>Lists local failures of the exporter that prevent it from probing hosts.</summary>
@@ -86,7 +84,6 @@ internal sealed class ClusterRegistry(
         $"no cluster {Quoted.From(name)} is configured"
         + WordSuggestion.Hint(name, Clusters.Select(poller => poller.Cluster.Name), listing);
 
-    /// <summary>The latest state of every cluster, in configuration order.</summary>
     public ImmutableArray<ClusterPage> Pages => [.. Clusters.Select(poller => poller.Publication.Page)];
 
     /// <summary>Returns the events after an event ID, newest first. A null poller selects all clusters.</summary>

@@ -11,7 +11,6 @@ internal enum VerdictKind
     Unknown,
 }
 
-/// <summary>The overall status of one cluster, as a value for scripts and as text for people.</summary>
 internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
 {
     /// <summary>Creates a verdict with untranslated text, for the command line.</summary>

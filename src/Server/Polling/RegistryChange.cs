@@ -1,6 +1,5 @@
 namespace ClustermgrExporter.Polling;
 
-/// <summary>The names of the clusters that a configuration reload added, removed or changed.</summary>
 internal sealed record RegistryChange(
     ImmutableArray<string> Added,
     ImmutableArray<string> Removed,

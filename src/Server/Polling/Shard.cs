@@ -5,7 +5,6 @@ namespace ClustermgrExporter.Polling;
 
 /// <summary>One of several exporters that divide the configured clusters by rendezvous hashing, without coordination.
 /// Adding a shard moves only the clusters that the new shard takes over.</summary>
-/// <param name="Index">The zero-based number of this shard.</param>
 internal sealed record Shard(int Index, int Count)
 {
     public const int MaxCount = 1000;
@@ -25,7 +24,6 @@ internal sealed record Shard(int Index, int Count)
         }
     }
 
-    /// <summary>Reduces a configuration to the clusters that this shard polls.</summary>
     public ConfigResult SelectClusters(ConfigResult loaded) =>
         loaded.Config is not { } config
             ? loaded

@@ -3,13 +3,11 @@ using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Telemetry;
 
-/// <summary>The state of rule evaluation and the delivery counters, for the exporter's own metrics and pages.</summary>
 internal sealed class AlertingTelemetry
 {
     /// <summary>The result of the latest evaluation; null before the first.</summary>
     public AlertingView? Current { get; set; }
 
-    /// <summary>Why rule evaluation is failing; empty while it works.</summary>
     public string Failure { get; set; } = "";
 
     public ConcurrentDictionary<(string Alertmanager, string Outcome), long> Sent { get; } = new();
@@ -18,7 +16,6 @@ internal sealed class AlertingTelemetry
 
     public ConcurrentDictionary<string, long> Waiting { get; } = new();
 
-    /// <summary>The clock skew warning for each Alertmanager whose clock differs from the local clock.</summary>
     public ConcurrentDictionary<string, string> ClockWarnings { get; } = new();
 
     /// <param name="outcome">The outcome label, with the same values as for polls: ok, refused, timeout, …</param>
@@ -54,10 +51,8 @@ internal sealed class AlertingTelemetry
 /// <summary>The result of one evaluation: all pending and firing alerts except the watchdog.</summary>
 /// <param name="Sends">Whether the exporter sends alerts: false while it stands by because it is being scraped, and
 /// null if alerting is disabled.</param>
-/// <param name="At">The time of the evaluation.</param>
 internal sealed record AlertingView(bool? Sends, DateTimeOffset At, ImmutableArray<Alert> Alerts)
 {
-    /// <summary>The number of custom rules that the exporter cannot evaluate.</summary>
     public int SkippedRules { get; init; }
 
     public int Firing => Alerts.Count(alert => alert.FiresAt is null);

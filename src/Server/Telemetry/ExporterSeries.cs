@@ -1,6 +1,5 @@
 namespace ClustermgrExporter.Telemetry;
 
-/// <summary>A snapshot of the exporter's own state, from which its metrics are rendered.</summary>
 /// <param name="Process">The process statistics; null if /proc is unavailable.</param>
 /// <param name="LastScrape">The time of the last scrape; null before the first.</param>
 internal sealed record ExporterReading(

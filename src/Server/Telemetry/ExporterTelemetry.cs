@@ -3,20 +3,15 @@ using PrometheusGauge = Prometheus.Gauge;
 
 namespace ClustermgrExporter.Telemetry;
 
-/// <summary>The status of the active configuration.</summary>
 /// <param name="LastReloadSuccessful">Whether the last load succeeded, including the load at startup.</param>
-/// <param name="LastReloadSuccess">The time of the last successful load.</param>
-/// <param name="Clusters">The number of clusters that this exporter polls.</param>
 internal sealed record ConfigState(bool LastReloadSuccessful, DateTimeOffset LastReloadSuccess, int Clusters)
 {
-    /// <summary>How long a removed cluster stays in <see cref="Unwatched"/>.</summary>
     private static readonly TimeSpan UnwatchedRetention = TimeSpan.FromDays(1);
 
     /// <summary>Clusters that a reload removed while they had alerts, with the time of removal.</summary>
     public ImmutableSortedDictionary<string, DateTimeOffset> Unwatched { get; init; } =
         ImmutableSortedDictionary.Create<string, DateTimeOffset>(StringComparer.Ordinal);
 
-    /// <inheritdoc cref="ExporterConfig.RetiredClusters"/>
     public ImmutableArray<string> Retired { get; init; } = [];
 
     /// <summary>Updates the lists of retired and unwatched clusters after a successful reload.</summary>
@@ -30,13 +25,11 @@ internal sealed record ConfigState(bool LastReloadSuccessful, DateTimeOffset Las
                 .RemoveRange(config.Clusters.Select(cluster => cluster.Name).Concat(config.RetiredClusters)),
         };
 
-    /// <summary>The shard of this exporter; null if sharding is disabled.</summary>
     public ClusterShare? Share { get; init; }
 
     /// <summary>The number of DNS names whose last lookup failed; null if no DNS names are configured.</summary>
     public int? NamesFailing { get; init; }
 
-    /// <summary>Returns the state without the unwatched clusters whose retention time has passed.</summary>
     public ConfigState WithoutExpired(DateTimeOffset now) =>
         this with
         {
@@ -59,8 +52,6 @@ internal sealed class ExporterTelemetry
 
     public ConfigState Config => _config();
 
-    /// <param name="config">Returns the status of the active configuration.</param>
-    /// <param name="process">Returns the process statistics, or null if they cannot be read.</param>
     public ExporterTelemetry(Func<ConfigState> config, Func<ProcessReading?> process)
     {
         _config = config;
@@ -78,7 +69,6 @@ internal sealed class ExporterTelemetry
 
     public AlertingTelemetry Alerting { get; } = new();
 
-    /// <summary>The duration of requests to the exporter's own HTTP server.</summary>
     public Histogram HttpDuration { get; }
 
     public PrometheusGauge HttpInProgress { get; }
@@ -98,10 +88,8 @@ internal sealed class ExporterTelemetry
     /// <summary>The external URL of the exporter, without a trailing slash; null while it is unknown.</summary>
     public string? Url { get; set; }
 
-    /// <summary>The version of the built-in alert rules.</summary>
     public double? RulesVersion { get; set; }
 
-    /// <summary>Returns when the exporter's own TLS certificate expires, or null without TLS.</summary>
     public Func<DateTimeOffset?> CertificateExpiry { get; set; } = () => null;
 
     public Func<IEnumerable<(string Problem, string Reason)>> FindProblems { get; set; } = () => [];

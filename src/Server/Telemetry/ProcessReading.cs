@@ -3,7 +3,6 @@ using System.Diagnostics;
 
 namespace ClustermgrExporter.Telemetry;
 
-/// <summary>The resource usage of this process, read from /proc.</summary>
 /// <param name="MaxFds">The soft limit on open files; null if unlimited.</param>
 internal sealed record ProcessReading(
     double CpuSeconds,
@@ -15,7 +14,6 @@ internal sealed record ProcessReading(
     long? MaxFds
 )
 {
-    /// <summary>Returns null if /proc is missing or unreadable.</summary>
     public static ProcessReading? Read()
     {
         try

@@ -3,7 +3,6 @@ using Microsoft.AspNetCore.Http;
 
 namespace ClustermgrExporter.Web;
 
-/// <summary>Serves and reads the embedded resources.</summary>
 internal static class Assets
 {
     /// <summary>The URL paths of the resources that are served unmodified.</summary>

@@ -113,7 +113,6 @@ internal sealed class ClusterMetricsEndpoint(ClusterRegistry registry, ExporterM
                 .OfType<ClusterPage>(),
         ];
 
-    /// <summary>Returns the first name that is not a configured cluster, or null.</summary>
     private string? FindUnknown(StringValues names) =>
         names.Select(name => name ?? "").FirstOrDefault(name => registry.Find(name) is null);
 

@@ -11,7 +11,6 @@ namespace ClustermgrExporter.Web;
 
 internal sealed class ExporterServer : IAsyncDisposable
 {
-    /// <summary>How long running scrapes may take to finish at shutdown.</summary>
     private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromSeconds(3);
 
     /// <summary>Longer than the usual scrape interval, so that Prometheus can reuse its connection.</summary>
@@ -44,7 +43,6 @@ internal sealed class ExporterServer : IAsyncDisposable
 
     private static bool IsTcp(string address) => address.StartsWith("http", StringComparison.Ordinal);
 
-    /// <param name="maxConnections">The connection limit, above which the oldest connection is closed.</param>
     /// <exception cref="IOException">The address cannot be bound.</exception>
     public static async Task<ExporterServer> StartAsync(
         ServerOptions options,

@@ -1,6 +1,5 @@
 namespace ClustermgrExporter.Web;
 
-/// <summary>The fixed URL paths. The path of the metrics is configurable and is not listed here.</summary>
 internal static class PagePaths
 {
     public const string Status = "/";
@@ -11,12 +10,10 @@ internal static class PagePaths
     public const string Probe = "/probe";
     public const string ServiceDiscovery = "/sd";
 
-    /// <summary>The prefix of all API paths.</summary>
     public const string Api = "/api/";
 
     public const string RunbooksFile = "runbooks.md";
 
-    /// <summary>The document with the longer procedures that the runbooks link to.</summary>
     public const string OperationsFile = "operations.md";
 
     private const string Lifecycle = "/-/";

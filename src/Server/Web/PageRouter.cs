@@ -9,7 +9,6 @@ namespace ClustermgrExporter.Web;
 /// to bound the cardinality.</summary>
 internal sealed class PageRouter
 {
-    /// <summary>The name of the catch-all route parameter.</summary>
     public const string Rest = "rest";
 
     private readonly Dictionary<string, RouteEndpoint> _pages = new(StringComparer.Ordinal);

@@ -13,7 +13,6 @@ internal static class RequestPipeline
 {
     /// <summary>Adds the middleware and the pages. Scrapes are left out of the request metrics, because the scraper
     /// measures them and they can arrive thousands of times per second.</summary>
-    /// <param name="prefix">The route prefix of all paths; "" for no prefix.</param>
     public static void Configure(
         IApplicationBuilder app,
         PageRouter site,

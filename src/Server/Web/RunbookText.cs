@@ -1,11 +1,9 @@
 namespace ClustermgrExporter.Web;
 
-/// <summary>Reads the embedded runbooks, which have one section per alert.</summary>
 internal static class RunbookText
 {
     private const string Heading = "\n## ";
 
-    /// <param name="isChinese">True for Chinese. Untranslated sections stay in English.</param>
     public static string Read(bool isChinese)
     {
         var english = Assets.ReadText(PagePaths.RunbooksFile);

@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 
 namespace ClustermgrSimulator.Access;
 
-/// <summary>Deviations from the normal behavior of the simulated access services.</summary>
 [Flags]
 public enum AccessTraits
 {
@@ -36,7 +35,6 @@ internal sealed class SimulatedAccess(SimulationState state)
 
     private const ulong MemberStream = 30;
 
-    /// <summary>How often an access service polls a clustermgr member for writable space.</summary>
     private static readonly TimeSpan SpacePollInterval = TimeSpan.FromSeconds(3);
 
     /// <summary>How long an access service can serve reads from its cache after its proxies go down.</summary>

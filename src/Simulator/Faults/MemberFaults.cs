@@ -1,6 +1,5 @@
 namespace ClustermgrSimulator.Faults;
 
-/// <summary>The ways in which a simulated member corrupts its response bodies.</summary>
 public enum BodyFault
 {
     None,
@@ -28,7 +27,6 @@ public enum BodyFault
     UnknownFields,
 }
 
-/// <summary>The ways in which a simulated member mishandles write requests.</summary>
 public enum WriteFault
 {
     None,
@@ -48,7 +46,6 @@ public sealed record MemberFaults
 {
     public static MemberFaults None { get; } = new();
 
-    /// <summary>Extra latency for every response.</summary>
     public TimeSpan Delay { get; init; }
 
     /// <summary>Whether the member accepts heartbeat requests but never responds, as a hung member does.</summary>

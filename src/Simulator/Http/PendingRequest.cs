@@ -14,8 +14,6 @@ internal sealed class PendingRequest(
     /// <summary>When the member starts to process the request: after any hang has ended, plus the latency.</summary>
     public DateTimeOffset Begun => (arrivedAt > member.ResumedAt ? arrivedAt : member.ResumedAt) + latency;
 
-    /// <summary>The timer for the next attempt to respond; null if only a state change triggers another
-    /// attempt.</summary>
     public ITimer? Retry { get; set; }
 
     /// <summary>RunContinuationsAsynchronously is omitted on purpose, so that callers resume inside

@@ -74,7 +74,6 @@ internal sealed class ReadEndpoints(SimulationState state)
             )
         );
 
-    /// <summary>Handles /volume/unit/list, which returns the volume units on one disk.</summary>
     public SimulatedAnswer UnitList(SimulatedRequest request)
     {
         var disk = request.Number("disk_id");

@@ -3,7 +3,6 @@ using System.Text.Json.Nodes;
 
 namespace ClustermgrSimulator.Http;
 
-/// <summary>How a simulated response is transmitted, or fails to be.</summary>
 public enum Delivery
 {
     Whole,
@@ -21,7 +20,6 @@ public enum Delivery
     Trickle,
 }
 
-/// <summary>A simulated HTTP response.</summary>
 /// <param name="Status">The HTTP status. CubeFS also uses codes above 599.</param>
 public sealed record SimulatedAnswer(int Status, string? ContentType, ReadOnlyMemory<byte> Body)
 {
@@ -32,7 +30,6 @@ public sealed record SimulatedAnswer(int Status, string? ContentType, ReadOnlyMe
 
     public Delivery Delivery { get; init; } = Delivery.Whole;
 
-    /// <summary>The Location header of a redirect.</summary>
     public string? Location { get; init; }
 
     internal static SimulatedAnswer Refused { get; } = new(0, null, default) { Delivery = Delivery.Refused };

@@ -32,7 +32,6 @@ public sealed class SimulatorServer : IAsyncDisposable
         _started = _kestrel.StartAsync(new MemberApplication(clock), CancellationToken.None);
     }
 
-    /// <summary>Binds a port for every member and starts serving.</summary>
     /// <param name="firstPort">The first of consecutive member ports; 0 to use any free ports.</param>
     /// <param name="onHosts">True to give all members the same port on different loopback addresses, such as 127.0.0.2
     /// for member 2.</param>
@@ -81,7 +80,6 @@ public sealed class SimulatorServer : IAsyncDisposable
         int firstPort = 0
     ) => Start([cluster], address, clock, firstPort);
 
-    /// <summary>Returns the base URL of each member of a cluster, by node id.</summary>
     public IReadOnlyDictionary<ulong, Uri> GetUrls(SimulatedCluster cluster)
     {
         lock (_gate)

@@ -95,7 +95,6 @@ internal sealed class Member(ulong id, string httpHost, string raftHost)
     /// too.</summary>
     public DateTimeOffset ReadsFrom { get; set; }
 
-    /// <summary>When the member finishes installing a raft snapshot.</summary>
     public DateTimeOffset SnapshotUntil { get; set; }
 
     public ulong Transferee { get; set; }
@@ -129,7 +128,6 @@ internal sealed class Member(ulong id, string httpHost, string raftHost)
     }
 }
 
-/// <summary>The leader's replication state for one peer.</summary>
 internal sealed class Progress
 {
     /// <summary>Whether the peer is in raft's probe state: replication is paused until it responds.</summary>

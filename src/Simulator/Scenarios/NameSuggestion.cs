@@ -1,6 +1,5 @@
 namespace ClustermgrSimulator.Scenarios;
 
-/// <summary>Suggests a correction for a misspelled name.</summary>
 internal static class NameSuggestion
 {
     /// <summary>Returns the closest name if the edit distance is at most 2 and less than half its length; otherwise

@@ -1,10 +1,7 @@
 namespace ClustermgrSimulator.Scenarios;
 
-/// <summary>One step of a scenario.</summary>
 /// <param name="At">The time since the start of the simulation.</param>
 /// <param name="Commands">The <see cref="SimulatorCommands"/> to run, separated by semicolons.</param>
-/// <param name="Description">The text for the user, such as "the leader is killed".</param>
-/// <param name="IsRecovery">True if the step undoes earlier steps.</param>
 public sealed record ScenarioStep(TimeSpan At, string Commands, string Description, bool IsRecovery);
 
 /// <summary>A timed sequence of failures in a simulated cluster, defined in scenarios.txt. The cluster starts healthy,
@@ -18,10 +15,8 @@ public sealed record Scenario(string Name, string Description, string LookFor, I
     /// <summary>The minimum number of voters that the scenario needs, for example to have a follower.</summary>
     public int MinVoters { get; init; } = 1;
 
-    /// <summary>Adjusts the simulator options for this scenario.</summary>
     public Func<SimulatorOptions, SimulatorOptions> Configure { get; init; } = static options => options;
 
-    /// <summary>All scenarios, in display order.</summary>
     public static IReadOnlyList<Scenario> All { get; } = [.. ReadText().Split("\n\n").Skip(1).Select(ParseText)];
 
     /// <exception cref="ArgumentException">No scenario has this name. The message suggests the closest one.</exception>
@@ -39,7 +34,6 @@ public sealed record Scenario(string Name, string Description, string LookFor, I
         throw new ArgumentException($"there is no scenario \"{name}\"; {hint}: {string.Join(", ", names)}");
     }
 
-    /// <summary>This scenario without its recovery steps and without repetition.</summary>
     public Scenario WithoutRecovery =>
         this with
         {
@@ -55,7 +49,6 @@ public sealed record Scenario(string Name, string Description, string LookFor, I
 
     /// <summary>Schedules the steps. Failed commands are ignored, so that a scenario continues in a cluster that the
     /// user has already broken.</summary>
-    /// <param name="onStep">Called after each step is applied.</param>
     /// <param name="from">When the scenario starts, relative to the start of the simulation.</param>
     public void Play(SimulatedCluster cluster, Action<ScenarioStep>? onStep = null, TimeSpan from = default)
     {

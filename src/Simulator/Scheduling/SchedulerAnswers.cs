@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 
 namespace ClustermgrSimulator.Scheduling;
 
-/// <summary>The HTTP endpoints of a simulated scheduler.</summary>
 internal static class SchedulerAnswers
 {
     private const int Minutes = 20;
@@ -11,7 +10,6 @@ internal static class SchedulerAnswers
     private static readonly string NoBytes = $"[{string.Join(' ', Enumerable.Repeat("0.000B", Minutes))}]";
 
     /// <summary>Builds a scheduler's response. Returns null if the scheduler is hung.</summary>
-    /// <param name="leads">Whether the queried scheduler is the leader.</param>
     /// <param name="version">v3.2 serves /stats/leader as /leader/stats.</param>
     public static SimulatedAnswer? Create(
         SimulatedScheduler scheduler,

@@ -26,7 +26,6 @@ public class ClientAnalysis : VolumeAnalysis
         init;
     }
 
-    /// <inheritdoc cref="ClusterMemory.RejectingSince"/>
     internal DateTimeOffset? RejectingSince =>
         InferredWrites?.Obstacle is null ? null : Memory.RejectingSince ?? Snapshot.At;
 

@@ -4,7 +4,6 @@ using Scope = Clustermgr.Analysis.Conditions.ConditionScope;
 
 namespace Clustermgr.Analysis.Conditions;
 
-/// <summary>Selects the fields of <see cref="Subject"/> that a condition sets.</summary>
 public enum ConditionScope
 {
     Cluster,
@@ -173,7 +172,6 @@ public sealed class ConditionKind
 
     internal Condition Unknown { get; }
 
-    /// <summary>Returns null for a name that is not in the catalog, such as that of a custom alert.</summary>
     public static ConditionKind? Find(string name) => ByName.GetValueOrDefault(name);
 
     internal Condition Yes(params IEnumerable<string> sentences) =>
@@ -199,6 +197,5 @@ public sealed class ConditionKind
 
 internal sealed record Finding(Subject Subject, params IEnumerable<string> Sentences)
 {
-    /// <summary>The maximum number of hosts, disks or volumes that a description lists.</summary>
     public const int MaxNames = 5;
 }

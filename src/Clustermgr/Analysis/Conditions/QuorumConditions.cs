@@ -238,7 +238,6 @@ internal static class QuorumConditions
             ? []
             : ["Reads work while the blobnodes keep running; writes stop within six minutes of the loss."];
 
-    /// <summary>Describes the members that are missing from the quorum.</summary>
     /// <param name="peers">The leader's peer list, used to name voters that this exporter does not poll.</param>
     private static IEnumerable<string> DescribeMissing(MemberAnalysis analysis, ImmutableArray<PeerView> peers)
     {

@@ -74,7 +74,6 @@ public class DiskAnalysis : HostAnalysis
         return Math.Max(expired, CountOffline(idc));
     }
 
-    /// <inheritdoc cref="ClusterMemory.ExpiredDisks"/>
     internal ImmutableDictionary<(string Type, string Idc), long> FindUnexplainedExpiry() =>
         DiskFacts
             .Idcs(Snapshot.LastStatistics)
@@ -84,7 +83,6 @@ public class DiskAnalysis : HostAnalysis
             )
             .ToImmutableDictionary(row => (row.Type, row.Idc.Idc), row => CountExpired(row.Type, row.Idc)!.Value);
 
-    /// <inheritdoc cref="ClusterMemory.HungDisks"/>
     internal ImmutableDictionary<ulong, (DateTimeOffset Began, DateTimeOffset LastSeen)> FindHungDisks()
     {
         var known = Memory.HungDisks;

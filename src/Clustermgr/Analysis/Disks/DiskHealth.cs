@@ -48,7 +48,6 @@ public static class DiskHealthRules
 
     internal static bool IsSuspect(DiskIo io) => IsHung(io) || io.BadShards > 0 || IsAboveFloor(io);
 
-    /// <summary>Classifies a disk by its I/O counters.</summary>
     /// <param name="peers">The medians of similar disks; null skips the check for a slow disk.</param>
     internal static DiskHealth Decide(DiskIo? io, IoWindow? peers) =>
         io switch

@@ -1,6 +1,5 @@
 namespace Clustermgr.Analysis.Disks;
 
-/// <summary>A registered disk of a blobnode.</summary>
 /// <param name="IsExpired">Whether the blobnode has not loaded the disk, or is out of service.</param>
 public sealed record ListedDisk(DiskReading Disk, DiskState State, bool IsExpired)
 {
@@ -21,7 +20,6 @@ public sealed record ListedDisk(DiskReading Disk, DiskState State, bool IsExpire
     public long? UsableChunks => State == DiskState.Normal && !IsExpired ? Disk.UsableChunks : 0;
 }
 
-/// <summary>All disks of a cluster.</summary>
 /// <param name="Hosts">The chunk counts of the normal disks, by host.</param>
 public sealed record DiskInventory(ImmutableArray<ListedDisk> Disks, HostChunks Hosts)
 {
@@ -62,7 +60,6 @@ public sealed record DiskInventory(ImmutableArray<ListedDisk> Disks, HostChunks 
 /// missing from failed or dropped disks count as 0.</summary>
 public readonly record struct DiskUse(int Disks, double? Size, double? Used, double? UsedChunks, double? FreeChunks)
 {
-    /// <inheritdoc cref="ListedDisk.UsableChunks"/>
     public double? UsableChunks { get; init; } = 0;
 
     /// <summary>The used share of the bytes, from 0 to 1; null if the size is unknown.</summary>

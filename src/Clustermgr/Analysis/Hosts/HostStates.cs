@@ -13,7 +13,6 @@ public sealed record HostState : HostRecord
     public ImmutableArray<DiskChunks> LostDisks { get; init; } = [];
 }
 
-/// <summary>The liveness of all blobnodes, proxies and schedulers.</summary>
 /// <param name="decided">The hosts that may be unhealthy; all other hosts are healthy.</param>
 public sealed class HostStates(HostRecords records, ImmutableArray<HostState> decided)
 {

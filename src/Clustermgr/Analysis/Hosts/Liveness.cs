@@ -47,7 +47,6 @@ public enum Liveness
     Foreign,
 }
 
-/// <summary>The inputs of <see cref="LivenessRules.Decide"/> for one blobnode, proxy or scheduler.</summary>
 /// <param name="Probe">The result of the probes; null if there is none yet.</param>
 /// <param name="IsExpired">Whether clustermgr lists the heartbeat as expired.</param>
 internal readonly record struct HostEvidence(string Service, ProbeOutcome? Probe, bool IsExpired)
@@ -67,14 +66,12 @@ internal readonly record struct HostEvidence(string Service, ProbeOutcome? Probe
     /// <summary>Whether the heartbeat had already expired before a member became faulty.</summary>
     public bool PredatesMemberFault { get; init; }
 
-    /// <inheritdoc cref="ClusterSnapshot.MayBePartitioned"/>
     public bool MayBePartitioned { get; init; }
 
     public bool IsSlow { get; init; }
 
     public bool HasLostDisks { get; init; }
 
-    /// <summary>Whether all disks of the blobnode are broken, repaired or dropped.</summary>
     public bool HasNoDisksLeft { get; init; }
 }
 

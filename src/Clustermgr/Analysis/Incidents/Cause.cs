@@ -1,9 +1,6 @@
 namespace Clustermgr.Analysis.Incidents;
 
-/// <summary>A possible root cause, listed in <see cref="Causes"/>.</summary>
 /// <param name="Name">The name used in metrics and the API.</param>
-/// <param name="Find">Finds the current faults of this kind.</param>
-/// <param name="Explains">The conditions that such a fault can cause.</param>
 internal sealed record Cause(
     string Name,
     Func<ConditionAnalysis, IEnumerable<Fault>> Find,
@@ -54,9 +51,7 @@ internal sealed record Cause(
         && fault.CanCause(condition);
 }
 
-/// <summary>A concrete occurrence of a <see cref="Cause"/>.</summary>
 /// <param name="What">A clause for the incident title, such as "cm-1 is hung".</param>
-/// <param name="Remediation">The steps that fix the fault, in order.</param>
 internal sealed record Fault(Message What, params ImmutableArray<RemediationStep> Remediation)
 {
     /// <summary>The affected members. The fault explains no conditions of other members. Empty means all.</summary>

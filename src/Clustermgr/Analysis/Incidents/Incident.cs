@@ -52,10 +52,8 @@ public sealed record Incident(
     /// <summary><see cref="Fault"/> in English; empty if no root cause was found.</summary>
     public string What => $"{Fault}";
 
-    /// <inheritdoc cref="Incidents.Cause.IsRecovery"/>
     public bool IsRecovery { get; init; }
 
-    /// <inheritdoc cref="Incidents.Cause.IsProbed"/>
     internal bool IsProbed { get; init; }
 
     /// <summary>Whether the title and impact were carried over from an earlier round of polls.</summary>

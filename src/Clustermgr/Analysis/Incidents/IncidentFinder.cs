@@ -1,6 +1,5 @@
 namespace Clustermgr.Analysis.Incidents;
 
-/// <summary>Groups the active conditions into incidents by their root cause.</summary>
 internal static partial class IncidentFinder
 {
     /// <summary>A condition without a known cause may be transient, so it opens an incident only after this

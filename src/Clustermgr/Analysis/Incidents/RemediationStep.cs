@@ -78,7 +78,6 @@ public enum RemediationAction
     DropDisk,
 }
 
-/// <summary>One remediation step, in a machine-readable form.</summary>
 /// <param name="Targets">The members, hosts, disks or IDCs to act on; empty if unknown. For
 /// <see cref="RemediationAction.Wait"/>, the reason for waiting.</param>
 public sealed record RemediationStep(RemediationAction Action, params ImmutableArray<string> Targets)

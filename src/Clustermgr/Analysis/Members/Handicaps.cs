@@ -1,6 +1,5 @@
 namespace Clustermgr.Analysis.Members;
 
-/// <summary>Detects members that replicate the raft log but must not become leader.</summary>
 public static class Handicaps
 {
     /// <summary>The reason why a member must not become leader, phrased to follow its name; null if none.</summary>

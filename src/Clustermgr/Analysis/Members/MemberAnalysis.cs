@@ -4,7 +4,6 @@ namespace Clustermgr.Analysis.Members;
 /// <param name="Began">DateTimeOffset.MinValue if the fault already existed at the first poll.</param>
 public sealed record MemberFault(DateTimeOffset Began, DateTimeOffset LastSeen);
 
-/// <summary>The leader as the members report it.</summary>
 /// <param name="Member">The member label, or else the host that a follower reports; null if unknown.</param>
 /// <param name="Answers">Whether the leader itself responds; null if the exporter does not poll it.</param>
 public sealed record LeaderFacts(string? Member, ulong NodeId, ulong Term, bool? Answers);
@@ -23,7 +22,6 @@ public class MemberAnalysis
     /// <summary>Whether most clusters of this exporter stopped responding together with this one.</summary>
     public bool IsExporterPartitioned { get; init; }
 
-    /// <inheritdoc cref="Leadership.FindLeader"/>
     public MemberRecord? Leader
     {
         get => field ??= Leadership.FindLeader(Snapshot);
@@ -55,7 +53,6 @@ public class MemberAnalysis
 
     public int? Quorum => Voters is { } voters ? Leadership.MajorityOf(voters) : null;
 
-    /// <inheritdoc cref="QuorumRules.GetMargin"/>
     public int? QuorumMargin
     {
         get => field ??= VoterList is { } list ? QuorumRules.GetMargin(this, list) : null;

@@ -1,6 +1,5 @@
 namespace Clustermgr.Analysis.Volumes;
 
-/// <summary>The hosts, disks, racks and IDCs whose removal is simulated.</summary>
 /// <param name="Hosts">URLs of blobnodes.</param>
 public sealed record Removal(ImmutableArray<string> Hosts, ImmutableArray<ulong> Disks, ImmutableArray<string> Idcs)
 {

@@ -5,7 +5,6 @@ public class VolumeAnalysis : DiskAnalysis
 {
     public VolumeRisk Risk => field ??= VolumeRisk.Find(this);
 
-    /// <inheritdoc cref="VolumeRisk.Describe"/>
     public Message? RiskText => Risk.Describe(Snapshot.Disks.Disks.Any(disk => disk.State == DiskState.Repairing));
 
     /// <summary>Counts the units that a volume lacks, from the disk states. clustermgr's health score only adds units

@@ -4,7 +4,6 @@ namespace Clustermgr.Analysis.Volumes;
 /// <param name="BestLeft">The number of units that the volumes can still lose in the best case.</param>
 public sealed record VolumeLoss(CodeMode Mode, int Lost, long Volumes, int BestLeft)
 {
-    /// <inheritdoc cref="CodeMode.DataLeft"/>
     public int Left => Mode.DataLeft(Lost);
 
     /// <summary>Whether the loss is only a worst-case bound, because a code mode or an IDC's units are
@@ -12,7 +11,6 @@ public sealed record VolumeLoss(CodeMode Mode, int Lost, long Volumes, int BestL
     public bool IsWorstCase => BestLeft > Left;
 }
 
-/// <summary>How close the unavailable disks have brought volumes to data loss.</summary>
 /// <param name="Disks">The IDC of each unavailable disk, by disk id.</param>
 /// <param name="Losses">The groups of damaged volumes, worst first.</param>
 /// <param name="Doubt">The reason why the real risk may be higher; null if the risk is known.</param>

@@ -14,11 +14,9 @@ public sealed record CanaryAttempt(DateTimeOffset At, TimeSpan Took, string Erro
     /// the cause.</summary>
     public bool IsAnswered { get; init; }
 
-    /// <inheritdoc cref="Answer{T}.WasLate"/>
     public bool WasLate { get; init; }
 }
 
-/// <summary>The recent results of one kind of canary request: put, get or delete.</summary>
 public sealed record CanaryHistory
 {
     /// <summary>The number of recent attempts that determine <see cref="IsFailing"/>.</summary>
@@ -34,7 +32,6 @@ public sealed record CanaryHistory
 
     public DateTimeOffset? LastSuccess { get; private init; }
 
-    /// <summary>The latency of successful attempts.</summary>
     public Latency Latency { get; private init; }
 
     /// <summary>True once two of the last four attempts failed, false once four in a row succeeded, null until either
@@ -99,7 +96,6 @@ public sealed record CanaryHistory
             };
 }
 
-/// <summary>The canary's results for one access service and one code mode.</summary>
 /// <param name="Access">The access service's host:port.</param>
 /// <param name="CodeMode">Null while the cluster's code modes are unknown; the access service then chooses.</param>
 public sealed record CanaryTries(string Access, CodeMode? CodeMode)
@@ -116,7 +112,6 @@ public sealed record CanaryTries(string Access, CodeMode? CodeMode)
     public string Name => CodeMode is null ? Access : $"{Access} with {CodeMode.Name}";
 }
 
-/// <summary>The canary's results for one access service, identified by host:port.</summary>
 public sealed record CanaryRecord(string Access)
 {
     public ImmutableArray<CanaryTries> Tries { get; init; } = [];
@@ -137,7 +132,6 @@ public sealed record CanaryRecord(string Access)
     /// none.</summary>
     public string RefusedPath { get; init; } = "";
 
-    /// <summary>When the service's TLS certificate expires; null without TLS.</summary>
     public DateTimeOffset? CertificateExpiresAt { get; init; }
 
     public CanaryRecord With(CodeMode? mode, Func<CanaryTries, CanaryTries> update)

@@ -1,6 +1,5 @@
 namespace Clustermgr.Sources.Disks;
 
-/// <summary>A disk's I/O statistics over a window of at least one minute.</summary>
 /// <param name="Milliseconds">The mean service time of reads and writes, without the larger background
 /// operations.</param>
 /// <param name="PerSecond">The rate of all operations.</param>
@@ -9,7 +8,6 @@ public readonly record struct IoWindow(double Milliseconds, double PerSecond);
 /// <summary>Consecutive samples in which an IO pool had operations in flight, and completed none.</summary>
 public readonly record struct IoStall(int Pool, long Completed, DateTimeOffset Since, int Samples);
 
-/// <summary>The recent samples of one disk's counters.</summary>
 public sealed record DiskIo(ulong Id, DateTimeOffset ReadAt, long BadShards)
 {
     private const int MinOperations = 20;
@@ -31,7 +29,6 @@ public sealed record DiskIo(ulong Id, DateTimeOffset ReadAt, long BadShards)
     /// <summary>The previous sample. If a counter falls below it, the blobnode has restarted.</summary>
     private Totals Latest { get; init; }
 
-    /// <param name="before">Null for the disk's first sample.</param>
     public static DiskIo Add(DiskIo? before, ulong id, DiskCounters counters, DateTimeOffset at)
     {
         var (read, write, other) = (counters.Pools[0], counters.Pools[1], counters.Pools[2]);
@@ -75,7 +72,6 @@ public sealed record DiskIo(ulong Id, DateTimeOffset ReadAt, long BadShards)
     private readonly record struct Totals(DateTimeOffset At, long Timed, double Milliseconds, long All);
 }
 
-/// <summary>The I/O samples of all disks, by blobnode URL.</summary>
 /// <param name="BeganAt">When the first blobnode was sampled; null until then.</param>
 public sealed record DiskIoRecords(ImmutableDictionary<string, ImmutableArray<DiskIo>> ByHost, DateTimeOffset? BeganAt)
 {

@@ -7,7 +7,6 @@ namespace Clustermgr.Sources.Disks;
 /// <param name="Milliseconds">The service time of the completed operations.</param>
 public readonly record struct PoolCounters(long Started, long Completed, double Milliseconds);
 
-/// <summary>The counters of one disk, from its blobnode's /metrics.</summary>
 public sealed class DiskCounters
 {
     /// <summary>The read pool, the write pool, and the sum of the rest: CubeFS master adds pools for background work

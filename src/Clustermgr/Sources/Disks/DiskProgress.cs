@@ -64,7 +64,6 @@ public sealed record DiskProgress(
         return seconds < TimeSpan.MaxValue.TotalSeconds / 2 ? TimeSpan.FromSeconds(seconds) : null;
     }
 
-    /// <param name="before">Null for the disk's first reading.</param>
     public static DiskProgress Update(DiskProgress? before, ulong disk, string task, long left, DateTimeOffset at)
     {
         if (before is null || before.Task != task || left > before.Total)

@@ -1,6 +1,5 @@
 namespace Clustermgr.Sources.Disks;
 
-/// <summary>The disks in one state, as listed by clustermgr.</summary>
 public sealed record DiskList(DateTimeOffset ReadAt, ImmutableArray<DiskReading> Rows, bool Truncated)
 {
     /// <summary>The number of rows dropped and strings truncated because of size limits.</summary>
@@ -15,10 +14,8 @@ public sealed record DiskRecords
     public ImmutableSortedDictionary<DiskState, DiskList> Lists { get; init; } =
         ImmutableSortedDictionary<DiskState, DiskList>.Empty;
 
-    /// <summary>One record per disk, sorted by ID.</summary>
     public ImmutableArray<DiskRecord> All { get; private init; } = [];
 
-    /// <summary>The records of <see cref="All"/>, by blobnode URL.</summary>
     public ILookup<string, DiskRecord> ByHost { get; private init; } =
         Array.Empty<DiskRecord>().ToLookup(record => record.Disk.Host);
 

@@ -13,7 +13,6 @@ public static class DiskRequests
 
     /// <summary>Lists one batch of the disks in a state. Dropping is a flag rather than a status in clustermgr, and has
     /// a separate, unpaginated endpoint.</summary>
-    /// <param name="marker">The marker of the previous batch; 0 for the first.</param>
     public static Task<Answer<DiskBatch>> ListDisksAsync(
         this ClustermgrClient client,
         DiskState kind,

@@ -1,6 +1,5 @@
 namespace Clustermgr.Sources.Disks;
 
-/// <summary>The chunk counts of one blobnode's normal disks.</summary>
 /// <param name="Host">The blobnode's URL.</param>
 /// <param name="Disks">The number of writable disks.</param>
 /// <param name="Free">Free chunks on writable disks only.</param>
@@ -16,7 +15,6 @@ public readonly record struct DiskChunks(ulong Id, string Path, long Used, long 
 {
     public bool IsReadonly { get; init; }
 
-    /// <summary>The disk's size in bytes; 0 if unknown.</summary>
     public long Size { get; init; }
 
     /// <summary>The fraction of chunks in use, rounded to three decimals; null if the disk has no chunks.</summary>
@@ -38,8 +36,6 @@ public sealed record IdcReserve(string Idc, int Hosts, long Usable, long? Larges
 public sealed record IdcBalance(string Idc, double Smallest, double Median, double Largest);
 
 /// <summary>Free and used chunks by host, from one listing of all normal disks.</summary>
-/// <param name="BeganAt">When the first batch was requested.</param>
-/// <param name="At">When the last batch arrived.</param>
 public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : IListScan<DiskBatch, HostChunks>
 {
     public static readonly TimeSpan ScanInterval = TimeSpan.FromMinutes(5);
@@ -53,7 +49,6 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
 
     public long Disks { get; init; }
 
-    /// <summary>The blobnodes, by URL.</summary>
     public ImmutableDictionary<string, HostSpace> Hosts { get; init; } = [];
 
     /// <summary>The IDC of each host that has a disk with unknown chunk counts. These hosts are excluded from all
@@ -153,7 +148,6 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
 
     public ImmutableArray<DiskChunks> GetDisks(string host) => Hosts.GetValueOrDefault(host)?.Listed ?? [];
 
-    /// <summary>The highest disk ID; 0 if there are no disks.</summary>
     public ulong NewestDisk =>
         Hosts.Values.SelectMany(host => host.Listed).Select(disk => disk.Id).DefaultIfEmpty().Max();
 

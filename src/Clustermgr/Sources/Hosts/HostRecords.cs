@@ -1,11 +1,9 @@
 namespace Clustermgr.Sources.Hosts;
 
-/// <summary>The accumulated probe results of one blobnode, proxy or scheduler.</summary>
 public sealed record ProbeHistory
 {
     public static readonly ProbeHistory None = new();
 
-    /// <summary>The outcome of the last probe; null before the first.</summary>
     public ProbeOutcome? Last { get; private init; }
 
     /// <summary>The confirmed outcome. A failure needs two consecutive probes; a success needs only one.</summary>
@@ -70,7 +68,6 @@ public sealed record ProbeHistory
     }
 }
 
-/// <summary>A registered blobnode, proxy or scheduler.</summary>
 public record HostRecord(string Service, string Url, string Idc)
 {
     /// <summary>When clustermgr first reported the host's heartbeat as expired; null while it is live.</summary>
@@ -81,7 +78,6 @@ public record HostRecord(string Service, string Url, string Idc)
 
     public ProbeHistory Probes { get; init; } = ProbeHistory.None;
 
-    /// <summary>The URL without its scheme: host:port.</summary>
     public string Name => Url.Split("://")[^1];
 
     public bool IsBlobnode => Service == ServiceRecord.Blobnode;

@@ -33,7 +33,6 @@ public sealed record ProbeResult(ProbeOutcome Outcome, TimeSpan Took = default)
     /// <summary>Whether the blobnode requires a token for /stat that the exporter does not have.</summary>
     public bool IsRejected { get; init; }
 
-    /// <inheritdoc cref="Answer{T}.WasLate"/>
     public bool WasLate { get; init; }
 
     public string? LocalReason { get; init; }

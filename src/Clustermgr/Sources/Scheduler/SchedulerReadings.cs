@@ -1,6 +1,5 @@
 namespace Clustermgr.Sources.Scheduler;
 
-/// <summary>A scheduler's /stats response: the background tasks that it runs.</summary>
 public sealed record SchedulerReading(ImmutableArray<TaskReading> Tasks)
 {
     /// <summary>Whether the response is from the leading scheduler, the only one that runs disk repair.</summary>

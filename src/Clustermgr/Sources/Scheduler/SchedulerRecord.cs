@@ -1,6 +1,5 @@
 namespace Clustermgr.Sources.Scheduler;
 
-/// <summary>The result of polling the schedulers; empty if they are not polled.</summary>
 public sealed record SchedulerRecord
 {
     public static readonly SchedulerRecord None = new();

@@ -1,6 +1,5 @@
 namespace Clustermgr.Sources.Services;
 
-/// <summary>Parses the {nodes:[…]} responses of /service/list and /service/get.</summary>
 internal static class ServiceListParser
 {
     public static ServiceList? Parse(ReadOnlyMemory<byte> utf8, out string reason) =>

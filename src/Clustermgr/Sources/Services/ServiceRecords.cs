@@ -1,6 +1,5 @@
 namespace Clustermgr.Sources.Services;
 
-/// <summary>The registered and the live instances of each service, by service name in lower case.</summary>
 public sealed record ServiceRecords
 {
     public static readonly ServiceRecords None = new();
@@ -39,7 +38,6 @@ public sealed record ServiceRecords
             ]
             : [];
 
-    /// <summary>The instance counts, sorted by service and then by IDC.</summary>
     public IEnumerable<ServiceCount> Counts => Services.Values.SelectMany(service => service.Counts);
 }
 
@@ -91,7 +89,6 @@ public sealed record ServiceRecord(
     /// <summary>The number of IDCs, hosts and strings dropped or truncated because of size limits.</summary>
     public int Cuts { get; init; }
 
-    /// <summary>Converts a service name such as SCHEDULER to the lower case used in metrics.</summary>
     public static string ToLabel(string name) => name.ToLowerInvariant();
 
     /// <summary>An instance is offline if it is registered but not live. Instances are matched by host, since a host
@@ -150,7 +147,6 @@ public sealed record ServiceRecord(
     }
 }
 
-/// <summary>A registered instance, and whether clustermgr lists it as live.</summary>
 public readonly record struct ServiceHost(string Host, string Idc, bool IsLive);
 
 public sealed record OfflineInstance(string Service, string Idc, string Host)
@@ -161,7 +157,6 @@ public sealed record OfflineInstance(string Service, string Idc, string Host)
 
 public sealed record ServiceCount(string Service, string Idc, int Online, int Offline);
 
-/// <summary>One row of /service/list or /service/get.</summary>
 public sealed record ServiceInstance(string Name, string Host, string Idc)
 {
     public ulong? ClusterId { get; init; }

@@ -3,7 +3,6 @@ namespace Clustermgr.Sources.Services;
 public static class ServiceUpdates
 {
     /// <summary>Applies a /service/list response, and drops the services that are no longer registered.</summary>
-    /// <param name="registered">The service names, in lower case.</param>
     /// <param name="cuts">The number of rows dropped and strings truncated in the list.</param>
     /// <param name="clusterId">Null to keep the known cluster ID.</param>
     public static ClusterSnapshot ApplyRegistered(

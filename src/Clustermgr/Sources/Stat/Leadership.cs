@@ -24,7 +24,6 @@ public static class Leadership
         return leader;
     }
 
-    /// <summary>The highest term in any fresh response; null if there is no fresh response.</summary>
     public static ulong? HighestTerm(ClusterSnapshot snapshot)
     {
         ulong? highest = null;

@@ -2,19 +2,15 @@ namespace Clustermgr.Sources.Stat;
 
 public sealed record MemberRecord
 {
-    /// <summary>The value of the "member" label.</summary>
     public required string Name { get; init; }
 
     /// <summary>The host:port of the member's URL, for comparison with leader_host.</summary>
     public required string Address { get; init; }
 
-    /// <summary>The outcome of the last /stat request; null before the first.</summary>
     public Outcome? Outcome { get; init; }
 
-    /// <summary>The error text of the last /stat request; empty on success.</summary>
     public string Detail { get; init; } = "";
 
-    /// <inheritdoc cref="Answer{T}.Reason"/>
     public string Reason { get; init; } = "";
 
     public int ConsecutiveOutcomes { get; init; }
@@ -43,10 +39,8 @@ public sealed record MemberRecord
     /// <summary>The last response if it was forwarded from another member; otherwise null.</summary>
     public StatReading? Forwarded { get; init; }
 
-    /// <summary>When the request for <see cref="Reading"/> was sent.</summary>
     public DateTimeOffset RequestedAt { get; init; }
 
-    /// <summary>The raft term in the last response.</summary>
     public ulong Term { get; init; }
 
     /// <summary>When the member first reported this term. Null if the term dates from the first poll, so that startup
@@ -67,7 +61,6 @@ public sealed record MemberRecord
     /// <summary>When the member began to report no writable space; null while it reports some.</summary>
     public DateTimeOffset? NoSpaceSince { get; init; }
 
-    /// <summary>Whether the member has ever reported writable space.</summary>
     public bool HadSpace { get; init; }
 
     /// <summary>When the applied index stopped advancing despite a backlog; null while there is no backlog.</summary>
@@ -88,15 +81,11 @@ public sealed record MemberRecord
     public DateTimeOffset? LastAnswer => Tallies[(int)Endpoint.Stat].LastSuccess;
 }
 
-/// <summary>The request counters for one endpoint of one member.</summary>
 /// <param name="Polls">The number of requests since startup, indexed by <see cref="Outcome"/>.</param>
-/// <param name="Took">The duration of the last request; null before the first.</param>
 public sealed record EndpointTally(ImmutableArray<long> Polls, TimeSpan? Took, DateTimeOffset? LastSuccess)
 {
-    /// <summary>The outcome of the last request; null before the first.</summary>
     public Outcome? Outcome { get; init; }
 
-    /// <summary>When the last request ended.</summary>
     public DateTimeOffset? At { get; init; }
 
     public static readonly EndpointTally Zero = new([.. new long[LabelNames.Outcomes.Length]], null, null);
@@ -111,10 +100,8 @@ public readonly record struct Inactivity(DateTimeOffset Since, DateTimeOffset La
         Readings >= Thresholds.InactiveReadings && Latest - Since >= Thresholds.InactiveAfter ? false : Before;
 }
 
-/// <summary>The highest raft term in fresh responses.</summary>
 /// <param name="Since">When the term was first seen. Null if it dates from the first poll, so that startup is not
 /// mistaken for an election.</param>
 public sealed record TermObservation(ulong Term, DateTimeOffset? Since);
 
-/// <summary>Voters and learners, according to the leader of <paramref name="Term"/>.</summary>
 public sealed record VoterList(ulong Term, ImmutableArray<ulong> Voters, ImmutableArray<ulong> Learners);

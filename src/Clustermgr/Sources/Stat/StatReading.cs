@@ -1,6 +1,5 @@
 namespace Clustermgr.Sources.Stat;
 
-/// <summary>The naming style of the raft fields in /stat.</summary>
 public enum Dialect
 {
     /// <summary>nodeId, raftState: CubeFS releases from v3.2 to v3.5.3.</summary>
@@ -10,7 +9,6 @@ public enum Dialect
     SnakeCase,
 }
 
-/// <summary>A member's raft_state. Unrecognized values become Unknown.</summary>
 public enum RaftState
 {
     Unknown,
@@ -20,7 +18,6 @@ public enum RaftState
     PreCandidate,
 }
 
-/// <summary>A peer's replication state in the leader's peer list.</summary>
 public enum PeerState
 {
     Unknown,
@@ -168,7 +165,6 @@ public sealed record VolumeReading
     public long? Unlocking { get; init; }
 }
 
-/// <summary>How a response deviates from the expected JSON schema.</summary>
 public enum SchemaFindingKind
 {
     /// <summary>A field that no known CubeFS version sends.</summary>

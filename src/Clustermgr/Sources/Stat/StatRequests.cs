@@ -60,7 +60,6 @@ public static class StatRequests
 
 public interface IStatReads
 {
-    /// <param name="onConnecting">See <see cref="ClustermgrTransport.OnConnecting"/>.</param>
     [Get("/stat")]
     Task<HttpResponseMessage> GetStatAsync(
         [Property(ClustermgrTransport.OnConnecting)] Action<bool> onConnecting,

@@ -1,6 +1,5 @@
 namespace Clustermgr.Sources.Stat;
 
-/// <summary>Applies a member's /stat response to the snapshot.</summary>
 public static class StatUpdates
 {
     public static ClusterSnapshot Apply(this ClusterSnapshot before, int index, Answer<StatReading> answer)

@@ -1,6 +1,5 @@
 namespace Clustermgr.Sources.Switches;
 
-/// <summary>The on/off switch of one background task.</summary>
 /// <param name="Reading">The latest response; null before the first and once it is stale.</param>
 /// <param name="ReadAt">When the value was last confirmed, by a read or by a scheduler that runs the task.</param>
 /// <param name="Expected">The state that the operator expects; null if none is configured.</param>

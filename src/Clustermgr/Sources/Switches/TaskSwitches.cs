@@ -1,6 +1,5 @@
 namespace Clustermgr.Sources.Switches;
 
-/// <summary>The effect that a switch's stored value has on its task.</summary>
 public enum SwitchState
 {
     /// <summary>The value is exactly "true".</summary>
@@ -26,7 +25,6 @@ public static class TaskSwitches
     public const string Misspelled = "vol_inspect";
 
     // Stryker disable all: mutating static data would rerun every test for every entry
-    /// <summary>Every key that is read, in display order.</summary>
     public static readonly ImmutableArray<string> Keys =
     [
         "disk_repair",

@@ -1,6 +1,5 @@
 namespace Clustermgr.Sources.Volumes;
 
-/// <summary>The volume units on one disk, from /volume/unit/list.</summary>
 public sealed record UnitList(ImmutableArray<UnitId> Units)
 {
     internal static UnitList? Parse(ReadOnlyMemory<byte> utf8, out string reason) =>

@@ -1,6 +1,5 @@
 namespace Clustermgr.Sources.Volumes;
 
-/// <summary>Parses the {volumes:[…], marker} response of /volume/list.</summary>
 internal static class VolumeBatchParser
 {
     /// <summary>clustermgr returns at most 2,000 volumes per batch; the limit leaves a margin.</summary>

@@ -2,7 +2,6 @@ using System.Numerics;
 
 namespace Clustermgr.Sources.Volumes;
 
-/// <summary>A subset of one volume's units.</summary>
 /// <param name="Positions">A bit mask of the units' positions in the stripe.</param>
 public readonly record struct UnitSet(int Count, ulong Positions)
 {
@@ -28,10 +27,8 @@ public readonly record struct VolumeDamage(int CodeMode, int Missing, int Lost, 
 
     public string ModeName => Services.CodeMode.GetName(CodeMode);
 
-    /// <inheritdoc cref="CodeMode.DataLeft"/>
     public int? DataLeft => Mode?.DataLeft(Lost);
 
-    /// <inheritdoc cref="CodeMode.WritesLeft"/>
     public int? WritesLeft => Mode?.WritesLeft(Unwritable);
 
     /// <param name="unlocated">The number of additional unreadable units whose positions are unknown.</param>
@@ -51,7 +48,6 @@ public readonly record struct DamagedVolume(ulong Id, VolumeDamage Damage)
 {
     public const int MaxListed = 20;
 
-    /// <summary>Returns the volumes closest to data loss, worst first.</summary>
     public static ImmutableArray<DamagedVolume> TakeWorst(IEnumerable<DamagedVolume> volumes) =>
         [
             .. volumes

@@ -1,6 +1,5 @@
 namespace Clustermgr.Sources.Volumes;
 
-/// <summary>A volume as listed by /volume/list.</summary>
 /// <param name="Missing">The number of unwritable units, which is the negated health_score.</param>
 public readonly record struct VolumeRow(ulong Id, int CodeMode, int Missing)
 {
@@ -33,7 +32,6 @@ public sealed record VolumeBatch(ImmutableArray<VolumeRow> Volumes, ulong Marker
     public static readonly VolumeBatch Empty = new([], 0, 0);
 }
 
-/// <summary>The result of a volume scan that ran from <paramref name="BeganAt"/> to <paramref name="At"/>.</summary>
 public sealed record VolumeScan(DateTimeOffset BeganAt, DateTimeOffset At) : IListScan<VolumeBatch, VolumeScan>
 {
     /// <summary>Maximum number of combinations of code mode and missing units; a cluster has a few dozen.</summary>
@@ -45,7 +43,6 @@ public sealed record VolumeScan(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
 
     public ImmutableDictionary<VolumeDamage, long> Counts { get; init; } = [];
 
-    /// <summary>The volume counts, sorted by code mode and then by increasing damage.</summary>
     public IEnumerable<KeyValuePair<VolumeDamage, long>> OrderedCounts =>
         Counts.OrderBy(count => (count.Key.CodeMode, count.Key.Missing, count.Key.Lost, count.Key.Unwritable));
 
@@ -58,7 +55,6 @@ public sealed record VolumeScan(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
 
     public long Degraded => Counts.Where(count => count.Key.Missing > 0).Sum(count => count.Value);
 
-    /// <summary>Number of volumes with an unknown code mode.</summary>
     public long Unknown => Counts.Where(count => count.Key.Mode is null).Sum(count => count.Value);
 
     /// <summary>Counts the volumes whose remaining fault tolerance, in units, satisfies a predicate.</summary>

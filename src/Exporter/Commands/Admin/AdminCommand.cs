@@ -15,13 +15,11 @@ internal sealed record RequestedChange(
 /// <summary>Prints the output of a read command and returns the exit code. At least one member has responded.</summary>
 internal delegate Task<int> ShowCluster(AdminSession session, ClusterView view, bool json, CancellationToken ct);
 
-/// <summary>Creates the commands that read or change a single cluster.</summary>
 internal static class AdminCommand
 {
     public static Command CreateRead(string name, string description, ShowCluster show) =>
         CreateRead(name, description, [], _ => show);
 
-    /// <summary>Creates a read-only command with additional flags.</summary>
     /// <param name="read">Parses the additional flags, and adds an error for each invalid value.</param>
     public static Command CreateRead(
         string name,
@@ -201,7 +199,6 @@ internal static class AdminCommand
         );
 }
 
-/// <summary>Creates the command session from the real terminal, network and clock of this process.</summary>
 internal static class ConsoleSession
 {
     public static AdminSession Create()

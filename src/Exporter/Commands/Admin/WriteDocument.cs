@@ -1,6 +1,5 @@
 namespace ClustermgrExporter.Commands.Admin;
 
-/// <summary>The result of a write command, as printed by -o json.</summary>
 /// <param name="Version">Incremented when a field is removed or changes its meaning.</param>
 /// <param name="Verb">The command, such as "task enable".</param>
 /// <param name="Cluster">The cluster's name; null if the command failed before it contacted a cluster.</param>

@@ -1,6 +1,5 @@
 namespace ClustermgrExporter.Commands.Demo;
 
-/// <summary>Runs simulated clusters on local ports and plays their scenarios.</summary>
 internal sealed class Simulation(
     ImmutableArray<(string Name, SimulatedCluster Cluster)> clusters,
     SimulatorServer server

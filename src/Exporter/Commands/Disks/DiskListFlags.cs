@@ -1,6 +1,5 @@
 namespace ClustermgrExporter.Commands.Disks;
 
-/// <summary>The filters and sort order of <c>disk list</c>.</summary>
 /// <param name="Order">The value of --sort; null to sort by name.</param>
 internal sealed record DiskListOptions(
     ImmutableArray<string> Idcs,

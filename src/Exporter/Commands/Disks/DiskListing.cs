@@ -1,6 +1,5 @@
 namespace ClustermgrExporter.Commands.Disks;
 
-/// <summary>Formats the disks that match the filters as a tree of IDCs, racks, hosts and disks.</summary>
 internal sealed class DiskListing(string cluster, DiskInventory inventory, DiskListOptions options)
 {
     private readonly ImmutableArray<ListedDisk> _disks = options.Select(inventory);
@@ -170,7 +169,6 @@ internal sealed class ListedDiskDocument(ListedDisk listed)
     public long? SizeBytes => Disk.Size;
     public long? UsedBytes => Disk.Used;
 
-    /// <summary>The used fraction of the disk's capacity, from 0 to 1.</summary>
     public double? UsedShare => DiskUse.Of([listed]).Share;
 
     public long? ChunksUsed => Disk.UsedChunks;

@@ -1,11 +1,9 @@
 namespace ClustermgrExporter.Commands.Disks;
 
-/// <summary>The output of <c>disk show</c> for one disk. The properties are the JSON fields.</summary>
 /// <param name="Since">When this command first observed the disk's current state.</param>
 /// <param name="Units">The number of volume units still on the disk; null if they cannot be counted.</param>
 /// <param name="Outlook">The progress of the disk's repair or drop; empty if neither is running.</param>
 /// <param name="MayBePulled">Whether the disk can be physically removed; null if unknown.</param>
-/// <param name="Reason">The explanation of <paramref name="MayBePulled"/>.</param>
 internal sealed record DiskReport(
     int Version,
     string Cluster,

@@ -95,7 +95,6 @@ internal static class DiskShowVerb
     }
 }
 
-/// <summary>Selects either one disk by id, or all disks of a host.</summary>
 /// <param name="Host">A URL, host:port or host name; empty if a single disk is selected.</param>
 internal sealed record DiskSubject(ulong? Disk, string Host)
 {
@@ -104,7 +103,6 @@ internal sealed record DiskSubject(ulong? Disk, string Host)
     public override string ToString() => Disk is { } id ? $"disk {id}" : $"blobnode {Host}";
 }
 
-/// <summary>The output of <c>disk show --host</c>. The properties are the JSON fields.</summary>
 internal sealed record HostDisksReport(int Version, string Cluster, string Host, ImmutableArray<DiskReport> Disks)
 {
     /// <summary>Whether every disk of the host can be physically removed; null if unknown.</summary>

@@ -2,7 +2,6 @@ namespace ClustermgrExporter.Commands.Disks;
 
 internal static class DiskVerb
 {
-    /// <summary>A progress line is printed each time this many more disks have been listed.</summary>
     private const int DisksPerLine = 2000;
 
     public static Command Create() =>

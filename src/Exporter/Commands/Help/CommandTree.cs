@@ -5,7 +5,6 @@ namespace ClustermgrExporter.Commands.Help;
 /// <summary>Flattens the command tree into plain records for the help, shell completion and the man page.</summary>
 internal static class CommandTree
 {
-    /// <summary>Lists all visible commands depth-first, starting with the root command.</summary>
     public static ImmutableArray<VerbText> FromRoot(RootCommand root) =>
         [.. List(root).Select(verb => Describe(verb, root.Options.Where(option => option.Recursive)))];
 
@@ -59,7 +58,6 @@ internal sealed record VerbText(
     ImmutableArray<string> AllowedValues
 );
 
-/// <param name="Name">The flag's name, including the leading dashes.</param>
 /// <param name="Value">The placeholder for the value, such as FILE; null for a boolean flag.</param>
 internal sealed record FlagText(
     string Name,

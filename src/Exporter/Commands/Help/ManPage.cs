@@ -1,6 +1,5 @@
 namespace ClustermgrExporter.Commands.Help;
 
-/// <summary>Generates the man page in roff format.</summary>
 internal static class ManPage
 {
     private static readonly (string Code, string Meaning)[] ExitStatuses =
@@ -15,7 +14,6 @@ internal static class ManPage
         ("3", "A write was sent, but no effect was seen."),
     ];
 
-    /// <param name="verbs">All commands, starting with the root command.</param>
     public static string Generate(ImmutableArray<VerbText> verbs, string version)
     {
         var page = new List<string>();

@@ -2,7 +2,6 @@ namespace ClustermgrExporter.Commands.Rehearse;
 
 /// <summary>An Alertmanager route with its group_wait and group_interval. Each alert is assumed to form its own
 /// group.</summary>
-/// <param name="Matchers">The route's matchers on the alertname label.</param>
 internal sealed record AlertRoute(ImmutableArray<string> Matchers, TimeSpan Wait, TimeSpan Interval);
 
 /// <summary>The routes and inhibition rules of alerts/alertmanager.example.yaml, used to predict

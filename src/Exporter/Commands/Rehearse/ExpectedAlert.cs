@@ -1,12 +1,10 @@
 namespace ClustermgrExporter.Commands.Rehearse;
 
 /// <summary>An alert that a rehearsal is predicted to fire. Times count from the start of the rehearsal.</summary>
-/// <param name="FiresAt">When the first instance of the alert fires.</param>
 /// <param name="NotifiedAt">When the receiver is notified, assuming the example Alertmanager configuration.</param>
 /// <param name="InhibitedBy">The alert that suppresses the notification, if any.</param>
 internal sealed record ExpectedAlert(Rule Rule, TimeSpan FiresAt, TimeSpan NotifiedAt, string? InhibitedBy)
 {
-    /// <summary>Returns one expected alert per rule that fired, ordered by firing time.</summary>
     public static ImmutableArray<ExpectedAlert> FromFirings(
         IEnumerable<(Rule Rule, TimeSpan At)> fired,
         AlertmanagerRouting routes,

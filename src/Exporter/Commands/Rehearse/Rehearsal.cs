@@ -22,7 +22,6 @@ internal sealed class Rehearsal(
     TimeProvider time
 )
 {
-    /// <summary>The maximum number of attempts to deliver the resolved alerts at the end of the rehearsal.</summary>
     private const int MaxResolveAttempts = 3;
 
     private static readonly TimeSpan ResolveRetryInterval = TimeSpan.FromSeconds(1);
@@ -83,7 +82,6 @@ internal sealed class Rehearsal(
         }
     }
 
-    /// <summary>Formats elapsed time as minutes and seconds, such as 1:05.</summary>
     public static string Clock(TimeSpan time) => $"{(int)time.TotalMinutes}:{time.Seconds:00}";
 
     private void RecordAlerts(ImmutableArray<(Rule Rule, AlertMessage Message)> firing)

@@ -7,14 +7,12 @@ namespace ClustermgrExporter.Commands.Rehearse;
 /// <param name="page">The exporter's URL for links in alerts; null for no links.</param>
 internal sealed class RehearsedRules(RehearsedSite site, Uri? page = null)
 {
-    /// <summary>Time between two calls of <see cref="Evaluate"/>.</summary>
     public static readonly TimeSpan Interval = RuleMonitor.Interval;
 
     private readonly SampleTimes _times = new();
     private readonly AlertTemplateGlobals _site = AlertTemplateGlobals.Create(site.Alerting, page);
     private ClusterRuleEvaluator? _evaluator;
 
-    /// <summary>Returns the firing alerts that are to be sent.</summary>
     /// <param name="age">Monotonic time since the start of the rehearsal.</param>
     /// <param name="now">The wall-clock time, for rules that compare timestamps.</param>
     public ImmutableArray<(Rule Rule, AlertMessage Message)> Evaluate(

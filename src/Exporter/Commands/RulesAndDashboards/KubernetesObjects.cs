@@ -3,7 +3,6 @@ namespace ClustermgrExporter.Commands.RulesAndDashboards;
 /// <summary>Wraps rules and dashboards in Kubernetes manifests. Works on text, so that comments are
 /// preserved.</summary>
 /// <param name="Namespace">Null to omit the namespace from the manifest.</param>
-/// <param name="Labels">Labels in addition to the built-in ones.</param>
 internal sealed record KubernetesObjects(string? Namespace, ImmutableArray<KeyValuePair<string, string>> Labels)
 {
     private const string Name = "app.kubernetes.io/name";
@@ -27,7 +26,6 @@ internal sealed record KubernetesObjects(string? Namespace, ImmutableArray<KeyVa
 
     /// <summary>Wraps a dashboard in a ConfigMap with the label that the sidecar of Grafana's Helm chart
     /// watches.</summary>
-    /// <param name="name">The dashboard's file name without extension.</param>
     public string Dashboard(string name, string json) =>
         Head("v1", "ConfigMap", $"clustermgr-dashboard-{name}", KeyValuePair.Create(IsDashboard, "1"))
         + $"data:\n  clustermgr-{name}.json: |\n"

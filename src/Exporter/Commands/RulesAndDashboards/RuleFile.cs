@@ -102,7 +102,6 @@ internal sealed partial record RuleBlock(string? Alert, string Text)
             Text = Text.Replace("severity=~\"page|", $"severity=~\"{severity}|", StringComparison.Ordinal),
         };
 
-    /// <summary>Replaces the rule's runbook_url.</summary>
     /// <param name="url">{alert} is replaced with the lower-case alert name; without it, the name is appended as a
     /// fragment.</param>
     public RuleBlock WithRunbook(string url) =>
@@ -122,7 +121,6 @@ internal sealed partial record RuleBlock(string? Alert, string Text)
                 ),
         };
 
-    /// <summary>Points the rule's dashboard_url to the Grafana at this URL.</summary>
     public RuleBlock WithDashboards(string url) =>
         this with
         {

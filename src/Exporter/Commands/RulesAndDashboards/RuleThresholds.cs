@@ -3,7 +3,6 @@ namespace ClustermgrExporter.Commands.RulesAndDashboards;
 /// <summary>A number in the expression of a built-in alert that users may change with --set=ALERT.NAME=VALUE.</summary>
 /// <param name="Alert">The alert's name without the "Clustermgr" prefix.</param>
 /// <param name="Before">The text that precedes the number in the expression, used to locate it.</param>
-/// <param name="Unit">The unit shown in help and errors, such as "seconds".</param>
 internal sealed record RuleThreshold(
     string Alert,
     string Name,

@@ -8,7 +8,6 @@ internal sealed partial class SelectorText(string plain)
 
     /// <param name="texts">PromQL matchers, with or without braces. All apply, except that a later equality matcher
     /// replaces an earlier one for the same label.</param>
-    /// <param name="error">The error text to print after the flag's name.</param>
     public static SelectorText? Parse(IEnumerable<string> texts, out string error)
     {
         error = "";

@@ -2,7 +2,6 @@ using Microsoft.AspNetCore.Connections;
 
 namespace ClustermgrExporter.Commands.Serve;
 
-/// <summary>Explains why the server cannot listen on an address, and suggests a fix.</summary>
 internal static class BindFailure
 {
     /// <summary>Returns null if the exception is not a bind failure.</summary>

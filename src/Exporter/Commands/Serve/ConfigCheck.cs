@@ -2,7 +2,6 @@ namespace ClustermgrExporter.Commands.Serve;
 
 internal static class ConfigCheck
 {
-    /// <summary>Implements --config.check and returns the exit code.</summary>
     public static int Run(ServeOptions options, AdminSession session) =>
         Math.Max(CheckWeb(options.Server.WebConfigFile, session), Check(options.Source!, session));
 

@@ -28,7 +28,6 @@ internal static class ServeVerb
         );
     }
 
-    /// <summary>Serves until shutdown and returns the exit code.</summary>
     private static async Task<int> RunAsync(
         ServeOptions options,
         ImmutableArray<string> warnings,
@@ -141,7 +140,6 @@ internal static class ServeVerb
         }
     }
 
-    /// <summary>Waits for SIGTERM or Ctrl-C, which cancel the token.</summary>
     public static async Task WaitForShutdownAsync(CancellationToken ct) =>
         await Task.Delay(Timeout.Infinite, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 }

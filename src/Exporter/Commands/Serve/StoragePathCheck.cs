@@ -3,7 +3,6 @@ using System.Runtime.InteropServices;
 
 namespace ClustermgrExporter.Commands.Serve;
 
-/// <summary>Validates --storage.path, which must be a directory that the current user can write to.</summary>
 internal static partial class StoragePathCheck
 {
     /// <summary>AT_FDCWD, STATX_UID, sizeof(struct statx) and the offset of stx_uid; the same on every

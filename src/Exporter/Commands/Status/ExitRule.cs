@@ -1,6 +1,5 @@
 namespace ClustermgrExporter.Commands.Status;
 
-/// <summary>Decides the exit code of the status command.</summary>
 /// <param name="FailOn">The lowest alert severity that causes a nonzero exit code.</param>
 /// <param name="OnlyFiring">True to count only the pages that a running exporter reports as firing.</param>
 /// <param name="ForNagios">True to use the exit codes of Nagios plugins.</param>
@@ -14,7 +13,6 @@ internal readonly record struct ExitRule(
 {
     public const int NagiosUnknown = (int)ClusterState.Unknown;
 
-    /// <summary>The exit code for a cluster whose state could not be determined.</summary>
     public int Unknown => GetCode(ClusterState.Unknown);
 
     /// <summary>Returns the highest exit code of all clusters, so that other clusters cannot hide an unknown

@@ -36,7 +36,6 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
     /// exporter.</summary>
     public string? Runbooks { get; init; }
 
-    /// <summary>The values of the severity label that page the on-call engineer.</summary>
     public ImmutableArray<string> PageSeverities { get; init; } = [];
 
     /// <summary>Returns the severities of a cluster's firing and, unless onlyNow is set, pending alerts. A ticket about
@@ -50,7 +49,6 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
                 : (Severity?)null
             );
 
-    /// <summary>Whether a paging alert is firing for the cluster; null if the alerts are unknown.</summary>
     public bool? IsPageFiring(string cluster) =>
         List.At is null ? null : List.Of(cluster).Any(alert => alert.FiresAt is null && IsPage(alert));
 

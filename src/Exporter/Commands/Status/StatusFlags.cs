@@ -1,11 +1,9 @@
 namespace ClustermgrExporter.Commands.Status;
 
-/// <summary>The options of the status command.</summary>
 /// <param name="Colour">Null to use color only on a terminal.</param>
 /// <param name="Watch">The interval of --watch; null to poll once.</param>
 /// <param name="Exporter">The exporter to query for pending and firing alerts, if any.</param>
 /// <param name="Wide">True to show all columns, and full details even for several clusters.</param>
-/// <param name="Volumes">True to scan all volumes too.</param>
 internal sealed record StatusOptions(
     bool Json,
     bool? Colour,

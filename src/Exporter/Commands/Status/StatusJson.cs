@@ -2,7 +2,6 @@ using System.Text.Json.Serialization;
 
 namespace ClustermgrExporter.Commands.Status;
 
-/// <summary>Formats the output of <c>status -o json</c>, which docs/cli.md describes.</summary>
 internal static class StatusJson
 {
     /// <summary>The schema version. Incremented when a field is removed or changes its meaning, not when one is

@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 
 namespace ClustermgrExporter.Commands.Status;
 
-/// <summary>Polls clusters once, with the same collectors as serve.</summary>
 /// <param name="transport">Creates the connections to a cluster, which are closed after its poll.</param>
 /// <param name="log">Receives internal errors and the request log.</param>
 internal sealed class StatusPoll(
@@ -38,7 +37,6 @@ internal sealed class StatusPoll(
 
     public Action<string>? Progress { get; init; }
 
-    /// <summary>Polls the chosen clusters and returns their reports by cluster name.</summary>
     /// <exception cref="InvalidDataException">A certificate cannot be read.</exception>
     public async Task<IReadOnlyDictionary<string, StatusReport>> PollAsync(
         Func<ClusterConfig, bool> chosen,

@@ -36,7 +36,6 @@ internal interface IClusterReport
     /// <param name="watched">True with --watch, where repeated polls reveal when each alert began.</param>
     ReportDocument CreateDocument(bool watched);
 
-    /// <summary>Creates the cluster's JSON object, with the fields of <see cref="StatusCluster"/>.</summary>
     object CreateJson(ExitRule exit);
 }
 

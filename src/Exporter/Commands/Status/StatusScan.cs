@@ -2,7 +2,6 @@ namespace ClustermgrExporter.Commands.Status;
 
 /// <summary>Scans the volumes of a cluster on demand: all volumes, or only those that a simulated removal
 /// affects.</summary>
-/// <param name="progress">Receives periodic progress lines.</param>
 internal sealed class StatusScan(ClusterCollector collector, Removal removal, Action<string>? progress)
 {
     private const int BatchesPerLine = 50;
@@ -15,7 +14,6 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
 
     private long _seen;
 
-    /// <summary>True to scan all volumes, even if the removal affects only a few.</summary>
     public bool ScansAll { get; init; }
 
     /// <summary>The impact of the removal; null if none is simulated or the scan did not finish.</summary>

@@ -1,6 +1,5 @@
 namespace ClustermgrExporter.Commands.Status;
 
-/// <summary>Renders the output of status, once or repeatedly for --watch.</summary>
 /// <param name="terminal">Returns the terminal size, or null if stdout is not a terminal.</param>
 internal sealed class StatusScreen(
     StatusOptions options,

@@ -1,8 +1,6 @@
 namespace ClustermgrExporter.Alerting.PromQl;
 
 /// <summary>A PromQL aggregation, such as <c>max by (cluster) (…)</c>.</summary>
-/// <param name="k">The parameter of topk and bottomk.</param>
-/// <param name="label">The parameter of count_values.</param>
 internal sealed class Aggregation(string operation, Grouping by, Expression operand, Expression? k, string label)
     : Expression
 {

@@ -1,8 +1,5 @@
 namespace ClustermgrExporter.Alerting.PromQl;
 
-/// <summary>The PromQL vector matching of a binary operator.</summary>
-/// <param name="By">The on (…) or ignoring (…) clause.</param>
-/// <param name="IsGroupLeft">Whether many-to-one matching (group_left) is allowed.</param>
 internal sealed record Matching(Grouping By, bool IsGroupLeft)
 {
     public static readonly Matching AllLabels = new(new Grouping([], keeps: false), false);

@@ -11,7 +11,6 @@ internal sealed class EvaluationException(string message) : Exception(message);
 /// <param name="UnixSeconds">The wall-clock time that the PromQL function time() returns.</param>
 internal sealed record Instant(SeriesStore Store, int Sample, double UnixSeconds)
 {
-    /// <summary>The evaluation time on the monotonic clock.</summary>
     public double MonotonicSeconds => Store.Times[Sample];
 }
 
@@ -33,7 +32,6 @@ internal abstract class Expression
     public virtual List<Element> EvaluateVector(Instant at) =>
         throw new InvalidOperationException("a number is not a vector");
 
-    /// <summary>Returns this expression and all its subexpressions.</summary>
     public IEnumerable<Expression> All() => Parts.SelectMany(part => part.All()).Prepend(this);
 }
 
@@ -60,13 +58,11 @@ internal sealed class VectorExpression(Expression number) : Expression
     public override List<Element> EvaluateVector(Instant at) => [new(at.Store.Labels.Empty, number.EvaluateScalar(at))];
 }
 
-/// <summary>A PromQL label matcher.</summary>
 /// <param name="Matches">Tests a label value. An absent label is passed as an empty string.</param>
 /// <param name="Value">The value of an equality matcher (=); null for other operators.</param>
 internal sealed record Matcher(string Label, Func<string, bool> Matches, string? Value);
 
 /// <summary>A PromQL instant selector, such as <c>metric{label="value"} offset 1h</c>.</summary>
-/// <param name="offset">The offset in seconds.</param>
 internal sealed class Selector(string metric, ImmutableArray<Matcher> matchers, double offset) : Expression
 {
     /// <summary>The lookback of an instant selector, as in Prometheus.</summary>
@@ -151,7 +147,6 @@ internal sealed class AbsentExpression(Expression operand) : Expression
             ];
 }
 
-/// <summary>PromQL's label_replace().</summary>
 /// <param name="replace">Maps the source label's value to the new value, or to null for no change.</param>
 internal sealed class LabelReplaceExpression(
     Expression operand,

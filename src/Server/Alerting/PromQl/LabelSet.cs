@@ -2,7 +2,6 @@ namespace ClustermgrExporter.Alerting.PromQl;
 
 /// <summary>The labels of a series, without the metric name. <see cref="LabelTable"/> interns label sets, so they can
 /// be compared by reference.</summary>
-/// <param name="pairs">The labels, sorted by name and without empty values.</param>
 internal sealed class LabelSet(LabelTable table, KeyValuePair<string, string>[] pairs)
 {
     private (Grouping By, LabelSet Part)[] _projections = [];

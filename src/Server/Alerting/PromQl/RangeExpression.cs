@@ -1,7 +1,6 @@
 namespace ClustermgrExporter.Alerting.PromQl;
 
 /// <summary>A PromQL function of a range vector, such as <c>last_over_time(metric[1m])</c>.</summary>
-/// <param name="range">The length of the range in seconds.</param>
 internal sealed class RangeExpression(string function, Selector selector, double range) : Expression
 {
     public static readonly string[] Functions =
@@ -24,7 +23,6 @@ internal sealed class RangeExpression(string function, Selector selector, double
 
     public double LookbackSeconds => range + selector.OffsetSeconds;
 
-    /// <summary>Whether the function needs samples other than the newest.</summary>
     public bool NeedsHistory => selector.OffsetSeconds > 0 || function != "last_over_time";
 
     public override IEnumerable<Expression> Parts => [selector];

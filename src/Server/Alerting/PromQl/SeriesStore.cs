@@ -11,7 +11,6 @@ internal sealed class SampleTimes
     /// <summary>The index of the newest sample; -1 if there is none.</summary>
     public int Last => _first + _times.Count - 1;
 
-    /// <summary>Appends a sample time and returns its index.</summary>
     /// <param name="seconds">A monotonic time later than all previous ones.</param>
     /// <param name="kept">How many seconds of older sample times must be retained.</param>
     public int Add(double seconds, double kept)
@@ -95,7 +94,6 @@ internal sealed class TimeSeries(LabelSet labels, List<Run> runs)
         runs.Add(new(sample, sample, value));
     }
 
-    /// <summary>Returns the value at a sample index, or null if the series has no sample there.</summary>
     public double? At(int sample)
     {
         for (var i = runs.Count - 1; i >= 0 && runs[i].Last >= sample; i--)
@@ -134,14 +132,12 @@ internal readonly record struct Run(int First, int Last, double Value)
 /// newest.</summary>
 internal readonly record struct PastRun(double FirstAge, double LastAge, double Value);
 
-/// <summary>An in-memory store of series by metric name, for rule evaluation.</summary>
 /// <param name="others">A fallback store for unknown metrics; it holds the exporter's own series.</param>
 /// <param name="labels">A label table to share with another store; null to create a new table.</param>
 internal sealed class SeriesStore(SampleTimes times, SeriesStore? others = null, LabelTable? labels = null)
 {
     private readonly Dictionary<string, Metric> _metrics = new(StringComparer.Ordinal);
 
-    /// <summary>The sample index at which each rule was last evaluated.</summary>
     private readonly Dictionary<string, int> _evaluated = new(StringComparer.Ordinal);
 
     public LabelTable Labels { get; } = labels ?? new();
@@ -177,7 +173,6 @@ internal sealed class SeriesStore(SampleTimes times, SeriesStore? others = null,
             );
     }
 
-    /// <summary>Restores the history of a series after a restart.</summary>
     /// <param name="end">The monotonic time in seconds from which the ages of the runs count back.</param>
     public void AddHistory(string metric, LabelSet labels, IEnumerable<PastRun> runs, double end)
     {
@@ -215,7 +210,6 @@ internal sealed class SeriesStore(SampleTimes times, SeriesStore? others = null,
     }
 
     /// <summary>Drops samples that are older than their metric's lookback, and series that become empty.</summary>
-    /// <param name="lookback">Returns the lookback of a metric in seconds.</param>
     /// <param name="used">Label sets to keep even if no series has them.</param>
     public void Forget(Func<string, double> lookback, IEnumerable<LabelSet> used)
     {

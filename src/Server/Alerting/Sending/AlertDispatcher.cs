@@ -22,7 +22,6 @@ internal sealed class AlertDispatcher
     /// <param name="now">The monotonic time in seconds if the exporter is being scraped; otherwise null.</param>
     public void SetScraped(double? now) => _scrapedSinceSeconds = now is null ? null : _scrapedSinceSeconds ?? now;
 
-    /// <summary>Returns a message for each firing alert, with its final labels.</summary>
     /// <param name="sends">False while the exporter stands by because Prometheus sends the alerts.</param>
     /// <param name="isSaved">Whether sent alerts are persisted across restarts.</param>
     /// <param name="withWatchdog">Whether to include the always-firing watchdog alert.</param>

@@ -6,7 +6,6 @@ namespace ClustermgrExporter.Alerting.Sending;
 /// <summary>Whether the exporter sends an alert itself or leaves it to Prometheus.</summary>
 internal enum Sending
 {
-    /// <summary>The exporter sends the alert.</summary>
     Always,
 
     /// <summary>Prometheus is about to take over. Until then, an already delivered alert is resent so it does not
@@ -17,7 +16,6 @@ internal enum Sending
     Never,
 }
 
-/// <summary>An alert as it is sent to Alertmanager.</summary>
 /// <param name="EndsAt">When the alert resolved or, while it fires, when it expires unless it is resent.</param>
 /// <param name="GeneratorUrl">A link to the cluster's status page; empty if there is none.</param>
 internal sealed record AlertMessage(
@@ -29,7 +27,6 @@ internal sealed record AlertMessage(
     string GeneratorUrl = ""
 )
 {
-    /// <summary>The labels as one string, which identifies the alert across messages.</summary>
     public string Key { get; } = string.Join('\u001f', Labels.Select(label => $"{label.Key}={label.Value}"));
 
     public string Cluster => Labels.FirstOrDefault(label => label.Key == "cluster").Value ?? "";

@@ -16,7 +16,6 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
     private readonly List<(AlertmanagerSender Sender, double Until)> _draining = [];
     private double _now;
 
-    /// <summary>The alerting configuration; null if alerting is disabled.</summary>
     public AlertingConfig? Config { get; private set; }
 
     public bool IsEnabled => Config is not null;
@@ -25,8 +24,6 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
     public Task Idle =>
         Task.WhenAll(_senders.Concat(_draining.Select(removed => removed.Sender)).Select(sender => sender.Idle));
 
-    /// <summary>Creates a sender for each configured Alertmanager, reusing those whose settings are
-    /// unchanged.</summary>
     /// <exception cref="InvalidDataException">A certificate cannot be read.</exception>
     public ImmutableArray<AlertmanagerSender> CreateSenders(AlertingConfig? config) =>
         [

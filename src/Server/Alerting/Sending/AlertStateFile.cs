@@ -25,7 +25,6 @@ internal sealed class AlertStateFile(StorageDirectory storage) : IAsyncDisposabl
 
     /// <summary>Saves the state in the background if it has changed or a periodic save is due. The save is skipped
     /// while a write is in progress, so that a slow or full disk never delays alerts.</summary>
-    /// <param name="sent">The alerts that were delivered to each Alertmanager.</param>
     public void Save(
         IReadOnlyCollection<ClusterRuleEvaluator> clusters,
         ImmutableArray<SentAlert> sent,

@@ -1,7 +1,5 @@
 namespace ClustermgrExporter.Alerting.Sending;
 
-/// <summary>The result of a request to Alertmanager.</summary>
-/// <param name="Detail">The error message; empty on success.</param>
 /// <param name="IsRetriable">Whether a retry may succeed. False for an invalid request (HTTP 400).</param>
 internal sealed record AlertDelivery(Outcome Outcome, string Detail, bool IsRetriable)
 {
@@ -33,11 +31,9 @@ internal sealed record AlertDelivery(Outcome Outcome, string Detail, bool IsRetr
         new(Outcome.Timeout, $"no answer within {timeout.TotalSeconds} s", IsRetriable: true);
 }
 
-/// <summary>The HTTP client for one Alertmanager. It owns and disposes the transport.</summary>
 internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageHandler transport, TimeProvider time)
     : IDisposable
 {
-    /// <summary>The maximum number of bytes read from an error response or an HTML page.</summary>
     private const int MaxTextBytes = 4096;
 
     private const int MaxListBytes = 16 << 20;

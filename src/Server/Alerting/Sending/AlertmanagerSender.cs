@@ -7,7 +7,6 @@ namespace ClustermgrExporter.Alerting.Sending;
 /// <exception cref="InvalidDataException">A certificate cannot be read.</exception>
 internal sealed class AlertmanagerSender(AlertmanagerConfig config, NameResolver names, AlertingTelemetry telemetry, TimeProvider time, ILogger log, Func<HttpMessageHandler>? connect = null) : IAsyncDisposable
 {
-    /// <summary>The maximum number of alerts per request, as in Prometheus.</summary>
     private const int MaxBatchSize = 64;
 
     private readonly TlsOptions? _tls = CollectorFactory.CreateTlsOptions(config.Tls);
@@ -363,7 +362,6 @@ internal sealed class AlertmanagerSender(AlertmanagerConfig config, NameResolver
         );
     }
 
-    /// <summary>The delivery state of one IP address of the Alertmanager.</summary>
     private sealed class Recipient
     {
         public DeliveredAlerts Delivered { get; } = new();

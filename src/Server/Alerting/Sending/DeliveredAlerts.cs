@@ -2,7 +2,6 @@ namespace ClustermgrExporter.Alerting.Sending;
 
 /// <summary>The alerts that fire at one instant, by <see cref="AlertMessage.Key"/>.</summary>
 /// <param name="Now">The instant in monotonic seconds.</param>
-/// <param name="Wall">The same instant as wall-clock time.</param>
 internal sealed record FiringAlerts(IReadOnlyDictionary<string, AlertMessage> Alerts, double Now, DateTimeOffset Wall);
 
 /// <summary>Tracks the alerts delivered to one Alertmanager address, and decides what is due there: new alerts,
@@ -84,7 +83,6 @@ internal sealed class DeliveredAlerts
             )
             .OrderBy(alert => alert.Cluster, StringComparer.Ordinal);
 
-    /// <summary>Records alerts as sent.</summary>
     /// <param name="isAccepted">False if delivery is uncertain; the alerts then stay due.</param>
     public void Add(IEnumerable<AlertMessage> alerts, double now, bool isAccepted)
     {

@@ -19,7 +19,6 @@ internal sealed class Heartbeat(NameResolver names, TimeProvider time, ILogger l
     /// <summary>Sets the target. A null URL disables the heartbeat, and a null proxy connects directly.</summary>
     public void Use(Uri? url, HttpProxy? proxy) => (_url, _proxy) = (url, proxy);
 
-    /// <summary>Sends a heartbeat if one is due, without waiting for the response.</summary>
     /// <param name="now">The monotonic time in seconds.</param>
     public void SendIfDue(double now)
     {

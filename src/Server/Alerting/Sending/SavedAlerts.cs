@@ -30,7 +30,6 @@ internal sealed record SavedAlerts
     /// resolves such an alert after four minutes.</summary>
     public static readonly TimeSpan MaxFiringAge = TimeSpan.FromMinutes(4) - SaveInterval;
 
-    /// <summary>The longest exporter outage after which the saved alerts are still restored.</summary>
     public static readonly TimeSpan MaxAge = TimeSpan.FromHours(1);
 
     public required int Version { get; init; }
@@ -83,7 +82,6 @@ internal sealed record SavedAlerts
             )
             .DistinctBy(alert => alert.Key);
 
-    /// <summary>Restores the alerts, and the samples that their rules need.</summary>
     /// <param name="find">Returns a cluster's evaluator, or null if the cluster is no longer configured. An empty name
     /// selects the evaluator of the exporter's own rules.</param>
     /// <param name="interval">The sample interval in seconds.</param>
@@ -132,12 +130,10 @@ internal sealed record SavedAlerts
 
 internal sealed record SavedSample(string Metric, Dictionary<string, string> Labels, double Value);
 
-/// <summary>The saved history of one series.</summary>
 /// <param name="Runs">Each run is [FirstAge, LastAge, Value], as in <see cref="PastRun"/>.</param>
 internal sealed record SavedSeries(string Metric, Dictionary<string, string> Labels, double[][] Runs);
 
 /// <summary>An alert that was delivered to an Alertmanager, as stored in the state file.</summary>
-/// <param name="Alertmanager">The URL of the Alertmanager.</param>
 /// <param name="Texts">The annotations.</param>
 /// <param name="Until">When the alert expires in Alertmanager unless it is resent.</param>
 internal sealed record SentAlert(
@@ -155,7 +151,6 @@ internal sealed record SentAlert(
         new([.. Labels.OrderBy(label => label.Key, StringComparer.Ordinal)], [.. Texts], StartsAt, Until, false);
 }
 
-/// <summary>A pending or firing alert, as stored in the state file.</summary>
 /// <param name="Offered">Whether the alert was sent to Alertmanager.</param>
 /// <param name="Texts">The annotations.</param>
 /// <param name="SentUntil">When the alert expires in Alertmanager unless it is resent.</param>

@@ -1,6 +1,5 @@
 namespace ClustermgrExporter.Alerting.Templates;
 
-/// <summary>The data available to an alert template.</summary>
 /// <param name="Query">Evaluates a PromQL expression at the time of the alert's evaluation.</param>
 internal sealed record TemplateContext(
     IReadOnlyDictionary<string, string> Labels,
@@ -9,7 +8,6 @@ internal sealed record TemplateContext(
     Func<string, IReadOnlyList<QueryRow>> Query
 )
 {
-    /// <summary>The error from rendering a template; null if all templates rendered.</summary>
     public string? Failure { get; set; }
 
     /// <summary>The value of $externalURL: the exporter's URL, or empty if it has none.</summary>

@@ -2,7 +2,6 @@ using System.Collections.Frozen;
 
 namespace ClustermgrExporter.Alerting.Templates;
 
-/// <summary>One element of the result of the template function "query".</summary>
 internal sealed record QueryRow(IReadOnlyDictionary<string, string> Labels, double Value);
 
 /// <summary>Prometheus' template functions. Values are strings, numbers, booleans, query rows and lists of

@@ -2,7 +2,6 @@ namespace ClustermgrExporter.Alerting.Templates;
 
 /// <summary>A Go template pipeline, such as <c>$value | humanizePercentage</c>. Each command receives the result of the
 /// previous command.</summary>
-/// <param name="commands">Each command is a list of words (strings) and parenthesized pipelines.</param>
 internal sealed partial class TemplatePipeline(List<List<object>> commands)
 {
     /// <summary>The variables that the pipeline assigns with := or =.</summary>
@@ -26,7 +25,6 @@ internal sealed partial class TemplatePipeline(List<List<object>> commands)
         return words.Count == 0 ? pipeline : throw new FormatException($"{{{{ {text} }}}} has an unmatched )");
     }
 
-    /// <param name="source">The full text of the pipeline, for error messages.</param>
     private static TemplatePipeline Parse(Queue<string> words, string source)
     {
         var commands = new List<List<object>> { new() };

@@ -2,7 +2,6 @@ using static ClustermgrExporter.Exposition.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Exposition.Families;
 
-/// <summary>Metrics of the canary, which writes, reads and deletes a test blob through each access service.</summary>
 internal static class CanaryFamilies
 {
     private const string Labels = "host endpoint";

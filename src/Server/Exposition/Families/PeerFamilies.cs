@@ -2,7 +2,6 @@ using static ClustermgrExporter.Exposition.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Exposition.Families;
 
-/// <summary>Metrics of the raft peers, as reported by the leader with the highest term.</summary>
 internal static class PeerFamilies
 {
     private static readonly string[] States = ["probe", "replicate", "snapshot"];

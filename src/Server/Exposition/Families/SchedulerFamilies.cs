@@ -2,7 +2,6 @@ using static ClustermgrExporter.Exposition.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Exposition.Families;
 
-/// <summary>Metrics of the scheduler's background tasks, and of the progress of disk repairs and drops.</summary>
 internal static class SchedulerFamilies
 {
     private const string Absent =

@@ -1,9 +1,7 @@
 namespace ClustermgrExporter.Polling.History;
 
-/// <param name="Id">The event ID, which increases across all clusters and across restarts.</param>
 internal sealed record ClusterEvent(ulong Id, DateTimeOffset At, string Cluster, ClusterChange Change);
 
-/// <summary>Assigns increasing IDs to the events of all clusters.</summary>
 internal sealed class EventSequence
 {
     private ulong _last;

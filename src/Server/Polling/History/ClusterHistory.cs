@@ -61,7 +61,6 @@ internal sealed class ClusterHistory(string cluster, EventSequence sequence, Inc
         }
     }
 
-    /// <summary>The time at which sampling began; null before the first sample and once the buffer is full.</summary>
     public DateTimeOffset? Began => Samples() is { Length: > 0 and < MaxSamples } samples ? samples[0].At : null;
 
     /// <summary>Returns the samples, oldest first, with wall-clock times.</summary>

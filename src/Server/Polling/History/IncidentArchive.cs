@@ -6,7 +6,6 @@ namespace ClustermgrExporter.Polling.History;
 /// <param name="Line">The original JSON line, kept so that fields from newer releases are preserved.</param>
 internal sealed record ArchivedIncident(IncidentRecord Record, byte[] Line);
 
-/// <summary>The incidents of all clusters, including clusters that were removed from the configuration.</summary>
 internal sealed class IncidentArchive(TimeProvider time)
 {
     public const int MaxBytes = 8 << 20,

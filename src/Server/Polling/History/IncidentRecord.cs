@@ -7,7 +7,6 @@ namespace ClustermgrExporter.Polling.History;
 /// <param name="Title">The title at the time when the incident first reached its worst impact.</param>
 /// <param name="Impact">The worst impact, including the recovery phase.</param>
 /// <param name="End">When the incident was first seen to be over, or else when it was last observed.</param>
-/// <param name="Causes">All causes, in the order of their detection.</param>
 /// <param name="Unobserved">The periods in which the exporter was stopped or frozen, or its clock jumped.</param>
 /// <param name="Omitted">The number of entries dropped from the middle of lists that grew too long.</param>
 internal sealed record IncidentRecord(

@@ -5,8 +5,6 @@ namespace ClustermgrExporter.Polling.History;
 /// <summary>Groups the faults of one cluster into recorded incidents. A new cause joins an open incident if that
 /// incident has client impact or changed within the last minute. A fault and its recovery thus form one incident, while
 /// a disk that broke days ago stays separate from today's outage.</summary>
-/// <param name="finish">Receives each incident when it ends.</param>
-/// <param name="saved">The state that was saved before a restart.</param>
 internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> finish, SavedCluster? saved = null)
 {
     private static readonly TimeSpan SettleTime = TimeSpan.FromMinutes(1);

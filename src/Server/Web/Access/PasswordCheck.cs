@@ -29,10 +29,8 @@ internal sealed class PasswordCheck
         new ConcurrencyLimiterOptions { PermitLimit = 1, QueueLimit = MaxPending }
     );
 
-    /// <summary>The number of bcrypt verifications so far.</summary>
     public long Checks { get; private set; }
 
-    /// <param name="users">The bcrypt hashes by user name.</param>
     /// <param name="ct">Cancelled when the client disconnects, so that its queued check is skipped.</param>
     public async ValueTask<LoginResult> CheckAsync(
         ImmutableDictionary<string, string> users,

@@ -20,7 +20,6 @@ namespace ClustermgrExporter.Web.Api;
 [JsonSerializable(typeof(SdTarget[]))]
 internal sealed partial class ApiJsonContext : JsonSerializerContext;
 
-/// <summary>The response of /api/v1/clusters.</summary>
 /// <param name="At">The time of the newest poll of any cluster; null if there is no cluster.</param>
 /// <param name="Reports">The reports for the <c>status</c> command; null unless requested.</param>
 internal sealed record ClusterListDocument(
@@ -32,10 +31,8 @@ internal sealed record ClusterListDocument(
     IEnumerable<ClusterReportDocument>? Reports
 );
 
-/// <summary>One cluster, with the report that the <c>status</c> command prints.</summary>
 internal sealed record ClusterReportDocument(ClusterWithHistory Cluster, ReportDocument Report);
 
-/// <summary>The response of /api/v1/clusters/NAME.</summary>
 /// <param name="Report">The report for the <c>status</c> command; null unless requested.</param>
 internal sealed record ClusterPageDocument(
     string At,
@@ -70,10 +67,8 @@ internal sealed record DiskHealthDocument(
             : null;
 }
 
-/// <summary>The response of /api/v1/events, newest event first.</summary>
 internal sealed record EventListDocument(string? At, ImmutableArray<EventDocument> Events);
 
-/// <summary>The response of /api/v1/alerts.</summary>
 /// <param name="At">The time of the last rule evaluation; null before the first.</param>
 /// <param name="Sends">Whether this exporter currently sends alerts; null if alerting is not configured.</param>
 internal sealed record AlertListDocument(string? At, bool? Sends, ImmutableArray<AlertDocument> Alerts)

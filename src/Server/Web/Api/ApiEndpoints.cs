@@ -20,7 +20,6 @@ internal sealed class ApiEndpoints(ClusterRegistry registry, string telemetryPat
     /// <summary>The query parameter that adds the health of every disk to the response for one cluster.</summary>
     public const string Disks = "disks";
 
-    /// <summary>The prefix of runbook links, relative to the status page.</summary>
     private const string Runbooks = "runbooks#";
 
     public Task AlertsAsync(HttpContext context) =>

@@ -10,7 +10,6 @@ internal sealed class ClusterWithHistory(ClusterPage page, ClusterHistory? histo
     public HistoryDocument? History =>
         history is null ? null : new(StepSeconds: 60, history.Samples().Select(sample => new SampleDocument(sample)));
 
-    /// <summary>The cluster's events, newest first.</summary>
     [JsonPropertyOrder(2)]
     public IEnumerable<EventDocument>? Events => history?.Events().Reverse().Select(entry => new EventDocument(entry));
 }

@@ -2,7 +2,6 @@ using Microsoft.AspNetCore.Http;
 
 namespace ClustermgrExporter.Web.Api;
 
-/// <summary>Serves /api/v1/incidents: past and ongoing incidents.</summary>
 internal sealed class IncidentEndpoint(ClusterRegistry registry, TimeProvider time)
 {
     /// <summary>Parses a duration. On failure returns null and an error, to which the caller prepends the parameter

@@ -2,7 +2,6 @@ using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>Renders alerts as HTML list items, each with a link to its runbook.</summary>
 internal static class AlertItems
 {
     public static readonly Markup CopyButton = Markup.From(

@@ -37,7 +37,6 @@ internal static class DiskTables
         return Markup.From($"""<div data-key="health">{rows}<p class="none">{counts}</p></div>""");
     }
 
-    /// <summary>Renders the progress of disk repairs and drops; null if there are none.</summary>
     public static Markup? Progress(ClusterAnalysis analysis) =>
         DiskReports.Progress(analysis) is { Rows.IsEmpty: false } table
             ? Markup.From($"""<div data-key="progress">{Table.Render(Messages.DisksToRepairOrDrop, table)}</div>""")

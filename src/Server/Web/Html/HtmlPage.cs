@@ -18,7 +18,6 @@ internal sealed class HtmlPage(string telemetryPath)
     /// <summary>The fixed language of the page; null to negotiate it from the request.</summary>
     public Language? Language { get; init; }
 
-    /// <summary>The CSS class of the main element.</summary>
     public string Class { get; init; } = "";
 
     /// <summary>The auto-refresh settings; null for a static page.</summary>
@@ -27,10 +26,8 @@ internal sealed class HtmlPage(string telemetryPath)
     /// <summary>The status that the favicon shows; null for the neutral icon.</summary>
     public StatusLevel? Level { get; init; }
 
-    /// <summary>Navigation links to other exporters, Grafana, Prometheus and Alertmanager.</summary>
     public Markup? Links { get; init; }
 
-    /// <summary>The file name of the page's script in the Assets directory.</summary>
     public string Script { get; init; } = "status.js";
 
     public int Status { get; init; } = StatusCodes.Status200OK;
@@ -92,7 +89,6 @@ internal sealed class HtmlPage(string telemetryPath)
 
 /// <summary>The auto-refresh settings of a page. Without JavaScript, a meta tag reloads the page instead.</summary>
 /// <param name="At">The time of the data on the page; null if the page shows no polled data.</param>
-/// <param name="Interval">The poll interval.</param>
 internal sealed record PageRefresh(DateTimeOffset? At, TimeSpan Interval)
 {
     public static readonly Markup WithoutScript = Markup.FromHtml(

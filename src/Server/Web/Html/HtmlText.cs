@@ -16,7 +16,6 @@ internal static class HtmlText
     public static Markup Count<T>(T? number)
         where T : struct, IFormattable => OrUnknown(number, Count);
 
-    /// <summary>Formats a count with its noun: "1 disk", "1,234 disks".</summary>
     public static Message Counted(long number, string noun) =>
         Message.ForCount(Count(number), noun, $"{Count(number)} {noun}{(number == 1 ? "" : "s")}");
 

@@ -2,7 +2,6 @@ using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>Renders the top of a cluster's page: current incidents, their impact and their remediation.</summary>
 internal static class IncidentView
 {
     /// <param name="last">The latest incident with client impact; null if there was none in the last day.</param>

@@ -10,7 +10,6 @@ internal static class KeyFigures
 
     private static readonly TimeSpan MaxTimeLeft = TimeSpan.FromDays(365);
 
-    /// <param name="samples">The cluster's recent samples, oldest first.</param>
     public static Markup Render(ClusterAnalysis analysis, ImmutableArray<Sample> samples)
     {
         var (up, members) = analysis.CountMembers();

@@ -2,7 +2,6 @@ using Microsoft.AspNetCore.Http;
 
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>A language of the web pages, with its translations of <see cref="Messages"/>.</summary>
 internal sealed class Language
 {
     public static readonly Language English = new("en", () => []);
@@ -53,7 +52,6 @@ internal sealed class Language
             : null;
     }
 
-    /// <summary>Renders the navigation item that links to the same page in the other language.</summary>
     public Markup RenderSwitch(HttpRequest request)
     {
         var (code, name) = this == Chinese ? (English.Code, "English") : (Chinese.Code, "中文");

@@ -2,7 +2,6 @@ namespace ClustermgrExporter.Web.Html;
 
 internal static class LinkList
 {
-    /// <summary>Renders the navigation items that link to other exporters and to the monitoring tools.</summary>
     /// <param name="peers">The status pages of exporters that poll other clusters.</param>
     /// <param name="cluster">The cluster that the links select; null for all clusters.</param>
     public static Markup Render(PageLinks links, ImmutableArray<Uri> peers, string? cluster) =>

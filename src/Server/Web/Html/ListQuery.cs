@@ -5,7 +5,6 @@ namespace ClustermgrExporter.Web.Html;
 /// <summary>The filter, sort order and page of the cluster list. Invalid values are ignored, because people edit URLs
 /// by hand.</summary>
 /// <param name="Text">Search terms that must all match, ignoring case; "" matches every cluster.</param>
-/// <param name="OnlyFindings">True to list only unhealthy clusters.</param>
 /// <param name="Page">The page number from 1, or <see cref="All"/> to disable paging.</param>
 internal sealed record ListQuery(string Text, bool OnlyFindings, int Page)
 {
@@ -16,7 +15,6 @@ internal sealed record ListQuery(string Text, bool OnlyFindings, int Page)
 
     public ListColumn SortColumn { get; init; } = ListRow.Verdict;
 
-    /// <summary>True to sort against the column's default direction.</summary>
     public bool Reversed { get; init; }
 
     public ImmutableArray<string> SearchTerms =>

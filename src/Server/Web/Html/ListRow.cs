@@ -2,7 +2,6 @@ using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>The sort key of a table cell: a number or a text.</summary>
 internal readonly record struct SortValue(double Number, string Text)
 {
     public static SortValue? From(double? number) => number is { } known ? new(known, "") : null;
@@ -10,7 +9,6 @@ internal readonly record struct SortValue(double Number, string Text)
     public static SortValue? From(string? text) => text is null ? null : new(0, text.ToLowerInvariant());
 }
 
-/// <summary>A sortable column of the cluster list.</summary>
 /// <param name="Key">The column's name in the ?sort= parameter.</param>
 /// <param name="Descending">The default direction, which puts the most relevant rows first.</param>
 /// <param name="GetValue">Returns a cluster's sort key, or null if the value is unknown.</param>
@@ -21,7 +19,6 @@ internal sealed record ListColumn(
     Func<ClusterPage, SortValue?> GetValue
 );
 
-/// <summary>Renders one row of the cluster list.</summary>
 internal static class ListRow
 {
     private const int MaxIncidents = 3;
@@ -95,7 +92,6 @@ internal static class ListRow
     public static IEnumerable<string> GetHiddenText(ClusterPage page) =>
         page.Snapshot.Members.Select(member => member.Name).Concat(Texts(page.Alerts)).Except(GetVisibleText(page));
 
-    /// <param name="words">The search terms that the user entered.</param>
     public static Markup Render(ClusterPage page, ImmutableArray<string> words)
     {
         var name = page.Snapshot.Cluster;
@@ -155,7 +151,6 @@ internal static class ListRow
         ];
     }
 
-    /// <summary>Renders the cluster's configured labels; null if it has none.</summary>
     public static Markup? RenderLabels(ClusterSnapshot snapshot) =>
         !GetLabels(snapshot).Any()
             ? null

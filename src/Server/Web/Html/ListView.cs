@@ -1,6 +1,5 @@
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>Renders the cluster list with its search form and paging.</summary>
 internal static class ListView
 {
     private static readonly (StatusLevel Level, Message Words)[] LevelTexts =
@@ -66,7 +65,6 @@ internal static class ListView
         );
     }
 
-    /// <summary>Renders the message that explains why the cluster list is empty.</summary>
     private static Markup None(ImmutableArray<ClusterPage> clusters, ListQuery query)
     {
         var reason =

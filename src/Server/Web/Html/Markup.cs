@@ -27,7 +27,6 @@ internal sealed class Markup
 
     public static Markup FromText(Message text) => From($"{text}");
 
-    /// <summary>Concatenates the parts, skipping nulls.</summary>
     public static Markup Join(IEnumerable<Markup?> parts, string separator = "")
     {
         var markup = new Markup();

@@ -4,7 +4,6 @@ internal static class PastIncidents
 {
     private const int MaxListed = 10;
 
-    /// <param name="incidents">The incidents of one cluster, newest first.</param>
     public static Markup RenderList(ImmutableArray<IncidentRecord> incidents)
     {
         var finished = incidents.RemoveAll(incident => incident.Ongoing);

@@ -17,10 +17,8 @@ internal sealed class Plot(Message title, ImmutableArray<Sample> samples, params
 
     public required Func<double, string> Format { get; init; }
 
-    /// <summary>True to start the y axis at zero instead of at the smallest value.</summary>
     public bool FromZero { get; init; }
 
-    /// <summary>True to draw a step line instead of interpolating between samples.</summary>
     public bool IsStepLine { get; init; }
 
     public Markup Render()

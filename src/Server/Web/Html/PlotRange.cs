@@ -1,6 +1,5 @@
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>The time range of the plots on a cluster's page.</summary>
 internal sealed record PlotRange(string Key, Message Words, TimeSpan Span)
 {
     private static readonly PlotRange Whole = new("6h", Messages.Hours(6), TimeSpan.FromHours(6));
@@ -18,7 +17,6 @@ internal sealed record PlotRange(string Key, Message Words, TimeSpan Span)
     public ImmutableArray<Sample> Filter(ImmutableArray<Sample> samples, DateTimeOffset now) =>
         samples.RemoveAll(sample => now - sample.At > Span);
 
-    /// <summary>Renders the links with which the user selects a time range.</summary>
     public Markup Choice(string cluster) =>
         Markup.From(
             $"""

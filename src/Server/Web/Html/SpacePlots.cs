@@ -1,6 +1,5 @@
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>Renders the storage usage of a cluster as gauges and as a plot over time.</summary>
 internal static class SpacePlots
 {
     public static Markup Gauges(ClusterAnalysis analysis)

@@ -1,6 +1,5 @@
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>Renders the events of a cluster, newest first.</summary>
 internal static class Timeline
 {
     /// <param name="events">The events, oldest first.</param>

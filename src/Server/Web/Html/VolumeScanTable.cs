@@ -2,7 +2,6 @@ namespace ClustermgrExporter.Web.Html;
 
 internal static class VolumeScanTable
 {
-    /// <summary>Renders the result of the last volume scan; null without a scan or without volumes.</summary>
     public static Markup? Render(ClusterSnapshot snapshot)
     {
         if (snapshot.VolumeScan is not { Volumes: > 0 } scan)

@@ -3,7 +3,6 @@ using ClustermgrExporter.Web.Api;
 
 namespace ClustermgrExporter.Web.Reports;
 
-/// <summary>Builds the table of a running exporter's firing and pending alerts.</summary>
 internal static class AlertGrid
 {
     public static ReportTable Create(IEnumerable<AlertDocument> alerts, string? at) =>

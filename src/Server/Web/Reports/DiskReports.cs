@@ -71,7 +71,6 @@ internal static class DiskReports
     public static ReportCell Health(DiskHealth health) =>
         ReportCell.From(Message.ForState(LabelNames.ToLabel(health)), isOdd: health < DiskHealth.Ok);
 
-    /// <summary>Builds the progress table of the disks that are being repaired or dropped.</summary>
     public static ReportTable Progress(ClusterAnalysis analysis) =>
         new(
             "repairs and drops",
@@ -116,7 +115,6 @@ internal static class DiskReports
         );
     }
 
-    /// <summary>Builds the table of scanned volumes, grouped by code mode and missing units.</summary>
     public static ReportTable Volumes(VolumeScan? scan) =>
         new(
             "scanned volumes",
@@ -143,7 +141,6 @@ internal static class DiskReports
             ]
         );
 
-    /// <summary>Formats the number of units that a volume can still lose.</summary>
     /// <param name="exhaustedText">The text for a negative number, such as "may be lost".</param>
     public static ReportCell Left(int? left, string exhaustedText) =>
         left switch

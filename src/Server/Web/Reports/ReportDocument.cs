@@ -1,6 +1,5 @@
 namespace ClustermgrExporter.Web.Reports;
 
-/// <param name="At">The time of the poll that the report is based on.</param>
 internal sealed record ReportDocument(
     string Cluster,
     DateTimeOffset At,

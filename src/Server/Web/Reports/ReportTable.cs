@@ -69,16 +69,13 @@ internal readonly record struct ReportCell(string Text, TextStyle Style = TextSt
 /// <param name="Key">Identifies the row across successive reports.</param>
 internal sealed record ReportRow(string Key, ImmutableArray<ReportCell> Cells)
 {
-    /// <summary>The CSS class of the row on the status page.</summary>
     [JsonIgnore]
     public string Class { get; init; } = "";
 }
 
 /// <param name="Title">The heading; "" in a table without headings.</param>
-/// <param name="IsNumeric">True to right-align the column on the status page.</param>
 /// <param name="DropOrder">A narrow terminal omits the columns with the highest value first; 0 for never.</param>
 /// <param name="IsVolatile">True if values change constantly in a healthy cluster, so changes are not marked.</param>
-/// <param name="IsForPageOnly">True to omit the column in a terminal.</param>
 internal sealed record ReportColumn(
     string Title,
     [property: JsonIgnore] bool IsNumeric = false,
@@ -87,7 +84,6 @@ internal sealed record ReportColumn(
     [property: JsonIgnore] bool IsForPageOnly = false
 )
 {
-    /// <summary>Creates a column whose title is translated on the status page.</summary>
     public static ReportColumn From(
         Message title,
         bool isNumeric = false,
@@ -117,7 +113,6 @@ internal sealed record ReportTable(string Name, ImmutableArray<ReportColumn> Col
     public static ImmutableArray<ReportColumn> CreateColumns(params IEnumerable<string> titles) =>
         [.. titles.Select(title => new ReportColumn(title))];
 
-    /// <summary>Returns the table without the columns that are only for the status page.</summary>
     public ReportTable ForTerminal()
     {
         var shown = Columns.Index().Where(column => !column.Item.IsForPageOnly).Select(column => column.Index).ToList();

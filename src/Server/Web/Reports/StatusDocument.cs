@@ -10,13 +10,11 @@ internal static class StatusDocument
     /// <summary>The name of the summary table. The tables before it describe problems.</summary>
     public const string Essentials = "essentials";
 
-    /// <summary>The first cell of the summary rows that explain what could not be queried.</summary>
     public const string Note = "note";
 
     private const string NoHeading = "";
 
     /// <param name="alerts">The alerts of a running exporter; null if they are not available.</param>
-    /// <param name="notes">Sentences that explain what could not be queried.</param>
     /// <param name="impact">The effect of a simulated removal of disks or hosts; null without a simulation.</param>
     /// <param name="showsSince">Whether the start times of the alerts are known and should be shown.</param>
     public static ReportDocument Create(
@@ -73,7 +71,6 @@ internal static class StatusDocument
         );
     }
 
-    /// <param name="isPaging">Whether the cluster has an alert with the severity "page".</param>
     public static TextStyle GetStyle(VerdictKind verdict, bool isPaging) =>
         verdict switch
         {
@@ -86,7 +83,6 @@ internal static class StatusDocument
     private static ReportRow Fact((string Word, string Text) fact) =>
         new(fact.Word == Note ? fact.Text : fact.Word, [fact.Word, fact.Text]);
 
-    /// <summary>Builds the table of current incidents and their remediation steps.</summary>
     private static ReportTable Now(ClusterAnalysis analysis)
     {
         var rows = new List<(string Word, string Text)>();

@@ -51,7 +51,6 @@ internal static class StorageGrids
         );
     }
 
-    /// <summary>Builds the table of how a simulated removal of disks affects the volumes, by code mode.</summary>
     public static ReportTable CreateImpactGrid(RemovalImpact? impact) =>
         new(
             "volumes without it",

@@ -19,7 +19,6 @@ internal static class TaskReports
             [.. switches.Select(entry => Switch(snapshot, entry))]
         );
 
-    /// <summary>Builds the table of registered services, with instance counts per IDC.</summary>
     public static ReportTable Services(HostAnalysis analysis) =>
         new(
             "services",
