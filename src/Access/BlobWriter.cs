@@ -37,7 +37,9 @@ internal sealed class BlobWriter(AccessClient client, int size, LeftBlobs left, 
     public async Task<BlobWrite> WriteAsync(ulong cluster, CodeMode? mode, CancellationToken ct)
     {
         var write = await TryAsync(cluster, mode, ct);
-        _inconclusiveReason = write is { Answer.Value: null, InconclusiveReason: "" } ? _inconclusiveReason : write.InconclusiveReason;
+        _inconclusiveReason = write is { Answer.Value: null, InconclusiveReason: "" }
+            ? _inconclusiveReason
+            : write.InconclusiveReason;
         return write with { InconclusiveReason = _inconclusiveReason };
     }
 

@@ -234,7 +234,9 @@ public sealed class AdminOperation(
             ? "before it was stopped"
             : $"within {DurationText.Format(options.Wait)}";
         session.WriteError($"not seen {limit}: {observed.Sentence}");
-        session.WriteError($"{(accepted ? "look again" : "check before sending it again")}: {call(plan.FollowUpCommand)}");
+        session.WriteError(
+            $"{(accepted ? "look again" : "check before sending it again")}: {call(plan.FollowUpCommand)}"
+        );
         return AdminResult.Unseen;
     }
 

@@ -203,7 +203,10 @@ public sealed class ClusterView(
     public async Task<ClusterAnalysis> PollBeforeRemovalAsync(ulong peer, CancellationToken ct)
     {
         var analysis = await PollTwiceAsync(ct);
-        if (time.GetUtcNow() - _failuresDetectedAt < DetectionTime || !MemberGuards.DependsOnUnreachableVoters(analysis, peer))
+        if (
+            time.GetUtcNow() - _failuresDetectedAt < DetectionTime
+            || !MemberGuards.DependsOnUnreachableVoters(analysis, peer)
+        )
         {
             return analysis;
         }

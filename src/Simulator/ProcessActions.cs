@@ -1,6 +1,3 @@
-using System.Text.Json.Nodes;
-using ClustermgrSimulator.Access;
-
 namespace ClustermgrSimulator;
 
 public enum ProcessFault

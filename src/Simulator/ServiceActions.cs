@@ -1,4 +1,3 @@
-using ClustermgrSimulator.Access;
 using ClustermgrSimulator.Scheduling;
 
 namespace ClustermgrSimulator;

@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-using ClustermgrSimulator.Access;
 using ClustermgrSimulator.Scheduling;
 
 namespace ClustermgrSimulator;

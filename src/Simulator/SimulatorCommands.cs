@@ -1,5 +1,3 @@
-using ClustermgrSimulator.Access;
-
 namespace ClustermgrSimulator;
 
 public static class SimulatorCommands

@@ -51,7 +51,10 @@ public sealed class DiskPlanner(DiskChangeRequest order, Func<string, string> ca
         var host = RemovalImpact.NormalizeHost(targets[0].Disk.Host);
         var (downtime, warning) =
             order.Change == DiskChange.Broken && survey.Analysis.Hosts.UnusableBlobnodes.Contains(targets[0].Disk.Host)
-                ? DescribeDowntime(targets[0].Disk.Host, await (_exporter ??= view.QueryExporterAsync(view.Cluster, ct)))
+                ? DescribeDowntime(
+                    targets[0].Disk.Host,
+                    await (_exporter ??= view.QueryExporterAsync(view.Cluster, ct))
+                )
                 : ([], "");
         return plan with
         {

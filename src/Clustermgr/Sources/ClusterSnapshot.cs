@@ -97,7 +97,8 @@ public sealed record ClusterSnapshot
     public DateTimeOffset LastStatisticsAt { get; init; }
 
     /// <summary>The leader's last statistics, which stay available during an election; null once stale.</summary>
-    public StatReading? RecentStatistics => At - LastStatisticsAt < Thresholds.StatisticsStaleAfter ? LastStatistics : null;
+    public StatReading? RecentStatistics =>
+        At - LastStatisticsAt < Thresholds.StatisticsStaleAfter ? LastStatistics : null;
 
     /// <summary>The voters in the last leader's peer list. Still valid without a leader, since only a leader can change
     /// the membership.</summary>

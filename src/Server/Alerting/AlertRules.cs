@@ -1,4 +1,3 @@
-using ClustermgrExporter.Alerting.PromQl;
 using ClustermgrExporter.Alerting.Templates;
 
 namespace ClustermgrExporter.Alerting;

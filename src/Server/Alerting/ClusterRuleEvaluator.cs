@@ -1,5 +1,3 @@
-using ClustermgrExporter.Alerting.PromQl;
-
 namespace ClustermgrExporter.Alerting;
 
 /// <summary>Stores the samples of one cluster, or of the exporter itself, and evaluates the rules on them.</summary>

@@ -1,5 +1,3 @@
-using ClustermgrExporter.Alerting.PromQl;
-
 namespace ClustermgrExporter.Alerting;
 
 internal sealed record AlertingServices(
@@ -341,7 +339,9 @@ internal sealed class RuleMonitor : IAsyncDisposable
         var failures = string.Join(
             "; ",
             All.SelectMany(evaluator => evaluator.Failures)
-                .Select(failure => $"{failure.Key} cannot be evaluated, and its alerts keep their state: {failure.Value}")
+                .Select(failure =>
+                    $"{failure.Key} cannot be evaluated, and its alerts keep their state: {failure.Value}"
+                )
                 .Concat(
                     All.SelectMany(evaluator => evaluator.Active)
                         .Where(alert => alert.Texts?.Failure is not null)

@@ -50,7 +50,10 @@ internal static partial class LoginReader
         }
         if (tls?.ServerName is not null)
         {
-            section.Error(key, "cannot be combined with tls.server_name: through a proxy the certificate is that of the URL");
+            section.Error(
+                key,
+                "cannot be combined with tls.server_name: through a proxy the certificate is that of the URL"
+            );
         }
         return new(proxy.Url, login);
 

@@ -1,5 +1,3 @@
-using ClustermgrExporter.Alerting;
-
 namespace ClustermgrExporter.Configuration;
 
 /// <summary>Reads alert_relabel_configs, which has the same format as in Prometheus.</summary>

@@ -63,7 +63,8 @@ internal sealed class DnsLookup(
                     return CreateAnswer(name, source, hosts) with { Name = name };
                 }
                 var kind = source.Port is null ? "SRV records" : "addresses";
-                var reason = code == DnsHeaderResponseCode.NotExistentDomain ? "no such name" : "no records of that type";
+                var reason =
+                    code == DnsHeaderResponseCode.NotExistentDomain ? "no such name" : "no records of that type";
                 failure = DnsAnswer.FromFailure($"{Printable(name)} has no {kind} ({reason})");
             }
             // Fall back to the system resolver only if no DNS servers are configured.

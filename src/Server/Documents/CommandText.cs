@@ -1,5 +1,3 @@
-using ClustermgrExporter.Alerting;
-
 namespace ClustermgrExporter.Documents;
 
 /// <summary>Builds complete clustermgr-exporter command lines that an operator can copy and paste.</summary>
@@ -51,7 +49,9 @@ internal static partial class CommandText
         };
 
         bool IsInIdc(string host) =>
-            analysis.Hosts.GetUnavailable(ServiceRecord.Blobnode).Any(blobnode => blobnode.Idc == idc && blobnode.Name == host);
+            analysis
+                .Hosts.GetUnavailable(ServiceRecord.Blobnode)
+                .Any(blobnode => blobnode.Idc == idc && blobnode.Name == host);
     }
 
     /// <summary>Whether the alert's command fixes the problem and is not already among the remediation steps.</summary>

@@ -1,5 +1,3 @@
-using ClustermgrExporter.Alerting;
-
 namespace ClustermgrExporter.Hosting;
 
 public sealed class ClustermgrExporterOptions

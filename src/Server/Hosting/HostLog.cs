@@ -1,6 +1,5 @@
 using Microsoft.Extensions.Logging;
 using Serilog.Core;
-using Serilog.Events;
 using Serilog.Extensions.Logging;
 
 namespace ClustermgrExporter.Hosting;

@@ -1,5 +1,4 @@
 using Clustermgr.Timing;
-using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Discovery;
 using ClustermgrExporter.Web;
 using ClustermgrExporter.Web.Access;

@@ -1,4 +1,3 @@
-using Serilog.Events;
 using Serilog.Formatting;
 
 namespace ClustermgrExporter.Logging;

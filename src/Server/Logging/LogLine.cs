@@ -1,4 +1,3 @@
-using Serilog.Events;
 using Serilog.Formatting.Display;
 using Serilog.Parsing;
 

@@ -1,5 +1,4 @@
 using Serilog.Core;
-using Serilog.Events;
 using Serilog.Formatting;
 
 namespace ClustermgrExporter.Logging;

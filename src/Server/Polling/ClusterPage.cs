@@ -1,5 +1,3 @@
-using ClustermgrExporter.Alerting;
-
 namespace ClustermgrExporter.Polling;
 
 internal delegate void RenderFault(string family, Exception fault);
@@ -79,7 +77,7 @@ internal sealed record ClusterPage(ClusterAnalysis Analysis, RenderFault? Fault 
 
     /// <summary>Summarizes tickets, as in "3 tickets pending, the first fires in 23 h: TaskSwitchOff (…)".</summary>
     public Message DescribeDistant(ImmutableArray<Alert> tickets) =>
-        Messages.DistantTickets(
+        PageMessages.DistantTickets(
             Message.ForCount(tickets.Length, "ticket", Pluralizer.Count(tickets.Length, "ticket")),
             Math.Round((tickets.Min(ticket => ticket.FiresAt)!.Value - Snapshot.WallClockAt).TotalHours),
             string.Join(

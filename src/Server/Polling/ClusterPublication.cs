@@ -1,5 +1,3 @@
-using ClustermgrExporter.Alerting;
-
 namespace ClustermgrExporter.Polling;
 
 /// <summary>Publishes the latest state of one cluster with a single volatile write, so that readers never wait for a

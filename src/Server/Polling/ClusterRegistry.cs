@@ -1,6 +1,5 @@
 using System.Numerics;
 using ClustermgrExporter.Access;
-using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Logging;
 
 namespace ClustermgrExporter.Polling;

@@ -1,5 +1,3 @@
-using ClustermgrExporter.Alerting;
-
 namespace ClustermgrExporter.Polling;
 
 internal enum VerdictKind
@@ -31,15 +29,15 @@ internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
         var worst = analysis.Incidents is [var first, ..] ? first.Headline.WithEnglish(first.InSentence) : null;
         if (FindUnknownReason(page, sidecar, alerts.IsEmpty) is { } reason)
         {
-            return new(VerdictKind.Unknown, worst ?? Messages.CannotTell(reason));
+            return new(VerdictKind.Unknown, worst ?? PageMessages.CannotTell(reason));
         }
         if (alerts.IsEmpty && analysis.Holding.All(condition => condition.Kind.HasAlert))
         {
             return new(
                 VerdictKind.Healthy,
-                rules.Alerts is { IsEmpty: false, Length: var distant } ? Messages.NothingWrongNow(Pending(distant))
-                    : sidecar ? Messages.OthersUnknown(Counted(analysis.Snapshot.Members.Length, "member"))
-                    : Messages.Healthy
+                rules.Alerts is { IsEmpty: false, Length: var distant } ? PageMessages.NothingWrongNow(Pending(distant))
+                    : sidecar ? PageMessages.OthersUnknown(Counted(analysis.Snapshot.Members.Length, "member"))
+                    : PageMessages.Healthy
             );
         }
         if (worst is not null)
@@ -50,34 +48,35 @@ internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
         var pages = firing.Count(alert => alert.Severity == Severity.Page);
         var tickets = firing.Length - pages;
         var now =
-            pages > 0 && tickets > 0 ? Messages.And(Counted(pages, "page"), Counted(tickets, "ticket"))
+            pages > 0 && tickets > 0 ? PageMessages.And(Counted(pages, "page"), Counted(tickets, "ticket"))
             : pages > 0 ? Counted(pages, "page")
             : tickets > 0 ? Counted(tickets, "ticket")
             : null;
         if (page.IsOver)
         {
-            return new(VerdictKind.Findings, Messages.RecoveredStillFiring(now!));
+            return new(VerdictKind.Findings, PageMessages.RecoveredStillFiring(now!));
         }
         var pending = rules.Alerts.Length - firing.Length;
         Message?[] parts = [now, pending == 0 ? null : Pending(pending)];
-        return new(VerdictKind.Findings, parts.OfType<Message>().Aggregate(Messages.NotHealthy, Messages.List));
+        return new(VerdictKind.Findings, parts.OfType<Message>().Aggregate(PageMessages.NotHealthy, Messages.List));
     }
 
     private static Message Counted(int number, string noun) =>
         Message.ForCount(number, noun, Pluralizer.Count(number, noun));
 
-    private static Message Pending(int alerts) => Messages.AlertsPending(Counted(alerts, "alert"));
+    private static Message Pending(int alerts) => PageMessages.AlertsPending(Counted(alerts, "alert"));
 
     /// <summary>Returns why the cluster's status cannot be determined, or null if it can.</summary>
     private static Message? FindUnknownReason(ClusterPage page, bool sidecar, bool isNothingFound) =>
-        page.Analysis.Snapshot.AreAllMembersDown ? (sidecar ? Messages.MemberDoesNotAnswer : Messages.NoMemberAnswers)
-        : !page.Snapshot.PolledOnce ? Messages.NotPolledInTime
-        : page.Evaluated is not { } rules ? Messages.RulesNotEvaluated
-        : rules.Failure.Length > 0 ? Messages.RuleFailed(rules.Failure)
+        page.Analysis.Snapshot.AreAllMembersDown
+            ? (sidecar ? PageMessages.MemberDoesNotAnswer : Messages.NoMemberAnswers)
+        : !page.Snapshot.PolledOnce ? PageMessages.NotPolledInTime
+        : page.Evaluated is not { } rules ? PageMessages.RulesNotEvaluated
+        : rules.Failure.Length > 0 ? PageMessages.RuleFailed(rules.Failure)
         : !isNothingFound ? null
-        : sidecar && page.Snapshot.LinearizableReadUp is false ? Messages.NoQuorumUnpolled
+        : sidecar && page.Snapshot.LinearizableReadUp is false ? PageMessages.NoQuorumUnpolled
         : !sidecar && page.Analysis is { Leader.Up: true, QuorumMargin: null, Peers.IsEmpty: false }
-            ? Messages.VoterUnpolled
+            ? PageMessages.VoterUnpolled
         : ForeignMembers.DescribeDoubt(page.Snapshot) is { } foreign ? Message.Verbatim(foreign)
         : null;
 }

@@ -1,5 +1,3 @@
-using System.Collections.Concurrent;
-
 namespace ClustermgrExporter.Storage;
 
 /// <summary>The directory given by --storage.path. An unreadable file is never overwritten. Each problem is logged

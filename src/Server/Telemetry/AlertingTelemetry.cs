@@ -1,6 +1,3 @@
-using System.Collections.Concurrent;
-using ClustermgrExporter.Alerting;
-
 namespace ClustermgrExporter.Telemetry;
 
 internal sealed class AlertingTelemetry

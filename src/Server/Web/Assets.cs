@@ -1,6 +1,3 @@
-using ClustermgrExporter.Web.Api;
-using Microsoft.AspNetCore.Http;
-
 namespace ClustermgrExporter.Web;
 
 internal static class Assets

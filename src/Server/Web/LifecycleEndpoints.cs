@@ -1,5 +1,3 @@
-using Microsoft.AspNetCore.Http;
-
 namespace ClustermgrExporter.Web;
 
 /// <summary>The health, readiness and reload endpoints under /-/, as in Prometheus.</summary>

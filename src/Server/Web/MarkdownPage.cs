@@ -1,11 +1,9 @@
-using ClustermgrExporter.Web.Html;
 using Markdig;
 using Markdig.Extensions.AutoIdentifiers;
 using Markdig.Renderers;
 using Markdig.Renderers.Html;
 using Markdig.Syntax;
 using Markdig.Syntax.Inlines;
-using Microsoft.AspNetCore.Http;
 
 namespace ClustermgrExporter.Web;
 
@@ -33,14 +31,14 @@ internal sealed partial class MarkdownPage(string file, string telemetryPath, Cl
         var note =
             clusterName.Length == 0 || !HasCommands ? null
             : registry.Find(clusterName) is { } poller ? Fill(poller.Publication.Page, poller.Cluster, member, ref html)
-            : Markup.From($"""<p class="quiet">{Messages.ClusterNotConfigured(Quoted.From(clusterName))}.</p>""");
+            : Markup.From($"""<p class="quiet">{PageMessages.ClusterNotConfigured(Quoted.From(clusterName))}.</p>""");
         return new(telemetryPath)
         {
             Title = file switch
             {
-                PagePaths.RunbooksFile => Messages.Runbooks,
+                PagePaths.RunbooksFile => PageMessages.Runbooks,
                 PagePaths.OperationsFile => Message.Verbatim("Operations"),
-                "alerting.md" => Messages.Alerting,
+                "alerting.md" => PageMessages.Alerting,
                 _ => Message.Verbatim("Metrics reference"),
             },
             Language = isChinese ? Language.Chinese : Language.English,
@@ -86,7 +84,7 @@ internal sealed partial class MarkdownPage(string file, string telemetryPath, Cl
         );
         if (!filler.IsPlain)
         {
-            return Markup.From($"""<p class="quiet">{Messages.ReplaceName}</p>""");
+            return Markup.From($"""<p class="quiet">{PageMessages.ReplaceName}</p>""");
         }
         html = Command()
             .Replace(
@@ -96,13 +94,13 @@ internal sealed partial class MarkdownPage(string file, string telemetryPath, Cl
                     + WebUtility.HtmlEncode(filler.Fill(WebUtility.HtmlDecode(code.Groups["text"].Value)))
             );
         var ofLeader =
-            filler.Leader is { } leader ? Messages.LeaderWhenLoaded(leader)
-            : page.Analysis.Leader is null ? Messages.ReplaceLeader
-            : Messages.ReplaceLeaderBehindProxy;
+            filler.Leader is { } leader ? PageMessages.LeaderWhenLoaded(leader)
+            : page.Analysis.Leader is null ? PageMessages.ReplaceLeader
+            : PageMessages.ReplaceLeaderBehindProxy;
         return Markup.From(
             $"""
             {page.Incidents.Select(incident => IncidentView.RenderAlone(page, incident))}
-            <p class="quiet">{Messages.CommandsAreFor(name, members)} {ofLeader}</p>
+            <p class="quiet">{PageMessages.CommandsAreFor(name, members)} {ofLeader}</p>
 
             """
         );

@@ -1,5 +1,3 @@
-using ClustermgrExporter.Web.Api;
-using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.AspNetCore.Routing.Patterns;
 

@@ -1,10 +1,8 @@
 using System.Diagnostics;
 using ClustermgrExporter.Web.Access;
 using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
 using Prometheus;
 using Serilog.AspNetCore;
-using Serilog.Events;
 
 namespace ClustermgrExporter.Web;
 

@@ -1,6 +1,3 @@
-using ClustermgrExporter.Web.Api;
-using Microsoft.AspNetCore.Http;
-
 namespace ClustermgrExporter.Web;
 
 /// <summary>Serves /sd for Prometheus HTTP service discovery, with one target per cluster. Each target is this exporter

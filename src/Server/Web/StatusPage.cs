@@ -1,6 +1,3 @@
-using ClustermgrExporter.Web.Html;
-using Microsoft.AspNetCore.Http;
-
 namespace ClustermgrExporter.Web;
 
 /// <summary>Serves the status page at /. The page is complete without JavaScript; status.js only refreshes
@@ -66,10 +63,10 @@ internal sealed class StatusPage(
         var incident = registry.Incidents.List().FirstOrDefault(record => record.Id == id);
         return new(telemetryPath)
         {
-            Title = incident?.Headline ?? Messages.NoSuchIncident,
+            Title = incident?.Headline ?? PageMessages.NoSuchIncident,
             Links = LinkList.Render(registry.Links, peers, incident?.Cluster),
             Main = incident is null
-                ? Markup.From($"""<h1 tabindex="-1">{Messages.NoSuchIncident}</h1>""")
+                ? Markup.From($"""<h1 tabindex="-1">{PageMessages.NoSuchIncident}</h1>""")
                 : PastIncidents.RenderOne(incident),
             Status = incident is null ? StatusCodes.Status404NotFound : StatusCodes.Status200OK,
             Refresh = new(null, registry.Interval),
@@ -81,14 +78,14 @@ internal sealed class StatusPage(
     {
         var alerting = exporter.Telemetry.Alerting;
         return Markup.Join([
-            registry.IsPartitioned ? Notice(Messages.ExporterPartitioned, "notice page") : null,
-            exporter.Telemetry.Config.LastReloadSuccessful ? null : Notice(Messages.ReloadFailed),
-            alerting.Failure is { Length: > 0 } failure ? Notice(Messages.CannotEvaluate(failure)) : null,
+            registry.IsPartitioned ? Notice(PageMessages.ExporterPartitioned, "notice page") : null,
+            exporter.Telemetry.Config.LastReloadSuccessful ? null : Notice(PageMessages.ReloadFailed),
+            alerting.Failure is { Length: > 0 } failure ? Notice(PageMessages.CannotEvaluate(failure)) : null,
             .. alerting.ClockWarnings.Select(clock =>
                 Markup.From($"""<p class="notice">{clock.Key}: {clock.Value}.</p>""")
             ),
             alerting.Current is { SkippedRules: > 0 and var skipped }
-                ? Notice(Messages.RulesSkipped(HtmlText.Counted(skipped, "rule")))
+                ? Notice(PageMessages.RulesSkipped(HtmlText.Counted(skipped, "rule")))
                 : null,
         ]);
 
@@ -103,11 +100,11 @@ internal sealed class StatusPage(
         {
             return null;
         }
-        var role = sends ? Messages.SendsAlerts : Messages.SendsNoAlerts;
+        var role = sends ? PageMessages.SendsAlerts : PageMessages.SendsNoAlerts;
         return Markup.From(
             $"""
 
-            <p class="alerting">{role} {Messages.OwnEvaluation(view.Firing, view.Alerts.Length - view.Firing)}
+            <p class="alerting">{role} {PageMessages.OwnEvaluation(view.Firing, view.Alerts.Length - view.Firing)}
             (<a href="api/v1/alerts">JSON</a>).</p>
             """
         );
@@ -121,13 +118,13 @@ internal sealed class StatusPage(
             : Markup.From($"""<a href="?cluster={Uri.EscapeDataString(nearest)}">{nearest}</a>""");
         return new(telemetryPath)
         {
-            Title = Messages.NoSuchCluster,
+            Title = PageMessages.NoSuchCluster,
             Links = LinkList.Render(registry.Links, peers, null),
             Main = Markup.From(
                 $"""
-                <p class="up"><a href="./">{Messages.AllClusters}</a></p>
-                <h1 tabindex="-1">{Messages.ClusterNotConfigured(Quoted.From(requested))}</h1>
-                {(hint is null ? null : Markup.From($"<p>{Messages.DidYouMean(hint)}</p>"))}
+                <p class="up"><a href="./">{PageMessages.AllClusters}</a></p>
+                <h1 tabindex="-1">{PageMessages.ClusterNotConfigured(Quoted.From(requested))}</h1>
+                {(hint is null ? null : Markup.From($"<p>{PageMessages.DidYouMean(hint)}</p>"))}
                 {(peers.IsEmpty ? null : Elsewhere(requested))}
                 """
             ),
@@ -143,6 +140,6 @@ internal sealed class StatusPage(
                 $"""<a href="{peer.AbsoluteUri}?cluster={Uri.EscapeDataString(requested)}">{peer.Authority}</a>"""
             )
         );
-        return Markup.From($"""<p>{Messages.PolledElsewhere(Markup.Join(links, ", "))}</p>""");
+        return Markup.From($"""<p>{PageMessages.PolledElsewhere(Markup.Join(links, ", "))}</p>""");
     }
 }

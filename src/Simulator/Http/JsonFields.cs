@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace ClustermgrSimulator.Http;
 
 internal static class JsonFields

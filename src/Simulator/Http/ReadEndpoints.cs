@@ -1,6 +1,3 @@
-using System.Text.Json.Nodes;
-using ClustermgrSimulator.Access;
-
 namespace ClustermgrSimulator.Http;
 
 /// <summary>The GET endpoints of clustermgr. The member parameter is the member whose state is returned, which is the

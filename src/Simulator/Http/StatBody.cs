@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace ClustermgrSimulator.Http;
 
 /// <summary>Builds the /stat response, with the field names, order and omissions of the simulated clustermgr

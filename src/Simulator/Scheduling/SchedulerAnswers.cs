@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace ClustermgrSimulator.Scheduling;
 
 internal static class SchedulerAnswers

@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace ClustermgrSimulator.Storage;
 
 /// <summary>Builds the space_stat and shard_node_space_stat objects of /stat.</summary>

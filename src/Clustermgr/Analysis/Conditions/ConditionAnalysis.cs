@@ -34,7 +34,7 @@ public class ConditionAnalysis : ClientAnalysis
     public bool Holds(ConditionKind kind, Subject? subject = null) =>
         FindHolding(kind).Any(condition => subject is null || condition.Subject == subject);
 
-    internal IEnumerable<Condition> FindHolding(ConditionKind kind) =>
+    public IEnumerable<Condition> FindHolding(ConditionKind kind) =>
         Holding.Where(condition => condition.Kind == kind);
 
     /// <summary>Disk, host and task conditions use all members' data: a network partition does not change

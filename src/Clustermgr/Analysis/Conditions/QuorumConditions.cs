@@ -147,7 +147,11 @@ internal static class QuorumConditions
             ),
             ConditionKind.TwoVoters.Decide(
                 isKnown ? areTwo && !isReduced : null,
-                () => ["Only two members vote, and both are needed: this is less reliable than a single member.", "Add a third one."]
+                () =>
+                    [
+                        "Only two members vote, and both are needed: this is less reliable than a single member.",
+                        "Add a third one.",
+                    ]
             ),
         ];
     }

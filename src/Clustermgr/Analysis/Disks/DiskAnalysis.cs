@@ -101,7 +101,8 @@ public class DiskAnalysis : HostAnalysis
     /// <summary>Caps the count of expired disks at its value from before a member fault, until the members have
     /// refreshed their statistics. Such a fault makes healthy disks expire.</summary>
     private long GetExpiredLimit(string type, IdcReading idc) =>
-        MemberFault is not { } fault || Snapshot.At - fault.LastSeen >= Thresholds.StatisticsRefreshDelay ? long.MaxValue
+        MemberFault is not { } fault || Snapshot.At - fault.LastSeen >= Thresholds.StatisticsRefreshDelay
+            ? long.MaxValue
         : fault.Began > DateTimeOffset.MinValue ? Memory.ExpiredDisks.GetValueOrDefault((type, idc.Idc))
         : 0;
 

@@ -59,7 +59,9 @@ public static class StatUpdates
             ReportedOutcome =
                 hasUpChanged || sameOutcomes >= Thresholds.ReportAfterPolls ? answer.Outcome : member.ReportedOutcome,
             Since = hasUpChanged ? answer.At : member.Since,
-            LastRespondedAt = answer.Outcome is Outcome.Refused or Outcome.Timeout or Outcome.Dns ? member.LastRespondedAt : answer.At,
+            LastRespondedAt = answer.Outcome is Outcome.Refused or Outcome.Timeout or Outcome.Dns
+                ? member.LastRespondedAt
+                : answer.At,
         };
         var next =
             now.Outcome == Outcome.OtherCluster

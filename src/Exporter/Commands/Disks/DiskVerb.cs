@@ -97,7 +97,9 @@ internal static class DiskVerb
         }
         if (needsLatency)
         {
-            session.WriteError("measuring latencies for 2 minutes; to skip this, query a running exporter: --exporter=URL");
+            session.WriteError(
+                "measuring latencies for 2 minutes; to skip this, query a running exporter: --exporter=URL"
+            );
         }
         await probes.SweepAsync(ct);
         await io.MeasureAsync(needsLatency ? DiskHealthRules.SlowAfter : TimeSpan.Zero, session.WriteError, ct);

@@ -62,7 +62,8 @@ internal sealed class StatusPoll(
         using var view = new ClusterView(cluster, config, transport(cluster), _collectors, time, _ => { })
         {
             AssumesPeersDown = false,
-            QueryExporterAsync = async (target, stop) => Exporter is null ? null : await Exporter.AskAsync(target, stop),
+            QueryExporterAsync = async (target, stop) =>
+                Exporter is null ? null : await Exporter.AskAsync(target, stop),
         };
         // The deadline allows one timeout for the parallel /stat requests, one per member for a read that fails over
         // through all members, and one spare.

@@ -1,5 +1,3 @@
-using ClustermgrExporter.Alerting.PromQl;
-
 namespace ClustermgrExporter.Alerting.Sending;
 
 /// <summary>Turns firing alerts into Alertmanager messages; <see cref="DeliveredAlerts"/> decides when to send

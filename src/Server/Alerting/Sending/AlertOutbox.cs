@@ -1,5 +1,3 @@
-using ClustermgrExporter.Alerting.PromQl;
-
 namespace ClustermgrExporter.Alerting.Sending;
 
 /// <summary>Sends firing alerts to every configured Alertmanager, and sends the heartbeat.</summary>
@@ -29,7 +27,14 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
         [
             .. (config?.Alertmanagers ?? []).Select(wanted =>
                 _senders.FirstOrDefault(sender => wanted.Matches(sender.Config))
-                ?? new AlertmanagerSender(wanted, services.Names, services.Telemetry.Alerting, services.Time, services.Log, services.Connect)
+                ?? new AlertmanagerSender(
+                    wanted,
+                    services.Names,
+                    services.Telemetry.Alerting,
+                    services.Time,
+                    services.Log,
+                    services.Connect
+                )
             ),
         ];
 

@@ -1,5 +1,3 @@
-using ClustermgrExporter.Alerting;
-
 namespace ClustermgrExporter.Alerting.Sending;
 
 /// <summary>One entry of alert_relabel_configs, with the same meaning as in Prometheus.</summary>

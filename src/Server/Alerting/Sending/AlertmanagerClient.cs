@@ -148,11 +148,7 @@ internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageH
         }
         catch (Exception e) when (e is JsonException or InvalidOperationException or KeyNotFoundException)
         {
-            return new(
-                Outcome.Invalid,
-                "the response is not from the Alertmanager API v2",
-                IsRetriable: false
-            );
+            return new(Outcome.Invalid, "the response is not from the Alertmanager API v2", IsRetriable: false);
         }
         catch (Exception e) when (HttpApi.IsFailure(e) && !ct.IsCancellationRequested)
         {

@@ -5,14 +5,21 @@ namespace ClustermgrExporter.Alerting.Sending;
 /// alert; otherwise that instance would report the alert as resolved. A failure counts only while no address accepts
 /// alerts, because the name may have an IPv6 address on which nothing listens.</summary>
 /// <exception cref="InvalidDataException">A certificate cannot be read.</exception>
-internal sealed class AlertmanagerSender(AlertmanagerConfig config, NameResolver names, AlertingTelemetry telemetry, TimeProvider time, ILogger log, Func<HttpMessageHandler>? connect = null) : IAsyncDisposable
+internal sealed class AlertmanagerSender(
+    AlertmanagerConfig config,
+    NameResolver names,
+    AlertingTelemetry telemetry,
+    TimeProvider time,
+    ILogger log,
+    Func<HttpMessageHandler>? connect = null
+) : IAsyncDisposable
 {
     private const int MaxBatchSize = 64;
 
     private readonly TlsOptions? _tls = CollectorFactory.CreateTlsOptions(config.Tls);
     private readonly CancellationTokenSource _stop = new();
     private readonly Lock _gate = new();
-        private readonly Dictionary<IPAddress, Recipient> _recipients = [];
+    private readonly Dictionary<IPAddress, Recipient> _recipients = [];
     private FiringAlerts _firing = new(ImmutableDictionary<string, AlertMessage>.Empty, 0, default);
 
     /// <summary>Alerts delivered before a restart or reload, held here until the host name has been resolved.</summary>
@@ -191,11 +198,7 @@ internal sealed class AlertmanagerSender(AlertmanagerConfig config, NameResolver
             }
             catch (Exception e)
             {
-                log.Error(
-                    e,
-                    "internal error while sending alerts to {Alertmanager:l}; please report it",
-                    Name
-                );
+                log.Error(e, "internal error while sending alerts to {Alertmanager:l}; please report it", Name);
             }
         }
     }

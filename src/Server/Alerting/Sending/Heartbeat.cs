@@ -75,11 +75,7 @@ internal sealed class Heartbeat(NameResolver names, TimeProvider time, ILogger l
         // Log only the host, because the path of a heartbeat URL is often a secret.
         if (failure.Length > 0)
         {
-            log.Warning(
-                "the heartbeat does not reach {Host:l}: {Failure:l}; retrying every minute",
-                url.Host,
-                failure
-            );
+            log.Warning("the heartbeat does not reach {Host:l}: {Failure:l}; retrying every minute", url.Host, failure);
         }
         else
         {

@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using ClustermgrExporter.Alerting.PromQl;
 
 namespace ClustermgrExporter.Alerting.Sending;
 

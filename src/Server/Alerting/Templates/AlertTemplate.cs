@@ -42,7 +42,9 @@ internal sealed partial class AlertTemplate
         }
         var at = 0;
         var nodes = ParseBlock(parts, ref at, out var end);
-        return end.Length == 0 ? new(nodes, text) : throw new FormatException($"{{{{ {end} }}}} has no matching if, with or range");
+        return end.Length == 0
+            ? new(nodes, text)
+            : throw new FormatException($"{{{{ {end} }}}} has no matching if, with or range");
     }
 
     /// <exception cref="FormatException">A function received an argument of the wrong type.</exception>

@@ -55,7 +55,9 @@ internal sealed partial class TemplatePipeline(List<List<object>> commands)
         var unknown = commands
             .Select(command => command[0] as string ?? "")
             .FirstOrDefault(word => IsFunction(word) && !TemplateFunctions.Names.Contains(word));
-        return unknown is null ? new(commands) : throw new FormatException($"the function {unknown} is not supported by the exporter");
+        return unknown is null
+            ? new(commands)
+            : throw new FormatException($"the function {unknown} is not supported by the exporter");
     }
 
     public object? Value(object? dot, TemplateScope scope)

@@ -1,5 +1,4 @@
 using System.Collections.Frozen;
-using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Polling.History;
 
@@ -20,8 +19,8 @@ internal static class AlertChanges
         {
             var subject = alert.Subject.Length > 0 ? $": {alert.Subject}" : "";
             var text = alert.FiresAt is null
-                ? Messages.AlertResolved(alert.Name, subject)
-                : Messages.AlertCleared(alert.Name, subject);
+                ? PageMessages.AlertResolved(alert.Name, subject)
+                : PageMessages.AlertCleared(alert.Name, subject);
             yield return new(ClusterChange.Alert, alert.Name, false, text) { Part = key.Key };
         }
     }

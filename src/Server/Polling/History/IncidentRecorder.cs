@@ -1,5 +1,3 @@
-using ClustermgrExporter.Alerting;
-
 namespace ClustermgrExporter.Polling.History;
 
 /// <summary>Groups the faults of one cluster into recorded incidents. A new cause joins an open incident if that
@@ -65,11 +63,11 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
             ImmutableArray<ClusterChange> changes = [];
             if (_writes.Observe(analysis.Writes, snapshot, begun, since, now))
             {
-                changes = changes.Add(Describe(analysis.Writes!, "writes", Messages.ClientWrites));
+                changes = changes.Add(Describe(analysis.Writes!, "writes", PageMessages.ClientWrites));
             }
             if (_reads.Observe(analysis.Reads, snapshot, begun, since, now))
             {
-                changes = changes.Add(Describe(analysis.Reads!, "reads", Messages.ClientReads));
+                changes = changes.Add(Describe(analysis.Reads!, "reads", PageMessages.ClientReads));
             }
             return changes;
         }
@@ -134,9 +132,9 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
             answer.Answer != ClientCan.Yes,
             answer.Answer switch
             {
-                ClientCan.Yes => Messages.Resumed(requests),
-                ClientCan.Sometimes => Messages.SomeFail(requests, answer.Reason),
-                _ => Messages.AllFail(requests, answer.Reason),
+                ClientCan.Yes => PageMessages.Resumed(requests),
+                ClientCan.Sometimes => PageMessages.SomeFail(requests, answer.Reason),
+                _ => PageMessages.AllFail(requests, answer.Reason),
             }
         )
         {

@@ -1,7 +1,5 @@
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
-using ClustermgrExporter.Alerting;
-using Microsoft.AspNetCore.Http;
 
 namespace ClustermgrExporter.Web.Api;
 

@@ -1,5 +1,3 @@
-using Microsoft.AspNetCore.Http;
-
 namespace ClustermgrExporter.Web.Api;
 
 /// <summary>The query parameters of /api/v1/events. A null cluster selects all clusters.</summary>

@@ -1,5 +1,3 @@
-using Microsoft.AspNetCore.Http;
-
 namespace ClustermgrExporter.Web.Api;
 
 internal sealed class IncidentEndpoint(ClusterRegistry registry, TimeProvider time)

@@ -1,11 +1,9 @@
-using ClustermgrExporter.Alerting;
-
 namespace ClustermgrExporter.Web.Html;
 
 internal static class AlertItems
 {
     public static readonly Markup CopyButton = Markup.From(
-        $"""<button type="button" class="hint copy-command">{Messages.Copy}</button>"""
+        $"""<button type="button" class="hint copy-command">{PageMessages.Copy}</button>"""
     );
 
     public static Markup Render(ClusterPage page, IEnumerable<Alert> alerts)
@@ -17,8 +15,8 @@ internal static class AlertItems
             var label =
                 alert.SeverityLabel.Length > 0 && alert.SeverityLabel != severity
                     ? Message.Verbatim(alert.SeverityLabel)
-                : alert.Severity == Severity.Page ? Messages.Page
-                : Messages.Ticket;
+                : alert.Severity == Severity.Page ? PageMessages.Page
+                : PageMessages.Ticket;
             var style = alert.FiresAt is null ? severity : $"{severity} pending";
             var detail = page.GetDetail(alert);
             html.Add(
@@ -33,8 +31,8 @@ internal static class AlertItems
                         : null
                 )}
                 {(alert.FiresAt is { } at ? RenderPending(alert, at, page.Snapshot.WallClockAt) : null)}
-                <a class="runbook" href="{Runbook(page.Snapshot, alert)}">{Messages.Runbook}<span
-                class="spoken"> {Messages.OfAlert(alert.Name)}</span></a>{(
+                <a class="runbook" href="{Runbook(page.Snapshot, alert)}">{PageMessages.Runbook}<span
+                class="spoken"> {PageMessages.OfAlert(alert.Name)}</span></a>{(
                     CommandText.HasOwnFix(alert, page) ? RenderNextStep(alert, page.Snapshot) : null
                 )}{RenderOriginal(detail)}
                 </li>
@@ -46,14 +44,14 @@ internal static class AlertItems
     }
 
     private static Message Describe(Alert alert, Markup time) =>
-        alert.FiresAt is null ? Messages.FiringFor(time) : Messages.PendingFor(time);
+        alert.FiresAt is null ? PageMessages.FiringFor(time) : PageMessages.PendingFor(time);
 
     /// <summary>Offers the English alert text on translated pages, which show only a summary of the alert.</summary>
     private static Message RenderOriginal(string sentence) =>
-        Messages
+        PageMessages
             .Original(
                 Markup.From(
-                    $"""<details><summary>{Messages.OriginalText}</summary><p lang="en">{sentence}</p></details>"""
+                    $"""<details><summary>{PageMessages.OriginalText}</summary><p lang="en">{sentence}</p></details>"""
                 )
             )
             .WithEnglish("");
@@ -65,15 +63,15 @@ internal static class AlertItems
         var left = at - now;
         var time =
             left < TimeSpan.FromHours(2)
-                ? Messages.Minutes(Math.Round(left.TotalMinutes))
-                : Messages.Hours(Math.Round(left.TotalHours));
+                ? PageMessages.Minutes(Math.Round(left.TotalMinutes))
+                : PageMessages.Hours(Math.Round(left.TotalHours));
         var text =
             // The condition may predate the exporter's start, so Prometheus may fire the alert sooner.
             alert.MayBeOlder
-                ? Messages.BeganEarlier
-            : left < TimeSpan.FromMinutes(1) ? (isPage ? Messages.WillPageSoon : Messages.WillFireSoon)
-            : isPage ? Messages.WillPageIn(time)
-            : Messages.WillFireIn(time);
+                ? PageMessages.BeganEarlier
+            : left < TimeSpan.FromMinutes(1) ? (isPage ? PageMessages.WillPageSoon : PageMessages.WillFireSoon)
+            : isPage ? PageMessages.WillPageIn(time)
+            : PageMessages.WillFireIn(time);
         return Markup.From($"""<span class="quiet">{text}</span>""");
     }
 

@@ -4,11 +4,11 @@ namespace ClustermgrExporter.Web.Html;
 internal static class ClientBars
 {
     public static Markup? Render(SavedCluster? cluster) =>
-        Row(Messages.RecentWrites, cluster?.Writes.Minutes ?? "") is { } writes
+        Row(PageMessages.RecentWrites, cluster?.Writes.Minutes ?? "") is { } writes
             ? Markup.From(
                 $"""
                 <dl class="clients panel" data-key="clients" aria-label="The last six hours">
-                {writes}{Row(Messages.RecentReads, cluster!.Reads.Minutes)}</dl>
+                {writes}{Row(PageMessages.RecentReads, cluster!.Reads.Minutes)}</dl>
                 """
             )
             : null;
@@ -28,8 +28,8 @@ internal static class ClientBars
         var failed = minutes.Count(minute => minute is ClientHealth.Fails or ClientHealth.FailsAtTimes);
         var words =
             failed == 0
-                ? Messages.NoFailureKnown
-                : Messages.FailedFor(DurationText.Format(TimeSpan.FromMinutes(failed)));
+                ? PageMessages.NoFailureKnown
+                : PageMessages.FailedFor(DurationText.Format(TimeSpan.FromMinutes(failed)));
         return parts.TrueForAll(part => part.Class == "track")
             ? null
             : Markup.From(

@@ -2,7 +2,7 @@ namespace ClustermgrExporter.Web.Html;
 
 internal static class DetailView
 {
-    public static Message Title(ClusterPage page) => Messages.TabTitle(page.VerdictMessage, page.Snapshot.Cluster);
+    public static Message Title(ClusterPage page) => PageMessages.TabTitle(page.VerdictMessage, page.Snapshot.Cluster);
 
     /// <param name="incidents">The cluster's recorded incidents, newest first.</param>
     /// <param name="alone">True if this is the only cluster, which hides the link to the cluster list.</param>
@@ -24,7 +24,7 @@ internal static class DetailView
         return Markup.From(
             $"""
             <div class="detail" data-key="{name}" data-verdict="{GetVerdict(page)}">
-            {(alone ? null : Markup.From($"""<p class="up"><a href="./">{Messages.AllClusters}</a></p>"""))}
+            {(alone ? null : Markup.From($"""<p class="up"><a href="./">{PageMessages.AllClusters}</a></p>"""))}
             <h1 tabindex="-1">{name}</h1>{ListRow.RenderLabels(analysis.Snapshot)}
             {Tools}
             {RenderAge(analysis.Snapshot)}
@@ -39,12 +39,12 @@ internal static class DetailView
 
     /// <summary>Buttons that are shown only when JavaScript is enabled.</summary>
     private static readonly Markup Tools = Markup.From(
-        $"""<p class="tools hint"><button type="button" class="ticket-text">{Messages.CopyAsText}</button></p>"""
+        $"""<p class="tools hint"><button type="button" class="ticket-text">{PageMessages.CopyAsText}</button></p>"""
     );
 
     /// <summary>Renders the time of the data for browsers without JavaScript. Otherwise the header shows it.</summary>
     public static Markup RenderAge(ClusterSnapshot snapshot) =>
-        Markup.From($"""<p class="quiet plain">{Messages.AsOf(TimeText.At(snapshot.WallClockAt))}</p>""");
+        Markup.From($"""<p class="quiet plain">{PageMessages.AsOf(TimeText.At(snapshot.WallClockAt))}</p>""");
 
     /// <summary>Returns a value that status.js compares to announce status changes; "" before the first poll.</summary>
     private static string GetVerdict(ClusterPage page) =>
@@ -64,33 +64,33 @@ internal static class DetailView
             $"""
             <div class="sections" data-key="sections">
             {Column("wide", Section(
-                    Messages.Members,
+                    PageMessages.Members,
                     Table.Render(
-                        Messages.MembersCaption,
+                        PageMessages.MembersCaption,
                         MemberReports.Members(analysis)
                     )
                 ))}
             {Column(
                 "major",
                 Section(
-                    Messages.Disks,
+                    PageMessages.Disks,
                     DiskTables.ByIdc(analysis),
                     DiskTables.Health(analysis),
 DiskTables.Progress(analysis),
                     DiskTables.NotNormal(analysis.Snapshot)
                 ),
-                Section(Messages.TaskSwitches, TaskTables.Switches(analysis.Snapshot)),
-                Section(Messages.PastIncidents, PastIncidents.RenderList(incidents)),
-                Section(Messages.Events, Timeline.Render(history.Events(), history.Began)),
-                Section(Messages.Hosts, HostTable.Render(analysis, host))
+                Section(PageMessages.TaskSwitches, TaskTables.Switches(analysis.Snapshot)),
+                Section(PageMessages.PastIncidents, PastIncidents.RenderList(incidents)),
+                Section(PageMessages.Events, Timeline.Render(history.Events(), history.Began)),
+                Section(PageMessages.Hosts, HostTable.Render(analysis, host))
             )}
             {Column(
                 "minor",
                 range.Choice(analysis.Snapshot.Cluster),
-                Section(Messages.Space, SpacePlots.Gauges(analysis), SpacePlots.Render(samples)),
+                Section(PageMessages.Space, SpacePlots.Gauges(analysis), SpacePlots.Render(samples)),
                 Section(Message.Verbatim("Raft"), RaftPlots.Render(samples)),
                 Section(
-                    Messages.ServicesAndVolumes,
+                    PageMessages.ServicesAndVolumes,
                     TaskTables.Services(analysis),
                     TaskTables.Volumes(analysis.Leader?.Reading?.Volumes),
                     VolumeScanTable.Render(analysis.Snapshot)
@@ -100,9 +100,9 @@ DiskTables.Progress(analysis),
                 analysis.Peers.IsEmpty
                     ? null
                     : Column("wide peers", Section(
-                            Messages.RaftPeers,
+                            PageMessages.RaftPeers,
                             Table.Render(
-                                Messages.PeersCaption,
+                                PageMessages.PeersCaption,
                                 MemberReports.Peers(analysis)
                             )
                         ))

@@ -18,7 +18,7 @@ internal static class DiskTables
     {
         var types = DiskFacts.NodeTypes(analysis.LeaderStat).ToList();
         return types.Count == 0
-            ? Markup.From($"""<p class="none">{Messages.NeedsLeader}</p>""")
+            ? Markup.From($"""<p class="none">{PageMessages.NeedsLeader}</p>""")
             : Markup.Join(types.Where(IsInUse).Select(node => ByIdc(analysis, node.Type, node.Space)));
     }
 
@@ -29,8 +29,8 @@ internal static class DiskTables
     public static Markup Health(DiskAnalysis analysis)
     {
         var (table, health) = (DiskReports.Unhealthy(analysis), analysis.Health);
-        var rows = table.Rows.IsEmpty ? null : Table.Render(Messages.UnhealthyDisks, table);
-        var counts = Messages.DisksMeasured(
+        var rows = table.Rows.IsEmpty ? null : Table.Render(PageMessages.UnhealthyDisks, table);
+        var counts = PageMessages.DisksMeasured(
             HtmlText.Count(health.Count(DiskHealth.Ok)),
             HtmlText.Count(health.Count(DiskHealth.Unmeasured))
         );
@@ -39,7 +39,7 @@ internal static class DiskTables
 
     public static Markup? Progress(ClusterAnalysis analysis) =>
         DiskReports.Progress(analysis) is { Rows.IsEmpty: false } table
-            ? Markup.From($"""<div data-key="progress">{Table.Render(Messages.DisksToRepairOrDrop, table)}</div>""")
+            ? Markup.From($"""<div data-key="progress">{Table.Render(PageMessages.DisksToRepairOrDrop, table)}</div>""")
             : null;
 
     public static Markup NotNormal(ClusterSnapshot snapshot)
@@ -47,21 +47,21 @@ internal static class DiskTables
         var disks = snapshot.Disks;
         if (snapshot.ToWallClock(disks.ReadAt) is not { } read)
         {
-            return HtmlText.Note(Messages.DiskStatesUnknown, "list");
+            return HtmlText.Note(PageMessages.DiskStatesUnknown, "list");
         }
         if (disks.Disks.IsEmpty)
         {
-            return HtmlText.Note(Messages.AllDisksNormal(TimeText.Ago(read)), "list");
+            return HtmlText.Note(PageMessages.AllDisksNormal(TimeText.Ago(read)), "list");
         }
         var caption = disks.Truncated
-            ? Messages.FirstDisks(HtmlText.Count(disks.Disks.Length))
-            : Messages.DisksThatAreNotNormal;
+            ? PageMessages.FirstDisks(HtmlText.Count(disks.Disks.Length))
+            : PageMessages.DisksThatAreNotNormal;
         return Markup.From(
             $"""
             <div data-key="list">{Table.Render(
                 caption,
                 DiskReports.NotNormal(snapshot)
-            )}<p class="none">{Messages.Updated(TimeText.Ago(read))}</p></div>
+            )}<p class="none">{PageMessages.Updated(TimeText.Ago(read))}</p></div>
             """
         );
     }
@@ -70,7 +70,7 @@ internal static class DiskTables
     {
         if (space.Idcs.IsEmpty)
         {
-            return HtmlText.Note(Messages.NoDiskRegistered(type), type);
+            return HtmlText.Note(PageMessages.NoDiskRegistered(type), type);
         }
         Message?[] counts =
         [
@@ -78,14 +78,15 @@ internal static class DiskTables
             space.Disks is { } disks ? HtmlText.Counted(disks, "disk") : null,
         ];
         var known = counts.OfType<Message>().ToList();
-        var title = known.Count > 0 ? Messages.NodesByIdc(type, known.Aggregate(Messages.List)) : Messages.ByIdc(type);
+        var title =
+            known.Count > 0 ? PageMessages.NodesByIdc(type, known.Aggregate(Messages.List)) : PageMessages.ByIdc(type);
 
         IdcReserve? FindReserve(IdcReading idc) =>
             type == ServiceRecord.Blobnode ? analysis.FindReserve(idc.Idc) : null;
         return Markup.From(
             $"""
             <table class="idcs" data-key="{type}"><caption>{title}</caption>
-            <thead class="spoken"><tr><th scope="col">IDC</th><th scope="col">{Messages.Disks}</th></tr></thead>
+            <thead class="spoken"><tr><th scope="col">IDC</th><th scope="col">{PageMessages.Disks}</th></tr></thead>
             <tbody>{space.Idcs.Select(idc =>
                 Markup.From(
                     $"""
@@ -129,7 +130,7 @@ internal static class DiskTables
         [
             Markup.From(
                 $"""
-                {Key("data")}{Messages.InStateOf(count, state, HtmlText.Count(idc.Total))}
+                {Key("data")}{PageMessages.InStateOf(count, state, HtmlText.Count(idc.Total))}
                 """
             ),
         ];
@@ -141,14 +142,16 @@ internal static class DiskTables
             if (get(idc) is null or > 0)
             {
                 parts.Add(
-                    Markup.From($"{Key(className)}{Messages.InState(HtmlText.Count(get(idc)), Message.ForState(name))}")
+                    Markup.From(
+                        $"{Key(className)}{PageMessages.InState(HtmlText.Count(get(idc)), Message.ForState(name))}"
+                    )
                 );
             }
         }
         if (reserve is { Usable: var free, Used: var used })
         {
             var chunks = long.CreateSaturating((Int128)free + used);
-            parts.Add(Markup.From($"{Messages.ChunksFree(HtmlText.Count(free), HtmlText.Count(chunks))}"));
+            parts.Add(Markup.From($"{PageMessages.ChunksFree(HtmlText.Count(free), HtmlText.Count(chunks))}"));
         }
         return Markup.Join(
             parts.Select((part, i) => Markup.From($"<span>{part}{(i < parts.Count - 1 ? ", " : "")}</span>"))

@@ -11,7 +11,10 @@ internal static class HostTable
         var snapshot = analysis.Snapshot;
         if (snapshot.HostChunks is not { Hosts.IsEmpty: false } chunks)
         {
-            return HtmlText.Note(snapshot.HostChunks is null ? Messages.NotKnownYet : Messages.NoBlobnode, "list");
+            return HtmlText.Note(
+                snapshot.HostChunks is null ? PageMessages.NotKnownYet : PageMessages.NoBlobnode,
+                "list"
+            );
         }
         var unhealthy = analysis
             .Hosts.Unhealthy.Select(host => host.Url)
@@ -23,17 +26,17 @@ internal static class HostTable
             .ThenBy(host => host.Host, StringComparer.Ordinal);
         var caption =
             chunks.Hosts.Count > MaxHosts
-                ? Messages.FullestHosts(MaxHosts, HtmlText.Count(chunks.Hosts.Count))
-                : Messages.HostsCaption;
-        var updated = Messages.Updated(TimeText.Ago(snapshot.ToWallClock(chunks.At)));
+                ? PageMessages.FullestHosts(MaxHosts, HtmlText.Count(chunks.Hosts.Count))
+                : PageMessages.HostsCaption;
+        var updated = PageMessages.Updated(TimeText.Ago(snapshot.ToWallClock(chunks.At)));
         var disks = chunks.Hosts.TryGetValue(chosen, out var selected) ? Disks(analysis.Health, selected) : null;
         ImmutableArray<ReportColumn> columns =
         [
-            ReportColumn.From(Messages.Host),
+            ReportColumn.From(PageMessages.Host),
             new("IDC"),
-            ReportColumn.From(Messages.State),
+            ReportColumn.From(PageMessages.State),
             .. Columns,
-            ReportColumn.From(Messages.WritableDisks, isNumeric: true),
+            ReportColumn.From(PageMessages.WritableDisks, isNumeric: true),
         ];
 
         return Markup.From(
@@ -52,9 +55,9 @@ internal static class HostTable
 
     private static ImmutableArray<ReportColumn> Columns =>
         [
-            ReportColumn.From(Messages.ChunksUsed, isNumeric: true),
-            ReportColumn.From(Messages.Used, isNumeric: true),
-            ReportColumn.From(Messages.Free, isNumeric: true),
+            ReportColumn.From(PageMessages.ChunksUsed, isNumeric: true),
+            ReportColumn.From(PageMessages.Used, isNumeric: true),
+            ReportColumn.From(PageMessages.Free, isNumeric: true),
         ];
 
     private static ReportRow Row(HostAnalysis analysis, HostSpace host) =>
@@ -88,7 +91,7 @@ internal static class HostTable
         )
             is > 0
                 and var count
-            ? HtmlText.Note(Messages.HostsUnverified(count), "unverified")
+            ? HtmlText.Note(PageMessages.HostsUnverified(count), "unverified")
             : null;
 
     private static string Link(string cluster, string host) =>
@@ -96,14 +99,14 @@ internal static class HostTable
 
     private static Markup Disks(DiskHealths healths, HostSpace host) =>
         Table.Render(
-            Messages.DisksOf(host.Host),
+            PageMessages.DisksOf(host.Host),
             new(
                 "disks",
                 [
-                    ReportColumn.From(Messages.Disk),
-                    ReportColumn.From(Messages.Path),
-                    ReportColumn.From(Messages.Health),
-                    ReportColumn.From(Messages.LatencyAndPeers, isNumeric: true, isVolatile: true),
+                    ReportColumn.From(PageMessages.Disk),
+                    ReportColumn.From(PageMessages.Path),
+                    ReportColumn.From(PageMessages.Health),
+                    ReportColumn.From(PageMessages.LatencyAndPeers, isNumeric: true, isVolatile: true),
                     .. Columns,
                 ],
                 [

@@ -1,5 +1,3 @@
-using Microsoft.AspNetCore.Http;
-
 namespace ClustermgrExporter.Web.Html;
 
 /// <summary>The common layout of all HTML pages. URLs are relative, because a proxy may add a path prefix.</summary>
@@ -63,14 +61,14 @@ internal sealed class HtmlPage(string telemetryPath)
             {(Refresh is null ? null : PageRefresh.WithoutScript)}</head>
             <body>
             <header>
-            <a class="skip" href="#status">{Messages.SkipToTheContent}</a>
+            <a class="skip" href="#status">{PageMessages.SkipToTheContent}</a>
             <p><a href="./">clustermgr-exporter</a> {BuildVersion.Current.Version}</p>
             <nav aria-label="Pages"><ul>
-            <li><a href="./">{Messages.Clusters}</a></li>
-            <li><a href="runbooks">{Messages.Runbooks}</a></li>
-            <li><a href="alerting.md">{Messages.Alerting}</a></li>
-            <li><a href="metrics.md">{Messages.Reference}</a></li>
-            <li><a href=".{telemetryPath}">{Messages.Metrics}</a></li>
+            <li><a href="./">{PageMessages.Clusters}</a></li>
+            <li><a href="runbooks">{PageMessages.Runbooks}</a></li>
+            <li><a href="alerting.md">{PageMessages.Alerting}</a></li>
+            <li><a href="metrics.md">{PageMessages.Reference}</a></li>
+            <li><a href=".{telemetryPath}">{PageMessages.Metrics}</a></li>
             <li><a href="api/v1/openapi.yaml">API</a></li>
             {Links}{other}</ul></nav>
             {(Refresh is null ? null : PageRefresh.Freshness)}

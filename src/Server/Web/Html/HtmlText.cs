@@ -5,7 +5,7 @@ internal static class HtmlText
 {
     public static readonly Markup Unknown = Markup.From(
         $"""
-        <span class="unknown"><span aria-hidden="true">–</span><span class="spoken">{Messages.NotKnown}</span></span>
+        <span class="unknown"><span aria-hidden="true">–</span><span class="spoken">{PageMessages.NotKnown}</span></span>
         """
     );
 
@@ -71,7 +71,7 @@ internal static class TimeText
     public static Markup Ago(DateTimeOffset? time) => HtmlText.OrUnknown(time, Ago);
 
     /// <summary>Renders the start of a state, which the browser shows as a duration, such as "for 4 s".</summary>
-    public static Markup For(DateTimeOffset time) => Element(time, "for", Messages.SinceTime);
+    public static Markup For(DateTimeOffset time) => Element(time, "for", PageMessages.SinceTime);
 
     /// <summary>Renders a time that the browser shows as a time of day, with the date unless it is today.</summary>
     public static Markup At(DateTimeOffset time) => Element(time, "at", Message.Verbatim(""));

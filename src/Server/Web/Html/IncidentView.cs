@@ -1,5 +1,3 @@
-using ClustermgrExporter.Alerting;
-
 namespace ClustermgrExporter.Web.Html;
 
 internal static class IncidentView
@@ -79,11 +77,11 @@ internal static class IncidentView
     private static Markup RenderRemediation(ClusterPage page, Incident incident) =>
         Markup.From(
             $"""
-            <div class="now"><h3>{Messages.DoNow}</h3>
+            <div class="now"><h3>{PageMessages.DoNow}</h3>
             <ol>{incident.Instructions.Select(remedy =>
                 Markup.From($"<li>{remedy.Sentence}{RenderCommand(page, remedy)}</li>")
             )}</ol>
-            <dl>{Term(Messages.Never, incident.Never)}{Term(Messages.FixedWhen, incident.FixedWhen)}</dl></div>
+            <dl>{Term(PageMessages.Never, incident.Never)}{Term(PageMessages.FixedWhen, incident.FixedWhen)}</dl></div>
             """
         );
 
@@ -103,7 +101,7 @@ internal static class IncidentView
         Markup.From(
             $"""
             <details data-key="explained"><summary>{(
-                explained.Length == 1 ? Messages.OneAlertOfIt : Messages.AlertsOfIt(HtmlText.Count(explained.Length))
+                explained.Length == 1 ? PageMessages.OneAlertOfIt : PageMessages.AlertsOfIt(HtmlText.Count(explained.Length))
             )}</summary>
             <ul class="findings">{AlertItems.Render(page, explained)}</ul></details>
             """
@@ -113,7 +111,7 @@ internal static class IncidentView
     private static Markup? DescribePage(ClusterPage page, ImmutableArray<Alert> explained)
     {
         var pages = explained.Where(alert => alert.Severity == Severity.Page).ToList();
-        return pages.Min(page => page.FiredAt) is { } fired ? Markup.From($" {Messages.Paged(TimeText.At(fired))}")
+        return pages.Min(page => page.FiredAt) is { } fired ? Markup.From($" {PageMessages.Paged(TimeText.At(fired))}")
             : pages.MinBy(page => page.FiresAt) is { FiresAt: { } fires } next
             // Omit the countdown if writes fail: ClientsCannotWrite will page sooner, and is never pending.
             && !page.Analysis.Holds(ConditionKind.ClientsCannotWrite)
@@ -126,8 +124,8 @@ internal static class IncidentView
             $"""
             <p class="over panel quiet" data-key="over">{(
                 isOver
-                    ? Messages.RecoveredAt(TimeText.At(last.End), PastIncidents.RenderLink(last))
-                    : Messages.LastIncident(
+                    ? PageMessages.RecoveredAt(TimeText.At(last.End), PastIncidents.RenderLink(last))
+                    : PageMessages.LastIncident(
                         PastIncidents.RenderLink(last), TimeText.At(last.Begin), TimeText.At(last.End))
             )}</p>
             """

@@ -16,21 +16,24 @@ internal static class KeyFigures
         var broken = DiskFacts.CountBroken(analysis);
         var silent = DiskFacts.Sum(analysis, analysis.CountExpired);
         var reads = analysis.Snapshot.LinearizableReadUp;
-        var quorum = HtmlText.OrUnknown(reads, ok => Markup.FromText(ok ? Message.ForState("ok") : Messages.Failing));
+        var quorum = HtmlText.OrUnknown(
+            reads,
+            ok => Markup.FromText(ok ? Message.ForState("ok") : PageMessages.Failing)
+        );
         return Markup.From(
             $"""
             <dl class="essentials" data-key="essentials">
-            {Clients(Messages.ClientsCanWrite, analysis, analysis.Writes)}{(
-                analysis.Reads is { } answer ? Clients(Messages.ClientsCanRead, analysis, answer) : null
+            {Clients(PageMessages.ClientsCanWrite, analysis, analysis.Writes)}{(
+                analysis.Reads is { } answer ? Clients(PageMessages.ClientsCanRead, analysis, answer) : null
             )}
             {Leader(analysis.DescribeLeader())}
-            {Tile(Messages.MembersUp, Markup.FromText(Messages.PartOf(up, members)), null, up < members)}
+            {Tile(PageMessages.MembersUp, Markup.FromText(PageMessages.PartOf(up, members)), null, up < members)}
             {Margin(analysis)}
-            {Tile(Messages.QuorumReads, quorum, null, reads == false)}
+            {Tile(PageMessages.QuorumReads, quorum, null, reads == false)}
             {Tile(
-                Messages.BrokenDisks,
+                PageMessages.BrokenDisks,
                 HtmlText.Count(broken),
-                silent is null ? null : Messages.ExpiredDisks(HtmlText.Count(silent)),
+                silent is null ? null : PageMessages.ExpiredDisks(HtmlText.Count(silent)),
                 broken > 0, highlightDetail: silent > 0)}
             {Switches(analysis.Snapshot)}
             {Writable(analysis, samples)}
@@ -48,12 +51,12 @@ internal static class KeyFigures
             label,
             HtmlText.OrUnknown(answer?.Word),
             answer is { Obstacle: null, Tried: { } tried }
-                    ? Messages.Tried(
+                    ? PageMessages.Tried(
                         TimeText.Ago(analysis.Snapshot.ToWallClock(tried.At)),
                         HtmlText.Count((long)tried.Took.TotalMilliseconds)
                     )
                 : answer is { Failing.IsEmpty: false, LastWorkedAt: { } worked }
-                    ? Messages.LastWorked(answer.Reason, TimeText.Ago(analysis.Snapshot.ToWallClock(worked)))
+                    ? PageMessages.LastWorked(answer.Reason, TimeText.Ago(analysis.Snapshot.ToWallClock(worked)))
                 : answer?.Reason,
             answer?.Obstacle is not null
         );
@@ -62,25 +65,29 @@ internal static class KeyFigures
     {
         if (leader is null)
         {
-            return Tile(Messages.Leader, Markup.FromText(Messages.NoneKnown), null, highlight: true);
+            return Tile(PageMessages.Leader, Markup.FromText(PageMessages.NoneKnown), null, highlight: true);
         }
-        var where = Messages.NodeAndTerm(leader.NodeId, leader.Term);
+        var where = PageMessages.NodeAndTerm(leader.NodeId, leader.Term);
         var silent = leader.Answers == false;
         return Tile(
-            Messages.Leader,
-            leader.Member is { } member ? HtmlText.Address(member) : Markup.FromText(Messages.NodeId(leader.NodeId)),
-            silent ? Messages.DoesNotAnswer(where) : where,
+            PageMessages.Leader,
+            leader.Member is { } member
+                ? HtmlText.Address(member)
+                : Markup.FromText(PageMessages.NodeId(leader.NodeId)),
+            silent ? PageMessages.DoesNotAnswer(where) : where,
             silent
         );
     }
 
     private static Markup Margin(ClusterAnalysis analysis) =>
         Tile(
-            Messages.FaultTolerance,
-            analysis.QuorumMargin < 0 ? Markup.From($"{Messages.QuorumIsLost}") : HtmlText.Count(analysis.QuorumMargin),
+            PageMessages.FaultTolerance,
+            analysis.QuorumMargin < 0
+                ? Markup.From($"{PageMessages.QuorumIsLost}")
+                : HtmlText.Count(analysis.QuorumMargin),
             analysis is not { Voters: { } voters, Quorum: { } quorum } ? null
-                : voters == 1 ? Messages.OneVoter(quorum)
-                : Messages.Voters(voters, quorum),
+                : voters == 1 ? PageMessages.OneVoter(quorum)
+                : PageMessages.Voters(voters, quorum),
             IsMarginLow(analysis.QuorumMargin, analysis.Snapshot.Members.Length)
         );
 
@@ -92,16 +99,16 @@ internal static class KeyFigures
             .ToList();
         if (states.TrueForAll(state => state == SwitchState.Unknown))
         {
-            return Tile(Messages.SwitchesOn, HtmlText.Unknown, null, highlight: false);
+            return Tile(PageMessages.SwitchesOn, HtmlText.Unknown, null, highlight: false);
         }
         var rest = Enum.GetValues<SwitchState>()
             .Where(state => state != SwitchState.Enabled && states.Contains(state))
             .Select(state =>
-                Messages.InState(states.Count(other => other == state), Message.ForState(LabelNames.ToLabel(state)))
+                PageMessages.InState(states.Count(other => other == state), Message.ForState(LabelNames.ToLabel(state)))
             );
         return Tile(
-            Messages.SwitchesOn,
-            Markup.FromText(Messages.PartOf(states.Count(state => state == SwitchState.Enabled), states.Count)),
+            PageMessages.SwitchesOn,
+            Markup.FromText(PageMessages.PartOf(states.Count(state => state == SwitchState.Enabled), states.Count)),
             rest.DefaultIfEmpty(Message.Verbatim("")).Aggregate(Messages.List),
             states.Contains(SwitchState.Ineffective)
         );
@@ -111,15 +118,15 @@ internal static class KeyFigures
     {
         var space = analysis.Leader?.Reading?.Blobnodes;
         var share =
-            space is { Total: 0 } ? Messages.NoDiskYet
+            space is { Total: 0 } ? PageMessages.NoDiskYet
             : DiskFacts.GetCapacity(analysis) is { } capacity && space?.Writable is { } writable
-                ? Messages.WritableShare(HtmlText.Percent(writable, capacity), ByteSizeText.Format(capacity))
+                ? PageMessages.WritableShare(HtmlText.Percent(writable, capacity), ByteSizeText.Format(capacity))
             : Message.Verbatim("");
         var left = GetTimeLeft(analysis, samples);
         return Tile(
-            Messages.Writable,
+            PageMessages.Writable,
             HtmlText.Bytes(space?.Writable),
-            left is { } time ? Messages.FullIn(share, FormatTimeLeft(time)) : share,
+            left is { } time ? PageMessages.FullIn(share, FormatTimeLeft(time)) : share,
             space is { Writable: 0, Total: > 0 } || left < LowTimeLeft
         );
     }
@@ -146,9 +153,9 @@ internal static class KeyFigures
     }
 
     private static Message FormatTimeLeft(TimeSpan left) =>
-        left >= MaxTimeLeft ? Messages.OverAYear
-        : left.TotalHours < 1 ? Messages.UnderAnHour
-        : left.TotalHours < 48 ? Messages.Hours((int)left.TotalHours)
+        left >= MaxTimeLeft ? PageMessages.OverAYear
+        : left.TotalHours < 1 ? PageMessages.UnderAnHour
+        : left.TotalHours < 48 ? PageMessages.Hours((int)left.TotalHours)
         : Messages.Days((int)left.TotalDays);
 
     private static Markup Tile(

@@ -1,5 +1,3 @@
-using Microsoft.AspNetCore.Http;
-
 namespace ClustermgrExporter.Web.Html;
 
 /// <summary>The filter, sort order and page of the cluster list. Invalid values are ignored, because people edit URLs

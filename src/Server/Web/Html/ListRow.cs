@@ -1,5 +1,3 @@
-using ClustermgrExporter.Alerting;
-
 namespace ClustermgrExporter.Web.Html;
 
 internal readonly record struct SortValue(double Number, string Text)
@@ -25,30 +23,30 @@ internal static class ListRow
 
     public static readonly ListColumn Verdict = new(
         "verdict",
-        ReportColumn.From(Messages.WhatIsWrong),
+        ReportColumn.From(PageMessages.WhatIsWrong),
         Descending: true,
         page => SortValue.From(page.Urgency)
     );
 
     public static readonly ImmutableArray<ListColumn> Columns =
     [
-        new("cluster", ReportColumn.From(Messages.Cluster), false, page => SortValue.From(page.Snapshot.Cluster)),
+        new("cluster", ReportColumn.From(PageMessages.Cluster), false, page => SortValue.From(page.Snapshot.Cluster)),
         Verdict,
         new(
             "writes",
-            ReportColumn.From(Messages.ClientsCanWrite),
+            ReportColumn.From(PageMessages.ClientsCanWrite),
             Descending: true,
             page => SortValue.From((int?)page.Analysis.Writes?.Answer)
         ),
         new(
             "leader",
-            ReportColumn.From(Messages.Leader),
+            ReportColumn.From(PageMessages.Leader),
             false,
             page => SortValue.From(GetLeaderName(page.Analysis.DescribeLeader()))
         ),
         new(
             "members",
-            ReportColumn.From(Messages.MembersUp, isNumeric: true),
+            ReportColumn.From(PageMessages.MembersUp, isNumeric: true),
             Descending: false,
             page =>
             {
@@ -58,19 +56,19 @@ internal static class ListRow
         ),
         new(
             "margin",
-            ReportColumn.From(Messages.FaultTolerance, isNumeric: true),
+            ReportColumn.From(PageMessages.FaultTolerance, isNumeric: true),
             false,
             page => SortValue.From(page.Analysis.QuorumMargin)
         ),
         new(
             "broken",
-            ReportColumn.From(Messages.BrokenDisks, isNumeric: true),
+            ReportColumn.From(PageMessages.BrokenDisks, isNumeric: true),
             Descending: true,
             page => SortValue.From(DiskFacts.CountBroken(page.Analysis))
         ),
         new(
             "space",
-            ReportColumn.From(Messages.WritableSpace),
+            ReportColumn.From(PageMessages.WritableSpace),
             Descending: false,
             page => SortValue.From(WritableShare(page.Analysis))
         ),
@@ -121,7 +119,7 @@ internal static class ListRow
                     $"""
                     <ul class="findings">{more.Select(incident => Markup.From($"<li>{incident.Headline}</li>"))}{(
                         page.Incidents.Length - 1 - more.Length is > 0 and var rest
-                            ? Markup.From($"<li>{Messages.MoreIncidents(rest)}</li>")
+                            ? Markup.From($"<li>{PageMessages.MoreIncidents(rest)}</li>")
                             : null
                     )}</ul>
                     """
@@ -134,13 +132,13 @@ internal static class ListRow
             ),
             HtmlText.Highlight(analysis.Writes?.Obstacle is not null, HtmlText.OrUnknown(analysis.Writes?.Word)),
             Leader(analysis.DescribeLeader()),
-            HtmlText.Highlight(up < members, Markup.FromText(Messages.PartOf(up, members))),
+            HtmlText.Highlight(up < members, Markup.FromText(PageMessages.PartOf(up, members))),
             HtmlText.OrUnknown(
                 analysis.QuorumMargin,
                 margin =>
                     HtmlText.Highlight(
                         KeyFigures.IsMarginLow(margin, members),
-                        margin < 0 ? Markup.FromText(Messages.QuorumIsLost) : HtmlText.Count((int?)margin)
+                        margin < 0 ? Markup.FromText(PageMessages.QuorumIsLost) : HtmlText.Count((int?)margin)
                     )
             ),
             HtmlText.OrUnknown(
@@ -165,7 +163,7 @@ internal static class ListRow
         var seen = string.Join('\n', GetVisibleText(page)).ToLowerInvariant();
         var unseen = words.Where(word => !seen.Contains(word, StringComparison.Ordinal)).ToList();
         var matches = GetHiddenText(page).Where(line => unseen.Exists(line.ToLowerInvariant().Contains)).ToList();
-        return matches.Count == 0 ? Message.Verbatim("") : Messages.Matches(string.Join(", ", matches));
+        return matches.Count == 0 ? Message.Verbatim("") : PageMessages.Matches(string.Join(", ", matches));
     }
 
     /// <summary>Returns the incidents after the first, which the row already shows as its status.</summary>
@@ -188,10 +186,10 @@ internal static class ListRow
     {
         if (GetLeaderName(leader) is not { } name)
         {
-            return HtmlText.Highlight(Messages.NoneKnown);
+            return HtmlText.Highlight(PageMessages.NoneKnown);
         }
         return leader!.Answers == false
-            ? HtmlText.Highlight(Messages.DoesNotAnswer(HtmlText.Address(name)))
+            ? HtmlText.Highlight(PageMessages.DoesNotAnswer(HtmlText.Address(name)))
             : HtmlText.Address(name);
     }
 

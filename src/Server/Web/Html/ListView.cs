@@ -4,10 +4,10 @@ internal static class ListView
 {
     private static readonly (StatusLevel Level, Message Words)[] LevelTexts =
     [
-        (StatusLevel.Page, Messages.Urgent),
-        (StatusLevel.Ticket, Messages.ToLookAt),
-        (StatusLevel.Unknown, Messages.NotKnown),
-        (StatusLevel.Good, Messages.Healthy),
+        (StatusLevel.Page, PageMessages.Urgent),
+        (StatusLevel.Ticket, PageMessages.ToLookAt),
+        (StatusLevel.Unknown, PageMessages.NotKnown),
+        (StatusLevel.Good, PageMessages.Healthy),
     ];
 
     /// <summary>Returns the page title, such as "2 of 40 clusters not healthy".</summary>
@@ -15,11 +15,13 @@ internal static class ListView
     {
         if (clusters.IsEmpty)
         {
-            return Messages.NoCluster;
+            return PageMessages.NoCluster;
         }
         var unhealthy = clusters.Count(cluster => VerdictText.GetLevel(cluster) != StatusLevel.Good);
         var all = HtmlText.Counted(clusters.Length, "cluster");
-        return unhealthy == 0 ? Messages.AllHealthy(all) : Messages.SomeNotHealthy(HtmlText.Count(unhealthy), all);
+        return unhealthy == 0
+            ? PageMessages.AllHealthy(all)
+            : PageMessages.SomeNotHealthy(HtmlText.Count(unhealthy), all);
     }
 
     public static Markup Render(ImmutableArray<ClusterPage> clusters, ListQuery query)
@@ -35,9 +37,9 @@ internal static class ListView
         return Markup.From(
             $"""
             <div class="list" data-key="list">
-            <div class="head"><h1 tabindex="-1">{Messages.Clusters}</h1>{Summary(clusters)}</div>
+            <div class="head"><h1 tabindex="-1">{PageMessages.Clusters}</h1>{Summary(clusters)}</div>
             {Search(query, FormatCount(first, last, found.Length, clusters.Length))}
-            <table class="cards clusters" role="table"><caption class="spoken">{Messages.Clusters}</caption>
+            <table class="cards clusters" role="table"><caption class="spoken">{PageMessages.Clusters}</caption>
             <thead role="rowgroup"><tr role="row">{ListRow.Columns.Select(column => Head(query, column))}</tr></thead>
             <tbody role="rowgroup">{rows}</tbody></table>
             {(found.IsEmpty ? None(clusters, query) : null)}
@@ -70,7 +72,7 @@ internal static class ListView
         var reason =
             clusters.IsEmpty || query is { OnlyFindings: true, Text.Length: 0 }
                 ? Title(clusters)
-                : Messages.NoClusterMatches;
+                : PageMessages.NoClusterMatches;
         return Markup.From($"""<p class="none">{reason}</p>""");
     }
 
@@ -96,9 +98,9 @@ internal static class ListView
 
     private static Message FormatCount(int first, int last, int found, int all) =>
         last - first < found
-            ? Messages.Range(HtmlText.Count(first + 1), HtmlText.Count(last), HtmlText.Counted(found, "cluster"))
+            ? PageMessages.Range(HtmlText.Count(first + 1), HtmlText.Count(last), HtmlText.Counted(found, "cluster"))
         : found == all ? HtmlText.Counted(all, "cluster")
-        : Messages.PartOf(HtmlText.Count(found), HtmlText.Counted(all, "cluster"));
+        : PageMessages.PartOf(HtmlText.Count(found), HtmlText.Counted(all, "cluster"));
 
     private static Markup Search(ListQuery query, Message shown)
     {
@@ -106,14 +108,14 @@ internal static class ListView
         return Markup.From(
             $"""
             <form role="search" class="search" method="get" action="./">
-            <label for="q">{Messages.SearchClusters}</label>
+            <label for="q">{PageMessages.SearchClusters}</label>
             <input id="q" name="q" type="search" value="{query.Text}" autocomplete="off" spellcheck="false"
             aria-describedby="shown" aria-keyshortcuts="/"><kbd class="hint" aria-hidden="true"
             title="press / to search">/</kbd>
             <span class="only"><input id="findings" name="findings" type="checkbox" value="1"{isChecked}><label
-            for="findings">{Messages.OnlyThoseWithFindings}</label></span>
+            for="findings">{PageMessages.OnlyThoseWithFindings}</label></span>
             {(query.Sort is { } sort ? Markup.From($"""<input type="hidden" name="sort" value="{sort}">""") : null)}
-            <button class="plain" type="submit">{Messages.Show}</button>
+            <button class="plain" type="submit">{PageMessages.Show}</button>
             <p id="shown" class="shown">{shown}</p>
             </form>
             """
@@ -124,18 +126,18 @@ internal static class ListView
     {
         var previous =
             page > 1
-                ? Markup.From($"""<a rel="prev" href="{query.Address(page - 1)}">{Messages.Previous}</a> """)
+                ? Markup.From($"""<a rel="prev" href="{query.Address(page - 1)}">{PageMessages.Previous}</a> """)
                 : null;
         var next =
             page < pages
-                ? Markup.From($""" <a rel="next" href="{query.Address(page + 1)}">{Messages.Next}</a>""")
+                ? Markup.From($""" <a rel="next" href="{query.Address(page + 1)}">{PageMessages.Next}</a>""")
                 : null;
         return Markup.From(
             $"""
             <nav class="pages" aria-label="Pages of the list">
-            <p>{previous}{Messages.PageOf(page, pages)}{next}, <a href="{query.Address(
+            <p>{previous}{PageMessages.PageOf(page, pages)}{next}, <a href="{query.Address(
                 ListQuery.All
-            )}">{Messages.AllOnOnePage}</a></p>
+            )}">{PageMessages.AllOnOnePage}</a></p>
             </nav>
             """
         );

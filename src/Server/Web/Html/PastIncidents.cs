@@ -10,11 +10,11 @@ internal static class PastIncidents
         var more =
             finished.Length > MaxListed
                 ? Markup.From(
-                    $"""<p class="none">{Messages.OlderIncidents} <code>clustermgr-exporter history</code></p>"""
+                    $"""<p class="none">{PageMessages.OlderIncidents} <code>clustermgr-exporter history</code></p>"""
                 )
                 : null;
         return finished.IsEmpty
-            ? Markup.From($"""<p class="none">{Messages.NoPastIncident}</p>""")
+            ? Markup.From($"""<p class="none">{PageMessages.NoPastIncident}</p>""")
             : Markup.From(
                 $"""<ol class="timeline" data-key="past">{finished.Take(MaxListed).Select(RenderItem)}</ol>{more}"""
             );

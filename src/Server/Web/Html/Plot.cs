@@ -36,7 +36,7 @@ internal sealed class Plot(Message title, ImmutableArray<Sample> samples, params
         return Markup.From(
             $"""
             <figure class="plot" data-key="{title.ToString()}"><figcaption><span>{title}</span>{caption}</figcaption>{(
-                values.Count == 0 ? Markup.From($"""<p class="none">{Messages.NoRecentData}</p>""") : Frame(values)
+                values.Count == 0 ? Markup.From($"""<p class="none">{PageMessages.NoRecentData}</p>""") : Frame(values)
             )}</figure>
 
             """
@@ -64,7 +64,9 @@ internal sealed class Plot(Message title, ImmutableArray<Sample> samples, params
             <svg viewBox="0 0 1000 100" preserveAspectRatio="none" role="img" aria-label="{description}">
             {lines.Select(line => Line(line, Place))}
             </svg>
-            <div class="times" aria-hidden="true"><span>{Messages.Ago(span)}</span><span>{Messages.Now}</span></div>
+            <div class="times" aria-hidden="true"><span>{PageMessages.Ago(
+                span
+            )}</span><span>{PageMessages.Now}</span></div>
             </div>
             """
         );
@@ -83,14 +85,14 @@ internal sealed class Plot(Message title, ImmutableArray<Sample> samples, params
     private static string Round(double place) => place.ToString("0.#", CultureInfo.InvariantCulture);
 
     private static Message FormatSpan(TimeSpan span) =>
-        span.TotalHours < 1 ? Messages.Minutes(span.Minutes)
-        : span.Minutes > 0 ? Messages.HoursAndMinutes(span.Hours, span.Minutes)
-        : Messages.Hours(span.Hours);
+        span.TotalHours < 1 ? PageMessages.Minutes(span.Minutes)
+        : span.Minutes > 0 ? PageMessages.HoursAndMinutes(span.Hours, span.Minutes)
+        : PageMessages.Hours(span.Hours);
 
     private IEnumerable<double> GetValues(PlotLine line) => samples.Select(line.Value).OfType<double>();
 
     private Message FormatLatest(PlotLine line) =>
-        line.Value(samples[^1]) is { } known ? Message.Verbatim(Format(known)) : Messages.NotKnown;
+        line.Value(samples[^1]) is { } known ? Message.Verbatim(Format(known)) : PageMessages.NotKnown;
 
     private string Describe(PlotLine line)
     {

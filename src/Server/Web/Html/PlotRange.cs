@@ -2,12 +2,12 @@ namespace ClustermgrExporter.Web.Html;
 
 internal sealed record PlotRange(string Key, Message Words, TimeSpan Span)
 {
-    private static readonly PlotRange Whole = new("6h", Messages.Hours(6), TimeSpan.FromHours(6));
+    private static readonly PlotRange Whole = new("6h", PageMessages.Hours(6), TimeSpan.FromHours(6));
 
     private static readonly PlotRange[] All =
     [
-        new("10m", Messages.Minutes(10), TimeSpan.FromMinutes(10)),
-        new("1h", Messages.Hours(1), TimeSpan.FromHours(1)),
+        new("10m", PageMessages.Minutes(10), TimeSpan.FromMinutes(10)),
+        new("1h", PageMessages.Hours(1), TimeSpan.FromHours(1)),
         Whole,
     ];
 
@@ -20,7 +20,7 @@ internal sealed record PlotRange(string Key, Message Words, TimeSpan Span)
     public Markup Choice(string cluster) =>
         Markup.From(
             $"""
-            <nav class="ranges" aria-label="Range of the plots" data-key="ranges"><ul><li>{Messages.Plots}</li>
+            <nav class="ranges" aria-label="Range of the plots" data-key="ranges"><ul><li>{PageMessages.Plots}</li>
             {All.Select(range =>
                 Markup.From($"<li>{Link(range, cluster)}</li>")
             )}</ul></nav>

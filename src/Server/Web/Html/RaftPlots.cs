@@ -7,7 +7,7 @@ internal static class RaftPlots
         // A double cannot hold every 64-bit term, so plot the offset from the smallest term and label the real term.
         var minTerm = samples.Min(sample => sample.Term) ?? 0;
         var term = new Plot(
-            Messages.Term,
+            PageMessages.Term,
             samples,
             new PlotLine(Message.Verbatim("term"), "data", sample => sample.Term - minTerm)
         )
@@ -16,7 +16,7 @@ internal static class RaftPlots
             Format = height => $"{minTerm + (ulong)height}",
         };
         var lag = new Plot(
-            Messages.LagPlot,
+            PageMessages.LagPlot,
             samples,
             new PlotLine(Message.Verbatim("lag"), "data", sample => sample.LagEntries)
         )

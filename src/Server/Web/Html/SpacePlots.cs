@@ -9,22 +9,22 @@ internal static class SpacePlots
             .Where(node => node.Space.Total is not null && DiskTables.IsInUse(node))
             .ToList();
         return types.Count == 0
-            ? HtmlText.Note(Messages.NeedsLeader, "gauge")
+            ? HtmlText.Note(PageMessages.NeedsLeader, "gauge")
             : Markup.From(
                 $"{types.Select(node => Gauge(analysis, node.Type, node.Space, types.Count > 1))}{Explained}"
             );
     }
 
     private static readonly Markup Explained = Markup.From(
-        $"""<p class="quiet" data-key="explained"><small>{Messages.WritableExplained}</small></p>"""
+        $"""<p class="quiet" data-key="explained"><small>{PageMessages.WritableExplained}</small></p>"""
     );
 
     public static Markup Render(ImmutableArray<Sample> samples) =>
         new Plot(
-            Messages.SpacePlot,
+            PageMessages.SpacePlot,
             samples,
-            new PlotLine(Messages.TotalSpace, "calm", sample => sample.TotalBytes),
-            new PlotLine(Messages.WritableBytes, "data", sample => sample.WritableBytes)
+            new PlotLine(PageMessages.TotalSpace, "calm", sample => sample.TotalBytes),
+            new PlotLine(PageMessages.WritableBytes, "data", sample => sample.WritableBytes)
         )
         {
             FromZero = true,
@@ -39,9 +39,9 @@ internal static class SpacePlots
         var fillable = type == "blobnode" ? DiskFacts.GetCapacity(analysis) : space.Total;
         (Message Name, long? Bytes, string Class, bool Always)[] figures =
         [
-            (Messages.UsedSpace, space.Used, "strong", true),
-            (Messages.FreeSpace, space.Free, "calm", true),
-            (Messages.WritableBytes, space.Writable, "data", true),
+            (PageMessages.UsedSpace, space.Used, "strong", true),
+            (PageMessages.FreeSpace, space.Free, "calm", true),
+            (PageMessages.WritableBytes, space.Writable, "data", true),
             (Message.ForState("read-only"), space.Readonly, "calm", false),
             (Message.ForState("reserved"), space.Reserved, "calm", false),
         ];
@@ -49,7 +49,7 @@ internal static class SpacePlots
         return Markup.From(
             $"""
             <dl class="gauge" data-key="{type}"><div><dt>{(
-                named ? Messages.TotalOf(type) : Messages.TotalSpace
+                named ? PageMessages.TotalOf(type) : PageMessages.TotalSpace
             )}</dt><dd><span class="num">{HtmlText.Bytes(total)}</span></dd></div>{figures
                 .Where(figure => figure.Always || figure.Bytes > 0)
                 .Select(figure =>

@@ -15,18 +15,18 @@ internal static class TaskTables
                 ? null
                 : Markup.From(
                     $"""
-                <p class="none" data-key="unknown">{Messages.SwitchesUnknown} {Markup.Join(
+                <p class="none" data-key="unknown">{PageMessages.SwitchesUnknown} {Markup.Join(
                     unknown.Select(entry => Markup.From($"<code>{entry.Key}</code>")),
                     ", "
                 )}.</p>
                 """
                 );
         return unknown.Count == switches.Count
-            ? rest ?? Markup.From($"""<p class="none">{Messages.SwitchesNotRead}</p>""")
+            ? rest ?? Markup.From($"""<p class="none">{PageMessages.SwitchesNotRead}</p>""")
             : Markup.From(
                 $"""
                 {Table.Render(
-                    Messages.SwitchesCaption,
+                    PageMessages.SwitchesCaption,
                     TaskReports.Switches(snapshot, switches.Except(unknown))
                 )}{rest}
                 """
@@ -41,7 +41,7 @@ internal static class TaskTables
             : Markup.From(
                 $"""
                 {Table.Render(
-                    Messages.ServicesCaption,
+                    PageMessages.ServicesCaption,
                     services
                 )}{Scheduler(snapshot)}
                 """
@@ -49,9 +49,9 @@ internal static class TaskTables
     }
 
     private static Message DescribeMissingServices(ClusterSnapshot snapshot) =>
-        snapshot.ToWallClock(snapshot.Services.ListedAt) is not { } read ? Messages.ServicesNotRead
-        : snapshot.Services.IsNoneRegistered ? Messages.NoService(TimeText.Ago(read))
-        : Messages.ServicesStale(TimeText.Ago(read));
+        snapshot.ToWallClock(snapshot.Services.ListedAt) is not { } read ? PageMessages.ServicesNotRead
+        : snapshot.Services.IsNoneRegistered ? PageMessages.NoService(TimeText.Ago(read))
+        : PageMessages.ServicesStale(TimeText.Ago(read));
 
     private static Markup? Scheduler(ClusterSnapshot snapshot) =>
         snapshot.Settings.SchedulerInterval == TimeSpan.Zero
@@ -69,16 +69,16 @@ internal static class TaskTables
     {
         if (volumes is null)
         {
-            return HtmlText.Note(Messages.VolumesNeedLeader, "volumes");
+            return HtmlText.Note(PageMessages.VolumesNeedLeader, "volumes");
         }
         (Message Name, long? Count)[] figures =
         [
-            (Messages.VolumesRegistered, volumes.Total),
-            (Messages.VolumesAllocatable, volumes.Allocatable),
-            (Messages.VolumesIdle, volumes.Idle),
-            (Messages.VolumesActive, volumes.Active),
-            (Messages.VolumesLocked, volumes.Locked),
-            (Messages.VolumesUnlocking, volumes.Unlocking),
+            (PageMessages.VolumesRegistered, volumes.Total),
+            (PageMessages.VolumesAllocatable, volumes.Allocatable),
+            (PageMessages.VolumesIdle, volumes.Idle),
+            (PageMessages.VolumesActive, volumes.Active),
+            (PageMessages.VolumesLocked, volumes.Locked),
+            (PageMessages.VolumesUnlocking, volumes.Unlocking),
         ];
         return Markup.From(
             $"""

@@ -6,14 +6,14 @@ internal static class Timeline
     /// <param name="began">When the exporter started polling the cluster; null if that was long ago.</param>
     public static Markup Render(ImmutableArray<ClusterEvent> events, DateTimeOffset? began)
     {
-        var since = began is { } start ? Markup.From($" {Messages.EventsBegin(TimeText.At(start))}") : null;
+        var since = began is { } start ? Markup.From($" {PageMessages.EventsBegin(TimeText.At(start))}") : null;
         if (events.IsEmpty)
         {
-            return Markup.From($"""<p class="none">{Messages.NoEvents}{since}</p>""");
+            return Markup.From($"""<p class="none">{PageMessages.NoEvents}{since}</p>""");
         }
         return Markup.From(
             $"""
-            <p class="none" data-key="since">{Messages.TimesAreUtc}{since}</p>
+            <p class="none" data-key="since">{PageMessages.TimesAreUtc}{since}</p>
             <ol class="timeline" tabindex="0" aria-label="Events, newest first" data-key="events">{events
                 .Reverse()
                 .Select(Event)}</ol>
@@ -24,7 +24,7 @@ internal static class Timeline
     private static Markup Event(ClusterEvent entry)
     {
         var (kind, subject, _, words) = entry.Change;
-        var named = kind == ClusterChange.Disk ? Messages.DiskId(subject) : Message.Verbatim(subject);
+        var named = kind == ClusterChange.Disk ? PageMessages.DiskId(subject) : Message.Verbatim(subject);
         return Markup.From(
             $"""
             <li data-key="{entry.Id}">{TimeText.At(entry.At)}{(

@@ -12,15 +12,15 @@ internal static class VolumeScanTable
         var all = HtmlText.Counted(scan.Volumes, "volume");
         if (scan.Degraded == 0)
         {
-            return HtmlText.Note(Messages.VolumesWhole(all, at), "scan");
+            return HtmlText.Note(PageMessages.VolumesWhole(all, at), "scan");
         }
         var worst = string.Join(", ", scan.Worst.Take(5).Select(volume => volume.Id));
         return Markup.From(
             $"""
             <div data-key="scan">{Table.Render(
-                Messages.ScanCaption,
+                PageMessages.ScanCaption,
                 DiskReports.Volumes(scan)
-            )}<p class="none">{Messages.VolumesDegraded(HtmlText.Count(scan.Degraded), all, at, worst)}</p></div>
+            )}<p class="none">{PageMessages.VolumesDegraded(HtmlText.Count(scan.Degraded), all, at, worst)}</p></div>
             """
         );
     }

@@ -1,6 +1,3 @@
-using ClustermgrExporter.Alerting;
-using ClustermgrExporter.Web.Api;
-
 namespace ClustermgrExporter.Web.Reports;
 
 internal static class AlertGrid

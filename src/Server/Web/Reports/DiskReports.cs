@@ -1,5 +1,3 @@
-using ClustermgrExporter.Web.Html;
-
 namespace ClustermgrExporter.Web.Reports;
 
 internal static class DiskReports
@@ -8,13 +6,13 @@ internal static class DiskReports
         new(
             "disks that are not normal",
             [
-                ReportColumn.From(Messages.Disk),
-                ReportColumn.From(Messages.State),
-                ReportColumn.From(Messages.Since, isForPageOnly: true),
-                ReportColumn.From(Messages.Host),
-                ReportColumn.From(Messages.Path),
+                ReportColumn.From(PageMessages.Disk),
+                ReportColumn.From(PageMessages.State),
+                ReportColumn.From(PageMessages.Since, isForPageOnly: true),
+                ReportColumn.From(PageMessages.Host),
+                ReportColumn.From(PageMessages.Path),
                 new("IDC", DropOrder: 1),
-                ReportColumn.From(Messages.Rack, dropOrder: 2),
+                ReportColumn.From(PageMessages.Rack, dropOrder: 2),
             ],
             [
                 .. snapshot.Disks.Disks.Select(record =>
@@ -46,10 +44,10 @@ internal static class DiskReports
         new(
             "unhealthy disks",
             [
-                ReportColumn.From(Messages.Disk),
-                ReportColumn.From(Messages.Health),
-                ReportColumn.From(Messages.Host),
-                ReportColumn.From(Messages.Path),
+                ReportColumn.From(PageMessages.Disk),
+                ReportColumn.From(PageMessages.Health),
+                ReportColumn.From(PageMessages.Host),
+                ReportColumn.From(PageMessages.Path),
                 new("IDC", DropOrder: 1),
             ],
             [
@@ -75,12 +73,12 @@ internal static class DiskReports
         new(
             "repairs and drops",
             [
-                ReportColumn.From(Messages.Disk),
-                ReportColumn.From(Messages.Task),
-                ReportColumn.From(Messages.UnitsMoved),
-                ReportColumn.From(Messages.PerMinute, isNumeric: true, dropOrder: 1, isVolatile: true),
-                ReportColumn.From(Messages.Outlook),
-                ReportColumn.From(Messages.LastChange, isNumeric: true, isForPageOnly: true),
+                ReportColumn.From(PageMessages.Disk),
+                ReportColumn.From(PageMessages.Task),
+                ReportColumn.From(PageMessages.UnitsMoved),
+                ReportColumn.From(PageMessages.PerMinute, isNumeric: true, dropOrder: 1, isVolatile: true),
+                ReportColumn.From(PageMessages.Outlook),
+                ReportColumn.From(PageMessages.LastChange, isNumeric: true, isForPageOnly: true),
             ],
             [.. ProgressFacts.GetDisksInProgress(analysis).Select(disk => Progress(analysis, disk))]
         );
@@ -93,7 +91,7 @@ internal static class DiskReports
         var moved =
             disk.Done == 0
                 ? Messages.Left(HtmlText.Count(disk.Total))
-                : Messages.PartOf(HtmlText.Count(disk.Done), HtmlText.Count(disk.Total));
+                : PageMessages.PartOf(HtmlText.Count(disk.Done), HtmlText.Count(disk.Total));
         var outlook = ProgressFacts.DescribeOutlook(analysis, disk);
         return new(
             $"{disk.Disk} {disk.Task}",
@@ -119,11 +117,11 @@ internal static class DiskReports
         new(
             "scanned volumes",
             [
-                ReportColumn.From(Messages.CodeMode),
-                ReportColumn.From(Messages.UnitsMissing, isNumeric: true),
-                ReportColumn.From(Messages.Volumes, isNumeric: true),
-                ReportColumn.From(Messages.CanLoseData, isNumeric: true),
-                ReportColumn.From(Messages.CanLoseWrites, isNumeric: true),
+                ReportColumn.From(PageMessages.CodeMode),
+                ReportColumn.From(PageMessages.UnitsMissing, isNumeric: true),
+                ReportColumn.From(PageMessages.Volumes, isNumeric: true),
+                ReportColumn.From(PageMessages.CanLoseData, isNumeric: true),
+                ReportColumn.From(PageMessages.CanLoseWrites, isNumeric: true),
             ],
             [
                 .. from count in scan?.OrderedCounts ?? []

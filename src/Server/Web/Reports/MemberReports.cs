@@ -1,5 +1,3 @@
-using ClustermgrExporter.Web.Html;
-
 namespace ClustermgrExporter.Web.Reports;
 
 internal static class MemberReports
@@ -8,17 +6,17 @@ internal static class MemberReports
         new(
             "members",
             [
-                ReportColumn.From(Messages.Member),
-                ReportColumn.From(Messages.Role),
-                ReportColumn.From(Messages.Node, isNumeric: true, dropOrder: 2),
-                ReportColumn.From(Messages.Follows, isNumeric: true, dropOrder: 3),
-                ReportColumn.From(Messages.Term, isNumeric: true, dropOrder: 4),
-                ReportColumn.From(Messages.Commit, isNumeric: true, dropOrder: 6, isVolatile: true),
-                ReportColumn.From(Messages.Applied, isNumeric: true, dropOrder: 5, isVolatile: true),
-                ReportColumn.From(Messages.Lag, isNumeric: true, dropOrder: 1, isVolatile: true),
-                ReportColumn.From(Messages.LastAnswer, isNumeric: true, isForPageOnly: true),
-                ReportColumn.From(Messages.LastPoll),
-                ReportColumn.From(Messages.SafeToRestart),
+                ReportColumn.From(PageMessages.Member),
+                ReportColumn.From(PageMessages.Role),
+                ReportColumn.From(PageMessages.Node, isNumeric: true, dropOrder: 2),
+                ReportColumn.From(PageMessages.Follows, isNumeric: true, dropOrder: 3),
+                ReportColumn.From(PageMessages.Term, isNumeric: true, dropOrder: 4),
+                ReportColumn.From(PageMessages.Commit, isNumeric: true, dropOrder: 6, isVolatile: true),
+                ReportColumn.From(PageMessages.Applied, isNumeric: true, dropOrder: 5, isVolatile: true),
+                ReportColumn.From(PageMessages.Lag, isNumeric: true, dropOrder: 1, isVolatile: true),
+                ReportColumn.From(PageMessages.LastAnswer, isNumeric: true, isForPageOnly: true),
+                ReportColumn.From(PageMessages.LastPoll),
+                ReportColumn.From(PageMessages.SafeToRestart),
             ],
             [.. analysis.Snapshot.Members.Select((member, i) => Member(analysis, member, analysis.SafeToRestart[i]))]
         );
@@ -28,13 +26,13 @@ internal static class MemberReports
         new(
             "peers",
             [
-                ReportColumn.From(Messages.RaftAddress),
-                ReportColumn.From(Messages.Node, isNumeric: true),
-                ReportColumn.From(Messages.Role, dropOrder: 1),
-                ReportColumn.From(Messages.State),
-                ReportColumn.From(Messages.Match, isNumeric: true, dropOrder: 2, isVolatile: true),
-                ReportColumn.From(Messages.Lag, isNumeric: true),
-                ReportColumn.From(Messages.Active),
+                ReportColumn.From(PageMessages.RaftAddress),
+                ReportColumn.From(PageMessages.Node, isNumeric: true),
+                ReportColumn.From(PageMessages.Role, dropOrder: 1),
+                ReportColumn.From(PageMessages.State),
+                ReportColumn.From(PageMessages.Match, isNumeric: true, dropOrder: 2, isVolatile: true),
+                ReportColumn.From(PageMessages.Lag, isNumeric: true),
+                ReportColumn.From(PageMessages.Active),
             ],
             [.. analysis.Peers.Select(Peer)]
         );
@@ -68,8 +66,8 @@ internal static class MemberReports
                 ReportCell.Count(analysis.GetLag(member)),
                 ReportCell.Ago(analysis.Snapshot.ToWallClock(member.LastAnswer)),
                 Outcome(analysis.Snapshot, member),
-                isRemoved ? ReportCell.From(Messages.RemovedStopIt, isOdd: true)
-                : safe == false && member.NeedsStart ? ReportCell.From(Messages.StartIt)
+                isRemoved ? ReportCell.From(PageMessages.RemovedStopIt, isOdd: true)
+                : safe == false && member.NeedsStart ? ReportCell.From(PageMessages.StartIt)
                 : ReportCell.YesNo(safe),
             ]
         )
@@ -107,7 +105,7 @@ internal static class MemberReports
         {
             Html =
                 raft is { Commit: { } commit, Applied: { } applied } && commit > applied
-                    ? Markup.From($"{applied} <small>({Messages.Behind(HtmlText.Count(commit - applied))})</small>")
+                    ? Markup.From($"{applied} <small>({PageMessages.Behind(HtmlText.Count(commit - applied))})</small>")
                     : null,
         };
 
@@ -157,6 +155,6 @@ internal static class MemberReports
         {
             Message.ForState(LabelNames.ToLabel(peer.State)),
             peer.Paused == true ? Message.ForState("paused") : null,
-            peer.PendingSnapshot is { } snapshot and not 0 ? Messages.SnapshotPending(snapshot) : null,
+            peer.PendingSnapshot is { } snapshot and not 0 ? PageMessages.SnapshotPending(snapshot) : null,
         }.OfType<Message>();
 }

@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using ClustermgrExporter.Web.Html;
 
 namespace ClustermgrExporter.Web.Reports;
 

@@ -1,6 +1,3 @@
-using ClustermgrExporter.Alerting;
-using ClustermgrExporter.Web.Api;
-
 namespace ClustermgrExporter.Web.Reports;
 
 /// <summary>Builds the report of the <c>status</c> command for one cluster: verdict, alerts, summary and

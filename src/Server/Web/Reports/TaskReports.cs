@@ -1,5 +1,3 @@
-using ClustermgrExporter.Web.Html;
-
 namespace ClustermgrExporter.Web.Reports;
 
 internal static class TaskReports
@@ -10,11 +8,11 @@ internal static class TaskReports
         new(
             "switches",
             [
-                ReportColumn.From(Messages.Switch),
-                ReportColumn.From(Messages.State),
-                ReportColumn.From(Messages.Value),
-                ReportColumn.From(Messages.Expected),
-                ReportColumn.From(Messages.Read, isNumeric: true, isForPageOnly: true),
+                ReportColumn.From(PageMessages.Switch),
+                ReportColumn.From(PageMessages.State),
+                ReportColumn.From(PageMessages.Value),
+                ReportColumn.From(PageMessages.Expected),
+                ReportColumn.From(PageMessages.Read, isNumeric: true, isForPageOnly: true),
             ],
             [.. switches.Select(entry => Switch(snapshot, entry))]
         );
@@ -23,11 +21,11 @@ internal static class TaskReports
         new(
             "services",
             [
-                ReportColumn.From(Messages.Service),
-                ReportColumn.From(Messages.Online),
-                ReportColumn.From(Messages.Offline),
-                ReportColumn.From(Messages.HostsOffline),
-                ReportColumn.From(Messages.ProcessStates),
+                ReportColumn.From(PageMessages.Service),
+                ReportColumn.From(PageMessages.Online),
+                ReportColumn.From(PageMessages.Offline),
+                ReportColumn.From(PageMessages.HostsOffline),
+                ReportColumn.From(PageMessages.ProcessStates),
             ],
             [
                 .. analysis
@@ -81,7 +79,7 @@ internal static class TaskReports
             .Hosts.Get(service)
             .CountBy(host => host.Liveness)
             .OrderBy(state => state.Key)
-            .Select(state => Messages.InState(state.Value, Message.ForState(LabelNames.ToLabel(state.Key))))
+            .Select(state => PageMessages.InState(state.Value, Message.ForState(LabelNames.ToLabel(state.Key))))
             .ToList();
         return new(
             service,

@@ -1,10 +1,10 @@
-namespace Clustermgr.Analysis;
+namespace ClustermgrExporter.Polling.History;
 
 /// <param name="Kind">leader, member, quorum, disk, switch, clients or finding.</param>
 /// <param name="Subject">The member, disk or switch; empty for the whole cluster.</param>
 /// <param name="Bad">True for a failure; false for a recovery or a neutral change.</param>
 /// <param name="Text">Describes the event. For a disk, the text follows the disk id.</param>
-public sealed record ClusterChange(string Kind, string Subject, bool Bad, Message Text)
+internal sealed record ClusterChange(string Kind, string Subject, bool Bad, Message Text)
 {
     public const string Disk = "disk",
         Clients = "clients",
@@ -18,7 +18,7 @@ public sealed record ClusterChange(string Kind, string Subject, bool Bad, Messag
 }
 
 /// <summary>Lists the changes between two analyses of a cluster. An ongoing failure is not a change.</summary>
-public static class ClusterChanges
+internal static class ClusterChanges
 {
     public static IEnumerable<ClusterChange> Between(ClusterAnalysis before, ClusterAnalysis after)
     {
@@ -51,11 +51,11 @@ public static class ClusterChanges
         var why = $"{LabelNames.ToLabel(now.Outcome.Value)}: {now.Detail}";
         var text = (now.Up, lasted) switch
         {
-            (true, null) => Messages.MemberUp(now.NodeId),
-            (true, _) => Messages.MemberUpAgain(now.NodeId, lasted, LabelNames.ToLabel(old.Outcome!.Value)),
-            _ when old.ReportedOutcome is not (null or Outcome.Ok) => Messages.MemberStillDown(lasted, why),
-            (_, null) => Messages.MemberNeverUp(why),
-            _ => Messages.MemberWentDown(lasted, why),
+            (true, null) => PageMessages.MemberUp(now.NodeId),
+            (true, _) => PageMessages.MemberUpAgain(now.NodeId, lasted, LabelNames.ToLabel(old.Outcome!.Value)),
+            _ when old.ReportedOutcome is not (null or Outcome.Ok) => PageMessages.MemberStillDown(lasted, why),
+            (_, null) => PageMessages.MemberNeverUp(why),
+            _ => PageMessages.MemberWentDown(lasted, why),
         };
         return new("member", now.Name, !now.Up, text);
     }
@@ -70,7 +70,7 @@ public static class ClusterChanges
             return null;
         }
         var isUnknown = first.Kind == SchemaFindingKind.UnknownField;
-        var text = isUnknown ? Messages.UnknownField(first.Path) : Messages.MissingField(first.Path);
+        var text = isUnknown ? PageMessages.UnknownField(first.Path) : PageMessages.MissingField(first.Path);
         return new("member", now.Name, true, text) { Part = "schema" };
     }
 
@@ -83,18 +83,18 @@ public static class ClusterChanges
         var was = old.LastNamedLeader is { } before and not 0 ? FormatName(old, before) : null;
         if (leader == 0)
         {
-            return new("leader", "", true, was is null ? Messages.NoLeader : Messages.LeaderLost(was));
+            return new("leader", "", true, was is null ? PageMessages.NoLeader : PageMessages.LeaderLost(was));
         }
         var (name, term) = (FormatName(now, leader), Leadership.HighestTerm(now));
-        var text = was is null ? Messages.LeaderIs(name, term) : Messages.LeaderChanged(was, name, term);
+        var text = was is null ? PageMessages.LeaderIs(name, term) : PageMessages.LeaderChanged(was, name, term);
         return new("leader", "", false, text);
     }
 
     private static ClusterChange? QuorumChange(bool? wasUp, bool? isUp) =>
         (wasUp, isUp) switch
         {
-            (not false, false) => new("quorum", "", true, Messages.QuorumReadsFail),
-            (false, true) => new("quorum", "", false, Messages.QuorumReadsWork),
+            (not false, false) => new("quorum", "", true, PageMessages.QuorumReadsFail),
+            (false, true) => new("quorum", "", false, PageMessages.QuorumReadsWork),
             _ => null,
         };
 
@@ -113,7 +113,7 @@ public static class ClusterChanges
                 var previous = Message.ForState(other.State.Name);
                 var lasted = DurationText.FormatRough(record.Since - other.Since);
                 var isFinished = record.State is DiskState.Repaired or DiskState.Dropped;
-                state = Messages.StateWas(state, isFinished ? Messages.ForAtLeast(previous, lasted) : previous);
+                state = PageMessages.StateWas(state, isFinished ? PageMessages.ForAtLeast(previous, lasted) : previous);
             }
 
             yield return DiskEnters(record.Disk, state, record.State is DiskState.Broken or DiskState.Repairing);
@@ -145,10 +145,10 @@ public static class ClusterChanges
     }
 
     private static ClusterChange DiskEnters(DiskReading disk, Message state, bool isBad) =>
-        new(ClusterChange.Disk, $"{disk.Id}", isBad, Messages.DiskIs(state, disk.Host, disk.Path, disk.Idc));
+        new(ClusterChange.Disk, $"{disk.Id}", isBad, PageMessages.DiskIs(state, disk.Host, disk.Path, disk.Idc));
 
     private static ClusterChange DiskLeaves(DiskReading disk, Message state) =>
-        new(ClusterChange.Disk, $"{disk.Id}", false, Messages.DiskIsNoLonger(state, disk.Host, disk.Path));
+        new(ClusterChange.Disk, $"{disk.Id}", false, PageMessages.DiskIsNoLonger(state, disk.Host, disk.Path));
 
     private static ClusterChange? SwitchChange(SwitchRecord old, SwitchRecord now)
     {
@@ -164,9 +164,14 @@ public static class ClusterChanges
         {
             return null; // the initial state is not a change
         }
-        var text = Messages.SwitchIs(Message.ForState(LabelNames.ToLabel(state)), raw);
+        var text = PageMessages.SwitchIs(Message.ForState(LabelNames.ToLabel(state)), raw);
         var was = Message.ForState(LabelNames.ToLabel(TaskSwitches.GetState(now.Key, old.LastKnown)));
-        return new("switch", now.Key, state == SwitchState.Ineffective, first ? text : Messages.StateWas(text, was));
+        return new(
+            "switch",
+            now.Key,
+            state == SwitchState.Ineffective,
+            first ? text : PageMessages.StateWas(text, was)
+        );
     }
 
     private static Message FormatName(ClusterSnapshot snapshot, ulong node)
@@ -174,6 +179,6 @@ public static class ClusterChanges
         var name =
             snapshot.Members.FirstOrDefault(member => member.NodeId == node)?.Name
             ?? snapshot.Members.FirstOrDefault(member => member.Reading?.Raft.Leader == node)?.Reading!.LeaderHost;
-        return string.IsNullOrEmpty(name) ? Messages.NodeId(node) : Messages.NamedNode(name, node);
+        return string.IsNullOrEmpty(name) ? PageMessages.NodeId(node) : PageMessages.NamedNode(name, node);
     }
 }

@@ -1,14 +1,14 @@
-namespace Clustermgr.Collection;
+namespace ClustermgrExporter.Polling;
 
 /// <param name="earlyReads">The number of early reads since the last regular one.</param>
-public delegate bool EarlyRead(bool hasSucceeded, int earlyReads);
+internal delegate bool EarlyRead(bool hasSucceeded, int earlyReads);
 
 /// <param name="ReadAsync">Returns true if everything was read.</param>
-public sealed record RepeatedRead(TimeSpan Interval, Func<CancellationToken, Task<bool>> ReadAsync, EarlyRead IsDue);
+internal sealed record RepeatedRead(TimeSpan Interval, Func<CancellationToken, Task<bool>> ReadAsync, EarlyRead IsDue);
 
 /// <summary>When each source of a cluster is read. /stat is not listed: it is read first, and shows which member to
 /// query for the rest.</summary>
-public sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig config)
+internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig config)
 {
     private static readonly TimeSpan HeartbeatRecheckInterval = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan FailureRecheckInterval = TimeSpan.FromSeconds(10);

@@ -1,6 +1,7 @@
+using ClustermgrExporter.Polling.History;
 using static Clustermgr.Tests.Analysis.Cluster;
 
-namespace Clustermgr.Tests.Analysis;
+namespace ClustermgrExporter.Tests.History;
 
 public sealed class ClusterChangesTests
 {

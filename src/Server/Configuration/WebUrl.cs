@@ -1,6 +1,6 @@
-namespace Clustermgr.Configuration;
+namespace ClustermgrExporter.Configuration;
 
-public static class WebUrl
+internal static class WebUrl
 {
     public static Uri? Parse(string text) =>
         Uri.TryCreate(text, UriKind.Absolute, out var url) && url.Scheme is "http" or "https" && url.Host.Length > 0

@@ -1,6 +1,6 @@
-namespace Clustermgr.Formatting;
+namespace ClustermgrExporter.Configuration;
 
-public static class ByteSizeText
+internal static class ByteSizeText
 {
     public const int MinBytes = 64 << 10;
     public const int MaxBytes = 256 << 20;

@@ -1,4 +1,4 @@
-namespace Clustermgr.Collection;
+namespace Clustermgr.Admin.Disks;
 
 /// <summary>Reads only the volumes that removing some disks would affect, instead of scanning all volumes. The disks'
 /// unit lists show how many units each volume would lose, and a volume is fetched only if that puts it at
