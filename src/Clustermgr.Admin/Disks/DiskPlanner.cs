@@ -2,7 +2,6 @@ namespace Clustermgr.Admin.Disks;
 
 /// <summary>Plans a disk change, with one write request per disk.</summary>
 /// <param name="call">Builds the full command line for a subcommand on the same cluster.</param>
-/// <param name="reportProgress">Receives progress messages during the volume scan.</param>
 public sealed class DiskPlanner(DiskChangeRequest order, Func<string, string> call, Action<string> reportProgress)
 {
     /// <summary>A host that has been down for less than this may just be rebooting.</summary>
@@ -52,7 +51,10 @@ public sealed class DiskPlanner(DiskChangeRequest order, Func<string, string> ca
         var host = RemovalImpact.NormalizeHost(targets[0].Disk.Host);
         var (downtime, warning) =
             order.Change == DiskChange.Broken && survey.Analysis.Hosts.UnusableBlobnodes.Contains(targets[0].Disk.Host)
-                ? DescribeDowntime(targets[0].Disk.Host, await (_exporter ??= view.QueryExporterAsync(view.Cluster, ct)))
+                ? DescribeDowntime(
+                    targets[0].Disk.Host,
+                    await (_exporter ??= view.QueryExporterAsync(view.Cluster, ct))
+                )
                 : ([], "");
         return plan with
         {

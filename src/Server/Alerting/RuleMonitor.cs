@@ -1,8 +1,5 @@
-using ClustermgrExporter.Alerting.PromQl;
-
 namespace ClustermgrExporter.Alerting;
 
-/// <summary>The services that rule evaluation and alert delivery depend on.</summary>
 internal sealed record AlertingServices(
     ClusterRegistry Registry,
     ExporterMetrics ExporterMetrics,
@@ -67,7 +64,6 @@ internal sealed class RuleMonitor : IAsyncDisposable
         _site = AlertTemplateGlobals.Create(null, Page);
     }
 
-    /// <summary>The external URL of this exporter, used for links in alerts.</summary>
     public Uri Page
     {
         get;
@@ -241,7 +237,6 @@ internal sealed class RuleMonitor : IAsyncDisposable
         _times.RemoveLast();
     }
 
-    /// <summary>Takes samples, evaluates the rules and sends the alerts.</summary>
     /// <param name="now">The monotonic time in seconds.</param>
     private void EvaluateOnce(double now)
     {
@@ -339,13 +334,14 @@ internal sealed class RuleMonitor : IAsyncDisposable
         }
     }
 
-    /// <summary>Logs rule and template failures when they change.</summary>
     private void LogFailures()
     {
         var failures = string.Join(
             "; ",
             All.SelectMany(evaluator => evaluator.Failures)
-                .Select(failure => $"{failure.Key} cannot be evaluated, and its alerts keep their state: {failure.Value}")
+                .Select(failure =>
+                    $"{failure.Key} cannot be evaluated, and its alerts keep their state: {failure.Value}"
+                )
                 .Concat(
                     All.SelectMany(evaluator => evaluator.Active)
                         .Where(alert => alert.Texts?.Failure is not null)

@@ -3,7 +3,6 @@ using DnsClient.Protocol;
 
 namespace ClustermgrExporter.Discovery;
 
-/// <summary>The result of resolving one DNS name to members.</summary>
 /// <param name="Members">The members, sorted by address; empty after a failure.</param>
 /// <param name="Failure">Why the lookup failed; empty on success. A failure never means "no members".</param>
 internal sealed record DnsAnswer(ImmutableArray<MemberConfig> Members, string Failure = "")
@@ -64,7 +63,8 @@ internal sealed class DnsLookup(
                     return CreateAnswer(name, source, hosts) with { Name = name };
                 }
                 var kind = source.Port is null ? "SRV records" : "addresses";
-                var reason = code == DnsHeaderResponseCode.NotExistentDomain ? "no such name" : "no records of that type";
+                var reason =
+                    code == DnsHeaderResponseCode.NotExistentDomain ? "no such name" : "no records of that type";
                 failure = DnsAnswer.FromFailure($"{Printable(name)} has no {kind} ({reason})");
             }
             // Fall back to the system resolver only if no DNS servers are configured.

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 
@@ -18,7 +17,6 @@ internal sealed class NeighbourNames
 
     public bool WasRefused => !_refusing.IsEmpty;
 
-    /// <param name="exporter">The base URL of the other sidecar.</param>
     /// <returns>The member's name, or null if the request fails or the sidecar does not know the member.</returns>
     public async Task<string?> FindAsync(
         Uri exporter,

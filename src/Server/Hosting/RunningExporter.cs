@@ -1,12 +1,10 @@
 using Clustermgr.Timing;
-using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Discovery;
 using ClustermgrExporter.Web;
 using ClustermgrExporter.Web.Access;
 
 namespace ClustermgrExporter.Hosting;
 
-/// <summary>Polls the clusters, serves HTTP and sends alerts until it is disposed.</summary>
 internal sealed class RunningExporter : IAsyncDisposable
 {
     private readonly ExporterTelemetry _telemetry;
@@ -116,7 +114,6 @@ internal sealed class RunningExporter : IAsyncDisposable
                 : Array.Empty<(string, string)>(),
         ];
 
-    /// <returns>The URL of the status page, for links in alerts.</returns>
     private async Task<Uri> ServeAsync(ServerOptions options, WebConfig web, int connections, ILogger log)
     {
         var access = new AccessGate(web, options.HealthWithoutAuth);

@@ -1,8 +1,5 @@
-using ClustermgrExporter.Alerting;
-
 namespace ClustermgrExporter.Polling;
 
-/// <summary>Reports an exception that prevented a metric family from being rendered.</summary>
 internal delegate void RenderFault(string family, Exception fault);
 
 /// <summary>An immutable view of one cluster's analysis and alerts, so that readers never see a partial update. Metrics
@@ -27,7 +24,6 @@ internal sealed record ClusterPage(ClusterAnalysis Analysis, RenderFault? Fault 
 
     public string VerdictText => $"{VerdictMessage}";
 
-    /// <summary>The number of pending or firing alerts with the severity "page".</summary>
     public int Pages => Alerts.Count(alert => alert.Severity == Severity.Page);
 
     public int FiringPages => Alerts.Count(alert => alert is { Severity: Severity.Page, FiresAt: null });
@@ -81,7 +77,7 @@ internal sealed record ClusterPage(ClusterAnalysis Analysis, RenderFault? Fault 
 
     /// <summary>Summarizes tickets, as in "3 tickets pending, the first fires in 23 h: TaskSwitchOff (…)".</summary>
     public Message DescribeDistant(ImmutableArray<Alert> tickets) =>
-        Messages.DistantTickets(
+        PageMessages.DistantTickets(
             Message.ForCount(tickets.Length, "ticket", Pluralizer.Count(tickets.Length, "ticket")),
             Math.Round((tickets.Min(ticket => ticket.FiresAt)!.Value - Snapshot.WallClockAt).TotalHours),
             string.Join(

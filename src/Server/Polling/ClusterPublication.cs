@@ -1,5 +1,3 @@
-using ClustermgrExporter.Alerting;
-
 namespace ClustermgrExporter.Polling;
 
 /// <summary>Publishes the latest state of one cluster with a single volatile write, so that readers never wait for a
@@ -72,7 +70,6 @@ internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory h
         return changed;
     }
 
-    /// <summary>Publishes the result of a rule evaluation.</summary>
     /// <param name="isPreview">True for a provisional result, which is shown but not logged or recorded.</param>
     public void Publish(AlertList alerts, bool isPreview)
     {

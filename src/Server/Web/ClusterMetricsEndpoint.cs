@@ -1,4 +1,3 @@
-using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
 
 namespace ClustermgrExporter.Web;
@@ -113,7 +112,6 @@ internal sealed class ClusterMetricsEndpoint(ClusterRegistry registry, ExporterM
                 .OfType<ClusterPage>(),
         ];
 
-    /// <summary>Returns the first name that is not a configured cluster, or null.</summary>
     private string? FindUnknown(StringValues names) =>
         names.Select(name => name ?? "").FirstOrDefault(name => registry.Find(name) is null);
 

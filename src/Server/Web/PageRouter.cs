@@ -1,5 +1,3 @@
-using ClustermgrExporter.Web.Api;
-using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.AspNetCore.Routing.Patterns;
 
@@ -9,7 +7,6 @@ namespace ClustermgrExporter.Web;
 /// to bound the cardinality.</summary>
 internal sealed class PageRouter
 {
-    /// <summary>The name of the catch-all route parameter.</summary>
     public const string Rest = "rest";
 
     private readonly Dictionary<string, RouteEndpoint> _pages = new(StringComparer.Ordinal);

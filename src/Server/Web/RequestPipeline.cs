@@ -1,10 +1,8 @@
 using System.Diagnostics;
 using ClustermgrExporter.Web.Access;
 using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
 using Prometheus;
 using Serilog.AspNetCore;
-using Serilog.Events;
 
 namespace ClustermgrExporter.Web;
 
@@ -13,7 +11,6 @@ internal static class RequestPipeline
 {
     /// <summary>Adds the middleware and the pages. Scrapes are left out of the request metrics, because the scraper
     /// measures them and they can arrive thousands of times per second.</summary>
-    /// <param name="prefix">The route prefix of all paths; "" for no prefix.</param>
     public static void Configure(
         IApplicationBuilder app,
         PageRouter site,

@@ -1,6 +1,3 @@
-using System.Text.Json.Nodes;
-using ClustermgrSimulator.Access;
-
 namespace ClustermgrSimulator.Http;
 
 /// <summary>The GET endpoints of clustermgr. The member parameter is the member whose state is returned, which is the
@@ -74,7 +71,6 @@ internal sealed class ReadEndpoints(SimulationState state)
             )
         );
 
-    /// <summary>Handles /volume/unit/list, which returns the volume units on one disk.</summary>
     public SimulatedAnswer UnitList(SimulatedRequest request)
     {
         var disk = request.Number("disk_id");

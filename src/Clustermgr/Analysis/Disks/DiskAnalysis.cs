@@ -74,7 +74,6 @@ public class DiskAnalysis : HostAnalysis
         return Math.Max(expired, CountOffline(idc));
     }
 
-    /// <inheritdoc cref="ClusterMemory.ExpiredDisks"/>
     internal ImmutableDictionary<(string Type, string Idc), long> FindUnexplainedExpiry() =>
         DiskFacts
             .Idcs(Snapshot.LastStatistics)
@@ -84,7 +83,6 @@ public class DiskAnalysis : HostAnalysis
             )
             .ToImmutableDictionary(row => (row.Type, row.Idc.Idc), row => CountExpired(row.Type, row.Idc)!.Value);
 
-    /// <inheritdoc cref="ClusterMemory.HungDisks"/>
     internal ImmutableDictionary<ulong, (DateTimeOffset Began, DateTimeOffset LastSeen)> FindHungDisks()
     {
         var known = Memory.HungDisks;
@@ -103,7 +101,8 @@ public class DiskAnalysis : HostAnalysis
     /// <summary>Caps the count of expired disks at its value from before a member fault, until the members have
     /// refreshed their statistics. Such a fault makes healthy disks expire.</summary>
     private long GetExpiredLimit(string type, IdcReading idc) =>
-        MemberFault is not { } fault || Snapshot.At - fault.LastSeen >= Thresholds.StatisticsRefreshDelay ? long.MaxValue
+        MemberFault is not { } fault || Snapshot.At - fault.LastSeen >= Thresholds.StatisticsRefreshDelay
+            ? long.MaxValue
         : fault.Began > DateTimeOffset.MinValue ? Memory.ExpiredDisks.GetValueOrDefault((type, idc.Idc))
         : 0;
 

@@ -1,6 +1,5 @@
 namespace Clustermgr.Sources.Stat;
 
-/// <summary>Applies a member's /stat response to the snapshot.</summary>
 public static class StatUpdates
 {
     public static ClusterSnapshot Apply(this ClusterSnapshot before, int index, Answer<StatReading> answer)
@@ -60,7 +59,9 @@ public static class StatUpdates
             ReportedOutcome =
                 hasUpChanged || sameOutcomes >= Thresholds.ReportAfterPolls ? answer.Outcome : member.ReportedOutcome,
             Since = hasUpChanged ? answer.At : member.Since,
-            LastRespondedAt = answer.Outcome is Outcome.Refused or Outcome.Timeout or Outcome.Dns ? member.LastRespondedAt : answer.At,
+            LastRespondedAt = answer.Outcome is Outcome.Refused or Outcome.Timeout or Outcome.Dns
+                ? member.LastRespondedAt
+                : answer.At,
         };
         var next =
             now.Outcome == Outcome.OtherCluster

@@ -2,7 +2,6 @@ namespace ClustermgrExporter.Commands.Disks;
 
 internal static class DiskVerb
 {
-    /// <summary>A progress line is printed each time this many more disks have been listed.</summary>
     private const int DisksPerLine = 2000;
 
     public static Command Create() =>
@@ -98,7 +97,9 @@ internal static class DiskVerb
         }
         if (needsLatency)
         {
-            session.WriteError("measuring latencies for 2 minutes; to skip this, query a running exporter: --exporter=URL");
+            session.WriteError(
+                "measuring latencies for 2 minutes; to skip this, query a running exporter: --exporter=URL"
+            );
         }
         await probes.SweepAsync(ct);
         await io.MeasureAsync(needsLatency ? DiskHealthRules.SlowAfter : TimeSpan.Zero, session.WriteError, ct);

@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 
 namespace ClustermgrExporter.Commands.Status;
 
-/// <summary>Polls clusters once, with the same collectors as serve.</summary>
 /// <param name="transport">Creates the connections to a cluster, which are closed after its poll.</param>
 /// <param name="log">Receives internal errors and the request log.</param>
 internal sealed class StatusPoll(
@@ -38,7 +37,6 @@ internal sealed class StatusPoll(
 
     public Action<string>? Progress { get; init; }
 
-    /// <summary>Polls the chosen clusters and returns their reports by cluster name.</summary>
     /// <exception cref="InvalidDataException">A certificate cannot be read.</exception>
     public async Task<IReadOnlyDictionary<string, StatusReport>> PollAsync(
         Func<ClusterConfig, bool> chosen,
@@ -64,7 +62,8 @@ internal sealed class StatusPoll(
         using var view = new ClusterView(cluster, config, transport(cluster), _collectors, time, _ => { })
         {
             AssumesPeersDown = false,
-            QueryExporterAsync = async (target, stop) => Exporter is null ? null : await Exporter.AskAsync(target, stop),
+            QueryExporterAsync = async (target, stop) =>
+                Exporter is null ? null : await Exporter.AskAsync(target, stop),
         };
         // The deadline allows one timeout for the parallel /stat requests, one per member for a read that fails over
         // through all members, and one spare.

@@ -1,5 +1,3 @@
-using ClustermgrExporter.Alerting.PromQl;
-
 namespace ClustermgrExporter.Alerting.Sending;
 
 /// <summary>Turns firing alerts into Alertmanager messages; <see cref="DeliveredAlerts"/> decides when to send
@@ -22,7 +20,6 @@ internal sealed class AlertDispatcher
     /// <param name="now">The monotonic time in seconds if the exporter is being scraped; otherwise null.</param>
     public void SetScraped(double? now) => _scrapedSinceSeconds = now is null ? null : _scrapedSinceSeconds ?? now;
 
-    /// <summary>Returns a message for each firing alert, with its final labels.</summary>
     /// <param name="sends">False while the exporter stands by because Prometheus sends the alerts.</param>
     /// <param name="isSaved">Whether sent alerts are persisted across restarts.</param>
     /// <param name="withWatchdog">Whether to include the always-firing watchdog alert.</param>

@@ -1,6 +1,5 @@
 namespace ClustermgrExporter.Alerting.Templates;
 
-/// <summary>The data available to an alert template.</summary>
 /// <param name="Query">Evaluates a PromQL expression at the time of the alert's evaluation.</param>
 internal sealed record TemplateContext(
     IReadOnlyDictionary<string, string> Labels,
@@ -9,7 +8,6 @@ internal sealed record TemplateContext(
     Func<string, IReadOnlyList<QueryRow>> Query
 )
 {
-    /// <summary>The error from rendering a template; null if all templates rendered.</summary>
     public string? Failure { get; set; }
 
     /// <summary>The value of $externalURL: the exporter's URL, or empty if it has none.</summary>
@@ -44,7 +42,9 @@ internal sealed partial class AlertTemplate
         }
         var at = 0;
         var nodes = ParseBlock(parts, ref at, out var end);
-        return end.Length == 0 ? new(nodes, text) : throw new FormatException($"{{{{ {end} }}}} has no matching if, with or range");
+        return end.Length == 0
+            ? new(nodes, text)
+            : throw new FormatException($"{{{{ {end} }}}} has no matching if, with or range");
     }
 
     /// <exception cref="FormatException">A function received an argument of the wrong type.</exception>

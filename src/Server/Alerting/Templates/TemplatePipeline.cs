@@ -2,7 +2,6 @@ namespace ClustermgrExporter.Alerting.Templates;
 
 /// <summary>A Go template pipeline, such as <c>$value | humanizePercentage</c>. Each command receives the result of the
 /// previous command.</summary>
-/// <param name="commands">Each command is a list of words (strings) and parenthesized pipelines.</param>
 internal sealed partial class TemplatePipeline(List<List<object>> commands)
 {
     /// <summary>The variables that the pipeline assigns with := or =.</summary>
@@ -26,7 +25,6 @@ internal sealed partial class TemplatePipeline(List<List<object>> commands)
         return words.Count == 0 ? pipeline : throw new FormatException($"{{{{ {text} }}}} has an unmatched )");
     }
 
-    /// <param name="source">The full text of the pipeline, for error messages.</param>
     private static TemplatePipeline Parse(Queue<string> words, string source)
     {
         var commands = new List<List<object>> { new() };
@@ -57,7 +55,9 @@ internal sealed partial class TemplatePipeline(List<List<object>> commands)
         var unknown = commands
             .Select(command => command[0] as string ?? "")
             .FirstOrDefault(word => IsFunction(word) && !TemplateFunctions.Names.Contains(word));
-        return unknown is null ? new(commands) : throw new FormatException($"the function {unknown} is not supported by the exporter");
+        return unknown is null
+            ? new(commands)
+            : throw new FormatException($"the function {unknown} is not supported by the exporter");
     }
 
     public object? Value(object? dot, TemplateScope scope)

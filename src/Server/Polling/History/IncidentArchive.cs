@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Runtime.InteropServices;
 
 namespace ClustermgrExporter.Polling.History;
@@ -6,7 +5,6 @@ namespace ClustermgrExporter.Polling.History;
 /// <param name="Line">The original JSON line, kept so that fields from newer releases are preserved.</param>
 internal sealed record ArchivedIncident(IncidentRecord Record, byte[] Line);
 
-/// <summary>The incidents of all clusters, including clusters that were removed from the configuration.</summary>
 internal sealed class IncidentArchive(TimeProvider time)
 {
     public const int MaxBytes = 8 << 20,

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using System.Threading.RateLimiting;
 
@@ -29,10 +28,8 @@ internal sealed class PasswordCheck
         new ConcurrencyLimiterOptions { PermitLimit = 1, QueueLimit = MaxPending }
     );
 
-    /// <summary>The number of bcrypt verifications so far.</summary>
     public long Checks { get; private set; }
 
-    /// <param name="users">The bcrypt hashes by user name.</param>
     /// <param name="ct">Cancelled when the client disconnects, so that its queued check is skipped.</param>
     public async ValueTask<LoginResult> CheckAsync(
         ImmutableDictionary<string, string> users,

@@ -1,5 +1,3 @@
-using Microsoft.AspNetCore.Http;
-
 namespace ClustermgrExporter.Web.Html;
 
 /// <summary>The common layout of all HTML pages. URLs are relative, because a proxy may add a path prefix.</summary>
@@ -18,7 +16,6 @@ internal sealed class HtmlPage(string telemetryPath)
     /// <summary>The fixed language of the page; null to negotiate it from the request.</summary>
     public Language? Language { get; init; }
 
-    /// <summary>The CSS class of the main element.</summary>
     public string Class { get; init; } = "";
 
     /// <summary>The auto-refresh settings; null for a static page.</summary>
@@ -27,10 +24,8 @@ internal sealed class HtmlPage(string telemetryPath)
     /// <summary>The status that the favicon shows; null for the neutral icon.</summary>
     public StatusLevel? Level { get; init; }
 
-    /// <summary>Navigation links to other exporters, Grafana, Prometheus and Alertmanager.</summary>
     public Markup? Links { get; init; }
 
-    /// <summary>The file name of the page's script in the Assets directory.</summary>
     public string Script { get; init; } = "status.js";
 
     public int Status { get; init; } = StatusCodes.Status200OK;
@@ -66,14 +61,14 @@ internal sealed class HtmlPage(string telemetryPath)
             {(Refresh is null ? null : PageRefresh.WithoutScript)}</head>
             <body>
             <header>
-            <a class="skip" href="#status">{Messages.SkipToTheContent}</a>
+            <a class="skip" href="#status">{PageMessages.SkipToTheContent}</a>
             <p><a href="./">clustermgr-exporter</a> {BuildVersion.Current.Version}</p>
             <nav aria-label="Pages"><ul>
-            <li><a href="./">{Messages.Clusters}</a></li>
-            <li><a href="runbooks">{Messages.Runbooks}</a></li>
-            <li><a href="alerting.md">{Messages.Alerting}</a></li>
-            <li><a href="metrics.md">{Messages.Reference}</a></li>
-            <li><a href=".{telemetryPath}">{Messages.Metrics}</a></li>
+            <li><a href="./">{PageMessages.Clusters}</a></li>
+            <li><a href="runbooks">{PageMessages.Runbooks}</a></li>
+            <li><a href="alerting.md">{PageMessages.Alerting}</a></li>
+            <li><a href="metrics.md">{PageMessages.Reference}</a></li>
+            <li><a href=".{telemetryPath}">{PageMessages.Metrics}</a></li>
             <li><a href="api/v1/openapi.yaml">API</a></li>
             {Links}{other}</ul></nav>
             {(Refresh is null ? null : PageRefresh.Freshness)}
@@ -92,7 +87,6 @@ internal sealed class HtmlPage(string telemetryPath)
 
 /// <summary>The auto-refresh settings of a page. Without JavaScript, a meta tag reloads the page instead.</summary>
 /// <param name="At">The time of the data on the page; null if the page shows no polled data.</param>
-/// <param name="Interval">The poll interval.</param>
 internal sealed record PageRefresh(DateTimeOffset? At, TimeSpan Interval)
 {
     public static readonly Markup WithoutScript = Markup.FromHtml(

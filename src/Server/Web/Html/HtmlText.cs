@@ -5,7 +5,7 @@ internal static class HtmlText
 {
     public static readonly Markup Unknown = Markup.From(
         $"""
-        <span class="unknown"><span aria-hidden="true">–</span><span class="spoken">{Messages.NotKnown}</span></span>
+        <span class="unknown"><span aria-hidden="true">–</span><span class="spoken">{PageMessages.NotKnown}</span></span>
         """
     );
 
@@ -16,7 +16,6 @@ internal static class HtmlText
     public static Markup Count<T>(T? number)
         where T : struct, IFormattable => OrUnknown(number, Count);
 
-    /// <summary>Formats a count with its noun: "1 disk", "1,234 disks".</summary>
     public static Message Counted(long number, string noun) =>
         Message.ForCount(Count(number), noun, $"{Count(number)} {noun}{(number == 1 ? "" : "s")}");
 
@@ -72,7 +71,7 @@ internal static class TimeText
     public static Markup Ago(DateTimeOffset? time) => HtmlText.OrUnknown(time, Ago);
 
     /// <summary>Renders the start of a state, which the browser shows as a duration, such as "for 4 s".</summary>
-    public static Markup For(DateTimeOffset time) => Element(time, "for", Messages.SinceTime);
+    public static Markup For(DateTimeOffset time) => Element(time, "for", PageMessages.SinceTime);
 
     /// <summary>Renders a time that the browser shows as a time of day, with the date unless it is today.</summary>
     public static Markup At(DateTimeOffset time) => Element(time, "at", Message.Verbatim(""));

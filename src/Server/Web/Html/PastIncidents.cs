@@ -4,18 +4,17 @@ internal static class PastIncidents
 {
     private const int MaxListed = 10;
 
-    /// <param name="incidents">The incidents of one cluster, newest first.</param>
     public static Markup RenderList(ImmutableArray<IncidentRecord> incidents)
     {
         var finished = incidents.RemoveAll(incident => incident.Ongoing);
         var more =
             finished.Length > MaxListed
                 ? Markup.From(
-                    $"""<p class="none">{Messages.OlderIncidents} <code>clustermgr-exporter history</code></p>"""
+                    $"""<p class="none">{PageMessages.OlderIncidents} <code>clustermgr-exporter history</code></p>"""
                 )
                 : null;
         return finished.IsEmpty
-            ? Markup.From($"""<p class="none">{Messages.NoPastIncident}</p>""")
+            ? Markup.From($"""<p class="none">{PageMessages.NoPastIncident}</p>""")
             : Markup.From(
                 $"""<ol class="timeline" data-key="past">{finished.Take(MaxListed).Select(RenderItem)}</ol>{more}"""
             );
