@@ -144,8 +144,25 @@ internal sealed class Recovery
         }
     }
 
+    /// <summary>Whether a step needs access to hardware, network or secrets, not just a command.</summary>
     private static bool NeedsOnSiteWork(Incident incident) =>
-        incident.Remediation.Any(remedy => remedy.NeedsOnSiteWork);
+        incident.Remediation.Any(step =>
+            step.Action
+                is RemediationAction.PowerMember
+                    or RemediationAction.ConnectMember
+                    or RemediationAction.ReachMember
+                    or RemediationAction.ConnectExporter
+                    or RemediationAction.RestoreIdc
+                    or RemediationAction.GiveSecret
+                    or RemediationAction.AddDisks
+                    or RemediationAction.AddHost
+                    or RemediationAction.FreeSpace
+                    or RemediationAction.GiveUpHost
+                    or RemediationAction.PowerHost
+                    or RemediationAction.ConnectHost
+                    or RemediationAction.ConnectClustermgr
+                    or RemediationAction.MountDisks
+        );
 
     /// <summary>Counts an outage that is still open at the end of the run as not healed, unless it needed on-site
     /// work.</summary>

@@ -84,24 +84,6 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
 {
     private const int MaxNames = 5;
 
-    /// <summary>Whether the step needs access to hardware, network or secrets, not just a command.</summary>
-    public bool NeedsOnSiteWork =>
-        Action
-            is RemediationAction.PowerMember
-                or RemediationAction.ConnectMember
-                or RemediationAction.ReachMember
-                or RemediationAction.ConnectExporter
-                or RemediationAction.RestoreIdc
-                or RemediationAction.GiveSecret
-                or RemediationAction.AddDisks
-                or RemediationAction.AddHost
-                or RemediationAction.FreeSpace
-                or RemediationAction.GiveUpHost
-                or RemediationAction.PowerHost
-                or RemediationAction.ConnectHost
-                or RemediationAction.ConnectClustermgr
-                or RemediationAction.MountDisks;
-
     public bool IsFallback { get; init; }
 
     /// <summary>Whether this StartMember step is displayed as a restart, because it absorbed a StopMember
