@@ -16,14 +16,9 @@ public sealed record TlsOptions(
     public X509Certificate2Collection ClientChain { get; init; } = [];
 
     /// <exception cref="InvalidDataException">A PEM file is unreadable or invalid.</exception>
-    public static TlsOptions Load(
-        string? caFile,
-        string? certFile,
-        string? keyFile,
-        string? serverName,
-        bool insecureSkipVerify
-    )
+    public static TlsOptions Load(TlsConfig config)
     {
+        var (caFile, certFile, keyFile, serverName, insecureSkipVerify) = config;
         if (certFile is null != keyFile is null)
         {
             throw new InvalidDataException(

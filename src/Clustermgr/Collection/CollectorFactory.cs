@@ -18,22 +18,13 @@ public sealed class CollectorFactory(TimeProvider time, RequestObserver? request
         bool isSameCluster = false
     )
     {
-        var rules = new AnalysisSettings(
-            cluster.Sidecar,
-            config.StaleAfter,
-            config.TaskInterval,
-            config.DiskInterval,
-            config.ServiceInterval
-        )
+        var rules = new AnalysisSettings(config)
         {
+            Sidecar = cluster.Sidecar,
             Beside = cluster.Beside,
             UnfoundMembers = cluster.UnfoundMembers,
             CommandFlags = cluster.CommandFlags,
             Labels = cluster.Labels,
-            SchedulerInterval = config.SchedulerInterval,
-            VolumeScanInterval = config.VolumeScanInterval,
-            Probes = config.ProbeInterval > TimeSpan.Zero,
-            MeasuresDisks = config.MeasuresDisks,
         };
         var start = ClusterSnapshot.CreateInitial(
             cluster.Name,
@@ -63,10 +54,7 @@ public sealed class CollectorFactory(TimeProvider time, RequestObserver? request
         var state = new ClusterState(initial ?? CreateAnalysis(cluster, config, null, out _), Clock, analysisObserver);
         var clients = cluster.Members.Select(member => CreateClient(member, cluster, config, transport));
         var probeClient = new ProbeClient(transport, cluster, config.Timeout, time);
-        ProbeCollector? probes =
-            config.ProbeInterval > TimeSpan.Zero
-                ? new(cluster, config, probeClient, _probeBudget, state, Clock, time)
-                : null;
+        ProbeCollector? probes = config.Probes ? new(cluster, config, probeClient, _probeBudget, state, Clock) : null;
         return new ClusterCollector([.. clients], state, Clock, requestObserver)
         {
             Schedulers =
@@ -77,7 +65,7 @@ public sealed class CollectorFactory(TimeProvider time, RequestObserver? request
                     }
                     : null,
             Probes = probes,
-            DiskIo = config.MeasuresDisks ? new(config, probeClient, _probeBudget, state, Clock, time) : null,
+            DiskIo = config.MeasuresDisks ? new(config, probeClient, _probeBudget, state, Clock) : null,
         };
 
         SchedulerClient Connect(Uri host) =>
@@ -116,7 +104,5 @@ public sealed class CollectorFactory(TimeProvider time, RequestObserver? request
     /// <summary>Returns null for the default: the system trust store and no client certificate.</summary>
     /// <exception cref="InvalidDataException">A certificate cannot be read.</exception>
     public static TlsOptions? CreateTlsOptions(TlsConfig? tls) =>
-        tls is null || OpenSsl.IsMissing // without OpenSSL, validation has rejected all https URLs
-            ? null
-            : TlsOptions.Load(tls.CaFile, tls.CertFile, tls.KeyFile, tls.ServerName, tls.InsecureSkipVerify);
+        tls is null || OpenSsl.IsMissing ? null : TlsOptions.Load(tls); // without OpenSSL, no https URL is valid
 }

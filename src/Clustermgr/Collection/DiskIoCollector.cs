@@ -5,8 +5,7 @@ public sealed class DiskIoCollector(
     ProbeClient client,
     ProbeBudget budget,
     ClusterState state,
-    SteadyClock clock,
-    TimeProvider time
+    SteadyClock clock
 )
 {
     private static readonly TimeSpan OneOffInterval = TimeSpan.FromSeconds(2);
@@ -49,7 +48,7 @@ public sealed class DiskIoCollector(
         await ReadAsync(hosts, ct);
         while (clock.Now - began < duration)
         {
-            await Task.Delay(DiskHealthRules.HungAfter, time, ct);
+            await clock.DelayAsync(DiskHealthRules.HungAfter, ct);
             await ReadAsync(hosts, ct);
         }
 
@@ -61,7 +60,7 @@ public sealed class DiskIoCollector(
             {
                 say?.Invoke($"a disk of {hosts[0]} completes no operation; watching it for up to 30 s");
             }
-            await Task.Delay(OneOffInterval, time, ct);
+            await clock.DelayAsync(OneOffInterval, ct);
             await ReadAsync(hosts, ct);
         }
     }

@@ -8,8 +8,7 @@ public sealed class ProbeCollector(
     ProbeClient client,
     ProbeBudget budget,
     ClusterState state,
-    SteadyClock clock,
-    TimeProvider time
+    SteadyClock clock
 )
 {
     /// <summary>The delay between a first failed probe and the retry that confirms the failure.</summary>
@@ -172,7 +171,7 @@ public sealed class ProbeCollector(
             is [_, ..] failed
         )
         {
-            await Task.Delay(failed.Exists(state.Analysis.IsVerified) ? RetryAfter : TimeSpan.Zero, time, ct);
+            await clock.DelayAsync(failed.Exists(state.Analysis.IsVerified) ? RetryAfter : TimeSpan.Zero, ct);
             await ProbeAsync(failed, ct);
         }
     }

@@ -23,7 +23,9 @@ public record PollSettings
     /// <summary>The minimum time between reads of a blobnode's disk counters; zero disables them.</summary>
     public TimeSpan DiskHealthInterval { get; init; } = TimeSpan.FromSeconds(30);
 
-    public bool MeasuresDisks => ProbeInterval > TimeSpan.Zero && DiskHealthInterval > TimeSpan.Zero;
+    public bool Probes => ProbeInterval > TimeSpan.Zero;
+
+    public bool MeasuresDisks => Probes && DiskHealthInterval > TimeSpan.Zero;
 
     /// <summary>How often all volumes are scanned; zero disables scans.</summary>
     public TimeSpan VolumeScanInterval { get; init; }

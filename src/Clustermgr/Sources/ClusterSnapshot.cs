@@ -160,25 +160,13 @@ public sealed record ClusterSnapshot
 }
 
 /// <summary>The settings that the analysis needs. Data is stale after StaleAfter of its read intervals.</summary>
-/// <param name="Sidecar">True if only one member is configured, by flag, and the others are unknown.</param>
-/// <param name="StaleAfter">The number of consecutive failed polls after which a member's series are dropped.</param>
-public sealed record AnalysisSettings(
-    bool Sidecar,
-    int StaleAfter,
-    TimeSpan TaskInterval,
-    TimeSpan DiskInterval,
-    TimeSpan ServiceInterval
-)
+public sealed record AnalysisSettings : PollSettings
 {
-    /// <summary>Zero if schedulers are not polled.</summary>
-    public TimeSpan SchedulerInterval { get; init; }
+    public AnalysisSettings(PollSettings polls)
+        : base(polls) { }
 
-    public bool Probes { get; init; }
-
-    public bool MeasuresDisks { get; init; }
-
-    /// <summary>Zero if volumes are not scanned.</summary>
-    public TimeSpan VolumeScanInterval { get; init; }
+    /// <summary>True if only one member is configured, by flag, and the others are unknown.</summary>
+    public bool Sidecar { get; init; }
 
     public string? Beside { get; init; }
 

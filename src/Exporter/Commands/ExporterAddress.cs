@@ -33,7 +33,7 @@ internal sealed record ExporterAddress(Uri Url, string? Socket, Login? Login = n
         error = "";
         try
         {
-            return TlsOptions.Load(file, null, null, null, false);
+            return TlsOptions.Load(new(file, null, null, null, false));
         }
         catch (InvalidDataException e)
         {

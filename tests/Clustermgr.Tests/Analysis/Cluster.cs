@@ -6,11 +6,7 @@ internal static class Cluster
     public static readonly DateTimeOffset Start = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
     public static readonly AnalysisSettings Rules = new(
-        Sidecar: false,
-        StaleAfter: 3,
-        TimeSpan.FromSeconds(30),
-        TimeSpan.FromSeconds(60),
-        TimeSpan.FromSeconds(60)
+        new() { SchedulerInterval = TimeSpan.Zero, ProbeInterval = TimeSpan.Zero }
     );
 
     public static ClusterSnapshot Of(params string[] names) => Of(Rules, names);

@@ -13,11 +13,7 @@ namespace ClustermgrExporter.Benchmarks.Micro;
 internal static class PolledCluster
 {
     private static readonly AnalysisSettings Settings = new(
-        Sidecar: false,
-        StaleAfter: 3,
-        TaskInterval: TimeSpan.FromSeconds(30),
-        DiskInterval: TimeSpan.FromSeconds(60),
-        ServiceInterval: TimeSpan.FromSeconds(60)
+        new() { SchedulerInterval = TimeSpan.Zero, ProbeInterval = TimeSpan.Zero }
     );
 
     public static ClusterPublication Poll(int number, ServerVersion version = ServerVersion.Master)

@@ -22,7 +22,12 @@ public sealed class CanaryTests : IDisposable
         _cluster = new(new SimulatorOptions(), _clock);
         _access = new(new SimulatorHandler([_cluster], _clock));
         var steady = new SteadyClock(_clock);
-        var settings = new AnalysisSettings(false, 3, TimeSpan.Zero, TimeSpan.Zero, TimeSpan.Zero);
+        var settings = Clustermgr.Tests.Analysis.Cluster.Rules with
+        {
+            TaskInterval = TimeSpan.Zero,
+            DiskInterval = TimeSpan.Zero,
+            ServiceInterval = TimeSpan.Zero,
+        };
         var start = ClusterSnapshot.CreateInitial(
             "prod",
             [("a", "a:9998")],

@@ -16,13 +16,7 @@ internal static class ClusterDiagram
             "prod",
             polled.Select(peer => (Name(peer.Id), Name(peer.Id))),
             ImmutableDictionary<string, bool>.Empty,
-            new AnalysisSettings(
-                false,
-                3,
-                TimeSpan.FromSeconds(30),
-                TimeSpan.FromSeconds(60),
-                TimeSpan.FromSeconds(60)
-            ),
+            new AnalysisSettings(new() { SchedulerInterval = TimeSpan.Zero, ProbeInterval = TimeSpan.Zero }),
             SnapshotTime
         );
         ImmutableArray<PeerReading> rows =

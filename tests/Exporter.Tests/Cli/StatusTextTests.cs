@@ -53,7 +53,12 @@ public sealed class StatusTextTests
     [Fact]
     public void CanaryWriteResultIsShownWhileAllMembersAreDown()
     {
-        var settings = new AnalysisSettings(false, 3, TimeSpan.Zero, TimeSpan.Zero, TimeSpan.Zero);
+        var settings = Clustermgr.Tests.Analysis.Cluster.Rules with
+        {
+            TaskInterval = TimeSpan.Zero,
+            DiskInterval = TimeSpan.Zero,
+            ServiceInterval = TimeSpan.Zero,
+        };
         var start = new DateTimeOffset(2026, 12, 1, 0, 0, 0, TimeSpan.Zero);
         var snapshot = ClusterSnapshot.CreateInitial(
             "prod",

@@ -51,7 +51,7 @@ internal static class HealthcheckVerb
                 try
                 {
                     var (ca, cert) = (values.Parse.GetValue(authority), values.Parse.GetValue(certificate));
-                    tls = TlsOptions.Load(ca, cert, values.Parse.GetValue(key), null, false);
+                    tls = TlsOptions.Load(new(ca, cert, values.Parse.GetValue(key), null, false));
                 }
                 catch (InvalidDataException e)
                 {
