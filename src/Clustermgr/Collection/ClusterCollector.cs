@@ -56,70 +56,25 @@ public sealed class ClusterCollector(
             }
             state.Apply(before => before.Apply(member, answer));
             // Report the outcome from the snapshot: a forwarded response is detected only when it is applied.
-            NotifyCompleted(
-                member,
-                Endpoint.Stat,
-                answer with
-                {
-                    Outcome = state.Snapshot.Members[member].Outcome ?? answer.Outcome,
-                }
-            );
+            var outcome = state.Snapshot.Members[member].Outcome ?? answer.Outcome;
+            NotifyCompleted(member, Endpoint.Stat, answer with { Outcome = outcome });
         }
         catch (Exception) when (!ct.IsCancellationRequested)
         {
             // Record an unexpected exception as a failed poll, so that the member's old values go stale.
-            state.Apply(before =>
-                before.Apply(
-                    member,
-                    new Answer<StatReading>(
-                        Outcome.Invalid,
-                        null,
-                        "a bug in this program; see its log",
-                        before.At,
-                        TimeSpan.Zero
-                    )
-                )
-            );
+            var failure = new Answer<StatReading>(Outcome.Invalid, null, "a bug in this program; see its log");
+            state.Apply(before => before.Apply(member, failure with { At = before.At }));
             throw;
         }
     }
 
-    /// <summary>Tries members in the order of <see cref="MemberSelector"/> until one gives a final result.</summary>
     /// <param name="apply">Applies the value in the same update that counts the request, since every update triggers an
     /// analysis. Null if the caller applies the value later.</param>
-    /// <returns>The value or the last failure; null if no member could be queried.</returns>
-    internal async Task<Answer<T>?> AskAsync<T>(
-        Endpoint endpoint,
-        ReadRound round,
-        Func<ClustermgrClient, Task<Answer<T>>> send,
-        Func<ClusterSnapshot, T, DateTimeOffset, ClusterSnapshot>? apply = null
-    )
-        where T : class
-    {
-        Answer<T>? last = null;
-        var queried = new HashSet<int>();
-        while (
-            MemberSelector.SelectNext(state.Analysis, member => queried.Contains(member) || round.IsExcluded(member))
-                is { } member
-        )
-        {
-            queried.Add(member);
-            var answer = await AskAsync(member, endpoint, send, apply);
-            round.Count(member, answer.Outcome);
-            last = answer;
-            if (MemberSelector.IsFinal(state.Analysis, member, answer.Outcome))
-            {
-                break;
-            }
-        }
-        return last;
-    }
-
     internal async Task<Answer<T>> AskAsync<T>(
         int member,
         Endpoint endpoint,
         Func<ClustermgrClient, Task<Answer<T>>> send,
-        Func<ClusterSnapshot, T, DateTimeOffset, ClusterSnapshot>? apply
+        Func<ClusterSnapshot, T, DateTimeOffset, ClusterSnapshot>? apply = null
     )
         where T : class
     {

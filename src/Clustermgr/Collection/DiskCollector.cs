@@ -12,7 +12,7 @@ public sealed class DiskCollector(ClusterCollector cluster)
     public async Task<bool> CollectAsync(CancellationToken ct)
     {
         var lists = new Dictionary<DiskState, DiskList>();
-        var round = new ReadRound();
+        var round = CreateRound();
         var kinds = DiskStates.Listed;
         foreach (var kind in kinds)
         {
@@ -56,9 +56,7 @@ public sealed class DiskCollector(ClusterCollector cluster)
             return;
         }
         var newest = Math.Max(hosts.NewestDisk, disks.Disks.Max(disk => disk.Disk.Id));
-        await cluster.AskAsync(
-            Endpoint.Disks,
-            round,
+        await round.AskAsync(
             client => client.ListNewDisksAsync(newest, ct),
             (before, batch, _) => before with { Disks = before.Disks.WithReplaced(before.HostChunks, batch.Disks) }
         );
@@ -68,9 +66,7 @@ public sealed class DiskCollector(ClusterCollector cluster)
     {
         if (cluster.State.Analysis.Leader?.Reading?.Shardnodes?.Idcs.Any(idc => idc.Broken > 0) is true)
         {
-            await cluster.AskAsync(
-                Endpoint.Disks,
-                round,
+            await round.AskAsync(
                 client => client.ListShardnodeDisksAsync(DiskState.Broken, 0, ct),
                 (before, batch, _) => before with { BrokenShardnodeDisks = batch.Disks }
             );
@@ -85,9 +81,7 @@ public sealed class DiskCollector(ClusterCollector cluster)
     {
         if (cluster.State.Analysis.Leader?.Reading?.Volumes?.Unlocking > 0)
         {
-            await cluster.AskAsync(
-                Endpoint.Disks,
-                round,
+            await round.AskAsync(
                 client => client.ListUnlockingVolumesAsync(ct),
                 (before, batch, _) =>
                     before with
@@ -119,9 +113,7 @@ public sealed class DiskCollector(ClusterCollector cluster)
             .ToList();
         foreach (var disk in due)
         {
-            var answer = await cluster.AskAsync(
-                Endpoint.Disks,
-                round,
+            var answer = await round.AskAsync(
                 client => client.ListUnitsAsync(disk.Disk.Id, ct),
                 (before, units, at) => before.ApplyUnits(disk, units.Units.Length, at)
             );
@@ -138,7 +130,7 @@ public sealed class DiskCollector(ClusterCollector cluster)
     public async Task<ImmutableArray<ListedDisk>?> ListOfShardnodesAsync(CancellationToken ct)
     {
         var disks = new List<ListedDisk>();
-        var round = new ReadRound();
+        var round = CreateRound();
         foreach (var kind in (DiskState[])[DiskState.Normal, DiskState.Broken, DiskState.Repairing, DiskState.Repaired])
         {
             var (_, list) = await ReadDiskListAsync(
@@ -159,13 +151,9 @@ public sealed class DiskCollector(ClusterCollector cluster)
     /// <summary>Lists a blobnode's normal, read-only and dropping disks. Returns null if a request fails.</summary>
     public async Task<ImmutableArray<ListedDisk>?> ListInUseAsync(string host, CancellationToken ct)
     {
-        var round = new ReadRound();
-        var dropping = await cluster.AskAsync(
-            Endpoint.Disks,
-            round,
-            client => client.ListDisksAsync(DiskState.Dropping, 0, ct)
-        );
-        var normal = await cluster.AskAsync(Endpoint.Disks, round, client => client.ListNormalDisksAsync(host, ct));
+        var round = CreateRound();
+        var dropping = await round.AskAsync(client => client.ListDisksAsync(DiskState.Dropping, 0, ct));
+        var normal = await round.AskAsync(client => client.ListNormalDisksAsync(host, ct));
         if (dropping?.Value is not { } dropped || normal?.Value is not { } all)
         {
             return null;
@@ -184,10 +172,9 @@ public sealed class DiskCollector(ClusterCollector cluster)
 
     /// <summary>Counts the volume units on a disk. Returns null if the request fails.</summary>
     public async Task<int?> CountUnitsAsync(ulong disk, CancellationToken ct) =>
-        (await cluster.AskAsync(Endpoint.Disks, new ReadRound(), client => client.ListUnitsAsync(disk, ct)))
-            ?.Value
-            ?.Units
-            .Length;
+        (await CreateRound().AskAsync(client => client.ListUnitsAsync(disk, ct)))?.Value?.Units.Length;
+
+    private ReadRound CreateRound() => new(cluster, Endpoint.Disks);
 
     /// <summary>If disk drops have stalled, lists the active volumes: a volume held by a proxy cannot be
     /// moved.</summary>
@@ -198,9 +185,7 @@ public sealed class DiskCollector(ClusterCollector cluster)
             .Where(disk => disk is { Task: TaskReading.DiskDrop, IsDone: false });
         if (cluster.Clock.Now - drops.Max(disk => (DateTimeOffset?)disk.AdvancedAt) >= DropPause)
         {
-            await cluster.AskAsync(
-                Endpoint.Disks,
-                round,
+            await round.AskAsync(
                 client => client.ListActiveVolumesAsync(ct),
                 (before, active, _) => before.ApplyActiveVolumes(active)
             );
@@ -217,16 +202,14 @@ public sealed class DiskCollector(ClusterCollector cluster)
             .ToList();
         foreach (var disk in stuck)
         {
-            await cluster.AskAsync(
-                Endpoint.Disks,
-                round,
+            await round.AskAsync(
                 client => client.ListJobsAsync(disk.Task, disk.Disk, ct),
                 (before, jobs, _) => before.ApplyJobs(disk.Disk, jobs)
             );
         }
     }
 
-    private async Task<(Outcome?, DiskList?)> ReadDiskListAsync(
+    private static async Task<(Outcome?, DiskList?)> ReadDiskListAsync(
         DiskState kind,
         ReadRound round,
         Func<ClustermgrClient, ulong, Task<Answer<DiskBatch>>> readBatch
@@ -239,7 +222,7 @@ public sealed class DiskCollector(ClusterCollector cluster)
         while (true)
         {
             var from = marker;
-            var answer = await cluster.AskAsync(Endpoint.Disks, round, client => readBatch(client, from));
+            var answer = await round.AskAsync(client => readBatch(client, from));
             if (answer is not { Value: { } batch, At: var at })
             {
                 return (answer?.Outcome, null);

@@ -55,12 +55,7 @@ public sealed class NormalDiskCollector(ClusterCollector cluster)
         {
             return default;
         }
-        var answer = await cluster.AskAsync<DiskBatch>(
-            member,
-            Endpoint.Disks,
-            client => client.ListNormalDisksAsync(marker, ct),
-            null
-        );
+        var answer = await cluster.AskAsync(member, Endpoint.Disks, client => client.ListNormalDisksAsync(marker, ct));
         if (answer.Value is not { } batch)
         {
             return answer;

@@ -14,23 +14,11 @@ public sealed class ServiceCollector(ClusterCollector cluster)
 
     private async Task<bool> CollectAllAsync(CancellationToken ct)
     {
-        var round = new ReadRound();
+        var round = new ReadRound(cluster, Endpoint.Services);
         var all = true;
-        var registered = await cluster.AskAsync(
-            Endpoint.Services,
-            round,
+        var registered = await round.AskAsync(
             client => client.ListServicesAsync(ct),
-            (before, list, _) =>
-            {
-                var names = list
-                    .Instances.Select(instance => ServiceRecord.ToLabel(instance.Name))
-                    .ToImmutableHashSet(StringComparer.Ordinal);
-                return before.ApplyRegistered(
-                    names,
-                    list.Cuts + Math.Max(0, names.Count - Thresholds.MaxServices),
-                    list.Instances.FirstOrDefault()?.ClusterId
-                );
-            }
+            (before, list, _) => before.ApplyRegistered(list)
         );
         if (registered?.Value is not { } batch)
         {
@@ -40,24 +28,15 @@ public sealed class ServiceCollector(ClusterCollector cluster)
         var services = batch.Instances.GroupBy(instance => instance.Name, StringComparer.Ordinal);
         foreach (var service in services.Take(Thresholds.MaxServices))
         {
-            var live = await cluster.AskAsync(
-                Endpoint.Services,
-                round,
+            var live = await round.AskAsync(
                 client => client.GetServiceAsync(service.Key, ct),
                 (before, batch, at) =>
-                {
-                    var record = ServiceRecord.Create(ServiceRecord.ToLabel(service.Key), service, batch, at);
-                    return before.Apply(record.Service, record);
-                }
+                    before.Apply(ServiceRecord.Create(ServiceRecord.ToLabel(service.Key), service, batch, at))
             );
             all &= live?.Value is not null;
         }
-        await cluster.AskAsync(
-            Endpoint.Config,
-            round,
-            client => client.GetCodeModesAsync(ct),
-            (before, policies, _) => before.Apply(policies)
-        );
+        round.Endpoint = Endpoint.Config;
+        await round.AskAsync(client => client.GetCodeModesAsync(ct), (before, policies, _) => before.Apply(policies));
         return all;
     }
 }

@@ -10,10 +10,10 @@ public sealed class UnitReader(ClusterCollector cluster)
     /// <summary>Reads the unit lists that are not cached yet. Returns false if any list is still missing.</summary>
     public async Task<bool> ReadListsAsync(IReadOnlyCollection<ulong> disks, CancellationToken ct)
     {
-        var round = new ReadRound();
+        var round = new ReadRound(cluster, Endpoint.Disks);
         foreach (var disk in disks.Where(disk => !Lists.ContainsKey(disk)))
         {
-            var answer = await cluster.AskAsync(Endpoint.Disks, round, client => client.ListUnitsAsync(disk, ct));
+            var answer = await round.AskAsync(client => client.ListUnitsAsync(disk, ct));
             if (answer is not { Outcome: Outcome.Ok or Outcome.HttpError } read)
             {
                 return false; // requests for the other disks would fail too
@@ -38,15 +38,14 @@ public sealed class UnitReader(ClusterCollector cluster)
         CancellationToken ct
     )
     {
-        var (round, left) = (new ReadRound(), new SortedSet<ulong>(ids.Select(id => (ulong)id)));
+        var round = new ReadRound(cluster, Endpoint.Volumes);
+        var left = new SortedSet<ulong>(ids.Select(id => (ulong)id));
         foreach (ulong first in ids.Where(id => left.Contains(id)).Take(maxRequests))
         {
             var last = left.GetViewBetween(first, first + ClustermgrClient.BatchSize - 1)
                 .Aggregate((end, id) => id - end <= (ulong)maxGap ? id : end);
-            var answer = await cluster.AskAsync(
-                Endpoint.Volumes,
-                round,
-                client => client.ListVolumesAsync(Math.Max(first, 1) - 1, units: true, ct, (int)(last - first + 1))
+            var answer = await round.AskAsync(client =>
+                client.ListVolumesAsync(Math.Max(first, 1) - 1, units: true, ct, (int)(last - first + 1))
             );
             if (answer is not { Value: { } batch, Took: var took })
             {

@@ -33,17 +33,13 @@ public sealed class VolumeCollector(ClusterCollector cluster)
         }
         var statistics = cluster.State.Snapshot.RecentStatistics;
         var stock = VolumeStock.Create(cluster.Clock.Now) with { WasNoneLeft = VolumeStock.IsNoneLeft(statistics) };
-        var round = new ReadRound();
+        var round = new ReadRound(cluster, Endpoint.Volumes);
         // Volume IDs start at 1 and volumes are never deleted, so the total is also the highest ID.
         var last = (ulong)Math.Max(0, statistics?.Volumes?.Total ?? 0);
         for (var batches = 1; ; batches++)
         {
             var from = last - Math.Min(last, ClustermgrClient.BatchSize);
-            var answer = await cluster.AskAsync(
-                Endpoint.Volumes,
-                round,
-                client => client.ListVolumesAsync(from, units: false, ct)
-            );
+            var answer = await round.AskAsync(client => client.ListVolumesAsync(from, units: false, ct));
             if (answer is not { Value: { } batch, Took: var took })
             {
                 return false;
@@ -92,11 +88,10 @@ public sealed class VolumeCollector(ClusterCollector cluster)
                 var analysis = cluster.State.Analysis;
                 var isDistorted = share == ScanShare.Background && analysis.AreHeartbeatsUnreliable(cluster.Clock.Now);
                 var needsUnits = units || isDistorted || !analysis.DiskMap.AreAllWritable;
-                var answer = await cluster.AskAsync<VolumeBatch>(
+                var answer = await cluster.AskAsync(
                     member,
                     Endpoint.Volumes,
-                    client => client.ListVolumesAsync(marker, needsUnits, ct),
-                    null
+                    client => client.ListVolumesAsync(marker, needsUnits, ct)
                 );
                 if (!needsUnits || answer.Value is not { } batch)
                 {

@@ -150,7 +150,7 @@ internal static class Cluster
     {
         ServiceInstance[] hosts = [new("BLOBNODE", "http://10.1.0.1", idc)];
         return snapshot
-            .Apply(ServiceRecord.Blobnode, ServiceRecord.Create(ServiceRecord.Blobnode, hosts, new([.. hosts]), Start))
+            .Apply(ServiceRecord.Create(ServiceRecord.Blobnode, hosts, new([.. hosts]), Start))
             .Probed(Start, (hosts[0].Host, ProbeOutcome.Answers));
     }
 

@@ -3,24 +3,18 @@ namespace Clustermgr.Sources.Services;
 public static class ServiceUpdates
 {
     /// <summary>Applies a /service/list response, and drops the services that are no longer registered.</summary>
-    /// <param name="cuts">The number of rows dropped and strings truncated in the list.</param>
-    /// <param name="clusterId">Null to keep the known cluster ID.</param>
-    public static ClusterSnapshot ApplyRegistered(
-        this ClusterSnapshot before,
-        ImmutableHashSet<string> registered,
-        int cuts,
-        ulong? clusterId = null
-    )
+    public static ClusterSnapshot ApplyRegistered(this ClusterSnapshot before, ServiceList list)
     {
+        var registered = list.Instances.Select(instance => ServiceRecord.ToLabel(instance.Name)).ToHashSet();
         before = before with
         {
             Services = before.Services with
             {
-                ListCuts = cuts,
+                ListCuts = list.Cuts + Math.Max(0, registered.Count - Thresholds.MaxServices),
                 ListedAt = before.At,
-                IsNoneRegistered = registered.IsEmpty,
+                IsNoneRegistered = registered.Count == 0,
             },
-            ClusterId = clusterId ?? before.ClusterId,
+            ClusterId = list.Instances.FirstOrDefault()?.ClusterId ?? before.ClusterId,
             // Keep proxies that have unregistered: clients need them, so their absence is still an outage.
             Hosts = new(
                 before.Hosts.All.RemoveAll(host =>
@@ -33,10 +27,10 @@ public static class ServiceUpdates
         return before.WithServices(before.Services.Services.RemoveRange(gone));
     }
 
-    public static ClusterSnapshot Apply(this ClusterSnapshot before, string service, ServiceRecord record)
+    public static ClusterSnapshot Apply(this ClusterSnapshot before, ServiceRecord record)
     {
-        record = record.After(before.Services.Services.GetValueOrDefault(service));
-        var next = before.WithServices(before.Services.Services.SetItem(service, record));
+        record = record.After(before.Services.Services.GetValueOrDefault(record.Service));
+        var next = before.WithServices(before.Services.Services.SetItem(record.Service, record));
         return record.Hosts.IsEmpty ? next : next.ApplyListing(record);
     }
 
