@@ -12,6 +12,7 @@ internal sealed class AccessClient(
 )
 {
     private const int MaxAnswerBytes = 1 << 20;
+    private const string NoAccess = "the response is not from an access service";
 
     /// <summary>A slower request counts as failed, as it would for a real client.</summary>
     public static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(10);
@@ -22,16 +23,14 @@ internal sealed class AccessClient(
 
     private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(4);
 
-    private static readonly ResponseFormat<AccessStatus> Status = new(AccessStatus.Parse);
-
-    private readonly IAccessApi _api = HttpApi.Create<IAccessApi>(
-        transport,
-        CreateOptions(url, secret, maxSize, RequestTimeout),
-        time
+    private static readonly ResponseFormat<AccessStatus> Status = new(
+        "its status has an unexpected format",
+        body => JsonBody.Read(body, AccessStatus.Parse)
     );
-    private readonly ApiCaller _caller = new(CreateOptions(url, secret, maxSize, RequestTimeout), time);
-    private readonly ApiCaller _prober = new(CreateOptions(url, secret, maxSize, ProbeTimeout), time);
-    private readonly ApiCaller _writer = new(CreateOptions(url, secret, maxSize, WriteTimeout), time);
+
+    private ClientOptions Options => new(url, secret, RequestTimeout, maxSize + MaxAnswerBytes);
+
+    private IAccessApi Api => field ??= HttpApi.Create<IAccessApi>(transport, Options, time);
 
     /// <summary>When the TLS certificate of the last response expires; null without TLS.</summary>
     public DateTimeOffset? CertificateExpiresAt { get; private set; }
@@ -53,119 +52,84 @@ internal sealed class AccessClient(
         ulong cluster,
         int mode,
         CancellationToken ct
-    ) =>
-        _caller.AskAsync(
-            CreateFormat(data) with
-            {
-                WhenUnknown = StoredBlob.None,
-                WhenRefused = StoredBlob.Refused,
-            },
-            Send(
-                () =>
-                    CreateJson(
-                        $$"""
-                        {"size":{{size}},"blob_size":4194304,"assign_cluster_id":{{cluster}},"code_mode":{{mode}}}
-                        """
-                    ),
-                _api.AllocateAsync
-            ),
-            ct
-        );
+    )
+    {
+        var format = CreateFormat(data) with { WhenUnknown = StoredBlob.None, WhenRefused = StoredBlob.Refused };
+        var json = $$"""{"size":{{size}},"blob_size":4194304,"assign_cluster_id":{{cluster}},"code_mode":{{mode}}}""";
+        return AskAsync(format, RequestTimeout, stop => Api.AllocateAsync(CreateJson(json), stop), ct);
+    }
 
     /// <summary>Writes a blob to its allocated location. Returns <see cref="StoredBlob.Refused"/> if /putat is
     /// forbidden.</summary>
-    public Task<Answer<StoredBlob>> PutAtAsync(StoredBlob place, CancellationToken ct) =>
-        _writer.AskAsync<StoredBlob>(
-            new(
-                (ReadOnlyMemory<byte> _, out string reason) =>
-                {
-                    reason = "";
-                    return place;
-                }
-            )
-            {
-                WhenEmpty = place,
-                WhenRefused = StoredBlob.Refused,
-            },
-            Send(
-                () => new ByteArrayContent(place.Data),
-                (content, stop) =>
-                    _api.PutAtAsync(
-                        place.ClusterId,
-                        place.Volume,
-                        place.Id,
-                        place.Data.Length,
-                        place.Token,
-                        content,
-                        stop
-                    )
-            ),
+    public Task<Answer<StoredBlob>> PutAtAsync(StoredBlob place, CancellationToken ct)
+    {
+        var (size, content) = (place.Data.Length, new ByteArrayContent(place.Data));
+        return AskAsync<StoredBlob>(
+            new("", _ => place) { WhenEmpty = place, WhenRefused = StoredBlob.Refused },
+            WriteTimeout,
+            stop => Api.PutAtAsync(place.ClusterId, place.Volume, place.Id, size, place.Token, content, stop),
             ct
         );
+    }
 
     public Task<Answer<StoredBlob>> PutAsync(byte[] data, CancellationToken ct) =>
-        _writer.AskAsync(
+        AskAsync(
             CreateFormat(data),
-            Send(() => new ByteArrayContent(data), (content, stop) => _api.PutAsync(data.Length, content, stop)),
+            WriteTimeout,
+            stop => Api.PutAsync(data.Length, new ByteArrayContent(data), stop),
             ct
         );
 
     /// <summary>Reads a blob and compares all its bytes, because a failed read can be a 200 with a truncated
     /// body.</summary>
-    public Task<Answer<StoredBlob>> GetAsync(StoredBlob blob, CancellationToken ct) =>
-        _caller.AskAsync<StoredBlob>(
-            new(
-                (ReadOnlyMemory<byte> body, out string reason) =>
-                {
-                    reason = "it returned data that differs from what was written";
-                    return body.Span.SequenceEqual(blob.Data) ? blob : null;
-                }
-            ),
-            Send(
-                () => CreateJson($$"""{"location":{{blob.Location}},"offset":0,"read_size":{{blob.Data.Length}}}"""),
-                _api.GetAsync
-            ),
-            ct
+    public Task<Answer<StoredBlob>> GetAsync(StoredBlob blob, CancellationToken ct)
+    {
+        var format = new ResponseFormat<StoredBlob>(
+            "it returned data that differs from what was written",
+            body => body.Span.SequenceEqual(blob.Data) ? blob : null
         );
+        var json = $$"""{"location":{{blob.Location}},"offset":0,"read_size":{{blob.Data.Length}}}""";
+        return AskAsync(format, RequestTimeout, stop => Api.GetAsync(CreateJson(json), stop), ct);
+    }
 
     /// <summary>Deletes blobs, and returns the blobs that could not be deleted.</summary>
-    public Task<Answer<List<StoredBlob>>> DeleteAsync(IReadOnlyCollection<StoredBlob> blobs, CancellationToken ct) =>
-        _caller.AskAsync<List<StoredBlob>>(
-            new((ReadOnlyMemory<byte> body, out string reason) => StoredBlob.FindFailed(body, blobs, out reason))
-            {
-                WhenEmpty = [],
-            },
-            Send(
-                () => CreateJson($$"""{"locations":[{{string.Join(',', blobs.Select(blob => blob.Location))}}]}"""),
-                _api.DeleteAsync
-            ),
-            ct
-        );
+    public Task<Answer<List<StoredBlob>>> DeleteAsync(IReadOnlyCollection<StoredBlob> blobs, CancellationToken ct)
+    {
+        var format = new ResponseFormat<List<StoredBlob>>(
+            NoAccess,
+            body => JsonBody.Read(body, answer => StoredBlob.FindFailed(answer, blobs))
+        )
+        {
+            WhenEmpty = [],
+        };
+        var json = $$"""{"locations":[{{string.Join(',', blobs.Select(blob => blob.Location))}}]}""";
+        return AskAsync(format, RequestTimeout, stop => Api.DeleteAsync(CreateJson(json), stop), ct);
+    }
 
     /// <summary>Checks that the access service responds. Its status endpoint depends on no other service.</summary>
     public Task<Answer<AccessStatus>> ProbeAsync(CancellationToken ct) =>
-        _prober.AskAsync(Status, _api.GetStatusAsync, ct);
+        CreateCaller(ProbeTimeout).AskAsync(Status, Api.GetStatusAsync, ct);
 
     public Task<Answer<AccessStatus>> GetStatusAsync(CancellationToken ct) =>
-        _caller.AskAsync(Status, _api.GetStatusAsync, ct);
+        CreateCaller(RequestTimeout).AskAsync(Status, Api.GetStatusAsync, ct);
 
     private static ResponseFormat<StoredBlob> CreateFormat(byte[] data) =>
-        new((ReadOnlyMemory<byte> body, out string reason) => StoredBlob.Parse(body, data, out reason));
+        new(NoAccess, body => JsonBody.Read(body, answer => StoredBlob.Parse(answer, data)));
 
-    private Func<CancellationToken, Task<HttpResponseMessage>> Send(
-        Func<HttpContent> create,
-        Func<HttpContent, CancellationToken, Task<HttpResponseMessage>> send
-    ) =>
-        async stop =>
+    private Task<Answer<T>> AskAsync<T>(ResponseFormat<T> format, TimeSpan wait, SendRequest send, CancellationToken ct)
+        where T : class
+    {
+        return CreateCaller(wait).AskAsync(format, SendAsync, ct);
+
+        async Task<HttpResponseMessage> SendAsync(CancellationToken stop)
         {
-            using var content = create();
-            var response = await send(content, stop);
+            var response = await send(stop);
             CertificateExpiresAt = CertificateExpiry.Get(response);
             return response;
-        };
+        }
+    }
 
-    private static ClientOptions CreateOptions(Uri url, string? secret, int size, TimeSpan timeout) =>
-        new(url, secret, timeout, size + MaxAnswerBytes);
+    private ApiCaller CreateCaller(TimeSpan timeout) => new(Options with { Timeout = timeout }, time);
 
     private static StringContent CreateJson(string json) => new(json, Encoding.UTF8, "application/json");
 }

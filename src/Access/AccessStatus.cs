@@ -25,17 +25,9 @@ internal sealed record AccessStatus(ImmutableArray<AccessStatus.Cluster> Cluster
 
     /// <summary>The response's "config" section may contain secrets, so it is skipped and errors never quote the
     /// body.</summary>
-    /// <param name="utf8">{"clusters":[{"cluster_id":1,"readonly":false}],"services":{"1":{"PROXY":["…"]}}}</param>
-    public static AccessStatus? Parse(ReadOnlyMemory<byte> utf8, out string reason)
-    {
-        reason = "its status has an unexpected format";
-        return JsonBody.Read(
-            utf8,
-            status => new AccessStatus([
-                .. status.GetProperty("clusters").EnumerateArray().Select(cluster => Read(cluster, status)),
-            ])
-        );
-    }
+    /// <param name="status">{"clusters":[{"cluster_id":1,"readonly":false}],"services":{"1":{"PROXY":["…"]}}}</param>
+    public static AccessStatus Parse(JsonElement status) =>
+        new([.. status.GetProperty("clusters").EnumerateArray().Select(cluster => Read(cluster, status))]);
 
     private static Cluster Read(JsonElement cluster, JsonElement status)
     {

@@ -18,41 +18,23 @@ internal sealed record StoredBlob(
     /// <summary>A sentinel for a request whose path the access service or a gateway rejected.</summary>
     public static readonly StoredBlob Refused = new("-", 0, 0, 0, 0, "", []);
 
-    /// <param name="utf8">{"location":{"code_mode":2,"blobs":[{"min_bid":61149,"vid":21}],…},"tokens":["…"]}</param>
-    public static StoredBlob? Parse(ReadOnlyMemory<byte> utf8, byte[] data, out string reason)
+    /// <param name="answer">{"location":{"code_mode":2,"blobs":[{"min_bid":61149,"vid":21}],…},"tokens":["…"]}</param>
+    public static StoredBlob Parse(JsonElement answer, byte[] data)
     {
-        reason = "the response is not from an access service";
-        return JsonBody.Read(
-            utf8,
-            answer =>
-            {
-                var token = answer.TryGetProperty("tokens", out var tokens) ? tokens[0].GetString() : "";
-                return Read(answer.GetProperty("location"), token!, data);
-            }
-        );
+        var token = answer.TryGetProperty("tokens", out var tokens) ? tokens[0].GetString() : "";
+        return Read(answer.GetProperty("location"), token!, data);
     }
 
     /// <summary>Returns the blobs that a /delete response lists as failed.</summary>
-    /// <param name="utf8">{}, or {"failed_locations":[…]}</param>
-    public static List<StoredBlob>? FindFailed(
-        ReadOnlyMemory<byte> utf8,
-        IReadOnlyCollection<StoredBlob> blobs,
-        out string reason
-    )
+    /// <param name="answer">{}, or {"failed_locations":[…]}</param>
+    public static List<StoredBlob> FindFailed(JsonElement answer, IReadOnlyCollection<StoredBlob> blobs)
     {
-        reason = "the response is not from an access service";
-        return JsonBody.Read<List<StoredBlob>>(
-            utf8,
-            answer =>
-            {
-                if (!answer.TryGetProperty("failed_locations", out var failed))
-                {
-                    return [];
-                }
-                var ids = failed.EnumerateArray().Select(location => Read(location, "", []).Id).ToHashSet();
-                return [.. blobs.Where(blob => ids.Contains(blob.Id))];
-            }
-        );
+        if (!answer.TryGetProperty("failed_locations", out var failed))
+        {
+            return [];
+        }
+        var ids = failed.EnumerateArray().Select(location => Read(location, "", []).Id).ToHashSet();
+        return [.. blobs.Where(blob => ids.Contains(blob.Id))];
     }
 
     private static StoredBlob Read(JsonElement location, string token, byte[] data)

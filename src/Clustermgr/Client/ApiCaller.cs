@@ -2,11 +2,7 @@ namespace Clustermgr.Client;
 
 internal sealed class ApiCaller(ClientOptions options, TimeProvider time)
 {
-    public async Task<Answer<T>> AskAsync<T>(
-        ResponseFormat<T> format,
-        Func<CancellationToken, Task<HttpResponseMessage>> send,
-        CancellationToken ct
-    )
+    public async Task<Answer<T>> AskAsync<T>(ResponseFormat<T> format, SendRequest send, CancellationToken ct)
         where T : class
     {
         var started = time.GetTimestamp();
@@ -58,6 +54,8 @@ internal sealed class ApiCaller(ClientOptions options, TimeProvider time)
             : $"no answer within {options.Timeout.TotalSeconds} s";
 }
 
+internal delegate Task<HttpResponseMessage> SendRequest(CancellationToken ct);
+
 /// <summary>Parses a body. Returns null, with a reason, when it is not the expected JSON. Never throws.</summary>
 public delegate T? BodyParser<out T>(ReadOnlyMemory<byte> utf8, out string reason)
     where T : class;
@@ -71,6 +69,16 @@ public sealed record ResponseFormat<T>(
 )
     where T : class
 {
+    /// <param name="error">The reason to report whenever <paramref name="read"/> returns null.</param>
+    public ResponseFormat(string error, Func<ReadOnlyMemory<byte>, T?> read)
+        : this(
+            (ReadOnlyMemory<byte> body, out string reason) =>
+            {
+                reason = error;
+                return read(body);
+            }
+        ) { }
+
     /// <summary>The value of a 200 response with an empty body; null when that is invalid.</summary>
     public T? WhenEmpty { get; init; }
 

@@ -6,7 +6,7 @@ namespace Clustermgr.Client;
 /// <param name="Text">The "error" field, or else the raw body. Not sanitized.</param>
 /// <param name="Status">The raft layer's status, which can differ from the HTTP status.</param>
 /// <param name="IsJson">True if the text comes from the "error" field.</param>
-public readonly record struct ErrorBody(string Text, int? Status, bool IsJson)
+public sealed record ErrorBody(string Text, int? Status, bool IsJson)
 {
     /// <summary>Enough for any clustermgr error, and for the start of a proxy's error page.</summary>
     public const int MaxBytes = 4 << 10;
@@ -15,34 +15,22 @@ public readonly record struct ErrorBody(string Text, int? Status, bool IsJson)
     public bool IsMarkup => !IsJson && Text.AsSpan().TrimStart("\uFEFF \t\r\n").StartsWith('<');
 
     public static ErrorBody Parse(ReadOnlyMemory<byte> utf8) =>
-        FromJson(utf8)
+        JsonBody.Parse(utf8, FromJson, out _)
         ?? new ErrorBody(Encoding.UTF8.GetString(utf8.Span[..Math.Min(utf8.Length, MaxBytes)]), null, false);
 
-    private static ErrorBody? FromJson(ReadOnlyMemory<byte> utf8)
+    private static ErrorBody? FromJson(JsonElement json)
     {
-        try
-        {
-            using var json = JsonDocument.Parse(utf8, JsonBody.Options);
-            if (json.RootElement.ValueKind != JsonValueKind.Object)
-            {
-                return null;
-            }
-            var text =
-                json.RootElement.TryGetProperty("error"u8, out var error) && error.ValueKind == JsonValueKind.String
-                    ? error.GetString()
-                    : null;
-            int? status =
-                json.RootElement.TryGetProperty("Status"u8, out var code)
-                && code.ValueKind == JsonValueKind.Number
-                && code.TryGetInt32(out var number)
-                    ? number
-                    : null;
-            return text is null && status is null ? null : new ErrorBody(text ?? "", status, text is not null);
-        }
-        catch (Exception e) when (e is JsonException or InvalidOperationException)
-        {
-            return null; // not valid JSON: the caller uses the raw body
-        }
+        var text = Find("error", JsonValueKind.String)?.GetString();
+        int? status =
+            Find("Status", JsonValueKind.Number) is { } code && code.TryGetInt32(out var number) ? number : null;
+        return text is null && status is null ? null : new ErrorBody(text ?? "", status, text is not null);
+
+        JsonElement? Find(string name, JsonValueKind kind) =>
+            json.ValueKind == JsonValueKind.Object
+            && json.TryGetProperty(name, out var value)
+            && value.ValueKind == kind
+                ? value
+                : null;
     }
 }
 

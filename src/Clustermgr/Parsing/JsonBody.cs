@@ -7,9 +7,9 @@ internal sealed class InvalidBodyException(string reason) : Exception(reason);
 internal static class JsonBody
 {
     /// <summary>clustermgr's responses nest only four levels deep, so much deeper JSON is rejected.</summary>
-    public static readonly JsonDocumentOptions Options = new() { MaxDepth = 16 };
+    private static readonly JsonDocumentOptions Options = new() { MaxDepth = 16 };
 
-    public static T? Parse<T>(ReadOnlyMemory<byte> utf8, Func<JsonElement, T> read, out string reason)
+    public static T? Parse<T>(ReadOnlyMemory<byte> utf8, Func<JsonElement, T?> read, out string reason)
         where T : class
     {
         reason =
@@ -69,7 +69,7 @@ internal static class JsonBody
             utf8,
             json =>
                 json.ValueKind == JsonValueKind.Object
-                    ? new JsonFields(json, "", log).ReadWith(read)!
+                    ? new JsonFields(json, "", log).ReadWith(read)
                     : throw new InvalidBodyException("the body is not an object"),
             out reason
         );

@@ -6,19 +6,13 @@ internal static class DiskJobsParser
 {
     private static readonly string[] Stages = ["", "preparing", "working", "finishing"];
 
-    public static DiskJobs? Parse(ReadOnlyMemory<byte> utf8, out string reason)
-    {
-        reason = "the body is not a list of jobs";
-        return JsonBody.Read(
-            utf8,
-            list => new DiskJobs([
-                .. list.GetProperty("kvs")
-                    .EnumerateArray()
-                    .Take(Thresholds.MaxJobsOfDisk)
-                    .Select(entry => ReadJob(entry.GetProperty("value").GetBytesFromBase64())),
-            ])
-        );
-    }
+    public static DiskJobs Read(JsonElement list) =>
+        new([
+            .. list.GetProperty("kvs")
+                .EnumerateArray()
+                .Take(Thresholds.MaxJobsOfDisk)
+                .Select(entry => ReadJob(entry.GetProperty("value").GetBytesFromBase64())),
+        ]);
 
     private static DiskJob ReadJob(byte[] value)
     {

@@ -1,4 +1,5 @@
 using Refit;
+using static Clustermgr.Client.ClustermgrClient;
 
 namespace Clustermgr.Sources.Disks;
 
@@ -8,80 +9,56 @@ public static class DiskRequests
 
     private static readonly ResponseFormat<DiskBatch> Disks = new(DiskBatchParser.Parse);
     private static readonly ResponseFormat<DiskBatch> DisksWithChunks = new(DiskBatchParser.ParseWithChunks);
-    private static readonly ResponseFormat<DiskJobs> Jobs = new(DiskJobsParser.Parse);
+    private static readonly ResponseFormat<DiskJobs> Jobs = new(
+        "the body is not a list of jobs",
+        body => JsonBody.Read(body, DiskJobsParser.Read)
+    );
     private static readonly ResponseFormat<UnitList> Units = new(UnitList.Parse);
 
-    /// <summary>Lists one batch of the disks in a state. Dropping is a flag rather than a status in clustermgr, and has
-    /// a separate, unpaginated endpoint.</summary>
-    public static Task<Answer<DiskBatch>> ListDisksAsync(
-        this ClustermgrClient client,
-        DiskState kind,
-        ulong marker,
-        CancellationToken ct
-    ) =>
-        kind == DiskState.Dropping
-            ? client.AskAsync(Disks, client.Get<IDiskReads>().ListDroppingAsync, ct)
-            : client.ListAsync(Disks, GetStatus(kind), marker, null, ct);
+    extension(ClustermgrClient client)
+    {
+        private IDiskReads Reads => client.Get<IDiskReads>();
 
-    /// <summary>Lists the normal disks of one blobnode, which always fit in one batch.</summary>
-    public static Task<Answer<DiskBatch>> ListNormalDisksAsync(
-        this ClustermgrClient client,
-        string host,
-        CancellationToken ct
-    ) => client.ListAsync(Disks, Normal, 0, host, ct);
+        /// <summary>Lists one batch of the disks in a state. Dropping is a flag rather than a status in clustermgr, and
+        /// has a separate, unpaginated endpoint.</summary>
+        public Task<Answer<DiskBatch>> ListDisksAsync(DiskState kind, ulong marker, CancellationToken ct) =>
+            kind == DiskState.Dropping
+                ? client.AskAsync(Disks, client.Reads.ListDroppingAsync, ct)
+                : client.AskAsync(Disks, client.List(GetStatus(kind), marker), ct);
 
-    /// <summary>Lists one batch of normal disks, with chunk counts. Pass marker 0 for the first batch.</summary>
-    public static Task<Answer<DiskBatch>> ListNormalDisksAsync(
-        this ClustermgrClient client,
-        ulong marker,
-        CancellationToken ct
-    ) => client.ListAsync(DisksWithChunks, Normal, marker, null, ct);
+        /// <summary>Lists the normal disks of one blobnode, which always fit in one batch.</summary>
+        public Task<Answer<DiskBatch>> ListNormalDisksAsync(string host, CancellationToken ct) =>
+            client.AskAsync(Disks, client.List(Normal, 0, host), ct);
 
-    /// <summary>Lists the disks, in any state, whose IDs are higher than <paramref name="known"/>.</summary>
-    public static Task<Answer<DiskBatch>> ListNewDisksAsync(
-        this ClustermgrClient client,
-        ulong known,
-        CancellationToken ct
-    ) => client.ListAsync(Disks, null, known, null, ct);
+        /// <summary>Lists one batch of normal disks, with chunk counts. Pass marker 0 for the first batch.</summary>
+        public Task<Answer<DiskBatch>> ListNormalDisksAsync(ulong marker, CancellationToken ct) =>
+            client.AskAsync(DisksWithChunks, client.List(Normal, marker), ct);
 
-    public static Task<Answer<DiskBatch>> ListShardnodeDisksAsync(
-        this ClustermgrClient client,
-        DiskState kind,
-        ulong marker,
-        CancellationToken ct
-    ) =>
-        client.AskAsync(
-            Disks,
-            stop =>
-                client
-                    .Get<IDiskReads>()
-                    .ListOfShardnodesAsync(
-                        GetStatus(kind),
-                        ClustermgrClient.BatchSize,
-                        ClustermgrClient.GetMarker(marker),
-                        stop
-                    ),
-            ct
-        );
+        /// <summary>Lists the disks, in any state, whose IDs are higher than <paramref name="known"/>.</summary>
+        public Task<Answer<DiskBatch>> ListNewDisksAsync(ulong known, CancellationToken ct) =>
+            client.AskAsync(Disks, client.List(null, known), ct);
 
-    public static Task<Answer<UnitList>> ListUnitsAsync(
-        this ClustermgrClient client,
-        ulong disk,
-        CancellationToken ct
-    ) => client.AskAsync(Units, stop => client.Get<IDiskReads>().ListUnitsAsync(disk, stop), ct);
+        public Task<Answer<DiskBatch>> ListShardnodeDisksAsync(DiskState kind, ulong marker, CancellationToken ct) =>
+            client.AskAsync(
+                Disks,
+                stop => client.Reads.ListOfShardnodesAsync(GetStatus(kind), BatchSize, GetMarker(marker), stop),
+                ct
+            );
 
-    /// <summary>Lists the first few scheduler jobs of a disk. The task is disk_repair or disk_drop.</summary>
-    public static Task<Answer<DiskJobs>> ListJobsAsync(
-        this ClustermgrClient client,
-        string task,
-        ulong disk,
-        CancellationToken ct
-    ) =>
-        client.AskAsync(
-            Jobs,
-            stop => client.Get<IDiskReads>().ListValuesAsync($"{task}-{disk}-", Thresholds.MaxJobsOfDisk, stop),
-            ct
-        );
+        public Task<Answer<UnitList>> ListUnitsAsync(ulong disk, CancellationToken ct) =>
+            client.AskAsync(Units, stop => client.Reads.ListUnitsAsync(disk, stop), ct);
+
+        /// <summary>Lists the first few scheduler jobs of a disk. The task is disk_repair or disk_drop.</summary>
+        public Task<Answer<DiskJobs>> ListJobsAsync(string task, ulong disk, CancellationToken ct) =>
+            client.AskAsync(
+                Jobs,
+                stop => client.Reads.ListValuesAsync($"{task}-{disk}-", Thresholds.MaxJobsOfDisk, stop),
+                ct
+            );
+
+        private SendRequest List(int? status, ulong marker, string? host = null) =>
+            stop => client.Reads.ListAsync(status, BatchSize, GetMarker(marker), host, stop);
+    }
 
     private static int GetStatus(DiskState kind) =>
         kind switch
@@ -92,23 +69,6 @@ public static class DiskRequests
             DiskState.Dropped => 5,
             _ => Normal,
         };
-
-    private static Task<Answer<DiskBatch>> ListAsync(
-        this ClustermgrClient client,
-        ResponseFormat<DiskBatch> format,
-        int? status,
-        ulong marker,
-        string? host,
-        CancellationToken ct
-    ) =>
-        client.AskAsync(
-            format,
-            stop =>
-                client
-                    .Get<IDiskReads>()
-                    .ListAsync(status, ClustermgrClient.BatchSize, ClustermgrClient.GetMarker(marker), host, stop),
-            ct
-        );
 }
 
 public interface IDiskReads
