@@ -33,19 +33,7 @@ public static class SnapshotUpdates
     internal static ClusterSnapshot DropStale(this ClusterSnapshot snapshot)
     {
         var (settings, disks, services) = (snapshot.Settings, snapshot.Disks, snapshot.Services.Services);
-        if (snapshot.Switches.Any(IsStaleSwitch))
-        {
-            snapshot = snapshot with
-            {
-                Switches =
-                [
-                    .. snapshot.Switches.Select(entry =>
-                        IsStaleSwitch(entry) ? entry with { Reading = null, ReadAt = null } : entry
-                    ),
-                ],
-            };
-        }
-
+        snapshot = snapshot.UpdateSwitches(IsStaleSwitch, entry => entry with { Reading = null, ReadAt = null });
         // Allow for the duration of the next scan, assuming that it takes as long as the last one.
         if (
             snapshot.HostChunks is { } chunks

@@ -100,9 +100,8 @@ internal static class DiskHealthConditions
                     .. from entry in snapshot.Switches
                     where
                         entry.Key == TaskReading.DiskRepair && broken.Exists(row => row.Type == ServiceRecord.Blobnode)
-                    let state = TaskSwitches.GetState(entry.Key, entry.Reading)
-                    where state is not (SwitchState.Enabled or SwitchState.Unknown)
-                    select $"disk_repair is {LabelNames.ToLabel(state)}, so they are not repaired.",
+                    where entry.State is not (SwitchState.Enabled or SwitchState.Unknown)
+                    select $"disk_repair is {LabelNames.ToLabel(entry.State)}, so they are not repaired.",
                     .. Describe(snapshot.BrokenShardnodeDisks, "of the shardnodes has failed"),
                 ]
         );

@@ -32,7 +32,7 @@ internal static class TaskConditions
             .. FindSwitches(
                 snapshot,
                 ConditionKind.RepairOffWithBrokenDisks,
-                (entry, state) => state is not SwitchState.Enabled && GetUnrepaired(analysis, entry.Key).Any(),
+                entry => entry.State is not SwitchState.Enabled && GetUnrepaired(analysis, entry.Key).Any(),
                 (entry, state) =>
                     [
                         $"Disks wait for repair: {string.Join(", ", GetUnrepaired(analysis, entry.Key))}.",
@@ -42,26 +42,26 @@ internal static class TaskConditions
             .. FindSwitches(
                 snapshot,
                 ConditionKind.TaskSwitchIneffective,
-                (entry, state) => state == SwitchState.Ineffective || IsUnreadByScheduler(snapshot, entry, state),
+                entry => entry.State == SwitchState.Ineffective || IsUnreadByScheduler(snapshot, entry),
                 (entry, state) => [DescribeIneffective(entry.Key, state)]
             ),
             .. FindSwitches(
                 snapshot,
                 ConditionKind.TaskSwitchUnexpected,
-                (entry, state) =>
+                entry =>
                     entry.Expected is { } isOn
-                    && state is SwitchState.Enabled or SwitchState.Disabled or SwitchState.Unset
-                    && isOn != (state == SwitchState.Enabled),
+                    && entry.State is SwitchState.Enabled or SwitchState.Disabled or SwitchState.Unset
+                    && isOn != (entry.State == SwitchState.Enabled),
                 (entry, state) =>
                     [$"{entry.Key} should be {(entry.Expected is true ? "enabled" : "disabled")} and is {state}."]
             ),
             .. FindSwitches(
                 snapshot,
                 ConditionKind.TaskSwitchOff,
-                (entry, state) =>
+                entry =>
                     TasksWithoutSymptoms.Contains(entry.Key)
                     && entry.Expected is null
-                    && state is SwitchState.Disabled or SwitchState.Unset,
+                    && entry.State is SwitchState.Disabled or SwitchState.Unset,
                 (entry, state) =>
                     [
                         $"{entry.Key} is {state}.",
@@ -144,7 +144,7 @@ internal static class TaskConditions
     private static IEnumerable<Condition> FindSwitches(
         ClusterSnapshot snapshot,
         ConditionKind kind,
-        Func<SwitchRecord, SwitchState, bool> holds,
+        Func<SwitchRecord, bool> holds,
         Func<SwitchRecord, string, string[]> text
     )
     {
@@ -152,14 +152,13 @@ internal static class TaskConditions
         return kind.DecideEach(
             isKnown: read.Count > 0,
             from entry in read
-            let state = TaskSwitches.GetState(entry.Key, entry.Reading)
-            where holds(entry, state)
-            select new Finding(new(Task: entry.Key), text(entry, LabelNames.ToLabel(state)))
+            where holds(entry)
+            select new Finding(new(Task: entry.Key), text(entry, LabelNames.ToLabel(entry.State)))
         );
     }
 
-    private static bool IsUnreadByScheduler(ClusterSnapshot snapshot, SwitchRecord entry, SwitchState state) =>
-        state == SwitchState.Enabled && snapshot.Scheduler.Reading?.Task(entry.Key) is { Enabled: false };
+    private static bool IsUnreadByScheduler(ClusterSnapshot snapshot, SwitchRecord entry) =>
+        entry.State == SwitchState.Enabled && snapshot.Scheduler.Reading?.Task(entry.Key) is { Enabled: false };
 
     /// <summary>Describes the disks that wait for this repair task, such as "1 broken in z0".</summary>
     private static IEnumerable<string> GetUnrepaired(DiskAnalysis analysis, string task)

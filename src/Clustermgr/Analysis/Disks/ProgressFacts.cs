@@ -77,8 +77,9 @@ public static class ProgressFacts
 
     /// <summary>The state of the task's switch, such as "disabled"; null if the switch is enabled or unread.</summary>
     private static string? DescribeSwitch(DiskAnalysis analysis, DiskProgress disk) =>
-        analysis.Snapshot.Switches.FirstOrDefault(entry => entry.Key == disk.Task) is { Reading: not null } entry
-        && TaskSwitches.GetState(entry.Key, entry.Reading) is not SwitchState.Enabled and var state
+        analysis.Snapshot.Switches.FirstOrDefault(entry => entry.Key == disk.Task)?.State
+            is { } state
+                and not (SwitchState.Enabled or SwitchState.Unknown)
             ? LabelNames.ToLabel(state)
             : null;
 

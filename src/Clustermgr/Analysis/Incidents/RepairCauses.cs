@@ -76,9 +76,7 @@ internal static class RepairCauses
             .GetRepairTargets(analysis, TaskReading.DiskDrop)
             .Where(target => target.Hosts == 0)
             .Select(target => target.Disk.Idc);
-        var isOn = snapshot.Switches.Any(entry =>
-            entry.Key == TaskReading.DiskDrop && TaskSwitches.GetState(entry.Key, entry.Reading) == SwitchState.Enabled
-        );
+        var isOn = snapshot.Switches.Any(entry => entry is { Key: TaskReading.DiskDrop, State: SwitchState.Enabled });
         return full.Union(crowded)
             .Where(idc =>
                 analysis.Holds(ConditionKind.DropStalled)

@@ -5,6 +5,8 @@ namespace Clustermgr.Sources.Switches;
 /// <param name="Expected">The state that the operator expects; null if none is configured.</param>
 public sealed record SwitchRecord(string Key, SwitchReading? Reading, DateTimeOffset? ReadAt, bool? Expected)
 {
+    public SwitchState State => TaskSwitches.GetState(Key, Reading);
+
     /// <summary>When the switch was last read from clustermgr; null until the first read after a start or
     /// reload.</summary>
     public DateTimeOffset? AnsweredAt { get; init; }

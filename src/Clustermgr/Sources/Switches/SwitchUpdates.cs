@@ -7,43 +7,29 @@ public static class SwitchUpdates
         string key,
         SwitchReading reading,
         DateTimeOffset at
-    )
-    {
-        var index = TaskSwitches.Keys.IndexOf(key);
-        return before with
-        {
-            Switches = before.Switches.SetItem(
-                index,
-                before.Switches[index] with
+    ) =>
+        before.UpdateSwitches(
+            entry => entry.Key == key,
+            entry =>
+                entry with
                 {
                     Reading = reading,
                     ReadAt = at,
                     AnsweredAt = at,
                     LastKnown = reading,
-                    Since = before.Switches[index].LastKnown == reading ? before.Switches[index].Since : at,
+                    Since = entry.LastKnown == reading ? entry.Since : at,
                 }
-            ),
-        };
-    }
+        );
 
     /// <summary>Records the end of a round of switch reads. If the round reached a quorum, unset keys that were skipped
     /// are refreshed as still unset.</summary>
     /// <param name="reachedQuorum">Null if the reads were inconclusive.</param>
     public static ClusterSnapshot ApplyQuorum(this ClusterSnapshot before, bool? reachedQuorum) =>
-        before with
+        before.UpdateSwitches(
+            entry => reachedQuorum is true && TaskSwitches.IsKnownUnset(entry, before.Scheduler, before.At),
+            entry => entry with { Reading = entry.LastKnown, ReadAt = before.At }
+        ) with
         {
-            Switches =
-            [
-                .. before.Switches.Select(entry =>
-                    reachedQuorum is true && TaskSwitches.IsKnownUnset(entry, before.Scheduler, before.At)
-                        ? entry with
-                        {
-                            Reading = entry.LastKnown,
-                            ReadAt = before.At,
-                        }
-                        : entry
-                ),
-            ],
             LinearizableReadUp = reachedQuorum,
             LinearizableReadAt = before.At,
             SwitchesAttempted = true,
@@ -54,26 +40,28 @@ public static class SwitchUpdates
     /// limited time.</summary>
     internal static ClusterSnapshot RefreshConfirmedSwitches(this ClusterSnapshot snapshot)
     {
-        var scheduler = snapshot.Scheduler;
         var confirmedAt = snapshot.Scheduler.ReadAt;
         var answeredFrom =
             confirmedAt - TaskSwitches.RereadAfter - (snapshot.Settings.StaleAfter * snapshot.Settings.TaskInterval);
-        return snapshot with
-        {
-            Switches =
-            [
-                .. snapshot.Switches.Select(entry =>
-                    snapshot.LinearizableReadUp is true
-                    && entry.ReadAt < confirmedAt
-                    && entry.AnsweredAt >= answeredFrom
-                    && TaskSwitches.IsConfirmedBy(entry, scheduler)
-                        ? entry with
-                        {
-                            ReadAt = confirmedAt,
-                        }
-                        : entry
-                ),
-            ],
-        };
+        return snapshot.UpdateSwitches(
+            entry =>
+                snapshot.LinearizableReadUp is true
+                && entry.ReadAt < confirmedAt
+                && entry.AnsweredAt >= answeredFrom
+                && TaskSwitches.IsConfirmedBy(entry, snapshot.Scheduler),
+            entry => entry with { ReadAt = confirmedAt }
+        );
     }
+
+    internal static ClusterSnapshot UpdateSwitches(
+        this ClusterSnapshot before,
+        Func<SwitchRecord, bool> when,
+        Func<SwitchRecord, SwitchRecord> update
+    ) =>
+        before.Switches.Any(when)
+            ? before with
+            {
+                Switches = [.. before.Switches.Select(entry => when(entry) ? update(entry) : entry)],
+            }
+            : before;
 }

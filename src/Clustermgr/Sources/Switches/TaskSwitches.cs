@@ -88,7 +88,7 @@ public static class TaskSwitches
     /// other states, because it does not distinguish unset, disabled and ineffective.</summary>
     public static bool IsConfirmedBy(SwitchRecord entry, SchedulerRecord scheduler) =>
         scheduler is { Outcome: Outcome.Ok, Reading: { } reading }
-        && GetState(entry.Key, entry.Reading) == SwitchState.Enabled
+        && entry.State == SwitchState.Enabled
         && reading.Task(entry.Key) is { Enabled: true };
 }
 
