@@ -54,9 +54,6 @@ public static class Messages
     public static Message UnreachableMemberBlocks(string members) =>
         Of($"host {members} is unreachable, and blocks heartbeats");
 
-    public static Message PartitionedFromMembers(string members) =>
-        Of($"{members} is partitioned from the other members");
-
     public static Message RemovedProcessRuns(string members) =>
         Of($"{members} was removed, and its process still runs");
 

@@ -55,7 +55,7 @@ public sealed record ClientAnswer(ClientCan Answer, WriteObstacle? Obstacle, Imm
             WriteObstacle.NoQuorum => Messages.NoQuorum,
             WriteObstacle.Hangs => Messages.HungMemberBlocks(JoinedWhere),
             WriteObstacle.Vanished => Messages.UnreachableMemberBlocks(JoinedWhere),
-            WriteObstacle.CutOff => Messages.PartitionedFromMembers(JoinedWhere),
+            WriteObstacle.CutOff => Messages.Partitioned(JoinedWhere),
             WriteObstacle.Removed => Messages.RemovedProcessRuns(JoinedWhere),
             WriteObstacle.Hosts => Where.IsEmpty ? Messages.TooFewFreeHosts : Messages.TooFewLiveHosts(JoinedWhere),
             WriteObstacle.Returning => Messages.HostsCountedSoon,

@@ -27,7 +27,8 @@ internal static class ClientConditions
                 () => ["An access service is not responding."]
             ),
             ConditionKind.CanaryProvesNothing.Decide(
-                Verdicts.Of(!inconclusive.IsEmpty, isKnown: !snapshot.Canaries.Any(canary => canary.Tries.IsEmpty)),
+                !inconclusive.IsEmpty,
+                isKnown: !snapshot.Canaries.Any(canary => canary.Tries.IsEmpty),
                 () => inconclusive.Select(canary => $"The canary at {canary.Access} is inconclusive: {canary.InconclusiveReason}.")
             ),
             ConditionKind.CanaryPathRefused.Decide(
@@ -65,10 +66,8 @@ internal static class ClientConditions
             string requests
         ) =>
             kind.Decide(
-                Verdicts.Of(
-                    answer is { Failing.IsEmpty: false },
-                    isKnown: snapshot.CanaryTries.All(tries => get(tries).IsFailing is not null)
-                ),
+                answer is { Failing.IsEmpty: false },
+                isKnown: snapshot.CanaryTries.All(tries => get(tries).IsFailing is not null),
                 () => DescribeFailing(answer!, requests)
             );
     }

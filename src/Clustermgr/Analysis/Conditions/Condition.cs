@@ -45,9 +45,3 @@ public sealed record Condition(ConditionKind Kind, Subject Subject, ConditionSta
 /// <param name="Began">Since when the condition has been true without interruption.</param>
 /// <param name="At">When the condition was last known to be true.</param>
 public sealed record PastCondition(Condition Condition, DateTimeOffset Began, DateTimeOffset At);
-
-internal static class Verdicts
-{
-    /// <summary>True if a problem was found; otherwise false if the data is complete, and null if it is not.</summary>
-    public static bool? Of(bool isFound, bool isKnown) => isFound || isKnown ? isFound : null;
-}

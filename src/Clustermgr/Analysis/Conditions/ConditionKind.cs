@@ -185,6 +185,10 @@ public sealed class ConditionKind
             null => Unknown,
         };
 
+    /// <summary>True if a problem was found; otherwise false if the data is complete, and unknown if not.</summary>
+    internal Condition Decide(bool isFound, bool isKnown, Func<IEnumerable<string>>? describe = null) =>
+        isFound || isKnown ? Decide(isFound, describe) : Unknown;
+
     /// <summary>Returns one true condition per finding. Without findings, returns a single cluster-wide condition that
     /// is false, or unknown if <paramref name="isKnown"/> is false.</summary>
     internal IEnumerable<Condition> DecideEach(bool isKnown, IEnumerable<Finding> findings) =>

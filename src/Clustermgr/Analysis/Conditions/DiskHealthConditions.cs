@@ -31,7 +31,8 @@ internal static class DiskHealthConditions
             FindBroken(analysis),
             ConditionKind.DiskRepairing.Decide(unrepaired.Count > 0, () => Describe(unrepaired, "is not repaired yet")),
             ConditionKind.DiskHung.Decide(
-                Verdicts.Of(hung.Count + wasHung.Count > 0, isMeasured),
+                hung.Count + wasHung.Count > 0,
+                isMeasured,
                 () =>
                     [
                         .. Describe(hung, "is hung"),
@@ -87,10 +88,8 @@ internal static class DiskHealthConditions
         var broken = DiskFacts.GetBroken(analysis).ToList();
         var waitingHung = recent.Count(disk => disk.State == DiskState.Broken && WasHung(disk.Disk));
         return ConditionKind.DiskBroken.Decide(
-            Verdicts.Of(
-                reported.Count + witnessed.Count > 0 || broken.Sum(row => (double)row.Disks) > waitingHung,
-                isKnown: analysis.Figures is not null && open.Count == 0
-            ),
+            reported.Count + witnessed.Count > 0 || broken.Sum(row => (double)row.Disks) > waitingHung,
+            isKnown: analysis.Figures is not null && open.Count == 0,
             () =>
                 [
                     .. Describe(reported.Concat(witnessed.Select(record => record.Disk)), "has failed"),

@@ -127,7 +127,7 @@ internal static class TaskConditions
         var isKnown =
             analysis.Snapshot.Disks.ReadAt is not null
             && (ProgressFacts.GetJobs(analysis, task) is not { Total: > 0, Done: 0 });
-        return kind.Decide(Verdicts.Of(stalled.Count > 0, isKnown), () => stalled.SelectMany(Describe));
+        return kind.Decide(stalled.Count > 0, isKnown, () => stalled.SelectMany(Describe));
 
         IEnumerable<string> Describe(DiskRecord record) =>
             [

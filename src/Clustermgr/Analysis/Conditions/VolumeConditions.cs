@@ -24,10 +24,8 @@ internal static class VolumeConditions
             || (risk.Disks.Count > 0 && DiskFacts.GetSpareHosts(analysis).Any(idc => idc.Hosts < 0));
         var isHidden = snapshot.LinearizableReadUp is not true || analysis.AreHeartbeatsUnreliable(snapshot.At);
         return ConditionKind.RiskHigh.Decide(
-            Verdicts.Of(
-                risk.IsHigh || areWritesThreatened || (risk.UnknownReason is not null && !isHidden),
-                isKnown: risk.UnknownReason is null
-            )
+            risk.IsHigh || areWritesThreatened || (risk.UnknownReason is not null && !isHidden),
+            isKnown: risk.UnknownReason is null
         );
     }
 
@@ -53,10 +51,8 @@ internal static class VolumeConditions
         }
 
         return kind.Decide(
-            Verdicts.Of(
-                near.Count > 0,
-                isKnown: risk.UnknownReason is null && !risk.Losses.Any(loss => loss.IsWorstCase && loss.Left <= 1)
-            ),
+            near.Count > 0,
+            isKnown: risk.UnknownReason is null && !risk.Losses.Any(loss => loss.IsWorstCase && loss.Left <= 1),
             () =>
                 [
                     .. near.Distinct().OrderBy(loss => (loss.Left, loss.Name)).Select(Describe),

@@ -47,9 +47,6 @@ internal static class Causes
         OfFigures = [NoAllocatableVolumes, NoVolumes, WritableSpaceCritical],
         OfRepair = [DiskBroken, DiskRepairing, AnotherDiskBroken, BrokenInTwoIdcs, VolumeAtRisk, VolumeOneLossLeft];
 
-    private static readonly Message ServicesStay = Messages.NeverRestartServices,
-        ClientsWrite = Messages.FixedWritesAndQuorum;
-
     public static readonly ImmutableArray<Cause> All =
     [
         new(
@@ -77,7 +74,7 @@ internal static class Causes
             Impact = Impact.ClientsSoon,
             ImpactText = Messages.WritesMayBeAtRisk,
             Obstacles = [WriteObstacle.NoQuorum, WriteObstacle.Canary],
-            Never = ServicesStay,
+            Never = Messages.NeverRestartServices,
             FixedWhen = Messages.FixedMembersAnswer,
         },
         new("member_slow", MemberCauses.FindSlow, [SlowProcess, NoLeader, MemberDown])
@@ -117,7 +114,7 @@ internal static class Causes
         {
             Impact = Impact.ClientsSoon,
             Obstacles = [WriteObstacle.NoQuorum, WriteObstacle.CutOff, WriteObstacle.Canary],
-            Never = ServicesStay,
+            Never = Messages.NeverRestartServices,
             FixedWhen = Messages.FixedQuorum,
         },
         new("member_hangs", MemberCauses.FindHung, [MemberHangs, HeartbeatsWait, .. OfClients, .. OfRaft, .. OfFigures])
@@ -125,7 +122,7 @@ internal static class Causes
             Impact = Impact.ClientsSoon,
             Obstacles = [WriteObstacle.Hangs, WriteObstacle.Canary],
             Never = Messages.NeverTouchHealthyBlobnodes,
-            FixedWhen = ClientsWrite,
+            FixedWhen = Messages.FixedWritesAndQuorum,
         },
         new(
             "member_vanished",
@@ -136,14 +133,14 @@ internal static class Causes
             Impact = Impact.LessRedundancy,
             Obstacles = [WriteObstacle.Vanished, WriteObstacle.Canary],
             Never = Messages.NeverTouchWaitingBlobnodes,
-            FixedWhen = ClientsWrite,
+            FixedWhen = Messages.FixedWritesAndQuorum,
         },
         new("member_cut_off", MemberCauses.FindPartitioned, [.. OfClients, .. OfRaft, .. OfFigures])
         {
             Impact = Impact.ClientsSoon,
             Obstacles = [WriteObstacle.CutOff, WriteObstacle.Canary],
             Never = Messages.NeverRestartMemberOrBlobnode,
-            FixedWhen = ClientsWrite,
+            FixedWhen = Messages.FixedWritesAndQuorum,
         },
         new("member_removed", MemberCauses.FindRemoved, [VoterMismatch, .. OfClients, .. OfRaft])
         {

@@ -14,56 +14,29 @@ internal static class RepairCauses
                     condition.Subject.Task.Length == 0 || condition.Subject.Task == found.Subject.Task,
             });
 
-    public static IEnumerable<Fault> FindWithoutTarget(ConditionAnalysis analysis) =>
-        analysis
-            .FindHolding(ConditionKind.RepairHasNoTarget)
-            .Select(found =>
-                Of(
-                    analysis,
-                    found.Subject.Idc,
-                    Messages.NoChunkForRepair(found.Subject.Idc),
-                    RemediationAction.AddDisks
-                )
-            )
-            .Concat(
-                analysis
-                    .FindHolding(ConditionKind.RepairLacksHost)
-                    .Select(found =>
-                        Of(
-                            analysis,
-                            found.Subject.Idc,
-                            Messages.NoHostForRepair(found.Subject.Idc),
-                            RemediationAction.AddHost
-                        )
-                    )
-            )
-            .DistinctBy(fault => fault.Idcs[0]);
+    public static IEnumerable<Fault> FindWithoutTarget(ConditionAnalysis analysis)
+    {
+        var full = GetIdcs(ConditionKind.RepairHasNoTarget);
+        var crowded = GetIdcs(ConditionKind.RepairLacksHost).Except(full);
+        return
+        [
+            .. full.Select(idc => Of(analysis, idc, Messages.NoChunkForRepair(idc), RemediationAction.AddDisks)),
+            .. crowded.Select(idc => Of(analysis, idc, Messages.NoHostForRepair(idc), RemediationAction.AddHost)),
+        ];
+
+        IEnumerable<string> GetIdcs(ConditionKind kind) =>
+            analysis.FindHolding(kind).Select(found => found.Subject.Idc);
+    }
 
     /// <summary>Finds IDCs with fewer disks than the widest code mode needs, and names a lost disk if known.</summary>
-    public static IEnumerable<Fault> FindTooFewDisks(ConditionAnalysis analysis)
-    {
-        var snapshot = analysis.Snapshot;
-        var mode = snapshot.WidestCodeMode;
-        return (analysis.Figures?.Blobnodes?.Idcs ?? [])
-            .Where(idc =>
-                idc.Available < mode?.HostsPerIdc && analysis.Holds(ConditionKind.NoSpareDisk, new(Idc: idc.Idc))
-            )
-            .Select(idc =>
-                Of(
-                    analysis,
-                    idc.Idc,
-                    Messages.TooFewDisks(idc.Idc, idc.Available, mode!.HostsPerIdc, mode.Name),
-                    RemediationAction.AddDisks
-                )
-                    is var fault
-                && snapshot.Disks.Disks.FirstOrDefault(disk => disk.IsUnderWay && disk.Disk.Idc == idc.Idc) is { } lost
-                    ? fault with
-                    {
-                        What = Messages.WithoutDisk(lost.Disk.Id, fault.What),
-                    }
-                    : fault
-            );
-    }
+    public static IEnumerable<Fault> FindTooFewDisks(ConditionAnalysis analysis) =>
+        from idc in analysis.Figures?.Blobnodes?.Idcs ?? []
+        let mode = analysis.Snapshot.WidestCodeMode
+        where idc.Available < mode?.HostsPerIdc && analysis.Holds(ConditionKind.NoSpareDisk, new(Idc: idc.Idc))
+        let tooFew = Messages.TooFewDisks(idc.Idc, idc.Available, mode!.HostsPerIdc, mode!.Name)
+        let lost = analysis.Snapshot.Disks.Disks.FirstOrDefault(disk => disk.IsUnderWay && disk.Disk.Idc == idc.Idc)
+        let what = lost is null ? tooFew : Messages.WithoutDisk(lost.Disk.Id, tooFew)
+        select Of(analysis, idc.Idc, what, RemediationAction.AddDisks);
 
     /// <summary>Up to CubeFS v3.5.0, a drop without a target disk locks one volume after another.</summary>
     public static IEnumerable<Fault> FindDropsWithoutTarget(ConditionAnalysis analysis)
@@ -171,18 +144,16 @@ internal static class RepairCauses
             [
                 .. closed.IsEmpty ? [] : (RemediationStep[])[new(RemediationAction.OpenDisks, closed)],
                 .. revive.IsEmpty ? [new(action, idc)] : revive,
-                .. Follow(
-                    snapshot.Disks.Disks.Where(disk =>
+                .. snapshot
+                    .Disks.Disks.Where(disk =>
                         disk.State is DiskState.Broken or DiskState.Repairing && disk.Disk.Idc == idc
                     )
-                ),
+                    .Take(1)
+                    .Select(disk => new RemediationStep(RemediationAction.FollowRepair, $"{disk.Disk.Id}")),
             ]
         )
         {
             Idcs = [idc],
         };
     }
-
-    private static IEnumerable<RemediationStep> Follow(IEnumerable<DiskRecord> disks) =>
-        disks.Take(1).Select(disk => new RemediationStep(RemediationAction.FollowRepair, $"{disk.Disk.Id}"));
 }
