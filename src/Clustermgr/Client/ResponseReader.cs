@@ -30,11 +30,15 @@ internal static class ResponseReader
         }
         // The access service returns 226 (IM Used) for a partial success.
         var ok = response.StatusCode is HttpStatusCode.OK or HttpStatusCode.IMUsed;
-        if (ok && CheckHeaders(response, options.MaxBodyBytes) is { } reason)
-        {
-            return new(reason.Outcome, null, reason.Detail);
-        }
         var limit = ok ? options.MaxBodyBytes : ErrorBody.MaxBytes;
+        if (ok && response.Content.Headers.ContentLength is { } length && length > limit)
+        {
+            return new(Outcome.TooLarge, null, $"a body of {length} bytes is announced, the limit is {limit}");
+        }
+        if (ok && string.Join(", ", response.Content.Headers.ContentEncoding) is not ("" or "identity") and var coding)
+        {
+            return new(Outcome.Invalid, null, $"the body is encoded ({coding}), which was not requested");
+        }
         try
         {
             var stream = await response.Content.ReadAsStreamAsync(ct);
@@ -53,18 +57,6 @@ internal static class ResponseReader
             }
         }
         return ok ? ReadBody(format, body.Memory) : ReadError(format, response, body.Memory);
-    }
-
-    private static (Outcome Outcome, string Detail)? CheckHeaders(HttpResponseMessage response, int limit)
-    {
-        if (response.Content.Headers.ContentLength is { } length && length > limit)
-        {
-            return (Outcome.TooLarge, $"a body of {length} bytes is announced, the limit is {limit}");
-        }
-        var encoding = string.Join(", ", response.Content.Headers.ContentEncoding);
-        return encoding is "" or "identity"
-            ? null
-            : (Outcome.Invalid, $"the body is encoded ({encoding}), which was not requested");
     }
 
     private static Answer<T> ReadBody<T>(ResponseFormat<T> format, ReadOnlyMemory<byte> utf8)

@@ -160,20 +160,10 @@ public sealed record DiskRecords
     )
     {
         var states = new SortedDictionary<ulong, (DiskReading Disk, DiskState Kind)>();
-
-        foreach (var (kind, list) in lists)
+        foreach (var (kind, list) in lists.OrderBy(list => (list.Key != DiskState.Dropping, list.Value.ReadAt)))
         {
             foreach (var disk in list.Rows)
             {
-                var seen = states.TryGetValue(disk.Id, out var other);
-                if (seen && kind == DiskState.Dropping)
-                {
-                    continue;
-                }
-                if (seen && other.Kind != DiskState.Dropping && lists[other.Kind].ReadAt > list.ReadAt)
-                {
-                    continue;
-                }
                 states[disk.Id] = (disk, kind);
             }
         }
