@@ -30,52 +30,20 @@ internal static class HostTable
                 : PageMessages.HostsCaption;
         var updated = PageMessages.Updated(TimeText.Ago(snapshot.ToWallClock(chunks.At)));
         var disks = chunks.Hosts.TryGetValue(chosen, out var selected) ? Disks(analysis.Health, selected) : null;
-        ImmutableArray<ReportColumn> columns =
-        [
-            ReportColumn.From(PageMessages.Host),
-            new("IDC"),
-            ReportColumn.From(PageMessages.State),
-            .. Columns,
-            ReportColumn.From(PageMessages.WritableDisks, isNumeric: true),
-        ];
-
+        var table = new TableBuilder<HostSpace>(hosts.Take(MaxHosts))
+            .Add(PageMessages.Host, host => new(host.Host) { Html = Link(snapshot.Cluster, host.Host) })
+            .Add("IDC", host => ReportCell.From(host.Idc))
+            .Add(PageMessages.State, host => State(analysis.Hosts.Find(host.Host)?.Liveness))
+            .AddNumber(PageMessages.ChunksUsed, host => UsedShare(host.Used, host.Free))
+            .AddNumber(PageMessages.Used, host => ReportCell.Count<long>(host.Used))
+            .AddNumber(PageMessages.Free, host => ReportCell.Count<long>(host.Free))
+            .AddNumber(PageMessages.WritableDisks, host => ReportCell.Count<int>(host.Disks))
+            .Build("hosts");
+        var list = Table.Render(caption, table);
         return Markup.From(
-            $"""
-            <div data-key="list">{Table.Render(
-                caption,
-                new(
-                    "hosts",
-                    columns,
-                    [.. hosts.Take(MaxHosts).Select(host => Row(analysis, host))]
-                )
-            )}{disks}{RenderUnverified(analysis)}<p class="none">{updated}</p></div>
-            """
+            $"""<div data-key="list">{list}{disks}{RenderUnverified(analysis)}<p class="none">{updated}</p></div>"""
         );
     }
-
-    private static ImmutableArray<ReportColumn> Columns =>
-        [
-            ReportColumn.From(PageMessages.ChunksUsed, isNumeric: true),
-            ReportColumn.From(PageMessages.Used, isNumeric: true),
-            ReportColumn.From(PageMessages.Free, isNumeric: true),
-        ];
-
-    private static ReportRow Row(HostAnalysis analysis, HostSpace host) =>
-        new(
-            host.Host,
-            [
-                new(host.Host)
-                {
-                    Html = Markup.From(
-                        $"""<a href="{Link(analysis.Snapshot.Cluster, host.Host)}">{HtmlText.Address(host.Host)}</a>"""
-                    ),
-                },
-                ReportCell.From(host.Idc),
-                State(analysis.Hosts.Find(host.Host)?.Liveness),
-                .. Cells(host.Used, host.Free),
-                ReportCell.Count<int>(host.Disks),
-            ]
-        );
 
     private static ReportCell State(Liveness? liveness) =>
         liveness is { } known
@@ -94,45 +62,30 @@ internal static class HostTable
             ? HtmlText.Note(PageMessages.HostsUnverified(count), "unverified")
             : null;
 
-    private static string Link(string cluster, string host) =>
-        $"?cluster={Uri.EscapeDataString(cluster)}&host={Uri.EscapeDataString(host)}#hosts";
+    private static Markup Link(string cluster, string host)
+    {
+        var url = $"?cluster={Uri.EscapeDataString(cluster)}&host={Uri.EscapeDataString(host)}#hosts";
+        return Markup.From($"""<a href="{url}">{HtmlText.Address(host)}</a>""");
+    }
 
-    private static Markup Disks(DiskHealths healths, HostSpace host) =>
-        Table.Render(
-            PageMessages.DisksOf(host.Host),
-            new(
-                "disks",
-                [
-                    ReportColumn.From(PageMessages.Disk),
-                    ReportColumn.From(PageMessages.Path),
-                    ReportColumn.From(PageMessages.Health),
-                    ReportColumn.From(PageMessages.LatencyAndPeers, isNumeric: true, isVolatile: true),
-                    .. Columns,
-                ],
-                [
-                    .. from disk in host.Listed
-                    orderby disk.UsedShare descending
-                    let measured = healths.Measure(host.Host, disk)
-                    select new ReportRow(
-                        $"{disk.Id}",
-                        [
-                            ReportCell.Id(disk.Id),
-                            ReportCell.From(disk.Path),
-                            DiskReports.Health(measured.Health),
-                            ReportCell.From(measured.FormatLatencies()),
-                            .. Cells(disk.Used, disk.Free),
-                        ]
-                    ),
-                ]
-            )
-        );
+    private static Markup Disks(DiskHealths healths, HostSpace host)
+    {
+        var table = new TableBuilder<DiskChunks>(host.Listed.OrderByDescending(disk => disk.UsedShare))
+            .Add(PageMessages.Disk, disk => ReportCell.Id(disk.Id))
+            .Add(PageMessages.Path, disk => ReportCell.From(disk.Path))
+            .Add(PageMessages.Health, disk => DiskReports.Health(healths.Measure(host.Host, disk).Health))
+            .AddNumber(PageMessages.LatencyAndPeers, Latencies, isVolatile: true)
+            .AddNumber(PageMessages.ChunksUsed, disk => UsedShare(disk.Used, disk.Free))
+            .AddNumber(PageMessages.Used, disk => ReportCell.Count<long>(disk.Used))
+            .AddNumber(PageMessages.Free, disk => ReportCell.Count<long>(disk.Free))
+            .Build("disks");
+        return Table.Render(PageMessages.DisksOf(host.Host), table);
 
-    private static ImmutableArray<ReportCell> Cells(long used, long free) =>
-        [
-            ReportCell.From(HtmlText.Percent(used, (double)used + free)),
-            ReportCell.Count<long>(used),
-            ReportCell.Count<long>(free),
-        ];
+        ReportCell Latencies(DiskChunks disk) => ReportCell.From(healths.Measure(host.Host, disk).FormatLatencies());
+    }
+
+    private static ReportCell UsedShare(long used, long free) =>
+        ReportCell.From(HtmlText.Percent(used, (double)used + free));
 
     private static double GetShare(HostSpace host) => host.Used / Math.Max(1, (double)host.Used + host.Free);
 }

@@ -3,16 +3,17 @@ namespace ClustermgrExporter.Web.Reports;
 internal static class AlertGrid
 {
     public static ReportTable Create(IEnumerable<AlertDocument> alerts, string? at) =>
-        new(
-            "alerts",
-            ReportTable
-                .CreateColumns("ALERT", "STATE", "ACTIVE SINCE")
-                .Add(new ReportColumn("FIRES IN", IsVolatile: true))
-                .Add(new("LABELS", DropOrder: 1)),
-            at is null
-                ? []
-                : [.. alerts.OrderBy(alert => alert.FiresAt is not null).Select(alert => Row(alert, Parse(at)))]
-        )
+        new TableBuilder<AlertDocument>(at is null ? [] : alerts.OrderBy(alert => alert.FiresAt is not null))
+            .Add("ALERT", alert => alert.Name)
+            .Add("STATE", alert => new(alert.State, alert.FiresAt is null ? TextStyle.Page : TextStyle.Ticket))
+            .Add("ACTIVE SINCE", alert => new("") { Time = Parse(alert.Since) })
+            .Add(
+                "FIRES IN",
+                alert => alert.FiresAt is { } fires ? FormatLeft(Parse(fires) - Parse(at!)) : ReportCell.Unknown,
+                isVolatile: true
+            )
+            .Add("LABELS", alert => ReportCell.From(Format(alert.Labels.Where(IsAboutSubject))), dropOrder: 1)
+            .Build("alerts", key: alert => $"{alert.Name} {Format(alert.Labels)}") with
         {
             ShowsRemovedRows = true,
         };
@@ -20,27 +21,11 @@ internal static class AlertGrid
     public static bool Is(this AlertDocument listed, Alert alert) =>
         alert.Labels.All(label => listed.Labels.Any(other => (other.Name, other.Value) == (label.Key, label.Value)));
 
-    private static ReportRow Row(AlertDocument alert, DateTimeOffset at)
-    {
-        var about = string.Join(
-            ' ',
-            alert
-                .Labels.Where(label => label.Name is not ("alertname" or "cluster" or "condition" or "severity"))
-                .Select(label => $"{label.Name}={label.Value}")
-        );
-        return new(
-            $"{alert.Name} {string.Join(' ', alert.Labels.Select(label => $"{label.Name}={label.Value}"))}",
-            [
-                alert.Name,
-                alert.FiresAt is null
-                    ? new ReportCell(alert.State, TextStyle.Page)
-                    : new ReportCell(alert.State, TextStyle.Ticket),
-                new ReportCell("") { Time = Parse(alert.Since) },
-                alert.FiresAt is { } fires ? FormatLeft(Parse(fires) - at) : ReportCell.Unknown,
-                ReportCell.From(about),
-            ]
-        );
-    }
+    private static bool IsAboutSubject(LabelDocument label) =>
+        label.Name is not ("alertname" or "cluster" or "condition" or "severity");
+
+    private static string Format(IEnumerable<LabelDocument> labels) =>
+        string.Join(' ', labels.Select(label => $"{label.Name}={label.Value}"));
 
     private static DateTimeOffset Parse(string time) => DateTimeOffset.Parse(time, CultureInfo.InvariantCulture);
 

@@ -3,141 +3,72 @@ namespace ClustermgrExporter.Web.Reports;
 internal static class DiskReports
 {
     public static ReportTable NotNormal(ClusterSnapshot snapshot) =>
-        new(
-            "disks that are not normal",
-            [
-                ReportColumn.From(PageMessages.Disk),
-                ReportColumn.From(PageMessages.State),
-                ReportColumn.From(PageMessages.Since, isForPageOnly: true),
-                ReportColumn.From(PageMessages.Host),
-                ReportColumn.From(PageMessages.Path),
-                new("IDC", DropOrder: 1),
-                ReportColumn.From(PageMessages.Rack, dropOrder: 2),
-            ],
-            [
-                .. snapshot.Disks.Disks.Select(record =>
-                {
-                    var state = snapshot.Disks.Describe(record);
-                    return new ReportRow(
-                        $"{record.Disk.Id} {record.State.Name}",
-                        [
-                            ReportCell.Id(record.Disk.Id),
-                            new($"{state}")
-                            {
-                                Html =
-                                    record.State == DiskState.Broken
-                                        ? Markup.From($"""<span class="bad">{state}</span>""")
-                                        : Markup.FromText(state),
-                            },
-                            ReportCell.Ago(snapshot.ToWallClock(record.Since)),
-                            ReportCell.FromAddress(record.Disk.Host),
-                            ReportCell.From(record.Disk.Path),
-                            ReportCell.From(record.Disk.Idc),
-                            ReportCell.From(record.Disk.Rack),
-                        ]
-                    );
-                }),
-            ]
-        );
+        new TableBuilder<DiskRecord>(snapshot.Disks.Disks)
+            .Add(PageMessages.Disk, record => ReportCell.Id(record.Disk.Id))
+            .Add(PageMessages.State, record => State(snapshot.Disks.Describe(record), record.State == DiskState.Broken))
+            .AddAge(PageMessages.Since, record => snapshot.ToWallClock(record.Since), isNumeric: false)
+            .Add(PageMessages.Host, record => ReportCell.FromAddress(record.Disk.Host))
+            .Add(PageMessages.Path, record => ReportCell.From(record.Disk.Path))
+            .Add("IDC", record => ReportCell.From(record.Disk.Idc), dropOrder: 1)
+            .Add(PageMessages.Rack, record => ReportCell.From(record.Disk.Rack), dropOrder: 2)
+            .Build("disks that are not normal", key: record => $"{record.Disk.Id} {record.State.Name}");
+
+    private static ReportCell State(Message state, bool isBroken) =>
+        isBroken
+            ? new($"{state}") { Html = Markup.From($"""<span class="bad">{state}</span>""") }
+            : ReportCell.From(state);
 
     public static ReportTable Unhealthy(DiskAnalysis analysis) =>
-        new(
-            "unhealthy disks",
-            [
-                ReportColumn.From(PageMessages.Disk),
-                ReportColumn.From(PageMessages.Health),
-                ReportColumn.From(PageMessages.Host),
-                ReportColumn.From(PageMessages.Path),
-                new("IDC", DropOrder: 1),
-            ],
-            [
-                .. from unhealthy in analysis.Health.Unhealthy.Take(Thresholds.MaxDiskRows)
-                let disk = unhealthy.Disk
-                select new ReportRow(
-                    $"{disk.Id}",
-                    [
-                        ReportCell.Id(disk.Id),
-                        Health(unhealthy.Health),
-                        ReportCell.FromAddress(disk.Host),
-                        ReportCell.From(disk.Path),
-                        ReportCell.From(disk.Idc),
-                    ]
-                ),
-            ]
-        );
+        new TableBuilder<UnhealthyDisk>(analysis.Health.Unhealthy.Take(Thresholds.MaxDiskRows))
+            .Add(PageMessages.Disk, unhealthy => ReportCell.Id(unhealthy.Disk.Id))
+            .Add(PageMessages.Health, unhealthy => Health(unhealthy.Health))
+            .Add(PageMessages.Host, unhealthy => ReportCell.FromAddress(unhealthy.Disk.Host))
+            .Add(PageMessages.Path, unhealthy => ReportCell.From(unhealthy.Disk.Path))
+            .Add("IDC", unhealthy => ReportCell.From(unhealthy.Disk.Idc), dropOrder: 1)
+            .Build("unhealthy disks");
 
     public static ReportCell Health(DiskHealth health) =>
         ReportCell.From(Message.ForState(LabelNames.ToLabel(health)), isOdd: health < DiskHealth.Ok);
 
     public static ReportTable Progress(ClusterAnalysis analysis) =>
-        new(
-            "repairs and drops",
-            [
-                ReportColumn.From(PageMessages.Disk),
-                ReportColumn.From(PageMessages.Task),
-                ReportColumn.From(PageMessages.UnitsMoved),
-                ReportColumn.From(PageMessages.PerMinute, isNumeric: true, dropOrder: 1, isVolatile: true),
-                ReportColumn.From(PageMessages.Outlook),
-                ReportColumn.From(PageMessages.LastChange, isNumeric: true, isForPageOnly: true),
-            ],
-            [.. ProgressFacts.GetDisksInProgress(analysis).Select(disk => Progress(analysis, disk))]
-        );
+        new TableBuilder<DiskProgress>(ProgressFacts.GetDisksInProgress(analysis))
+            .Add(PageMessages.Disk, disk => ReportCell.Id(disk.Disk))
+            .Add(PageMessages.Task, disk => ReportCell.State(disk.Task == TaskReading.DiskDrop ? "drop" : "repair"))
+            .Add(PageMessages.UnitsMoved, disk => UnitsMoved(disk, ProgressFacts.IsStalled(analysis, disk)))
+            .AddNumber(PageMessages.PerMinute, disk => Rate(analysis, disk), dropOrder: 1, isVolatile: true)
+            .Add(PageMessages.Outlook, disk => Outlook(analysis, disk))
+            .AddAge(PageMessages.LastChange, disk => analysis.Snapshot.ToWallClock(disk.AdvancedAt))
+            .Build("repairs and drops", key: disk => $"{disk.Disk} {disk.Task}");
 
-    private static ReportRow Progress(ClusterAnalysis analysis, DiskProgress disk)
+    private static ReportCell UnitsMoved(DiskProgress disk, bool isStalled)
     {
-        var stuck = ProgressFacts.IsStalled(analysis, disk);
         var share = disk.Total == 0 ? 0 : (double)disk.Done / disk.Total;
+        var bar = Bar.Render("bar", (share, isStalled ? "warn" : "data"));
         // Units moved before the first poll are unknown, so show only the remainder until progress is seen.
         var moved =
             disk.Done == 0
                 ? Messages.Left(HtmlText.Count(disk.Total))
                 : PageMessages.PartOf(HtmlText.Count(disk.Done), HtmlText.Count(disk.Total));
-        var outlook = ProgressFacts.DescribeOutlook(analysis, disk);
-        return new(
-            $"{disk.Disk} {disk.Task}",
-            [
-                ReportCell.Id(disk.Disk),
-                ReportCell.State(disk.Task == TaskReading.DiskDrop ? "drop" : "repair"),
-                new($"{moved}")
-                {
-                    Html = Markup.From(
-                        $"""{Bar.Render("bar", (share, stuck ? "warn" : "data"))}<span class="legend">{moved}</span>"""
-                    ),
-                },
-                ReportCell.From(
-                    ProgressFacts.GetJobsPerMinute(analysis, disk)?.ToString("0.#", CultureInfo.InvariantCulture)
-                ),
-                ReportCell.From(outlook, isOdd: stuck),
-                ReportCell.Ago(analysis.Snapshot.ToWallClock(disk.AdvancedAt)),
-            ]
-        );
+        return new($"{moved}") { Html = Markup.From($"""{bar}<span class="legend">{moved}</span>""") };
     }
 
+    private static ReportCell Rate(ClusterAnalysis analysis, DiskProgress disk) =>
+        ReportCell.From(ProgressFacts.GetJobsPerMinute(analysis, disk)?.ToString("0.#", CultureInfo.InvariantCulture));
+
+    private static ReportCell Outlook(ClusterAnalysis analysis, DiskProgress disk) =>
+        ReportCell.From(ProgressFacts.DescribeOutlook(analysis, disk), isOdd: ProgressFacts.IsStalled(analysis, disk));
+
     public static ReportTable Volumes(VolumeScan? scan) =>
-        new(
-            "scanned volumes",
-            [
-                ReportColumn.From(PageMessages.CodeMode),
-                ReportColumn.From(PageMessages.UnitsMissing, isNumeric: true),
-                ReportColumn.From(PageMessages.Volumes, isNumeric: true),
-                ReportColumn.From(PageMessages.CanLoseData, isNumeric: true),
-                ReportColumn.From(PageMessages.CanLoseWrites, isNumeric: true),
-            ],
-            [
-                .. from count in scan?.OrderedCounts ?? []
-                let damage = count.Key
-                select new ReportRow(
-                    $"{damage.CodeMode} {damage.Missing} {damage.Lost} {damage.Unwritable}",
-                    [
-                        damage.ModeName,
-                        ReportCell.Count<int>(damage.Missing),
-                        ReportCell.Count<long>(count.Value),
-                        Left(damage.DataLeft, "may be lost"),
-                        Left(damage.WritesLeft, "stopped"),
-                    ]
-                ),
-            ]
-        );
+        new TableBuilder<KeyValuePair<VolumeDamage, long>>(scan?.OrderedCounts ?? [])
+            .Add(PageMessages.CodeMode, count => count.Key.ModeName)
+            .AddNumber(PageMessages.UnitsMissing, count => ReportCell.Count<int>(count.Key.Missing))
+            .AddNumber(PageMessages.Volumes, count => ReportCell.Count<long>(count.Value))
+            .AddNumber(PageMessages.CanLoseData, count => Left(count.Key.DataLeft, "may be lost"))
+            .AddNumber(PageMessages.CanLoseWrites, count => Left(count.Key.WritesLeft, "stopped"))
+            .Build(
+                "scanned volumes",
+                key: count => $"{count.Key.CodeMode} {count.Key.Missing} {count.Key.Lost} {count.Key.Unwritable}"
+            );
 
     /// <param name="exhaustedText">The text for a negative number, such as "may be lost".</param>
     public static ReportCell Left(int? left, string exhaustedText) =>

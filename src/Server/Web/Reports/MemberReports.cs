@@ -3,77 +3,65 @@ namespace ClustermgrExporter.Web.Reports;
 internal static class MemberReports
 {
     public static ReportTable Members(ClusterAnalysis analysis) =>
-        new(
-            "members",
-            [
-                ReportColumn.From(PageMessages.Member),
-                ReportColumn.From(PageMessages.Role),
-                ReportColumn.From(PageMessages.Node, isNumeric: true, dropOrder: 2),
-                ReportColumn.From(PageMessages.Follows, isNumeric: true, dropOrder: 3),
-                ReportColumn.From(PageMessages.Term, isNumeric: true, dropOrder: 4),
-                ReportColumn.From(PageMessages.Commit, isNumeric: true, dropOrder: 6, isVolatile: true),
-                ReportColumn.From(PageMessages.Applied, isNumeric: true, dropOrder: 5, isVolatile: true),
-                ReportColumn.From(PageMessages.Lag, isNumeric: true, dropOrder: 1, isVolatile: true),
-                ReportColumn.From(PageMessages.LastAnswer, isNumeric: true, isForPageOnly: true),
-                ReportColumn.From(PageMessages.LastPoll),
-                ReportColumn.From(PageMessages.SafeToRestart),
-            ],
-            [.. analysis.Snapshot.Members.Select((member, i) => Member(analysis, member, analysis.SafeToRestart[i]))]
-        );
+        new TableBuilder<MemberRecord>(analysis.Snapshot.Members)
+            .Add(PageMessages.Member, member => Name(analysis, member))
+            .Add(PageMessages.Role, member => member.Reading is { } stat ? Role(stat) : ReportCell.Unknown)
+            .AddNumber(PageMessages.Node, member => ReportCell.Id(member.NodeId), dropOrder: 2)
+            .AddNumber(PageMessages.Follows, member => Follows(member.Reading?.Raft.Leader), dropOrder: 3)
+            .AddNumber(PageMessages.Term, member => ReportCell.Id(member.Reading?.Raft.Term), dropOrder: 4)
+            .AddNumber(PageMessages.Commit, Commit, dropOrder: 6, isVolatile: true)
+            .AddNumber(PageMessages.Applied, member => Applied(member.Reading?.Raft), dropOrder: 5, isVolatile: true)
+            .AddNumber(PageMessages.Lag, member => Lag(analysis, member), dropOrder: 1, isVolatile: true)
+            .AddAge(PageMessages.LastAnswer, member => analysis.Snapshot.ToWallClock(member.LastAnswer))
+            .Add(PageMessages.LastPoll, member => Outcome(analysis.Snapshot, member))
+            .Add(PageMessages.SafeToRestart, member => SafeToRestart(analysis, member))
+            .Build("members", cssClass: member => GetLevel(analysis, member) == StatusLevel.Page ? "down" : "");
 
     /// <summary>Builds the table of the leader's raft peers. It is empty if no leader responded.</summary>
     public static ReportTable Peers(ClusterAnalysis analysis) =>
-        new(
-            "peers",
-            [
-                ReportColumn.From(PageMessages.RaftAddress),
-                ReportColumn.From(PageMessages.Node, isNumeric: true),
-                ReportColumn.From(PageMessages.Role, dropOrder: 1),
-                ReportColumn.From(PageMessages.State),
-                ReportColumn.From(PageMessages.Match, isNumeric: true, dropOrder: 2, isVolatile: true),
-                ReportColumn.From(PageMessages.Lag, isNumeric: true),
-                ReportColumn.From(PageMessages.Active),
-            ],
-            [.. analysis.Peers.Select(Peer)]
-        );
+        new TableBuilder<PeerView>(analysis.Peers)
+            .Add(PageMessages.RaftAddress, peer => ReportCell.From(peer.Row.Host))
+            .AddNumber(PageMessages.Node, peer => ReportCell.Id(peer.Row.Id))
+            .Add(PageMessages.Role, Role, dropOrder: 1)
+            .Add(PageMessages.State, peer => ReportCell.From(Progress(peer.Row).Aggregate(Messages.List)))
+            .AddNumber(PageMessages.Match, peer => ReportCell.Id(peer.Row.Match), dropOrder: 2, isVolatile: true)
+            .AddNumber(PageMessages.Lag, peer => ReportCell.Count(peer.LagEntries))
+            .Add(PageMessages.Active, peer => ReportCell.YesNo(peer.Active))
+            .Build("peers", key: peer => $"{peer.Row.Id}");
 
-    private static ReportRow Member(ClusterAnalysis analysis, MemberRecord member, bool? safe)
+    private static Incident? FindIncident(ClusterAnalysis analysis, MemberRecord member) =>
+        analysis.Incidents.FirstOrDefault(incident => incident.Subjects.Contains(member.Name));
+
+    private static StatusLevel GetLevel(ClusterAnalysis analysis, MemberRecord member) =>
+        member.Outcome is null ? StatusLevel.Unknown
+        : member.Up && FindIncident(analysis, member) is null ? StatusLevel.Good
+        : StatusLevel.Page;
+
+    private static ReportCell Name(ClusterAnalysis analysis, MemberRecord member)
     {
-        var raft = member.Reading?.Raft;
+        var (icon, name) = (StateIcon.GetIcon(GetLevel(analysis, member)), HtmlText.Address(member.Name));
+        var reason = FindIncident(analysis, member) is { } incident
+            ? HtmlText.Highlight(GetReason(incident, member.Name))
+            : null;
+        var html = Markup.From($"""<span class="named">{icon}<span>{name} {reason}</span></span>""");
+        return new(member.Name) { Html = html };
+    }
+
+    private static ReportCell Follows(ulong? leader) =>
+        leader == 0 ? ReportCell.State("none", isOdd: true) : ReportCell.Id(leader);
+
+    private static ReportCell Commit(MemberRecord member) => ReportCell.Id(member.Reading?.Raft.Commit);
+
+    private static ReportCell Lag(ClusterAnalysis analysis, MemberRecord member) =>
+        ReportCell.Count(analysis.GetLag(member));
+
+    private static ReportCell SafeToRestart(ClusterAnalysis analysis, MemberRecord member)
+    {
+        var safe = analysis.SafeToRestart[analysis.Snapshot.Members.IndexOf(member)];
         var isRemoved = analysis.GetHealth(member).Raft == RaftStanding.Removed;
-        var culprit = analysis.Incidents.FirstOrDefault(incident => incident.Subjects.Contains(member.Name));
-        var level =
-            member.Outcome is null ? StatusLevel.Unknown
-            : member.Up && culprit is null ? StatusLevel.Good
-            : StatusLevel.Page;
-        return new(
-            member.Name,
-            [
-                new(member.Name)
-                {
-                    Html = Markup.From(
-                        $"""<span class="named">{StateIcon.GetIcon(level)}<span>{HtmlText.Address(member.Name)} {(
-                            culprit is null ? null : HtmlText.Highlight(GetReason(culprit, member.Name))
-                        )}</span></span>"""
-                    ),
-                },
-                raft is null ? ReportCell.Unknown : Role(member, raft),
-                ReportCell.Id(member.NodeId),
-                raft?.Leader == 0 ? ReportCell.State("none", isOdd: true) : ReportCell.Id(raft?.Leader),
-                ReportCell.Id(raft?.Term),
-                ReportCell.Id(raft?.Commit),
-                Applied(raft),
-                ReportCell.Count(analysis.GetLag(member)),
-                ReportCell.Ago(analysis.Snapshot.ToWallClock(member.LastAnswer)),
-                Outcome(analysis.Snapshot, member),
-                isRemoved ? ReportCell.From(PageMessages.RemovedStopIt, isOdd: true)
-                : safe == false && member.NeedsStart ? ReportCell.From(PageMessages.StartIt)
-                : ReportCell.YesNo(safe),
-            ]
-        )
-        {
-            Class = level == StatusLevel.Page ? "down" : "",
-        };
+        return isRemoved ? ReportCell.From(PageMessages.RemovedStopIt, isOdd: true)
+            : safe == false && member.NeedsStart ? ReportCell.From(PageMessages.StartIt)
+            : ReportCell.YesNo(safe);
     }
 
     /// <summary>Returns the incident's description without the leading member name, which the row already
@@ -85,14 +73,17 @@ internal static class MemberReports
                 : incident.What
         );
 
-    private static ReportCell Role(MemberRecord member, RaftReading raft)
+    private static ReportCell Role(StatReading stat)
     {
-        var role = Message.ForState(LabelNames.ToLabel(raft.State).Replace('_', '-'));
+        var role = Message.ForState(LabelNames.ToLabel(stat.Raft.State).Replace('_', '-'));
         return Role(
-            member.Reading?.ReadOnly == true ? Messages.List(role, Message.ForState("read-only")) : role,
-            raft.State == RaftState.Leader
+            stat.ReadOnly == true ? Messages.List(role, Message.ForState("read-only")) : role,
+            stat.Raft.State == RaftState.Leader
         );
     }
+
+    private static ReportCell Role(PeerView peer) =>
+        peer.IsLeader ? Role(Message.ForState("leader"), leads: true) : ReportCell.State(peer.Role);
 
     private static ReportCell Role(Message role, bool leads) =>
         leads
@@ -121,33 +112,8 @@ internal static class MemberReports
             return ReportCell.State(word);
         }
         var detail = member.Detail.Length > 0 ? $": {member.Detail}" : "";
-        return new(word)
-        {
-            Html = Markup.From(
-                $"""
-                {HtmlText.Highlight(Message.ForState(word))}{detail}{(
-                    snapshot.ToWallClock(member.Since) is { } since ? Markup.From($", {TimeText.For(since)}") : null
-                )}
-                """
-            ),
-        };
-    }
-
-    private static ReportRow Peer(PeerView peer)
-    {
-        var row = peer.Row;
-        return new(
-            $"{row.Id}",
-            [
-                ReportCell.From(row.Host),
-                ReportCell.Id(row.Id),
-                peer.IsLeader ? Role(Message.ForState("leader"), leads: true) : ReportCell.State(peer.Role),
-                ReportCell.From(Progress(row).Aggregate(Messages.List)),
-                ReportCell.Id(row.Match),
-                ReportCell.Count(peer.LagEntries),
-                ReportCell.YesNo(peer.Active),
-            ]
-        );
+        var since = snapshot.ToWallClock(member.Since) is { } time ? Markup.From($", {TimeText.For(time)}") : null;
+        return new(word) { Html = Markup.From($"{HtmlText.Highlight(Message.ForState(word))}{detail}{since}") };
     }
 
     private static IEnumerable<Message> Progress(PeerReading peer) =>

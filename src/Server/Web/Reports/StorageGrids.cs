@@ -8,84 +8,40 @@ internal static class StorageGrids
         DiskFacts
             .NodeTypes(analysis.LeaderStat)
             .Where(node => !node.Space.Idcs.IsEmpty)
-            .Select(node =>
-                node.Type == "blobnode"
-                    ? Disks(
-                        "blobnodes",
-                        "DISKS BY IDC",
-                        "CHUNKS FREE",
-                        idc => analysis.FindReserve(idc.Idc)?.Usable,
-                        node.Space
-                    )
-                    : Disks("shardnodes", "SHARD DISKS BY IDC", "SHARDS FREE", idc => idc.ShardsFree, node.Space)
-            );
+            .Select(node => Disks(analysis, node.Type, node.Space));
 
     public static ReportTable Space(StatReading? leader)
     {
         // CubeFS master always sends shardnode statistics. Skip them without disks, or they would look full.
-        var types = DiskFacts
-            .NodeTypes(leader)
-            .Where(node => node.Type == "blobnode" || !node.Space.Idcs.IsEmpty)
-            .Select(node => (Name: $"{node.Type}s", node.Space));
-        return new ReportTable(
-            "space",
-            [
-                .. ReportTable.CreateColumns("SPACE", "TOTAL", "USED", "FREE", "WRITABLE"),
-                new("READONLY", DropOrder: 1),
-                new("RESERVED", DropOrder: 2),
-            ],
-            [
-                .. types.Select(type => new ReportRow(
-                    type.Name,
-                    [
-                        type.Name,
-                        ReportCell.Bytes(type.Space.Total),
-                        ReportCell.Bytes(type.Space.Used),
-                        ReportCell.Bytes(type.Space.Free),
-                        ReportCell.Bytes(type.Space.Writable),
-                        ReportCell.Bytes(type.Space.Readonly),
-                        ReportCell.Bytes(type.Space.Reserved),
-                    ]
-                )),
-            ]
-        );
+        var types = DiskFacts.NodeTypes(leader).Where(node => node.Type == "blobnode" || !node.Space.Idcs.IsEmpty);
+        return new TableBuilder<(string Type, SpaceReading Space)>(types)
+            .Add("SPACE", node => $"{node.Type}s")
+            .Add("TOTAL", node => ReportCell.Bytes(node.Space.Total))
+            .Add("USED", node => ReportCell.Bytes(node.Space.Used))
+            .Add("FREE", node => ReportCell.Bytes(node.Space.Free))
+            .Add("WRITABLE", node => ReportCell.Bytes(node.Space.Writable))
+            .Add("READONLY", node => ReportCell.Bytes(node.Space.Readonly), dropOrder: 1)
+            .Add("RESERVED", node => ReportCell.Bytes(node.Space.Reserved), dropOrder: 2)
+            .Build("space");
     }
 
     public static ReportTable CreateImpactGrid(RemovalImpact? impact) =>
-        new(
-            "volumes without it",
-            ReportTable.CreateColumns("WITHOUT IT", "VOLUMES AFFECTED", "NO SPARE UNIT", "DATA LOST", "WRITES STOP"),
-            [
-                .. (impact?.Modes ?? []).Select(mode => new ReportRow(
-                    mode.CodeMode,
-                    [
-                        mode.CodeMode,
-                        ReportCell.Count<long>(mode.Affected),
-                        Impact(mode.NothingLeft, TextStyle.Ticket),
-                        Impact(mode.DataLost, TextStyle.Page),
-                        Impact(mode.WritesStop, TextStyle.Page),
-                    ]
-                )),
-            ]
-        );
+        new TableBuilder<CodeModeImpact>(impact?.Modes ?? [])
+            .Add("WITHOUT IT", mode => mode.CodeMode)
+            .Add("VOLUMES AFFECTED", mode => ReportCell.Count<long>(mode.Affected))
+            .Add("NO SPARE UNIT", mode => Impact(mode.NothingLeft, TextStyle.Ticket))
+            .Add("DATA LOST", mode => Impact(mode.DataLost, TextStyle.Page))
+            .Add("WRITES STOP", mode => Impact(mode.WritesStop, TextStyle.Page))
+            .Build("volumes without it");
 
     /// <summary>Builds the table of the volumes that a simulated removal would leave without redundancy.</summary>
     public static ReportTable Worst(RemovalImpact? impact) =>
-        new(
-            "worst volumes without it",
-            ReportTable.CreateColumns("VOLUME", "CODE", "UNITS MISSING THEN", "CAN STILL LOSE"),
-            [
-                .. (impact?.Worst ?? []).Select(volume => new ReportRow(
-                    $"{volume.Id}",
-                    [
-                        ReportCell.Id(volume.Id),
-                        volume.Damage.ModeName,
-                        ReportCell.Count<int>(volume.Damage.Missing),
-                        DiskReports.Left(volume.Damage.DataLeft, "may be lost"),
-                    ]
-                )),
-            ]
-        );
+        new TableBuilder<DamagedVolume>(impact?.Worst ?? [])
+            .Add("VOLUME", volume => ReportCell.Id(volume.Id))
+            .Add("CODE", volume => volume.Damage.ModeName)
+            .Add("UNITS MISSING THEN", volume => ReportCell.Count<int>(volume.Damage.Missing))
+            .Add("CAN STILL LOSE", volume => DiskReports.Left(volume.Damage.DataLeft, "may be lost"))
+            .Build("worst volumes without it");
 
     private static ReportCell Impact(long volumes, TextStyle style) =>
         ReportCell.Count<long>(volumes) with
@@ -94,58 +50,32 @@ internal static class StorageGrids
         };
 
     public static ReportTable Volumes(StatReading? leader) =>
-        new(
-            "volumes",
-            ReportTable.CreateColumns("VOLUMES", "ALLOCATABLE", "IDLE", "ACTIVE", "LOCKED", "UNLOCKING"),
-            leader?.Volumes is { } volumes
-                ?
-                [
-                    new ReportRow(
-                        "",
-                        [
-                            ReportCell.Count(volumes.Total),
-                            ReportCell.Count(volumes.Allocatable),
-                            ReportCell.Count(volumes.Idle),
-                            ReportCell.Count(volumes.Active),
-                            ReportCell.Count(volumes.Locked),
-                            ReportCell.Count(volumes.Unlocking),
-                        ]
-                    ),
-                ]
-                : []
-        );
+        new TableBuilder<VolumeReading>(leader?.Volumes is { } reading ? [reading] : [])
+            .Add("VOLUMES", volumes => ReportCell.Count(volumes.Total))
+            .Add("ALLOCATABLE", volumes => ReportCell.Count(volumes.Allocatable))
+            .Add("IDLE", volumes => ReportCell.Count(volumes.Idle))
+            .Add("ACTIVE", volumes => ReportCell.Count(volumes.Active))
+            .Add("LOCKED", volumes => ReportCell.Count(volumes.Locked))
+            .Add("UNLOCKING", volumes => ReportCell.Count(volumes.Unlocking))
+            .Build("volumes", key: _ => "");
 
     /// <summary>Builds the table of disk counts by IDC. The states overlap; "usable" disks accept writes.</summary>
-    private static ReportTable Disks(
-        string type,
-        string title,
-        string freeTitle,
-        Func<IdcReading, long?> free,
-        SpaceReading space
-    )
+    private static ReportTable Disks(DiskAnalysis analysis, string type, SpaceReading space)
     {
-        (string Title, int DropOrder, Func<IdcReading, long?> Count)[] columns =
-        [
-            ("TOTAL", 2, idc => idc.Total),
-            ("USABLE", 0, DiskFacts.Usable),
-            ("EXPIRED", 0, idc => idc.Expired),
-            ("BROKEN", 0, idc => idc.Broken),
-            ("REPAIRING", 0, idc => idc.Repairing),
-            ("DROPPING", 3, idc => idc.Dropping),
-            (freeTitle, 1, free),
-            ("REPAIRED", 5, idc => idc.Repaired),
-            ("DROPPED", 6, idc => idc.Dropped),
-            ("READONLY", 4, idc => idc.Readonly),
-        ];
-        return new(
-            $"{type} by IDC",
-            [new(title), .. columns.Select(column => new ReportColumn(column.Title, DropOrder: column.DropOrder))],
-            [
-                .. space.Idcs.Select(idc => new ReportRow(
-                    idc.Idc,
-                    [idc.Idc, .. columns.Select(column => ReportCell.Count(column.Count(idc)))]
-                )),
-            ]
-        );
+        var isBlobnode = type == "blobnode";
+        long? GetFree(IdcReading idc) => isBlobnode ? analysis.FindReserve(idc.Idc)?.Usable : idc.ShardsFree;
+        return new TableBuilder<IdcReading>(space.Idcs)
+            .Add(isBlobnode ? "DISKS BY IDC" : "SHARD DISKS BY IDC", idc => idc.Idc)
+            .Add("TOTAL", idc => ReportCell.Count(idc.Total), dropOrder: 2)
+            .Add("USABLE", idc => ReportCell.Count(DiskFacts.Usable(idc)))
+            .Add("EXPIRED", idc => ReportCell.Count(idc.Expired))
+            .Add("BROKEN", idc => ReportCell.Count(idc.Broken))
+            .Add("REPAIRING", idc => ReportCell.Count(idc.Repairing))
+            .Add("DROPPING", idc => ReportCell.Count(idc.Dropping), dropOrder: 3)
+            .Add(isBlobnode ? "CHUNKS FREE" : "SHARDS FREE", idc => ReportCell.Count(GetFree(idc)), dropOrder: 1)
+            .Add("REPAIRED", idc => ReportCell.Count(idc.Repaired), dropOrder: 5)
+            .Add("DROPPED", idc => ReportCell.Count(idc.Dropped), dropOrder: 6)
+            .Add("READONLY", idc => ReportCell.Count(idc.Readonly), dropOrder: 4)
+            .Build($"{type}s by IDC");
     }
 }
