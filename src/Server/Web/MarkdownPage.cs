@@ -4,6 +4,7 @@ using Markdig.Renderers;
 using Markdig.Renderers.Html;
 using Markdig.Syntax;
 using Markdig.Syntax.Inlines;
+using MarkdownTable = Markdig.Extensions.Tables.Table;
 
 namespace ClustermgrExporter.Web;
 
@@ -22,17 +23,13 @@ internal sealed partial class MarkdownPage(string file, string telemetryPath, Cl
         var query = context.Request.Query;
         var isChinese = Language.Negotiate(context) == Language.Chinese && file == PagePaths.RunbooksFile;
         var clusterName = query["cluster"].ToString();
-        return Page(isChinese, clusterName, query["member"].ToString()).WriteAsync(context);
-    }
-
-    private HtmlPage Page(bool isChinese, string clusterName, string member)
-    {
+        var member = query["member"].ToString();
         var html = (isChinese ? _chinese : _html).Value;
         var note =
             clusterName.Length == 0 || !HasCommands ? null
             : registry.Find(clusterName) is { } poller ? Fill(poller.Publication.Page, poller.Cluster, member, ref html)
             : Markup.From($"""<p class="quiet">{PageMessages.ClusterNotConfigured(Quoted.From(clusterName))}.</p>""");
-        return new(telemetryPath)
+        return new HtmlPage(telemetryPath)
         {
             Title = file switch
             {
@@ -45,7 +42,7 @@ internal sealed partial class MarkdownPage(string file, string telemetryPath, Cl
             Main = Markup.From($"{Links(isChinese, clusterName, member)}{note}{Markup.FromHtml(html)}"),
             Class = file == PagePaths.RunbooksFile ? "runbooks entries" : "runbooks",
             Script = "runbooks.js",
-        };
+        }.WriteAsync(context);
     }
 
     /// <summary>Renders the links to the cluster's page, to all runbooks, and to the other language.</summary>
@@ -78,10 +75,7 @@ internal sealed partial class MarkdownPage(string file, string telemetryPath, Cl
     private static Markup Fill(ClusterPage page, ClusterConfig cluster, string member, ref string html)
     {
         var filler = new RunbookFiller(page.Analysis, cluster, member);
-        var (name, members) = (
-            cluster.Name,
-            string.Join(", ", cluster.Members.Select(configured => configured.Address))
-        );
+        var members = string.Join(", ", cluster.Members.Select(configured => configured.Address));
         if (!filler.IsPlain)
         {
             return Markup.From($"""<p class="quiet">{PageMessages.ReplaceName}</p>""");
@@ -100,7 +94,7 @@ internal sealed partial class MarkdownPage(string file, string telemetryPath, Cl
         return Markup.From(
             $"""
             {page.Incidents.Select(incident => IncidentView.RenderAlone(page, incident))}
-            <p class="quiet">{PageMessages.CommandsAreFor(name, members)} {ofLeader}</p>
+            <p class="quiet">{PageMessages.CommandsAreFor(cluster.Name, members)} {ofLeader}</p>
 
             """
         );
@@ -133,13 +127,9 @@ internal sealed partial class MarkdownPage(string file, string telemetryPath, Cl
             level = heading.Level = Math.Min(heading.Level, level + 1);
         }
         // Make code blocks and tables focusable, so that they can be scrolled with the keyboard.
-        foreach (var code in document.Descendants<CodeBlock>())
+        foreach (var block in document.Descendants().Where(node => node is CodeBlock or MarkdownTable))
         {
-            code.GetAttributes().AddProperty("tabindex", "0");
-        }
-        foreach (var table in document.Descendants<Markdig.Extensions.Tables.Table>())
-        {
-            table.GetAttributes().AddProperty("tabindex", "0");
+            block.GetAttributes().AddProperty("tabindex", "0");
         }
         var html = new StringWriter(CultureInfo.InvariantCulture);
         var renderer = new HtmlRenderer(html);

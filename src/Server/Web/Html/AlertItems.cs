@@ -6,45 +6,37 @@ internal static class AlertItems
         $"""<button type="button" class="hint copy-command">{PageMessages.Copy}</button>"""
     );
 
-    public static Markup Render(ClusterPage page, IEnumerable<Alert> alerts)
-    {
-        var html = new Markup();
-        foreach (var alert in alerts)
-        {
-            var severity = LabelNames.ToLabel(alert.Severity);
-            var label =
-                alert.SeverityLabel.Length > 0 && alert.SeverityLabel != severity
-                    ? Message.Verbatim(alert.SeverityLabel)
-                : alert.Severity == Severity.Page ? PageMessages.Page
-                : PageMessages.Ticket;
-            var style = alert.FiresAt is null ? severity : $"{severity} pending";
-            var detail = page.GetDetail(alert);
-            html.Add(
-                $"""
-                <li class="{style}" data-key="{alert.Name} {severity} {alert.Key}">
-                <strong class="severity">{label}</strong>
-                <b>{alert.Name}</b>
-                <span class="sentence">{Message.ForAlert(alert.Name, detail, alert.Subject)}</span>
-                {(
-                    alert.Since is { } since
-                        ? Markup.From($"""<span class="quiet">{Describe(alert, TimeText.For(since))}</span>""")
-                        : null
-                )}
-                {(alert.FiresAt is { } at ? RenderPending(alert, at, page.Snapshot.WallClockAt) : null)}
-                <a class="runbook" href="{Runbook(page.Snapshot, alert)}">{PageMessages.Runbook}<span
-                class="spoken"> {PageMessages.OfAlert(alert.Name)}</span></a>{(
-                    CommandText.HasOwnFix(alert, page) ? RenderNextStep(alert, page.Snapshot) : null
-                )}{RenderOriginal(detail)}
-                </li>
+    public static Markup Render(ClusterPage page, IEnumerable<Alert> alerts) =>
+        Markup.Join(alerts.Select(alert => Render(page, alert)));
 
-                """
-            );
-        }
-        return html;
+    private static Markup Render(ClusterPage page, Alert alert)
+    {
+        var severity = LabelNames.ToLabel(alert.Severity);
+        var label =
+            alert.SeverityLabel.Length > 0 && alert.SeverityLabel != severity ? Message.Verbatim(alert.SeverityLabel)
+            : alert.Severity == Severity.Page ? PageMessages.Page
+            : PageMessages.Ticket;
+        var style = alert.FiresAt is null ? severity : $"{severity} pending";
+        var detail = page.GetDetail(alert);
+        var nextStep = CommandText.HasOwnFix(alert, page) ? RenderNextStep(alert, page.Snapshot) : null;
+        return Markup.From(
+            $"""
+            <li class="{style}" data-key="{alert.Name} {severity} {alert.Key}">
+            <strong class="severity">{label}</strong>
+            <b>{alert.Name}</b>
+            <span class="sentence">{Message.ForAlert(alert.Name, detail, alert.Subject)}</span>
+            {(alert.Since is { } since ? RenderSince(alert, TimeText.For(since)) : null)}
+            {(alert.FiresAt is { } at ? RenderPending(alert, at, page.Snapshot.WallClockAt) : null)}
+            <a class="runbook" href="{Runbook(page.Snapshot, alert)}">{PageMessages.Runbook}<span
+            class="spoken"> {PageMessages.OfAlert(alert.Name)}</span></a>{nextStep}{RenderOriginal(detail)}
+            </li>
+
+            """
+        );
     }
 
-    private static Message Describe(Alert alert, Markup time) =>
-        alert.FiresAt is null ? PageMessages.FiringFor(time) : PageMessages.PendingFor(time);
+    private static Markup RenderSince(Alert alert, Markup time) =>
+        HtmlText.Quiet(alert.FiresAt is null ? PageMessages.FiringFor(time) : PageMessages.PendingFor(time));
 
     /// <summary>Offers the English alert text on translated pages, which show only a summary of the alert.</summary>
     private static Message RenderOriginal(string sentence) =>
@@ -72,7 +64,7 @@ internal static class AlertItems
             : left < TimeSpan.FromMinutes(1) ? (isPage ? PageMessages.WillPageSoon : PageMessages.WillFireSoon)
             : isPage ? PageMessages.WillPageIn(time)
             : PageMessages.WillFireIn(time);
-        return Markup.From($"""<span class="quiet">{text}</span>""");
+        return HtmlText.Quiet(text);
     }
 
     private static Markup RenderNextStep(Alert alert, ClusterSnapshot snapshot) =>

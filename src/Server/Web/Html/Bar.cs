@@ -10,23 +10,21 @@ internal static class Bar
     /// <param name="parts">The segments from left to right. Their shares add up to at most 1.</param>
     public static Markup Render(string className, params ReadOnlySpan<(double Share, string Class)> parts)
     {
-        var html = new Markup();
-        html.Add(
-            $"""
-            <svg class="{className}" viewBox="0 0 1000 10" preserveAspectRatio="none" aria-hidden="true"
-            focusable="false">
-            """
-        );
-        html.Add($"""<rect class="track" x="0" y="0" width="1000" height="10"></rect>""");
+        var segments = new List<Markup>();
         var from = 0d;
         foreach (var (share, name) in parts)
         {
             var part = Math.Clamp(share, 0, 1 - from);
-            html.Add($"""<rect class="{name}" x="{Place(from)}" y="0" width="{Place(part)}" height="10"></rect>""");
+            var (x, width) = (Place(from), Place(part));
+            segments.Add(Markup.From($"""<rect class="{name}" x="{x}" y="0" width="{width}" height="10"></rect>"""));
             from += part;
         }
-        html.Add($"</svg>");
-        return html;
+        return Markup.From(
+            $"""
+            <svg class="{className}" viewBox="0 0 1000 10" preserveAspectRatio="none" aria-hidden="true"
+            focusable="false"><rect class="track" x="0" y="0" width="1000" height="10"></rect>{segments}</svg>
+            """
+        );
     }
 
     private static string Place(double share) => (share * Width).ToString("0.##", CultureInfo.InvariantCulture);

@@ -60,23 +60,19 @@ internal static class DetailView
     {
         var now = analysis.Snapshot.WallClockAt;
         var samples = range.Filter(history.Samples(), now).Add(Sample.FromAnalysis(analysis) with { At = now });
+        var members = Table.Render(PageMessages.MembersCaption, MemberReports.Members(analysis));
+        var peers = Table.Render(PageMessages.PeersCaption, MemberReports.Peers(analysis));
         return Markup.From(
             $"""
             <div class="sections" data-key="sections">
-            {Column("wide", Section(
-                    PageMessages.Members,
-                    Table.Render(
-                        PageMessages.MembersCaption,
-                        MemberReports.Members(analysis)
-                    )
-                ))}
+            {Column("wide", Section(PageMessages.Members, members))}
             {Column(
                 "major",
                 Section(
                     PageMessages.Disks,
                     DiskTables.ByIdc(analysis),
                     DiskTables.Health(analysis),
-DiskTables.Progress(analysis),
+                    DiskTables.Progress(analysis),
                     DiskTables.NotNormal(analysis.Snapshot)
                 ),
                 Section(PageMessages.TaskSwitches, TaskTables.Switches(analysis.Snapshot)),
@@ -96,17 +92,7 @@ DiskTables.Progress(analysis),
                     VolumeScanTable.Render(analysis.Snapshot)
                 )
             )}
-            {(
-                analysis.Peers.IsEmpty
-                    ? null
-                    : Column("wide peers", Section(
-                            PageMessages.RaftPeers,
-                            Table.Render(
-                                PageMessages.PeersCaption,
-                                MemberReports.Peers(analysis)
-                            )
-                        ))
-            )}
+            {(analysis.Peers.IsEmpty ? null : Column("wide peers", Section(PageMessages.RaftPeers, peers)))}
             </div>
             """
         );

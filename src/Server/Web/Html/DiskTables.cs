@@ -4,14 +4,16 @@ namespace ClustermgrExporter.Web.Html;
 /// expired disks share a bar, because together they are the available disks.</summary>
 internal static class DiskTables
 {
-    private static readonly (string State, Func<IdcReading, long?> Count, string Class)[] OtherStates =
+    private sealed record StateBar(string State, Func<IdcReading, long?> Count, string Class);
+
+    private static readonly StateBar[] OtherStates =
     [
-        ("broken", idc => idc.Broken, "bad"),
-        ("repairing", idc => idc.Repairing, "warn"),
-        ("dropping", idc => idc.Dropping, "calm"),
-        ("read-only", idc => idc.Readonly, "calm"),
-        ("repaired", idc => idc.Repaired, "calm"),
-        ("dropped", idc => idc.Dropped, "calm"),
+        new("broken", idc => idc.Broken, "bad"),
+        new("repairing", idc => idc.Repairing, "warn"),
+        new("dropping", idc => idc.Dropping, "calm"),
+        new("read-only", idc => idc.Readonly, "calm"),
+        new("repaired", idc => idc.Repaired, "calm"),
+        new("dropped", idc => idc.Dropped, "calm"),
     ];
 
     public static Markup ByIdc(ClusterAnalysis analysis)
@@ -128,26 +130,12 @@ internal static class DiskTables
         var state = Message.ForState(usable is null ? "available" : "usable");
         List<Markup> parts =
         [
-            Markup.From(
-                $"""
-                {Key("data")}{PageMessages.InStateOf(count, state, HtmlText.Count(idc.Total))}
-                """
-            ),
+            Markup.From($"{Key("data")}{PageMessages.InStateOf(count, state, HtmlText.Count(idc.Total))}"),
+            .. from other in OtherStates.Prepend(new("expired", idc => idc.Expired, "warn"))
+            where other.Count(idc) is null or > 0
+            let text = PageMessages.InState(HtmlText.Count(other.Count(idc)), Message.ForState(other.State))
+            select Markup.From($"{Key(other.Class)}{text}"),
         ];
-        foreach (
-            var (name, get, className) in ((string, Func<IdcReading, long?>, string)[])
-                [("expired", idc => idc.Expired, "warn"), .. OtherStates]
-        )
-        {
-            if (get(idc) is null or > 0)
-            {
-                parts.Add(
-                    Markup.From(
-                        $"{Key(className)}{PageMessages.InState(HtmlText.Count(get(idc)), Message.ForState(name))}"
-                    )
-                );
-            }
-        }
         if (reserve is { Usable: var free, Used: var used })
         {
             var chunks = long.CreateSaturating((Int128)free + used);

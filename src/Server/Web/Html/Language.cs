@@ -1,25 +1,19 @@
 namespace ClustermgrExporter.Web.Html;
 
-internal sealed class Language
+internal sealed class Language(string code, Func<string[]> readLines)
 {
     public static readonly Language English = new("en", () => []);
 
     public static readonly Language Chinese = new("zh", () => Assets.ReadText("zh.txt").Split('\n'));
 
-    private readonly Lazy<Dictionary<string, string>> _table;
+    private readonly Lazy<Dictionary<string, string>> _table = new(() =>
+        readLines()
+            .Select(line => line.Split(" = ", 2))
+            .Where(row => row.Length == 2)
+            .ToDictionary(row => row[0], row => row[1], StringComparer.Ordinal)
+    );
 
-    private Language(string code, Func<string[]> readLines)
-    {
-        Code = code;
-        _table = new(() =>
-            readLines()
-                .Select(line => line.Split(" = ", 2))
-                .Where(row => row.Length == 2)
-                .ToDictionary(row => row[0], row => row[1], StringComparer.Ordinal)
-        );
-    }
-
-    public string Code { get; }
+    public string Code { get; } = code;
 
     /// <summary>The translated format strings, by message key.</summary>
     public IReadOnlyDictionary<string, string> Table => _table.Value;

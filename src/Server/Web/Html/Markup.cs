@@ -30,12 +30,8 @@ internal sealed class Markup
     public static Markup Join(IEnumerable<Markup?> parts, string separator = "")
     {
         var markup = new Markup();
-        foreach (var part in parts)
+        foreach (var part in parts.OfType<Markup>())
         {
-            if (part is null)
-            {
-                continue;
-            }
             if (markup._html.Length + markup._messages.Count > 0)
             {
                 markup._html.Append(HtmlEncoder.Default.Encode(separator));
@@ -48,10 +44,7 @@ internal sealed class Markup
     /// <summary>Renders a class attribute with a leading space; null if the name is empty.</summary>
     public static Markup? Class(string name) => name.Length > 0 ? From($" class=\"{name}\"") : null;
 
-    // The method has nothing to do: the interpolated string handler has already appended to this instance.
-    public Markup Add([InterpolatedStringHandlerArgument("")] AppendInterpolatedStringHandler _) => this;
-
-    public void Add(Markup? part)
+    private void Add(Markup? part)
     {
         if (part is not null)
         {
@@ -85,14 +78,11 @@ internal sealed class Markup
             _ => HtmlEncoder.Default.Encode(string.Create(CultureInfo.InvariantCulture, $"{value}")),
         };
 
-    /// <summary>Appends an interpolated string to a new Markup, or to the Markup on which Add was called.</summary>
+    /// <summary>Appends an interpolated string to a new Markup.</summary>
     [InterpolatedStringHandler]
     public readonly struct AppendInterpolatedStringHandler
     {
-        public AppendInterpolatedStringHandler(int literalLength, int holes)
-            : this(literalLength, holes, new Markup()) { }
-
-        public AppendInterpolatedStringHandler(int literalLength, int holes, Markup markup) => Markup = markup;
+        public AppendInterpolatedStringHandler(int literalLength, int holes) => Markup = new();
 
         public Markup Markup { get; }
 

@@ -21,16 +21,10 @@ internal static class TaskTables
                 )}.</p>
                 """
                 );
-        return unknown.Count == switches.Count
+        var known = TaskReports.Switches(snapshot, switches.Except(unknown));
+        return known.Rows.IsEmpty
             ? rest ?? Markup.From($"""<p class="none">{PageMessages.SwitchesNotRead}</p>""")
-            : Markup.From(
-                $"""
-                {Table.Render(
-                    PageMessages.SwitchesCaption,
-                    TaskReports.Switches(snapshot, switches.Except(unknown))
-                )}{rest}
-                """
-            );
+            : Markup.Join([Table.Render(PageMessages.SwitchesCaption, known), rest]);
     }
 
     public static Markup Services(HostAnalysis analysis)
@@ -38,14 +32,7 @@ internal static class TaskTables
         var (snapshot, services) = (analysis.Snapshot, TaskReports.Services(analysis));
         return services.Rows.IsEmpty
             ? HtmlText.Note(DescribeMissingServices(snapshot), "services")
-            : Markup.From(
-                $"""
-                {Table.Render(
-                    PageMessages.ServicesCaption,
-                    services
-                )}{Scheduler(snapshot)}
-                """
-            );
+            : Markup.Join([Table.Render(PageMessages.ServicesCaption, services), Scheduler(snapshot)]);
     }
 
     private static Message DescribeMissingServices(ClusterSnapshot snapshot) =>
