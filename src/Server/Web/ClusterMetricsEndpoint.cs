@@ -17,25 +17,20 @@ internal sealed class ClusterMetricsEndpoint(ClusterRegistry registry, ExporterM
     private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(50);
 
     /// <summary>Serves /metrics?cluster=NAME: the metrics of the named clusters and of the exporter itself.</summary>
-    public async Task ServeMetricsAsync(HttpContext context)
+    public Task ServeMetricsAsync(HttpContext context)
     {
         var names = context.Request.Query["cluster"];
         if (names.Count > MaxNames)
         {
-            await PlainText.WriteAsync(
+            return PlainText.WriteAsync(
                 context,
                 StatusCodes.Status400BadRequest,
                 $"{names.Count} clusters are named; name {MaxNames} at most, or leave them out for all\n"
             );
         }
-        else if (FindUnknown(names) is { } unknown)
-        {
-            await WriteUnknownAsync(context, unknown);
-        }
-        else
-        {
-            await new MetricsEndpoint(() => Pages(names), exporter).InvokeAsync(context);
-        }
+        return FindUnknown(names) is { } unknown
+            ? WriteUnknownAsync(context, unknown)
+            : new MetricsEndpoint(() => Pages(names), exporter).InvokeAsync(context);
     }
 
     /// <summary>Serves /probe?cluster=NAME. Waits for a new cluster's first poll, up to the scrape timeout.</summary>

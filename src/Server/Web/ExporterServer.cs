@@ -9,7 +9,7 @@ using Serilog.Context;
 
 namespace ClustermgrExporter.Web;
 
-internal sealed class ExporterServer : IAsyncDisposable
+internal sealed class ExporterServer(WebApplication running) : IAsyncDisposable
 {
     private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromSeconds(3);
 
@@ -24,16 +24,12 @@ internal sealed class ExporterServer : IAsyncDisposable
 
     private static readonly TimeSpan HeadersTimeout = TimeSpan.FromSeconds(5);
 
-    private readonly WebApplication _app;
-
-    private ExporterServer(WebApplication app) => _app = app;
-
     /// <summary>The first TCP listen address, with the actual port. A wildcard address is shown as localhost.</summary>
     public Uri Url => new(Addresses.FirstOrDefault(IsTcp, "http://localhost"));
 
     /// <summary>All listen addresses. A Unix socket has the form unix:/path.</summary>
     public IEnumerable<string> Addresses =>
-        _app.Urls.Select(address =>
+        running.Urls.Select(address =>
             address
                 .Replace("[::]", "localhost", StringComparison.Ordinal)
                 .Replace("0.0.0.0", "localhost", StringComparison.Ordinal)
@@ -58,13 +54,7 @@ internal sealed class ExporterServer : IAsyncDisposable
         builder.Services.AddSerilog(log, dispose: false);
         builder.Services.AddSingleton<IHostLifetime, NoSignalLifetime>();
         builder.Services.Configure<HostOptions>(options => options.ShutdownTimeout = ShutdownTimeout);
-        builder
-            .WebHost.UseKestrelCore()
-            .ConfigureKestrel(kestrel =>
-            {
-                kestrel.Limits.MaxConcurrentConnections = maxConnections + MaxClosingConnections;
-                Listen(kestrel, options, access, new ConnectionLimit(maxConnections));
-            });
+        builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel => Listen(kestrel, options, access, maxConnections));
         if (access.Config.Tls is not null)
         {
             builder.WebHost.UseKestrelHttpsConfiguration();
@@ -86,17 +76,14 @@ internal sealed class ExporterServer : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await _app.StopAsync();
-        await _app.DisposeAsync();
+        await running.StopAsync();
+        await running.DisposeAsync();
     }
 
-    private static void Listen(
-        KestrelServerOptions options,
-        ServerOptions server,
-        AccessGate access,
-        ConnectionLimit connections
-    )
+    private static void Listen(KestrelServerOptions options, ServerOptions server, AccessGate access, int connections)
     {
+        var limit = new ConnectionLimit(connections);
+        options.Limits.MaxConcurrentConnections = connections + MaxClosingConnections;
         options.AddServerHeader = false;
         options.Limits.MaxRequestBodySize = 0; // No endpoint accepts a request body.
         options.Limits.MaxRequestLineSize = MaxRequestLine;
@@ -125,7 +112,7 @@ internal sealed class ExporterServer : IAsyncDisposable
 
         void Secure(ListenOptions endPoint)
         {
-            endPoint.Use(next => connection => connections.RunAsync(connection, next));
+            endPoint.Use(next => connection => limit.RunAsync(connection, next));
             endPoint.Protocols = HttpProtocols.Http1;
             if (access.Config.Tls is not null)
             {

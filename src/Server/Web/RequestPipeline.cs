@@ -20,16 +20,24 @@ internal static class RequestPipeline
         string prefix
     )
     {
-        app.Use(next =>
-            context =>
+        app.Use(
+            async (HttpContext context, RequestDelegate next) =>
             {
-                var answer = AnswerOutsidePrefix(context, prefix);
-                if (answer is null)
+                var outside = AnswerOutsidePrefix(context, prefix);
+                if (outside is null)
                 {
                     context.SetEndpoint(site.Find(context.Request.Path));
-                    answer = next;
                 }
-                return CheckAccessAsync(access, context, answer, telemetry);
+                var started = Stopwatch.GetTimestamp();
+                await access.AnswerAsync(context, outside ?? next);
+                // Rejected requests are measured here, because they never reach the HTTP metrics.
+                var code = context.Response.StatusCode;
+                if (code is StatusCodes.Status401Unauthorized or StatusCodes.Status429TooManyRequests)
+                {
+                    telemetry
+                        .HttpDuration.WithLabels(code.ToString(CultureInfo.InvariantCulture), "login")
+                        .Observe(Stopwatch.GetElapsedTime(started).TotalSeconds);
+                }
             }
         );
         if (log.IsEnabled(LogEventLevel.Debug))
@@ -64,26 +72,6 @@ internal static class RequestPipeline
                     )
         );
         app.Run(static context => context.GetEndpoint()!.RequestDelegate!(context));
-    }
-
-    /// <summary>Applies access control. Rejected requests are measured here, as they never reach the HTTP
-    /// metrics.</summary>
-    private static async Task CheckAccessAsync(
-        AccessGate access,
-        HttpContext context,
-        RequestDelegate answer,
-        ExporterTelemetry telemetry
-    )
-    {
-        var started = Stopwatch.GetTimestamp();
-        await access.AnswerAsync(context, answer);
-        var code = context.Response.StatusCode;
-        if (code is StatusCodes.Status401Unauthorized or StatusCodes.Status429TooManyRequests)
-        {
-            telemetry
-                .HttpDuration.WithLabels(code.ToString(CultureInfo.InvariantCulture), "login")
-                .Observe(Stopwatch.GetElapsedTime(started).TotalSeconds);
-        }
     }
 
     /// <summary>Configures the request log. Client-supplied text is truncated and sanitized.</summary>

@@ -76,14 +76,8 @@ internal sealed class PasswordCheck
     /// collide.</summary>
     private string ComputeKey(string user, string hash, string password)
     {
-        using var hmac = IncrementalHash.CreateHMAC(HashAlgorithmName.SHA256, _key);
-        foreach (var part in (string[])[user, hash, password])
-        {
-            var bytes = Encoding.UTF8.GetBytes(part);
-            hmac.AppendData(BitConverter.GetBytes(bytes.Length));
-            hmac.AppendData(bytes);
-        }
-        return Convert.ToHexString(hmac.GetHashAndReset());
+        var login = $"{user.Length}:{user}{hash.Length}:{hash}{password.Length}:{password}";
+        return Convert.ToHexString(HMACSHA256.HashData(_key, Encoding.UTF8.GetBytes(login)));
     }
 
     /// <summary>Chooses the bcrypt cost for an unknown user: the cost of a real user, stable for each name. Otherwise

@@ -20,6 +20,7 @@ internal sealed class ApiEndpoints(ClusterRegistry registry, string telemetryPat
     public const string Disks = "disks";
 
     private const string Runbooks = "runbooks#";
+    private const int MaxEvents = 1000;
 
     public Task AlertsAsync(HttpContext context) =>
         ApiDocument.WriteAsync(
@@ -99,24 +100,48 @@ internal sealed class ApiEndpoints(ClusterRegistry registry, string telemetryPat
 
     public Task EventsAsync(HttpContext context)
     {
-        if (EventQuery.Parse(context.Request.Query, out var error) is not { } query)
+        var query = context.Request.Query;
+        var (afterText, limitText) = ((string?)query["after"] ?? "0", (string?)query["limit"] ?? "100");
+        var error = FindUnknownParameter(query, "cluster", "after", "limit");
+        if (!ulong.TryParse(afterText, NumberStyles.None, CultureInfo.InvariantCulture, out var after))
         {
-            return ApiDocument.WriteErrorAsync(context, StatusCodes.Status400BadRequest, error!);
+            error ??= $"after={Quoted.From(afterText)} is not an event ID; use an ID from a response, or after=0";
         }
-        var selected = query.Cluster is { } name ? registry.Find(name) : null;
-        if (selected is null && query.Cluster is { } unknown)
+        var isNumber = int.TryParse(limitText, NumberStyles.None, CultureInfo.InvariantCulture, out var limit);
+        if (!isNumber || limit is < 1 or > MaxEvents)
         {
-            return UnknownAsync(context, unknown);
+            error ??= $"limit={Quoted.From(limitText)} is not a number from 1 to {MaxEvents}";
+        }
+        if (query["cluster"].Count > 1)
+        {
+            error ??= "cluster is given more than once; leave it out for all clusters";
+        }
+        if (error is not null)
+        {
+            return ApiDocument.WriteErrorAsync(context, StatusCodes.Status400BadRequest, error);
+        }
+        var name = (string?)query["cluster"];
+        var selected = name is null ? null : registry.Find(name);
+        if (name is not null && selected is null)
+        {
+            return UnknownAsync(context, name);
         }
         return ApiDocument.WriteAsync(
             context,
             new EventListDocument(
                 FormatNewestTime(registry.Pages),
-                [.. registry.Events(selected, query.After, query.Limit).Select(entry => new EventDocument(entry))]
+                [.. registry.Events(selected, after, limit).Select(entry => new EventDocument(entry))]
             ),
             ApiJsonContext.Default.EventListDocument
         );
     }
+
+    /// <summary>Returns an error for an unknown parameter, or null. Ignoring a typo would return misleading
+    /// results.</summary>
+    public static string? FindUnknownParameter(IQueryCollection query, params string[] known) =>
+        query.Keys.FirstOrDefault(key => !known.Contains(key, StringComparer.OrdinalIgnoreCase)) is { } key
+            ? $"no parameter is called {Quoted.From(key)}{WordSuggestion.Hint(key, known)}"
+            : null;
 
     private static string? FormatNewestTime(ImmutableArray<ClusterPage> pages) =>
         JsonText.FormatTime(pages.Max(page => (DateTimeOffset?)page.Snapshot.WallClockAt));

@@ -16,15 +16,10 @@ internal sealed class IncidentEndpoint(ClusterRegistry registry, TimeProvider ti
         var query = context.Request.Query;
         var (cluster, id) = ((string?)query["cluster"], (string?)query["id"]);
         var since = ParseSince((string?)query["since"] ?? "30d", out var invalid);
-        if (
-            (
-                EventQuery.FindUnknownParameter(query, "cluster", "since", "id")
-                ?? (since is null ? $"since={invalid}" : null)
-            ) is
-            { } error
-        )
+        var unknown = ApiEndpoints.FindUnknownParameter(query, "cluster", "since", "id");
+        if (unknown is not null || since is null)
         {
-            return ApiDocument.WriteErrorAsync(context, StatusCodes.Status400BadRequest, error);
+            return ApiDocument.WriteErrorAsync(context, StatusCodes.Status400BadRequest, unknown ?? $"since={invalid}");
         }
         var found = registry.Incidents.List(cluster).Where(incident => (id ?? incident.Id) == incident.Id).ToList();
         var missing =
@@ -33,14 +28,9 @@ internal sealed class IncidentEndpoint(ClusterRegistry registry, TimeProvider ti
             : cluster is not null && registry.Find(cluster) is null
                 ? registry.DescribeUnknown(cluster, $"{ApiEndpoints.Clusters} lists them all")
             : null;
+        var recent = found.Where(incident => incident.Ongoing || time.GetUtcNow() - incident.End <= since);
         return missing is not null
             ? ApiDocument.WriteErrorAsync(context, StatusCodes.Status404NotFound, missing)
-            : ApiDocument.WriteAsync(
-                context,
-                new IncidentList([
-                    .. found.Where(incident => incident.Ongoing || time.GetUtcNow() - incident.End <= since),
-                ]),
-                HistoryJson.Default.IncidentList
-            );
+            : ApiDocument.WriteAsync(context, new IncidentList([.. recent]), HistoryJson.Default.IncidentList);
     }
 }
