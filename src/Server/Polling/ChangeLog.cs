@@ -53,10 +53,6 @@ internal sealed class ChangeLog(ILogger log, string cluster, SteadyClock clock)
     {
         lock (_lock)
         {
-            if (_windows.Count == 0)
-            {
-                return;
-            }
             var now = clock.Now;
             foreach (var (subject, window) in _windows)
             {
@@ -98,7 +94,7 @@ internal sealed class ChangeLog(ILogger log, string cluster, SteadyClock clock)
     private void Write(ClusterChange change, string suffix)
     {
         var line = change.Subject.Length > 0 ? _log.ForContext(change.Kind, change.Subject) : _log;
-        var level = change.Bad ? Serilog.Events.LogEventLevel.Warning : Serilog.Events.LogEventLevel.Information;
+        var level = change.Bad ? LogEventLevel.Warning : LogEventLevel.Information;
         line.Write(level, "{Sentence:l}{More:l}", change.Sentence, suffix);
     }
 

@@ -63,12 +63,7 @@ internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory h
 
     /// <summary>Returns whether a member, the leader, a disk or a task switch has changed since the last
     /// call.</summary>
-    public bool TakeChanged()
-    {
-        var changed = _hasChanged;
-        _hasChanged = false;
-        return changed;
-    }
+    public bool TakeChanged() => Interlocked.Exchange(ref _hasChanged, false);
 
     /// <param name="isPreview">True for a provisional result, which is shown but not logged or recorded.</param>
     public void Publish(AlertList alerts, bool isPreview)
