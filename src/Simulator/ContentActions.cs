@@ -22,28 +22,6 @@ public static class ContentActions
             }
         );
 
-    /// <summary>Places a volume unit on a disk regardless of its status, as a volume creation already in progress
-    /// would.</summary>
-    public static void PlaceUnit(this SimulatedCluster cluster, uint disk) =>
-        cluster.Update(() => cluster.State.Volumes.PlaceUnit(cluster.State.Inventory.Find(disk)));
-
-    /// <summary>Marks a shardnode disk as broken. Shardnode disks are numbered from 1, in IDC order.</summary>
-    public static void BreakShardnodeDisk(this SimulatedCluster cluster, int disk) =>
-        cluster.Update(() => cluster.State.Inventory.ShardnodeDisks[disk - 1].Status = SimulatedDiskStatus.Broken);
-
-    /// <summary>Registers a new disk with the same host and path, and returns its id. The old disk stays
-    /// registered.</summary>
-    public static uint ReplaceDisk(this SimulatedCluster cluster, uint disk) =>
-        cluster.Update(() =>
-        {
-            var old = cluster.State.Inventory.Find(disk);
-            var id = (uint)cluster.State.Inventory.Disks.Count + 1;
-            cluster.State.Inventory.Disks.Add(
-                new Disk(id, old.NodeId, old.Host, old.Path, old.Size) { CreatedAt = cluster.State.Now }
-            );
-            return id;
-        });
-
     public static void SetDiskUse(this SimulatedCluster cluster, uint disk, double share) =>
         cluster.Update(() =>
         {
@@ -51,10 +29,6 @@ public static class ContentActions
             cluster.State.Inventory.FillTo(cluster.State.Now);
             found.Used = (long)(found.Size * share);
         });
-
-    /// <summary>Mounts or unmounts a disk. A blobnode keeps running without an unmounted disk.</summary>
-    public static void SetDiskMounted(this SimulatedCluster cluster, uint disk, bool isMounted) =>
-        cluster.Update(() => cluster.State.Inventory.Find(disk).UnmountedAt = isMounted ? null : cluster.State.Now);
 
     /// <summary>Sets a device fault. A failing disk is marked broken, unless it is being dropped: clustermgr rejects
     /// that.</summary>
@@ -92,8 +66,6 @@ public static class ContentActions
     /// <param name="name">SCHEDULER, PROXY, ACCESS, BLOBNODE, WORKER or SHARDNODE.</param>
     public static int SetService(this SimulatedCluster cluster, string name, bool online, string? idc = null) =>
         cluster.SetOnline(s => s.Name == name && (idc is null || s.Idc == idc), online);
-
-    public static void FillVolumes(this SimulatedCluster cluster) => cluster.Update(() => cluster.State.Volumes.Fill());
 
     public static void SetFillRate(this SimulatedCluster cluster, double bytesPerSecond) =>
         cluster.Update(() => cluster.State.Inventory.SetFillRate(bytesPerSecond, cluster.State.Now));

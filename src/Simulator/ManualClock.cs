@@ -99,16 +99,6 @@ public sealed class ManualClock(DateTimeOffset start) : TimeProvider
     internal ITimer Schedule(TimeSpan after, Action action) =>
         CreateTimer(_ => action(), null, after, Timeout.InfiniteTimeSpan);
 
-    /// <summary>Like Task.Delay, but a cancellation also resumes on the caller's thread instead of the thread
-    /// pool.</summary>
-    public async Task Delay(TimeSpan by, CancellationToken ct)
-    {
-        var done = new TaskCompletionSource();
-        await using var timer = Schedule(by, () => done.TrySetResult());
-        await using var cancelled = ct.UnsafeRegister(_ => done.TrySetCanceled(ct), null);
-        await done.Task;
-    }
-
     private (long, long) Enqueue(ManualTimer timer, TimeSpan after)
     {
         var key = (_now.UtcTicks + after.Ticks, ++_order);

@@ -96,12 +96,6 @@ public static class MemberActions
     public static void Heal(this SimulatedCluster cluster, ulong member) =>
         cluster.UpdateLinks(member, m => m.IsolatedAt = null);
 
-    public static bool AreConnected(this SimulatedCluster cluster, ulong first, ulong second) =>
-        first == second
-        || cluster.Update(() =>
-            !cluster.State.Raft.Members.Exists(m => (m.Id == first || m.Id == second) && m.IsolatedAt is not null)
-        );
-
     public static void SetFaults(this SimulatedCluster cluster, ulong member, MemberFaults faults) =>
         cluster.UpdateMember(
             member,
@@ -151,16 +145,6 @@ public static class MemberActions
         cluster.AddMember(id, $"{host}:9998", $"{host}:10110", learner: true);
         return id;
     }
-
-    /// <summary>Moves the member to another host under the same node id, as removing and adding it again
-    /// would.</summary>
-    public static void Move(this SimulatedCluster cluster, ulong member, string host) =>
-        cluster.UpdateMember(member, moved => (moved.HttpHost, moved.RaftHost) = ($"{host}:9998", $"{host}:10110"));
-
-    /// <summary>Removes the member from the raft configuration. Its process keeps running and reports its last
-    /// leader.</summary>
-    public static void RemoveMember(this SimulatedCluster cluster, ulong member) =>
-        cluster.UpdateMember(member, cluster.State.Raft.Remove);
 
     private static void UpdateLinks(this SimulatedCluster cluster, ulong member, Action<Member> change) =>
         cluster.UpdateMember(

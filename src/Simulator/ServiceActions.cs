@@ -1,5 +1,3 @@
-using ClustermgrSimulator.Scheduling;
-
 namespace ClustermgrSimulator;
 
 /// <summary>Simulates the services that the exporter contacts directly: blobnodes, schedulers, proxies and access
@@ -17,15 +15,6 @@ public static class ServiceActions
 
     internal static SimulatedService GetService(this SimulationState state, ulong id) =>
         state.Services[(int)(id - FirstService)];
-
-    public static void SetSchedulerFault(this SimulatedCluster cluster, SchedulerFault fault) =>
-        cluster.Update(() => cluster.State.Scheduler.Fault = fault);
-
-    public static void SetRepairStalled(this SimulatedCluster cluster, bool stalled) =>
-        cluster.Update(() => cluster.State.Scheduler.Stalled = stalled);
-
-    public static void SetRepairErrors(this SimulatedCluster cluster, double perSecond) =>
-        cluster.Update(() => cluster.State.Scheduler.ErrorsPerSecond = perSecond);
 
     public static void SetAccessTrait(this SimulatedCluster cluster, AccessTraits trait, bool isOn) =>
         cluster.Update(() =>
@@ -118,12 +107,7 @@ public static class ServiceActions
             },
             { Name: SimulatedAccess.Service } => state.Access.Answer(service, request),
             { Name: SimulatedAccess.Proxy } => SimulatedAnswer.UnknownPath,
-            _ when state.Options.SchedulersRun => SchedulerAnswers.Create(
-                state.Scheduler,
-                request,
-                leads: service == state.Services.Find(other => other.Name == SimulatedScheduler.Service),
-                state.Options.Version
-            ),
+            _ when state.Options.SchedulersRun => new SchedulerAnswers(state).Create(service, request),
             _ => SimulatedAnswer.Refused,
         };
 }

@@ -40,9 +40,6 @@ public sealed class SimulatedCluster : IDisposable
     /// <summary>The number of POST requests that the members have received, including failed ones.</summary>
     public int WritesReceived => Update(() => _writesReceived);
 
-    /// <summary>The number of blobs that clients have written and not deleted.</summary>
-    public int StoredBlobs => Update(() => State.Access.BlobCount);
-
     public TimeSpan Age => Clock.GetUtcNow() - StartedAt;
 
     /// <summary>All members in the order in which they were added, including removed members whose id was not

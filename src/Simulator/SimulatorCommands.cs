@@ -6,94 +6,72 @@ public static class SimulatorCommands
     private const double MaxGibPerSecond = 100_000;
     private static readonly string[] ServiceNames = ["SCHEDULER", "PROXY", "ACCESS", "WORKER", "BLOBNODE", "SHARDNODE"];
 
-    private static readonly (string Name, string Usage, Func<SimulatedCluster, string[], string> Run)[] Commands =
+    /// <summary>The first word of a usage line is the name of the command.</summary>
+    private static readonly (string Usage, Func<SimulatedCluster, string[], string> Run)[] Commands =
     [
-        ("kill", "kill MEMBER|leader            kill -9", (c, a) => RunOnMember(c, a, c.Kill, CheckRunning)),
-        ("start", "start MEMBER                  start it again", (c, a) => RunOnMember(c, a, c.Start, CheckStopped)),
+        ("kill MEMBER|leader            kill -9", (c, a) => RunOnMember(c, a, c.Kill, CheckRunning)),
+        ("start MEMBER                  start it again", (c, a) => RunOnMember(c, a, c.Start, CheckStopped)),
         (
-            "hang",
             "hang MEMBER|leader            SIGSTOP: accepts connections, never responds",
             (c, a) => RunOnMember(c, a, c.Hang, CheckRunning)
         ),
-        ("resume", "resume MEMBER                 SIGCONT", (c, a) => RunOnMember(c, a, c.Resume)),
+        ("resume MEMBER                 SIGCONT", (c, a) => RunOnMember(c, a, c.Resume)),
         (
-            "vanish",
             "vanish MEMBER|leader          its host loses power and becomes unreachable",
             (c, a) => RunOnMember(c, a, c.Vanish, CheckRunning)
         ),
+        ("isolate MEMBER|leader         partition it from the other members", (c, a) => RunOnMember(c, a, c.Isolate)),
+        ("heal MEMBER                   end the partition", (c, a) => RunOnMember(c, a, c.Heal)),
         (
-            "isolate",
-            "isolate MEMBER|leader         partition it from the other members",
-            (c, a) => RunOnMember(c, a, c.Isolate)
-        ),
-        ("heal", "heal MEMBER                   end the partition", (c, a) => RunOnMember(c, a, c.Heal)),
-        (
-            "transfer",
             "transfer MEMBER               hand leadership to it",
             (c, a) => RunOnMember(c, a, c.TransferLeadership, CheckMayLead)
         ),
         (
-            "fault",
             "fault MEMBER KIND             none, half, garbage, huge, trickle, wrongtypes, missingfields, "
                 + "unknownfields, slow, late, stuck, forward, auth, ignorewrites, cutbefore, cutafter",
             Fault
         ),
         (
-            "learner",
             "learner                       list a learner that does not run yet",
             (c, _) => $"done: member {c.AddLearner()}"
         ),
-        ("clock", "clock MEMBER SECONDS          set its clock ahead, or behind", Clock),
+        ("clock MEMBER SECONDS          set its clock ahead, or behind", Clock),
+        ("disk ID STATUS                normal, readonly, broken, repairing, repaired, dropping or dropped", Disk),
+        ("mount ID on|off               its blobnode keeps running without the disk", Mount),
+        ("io ID FAULT                   the device is failing, hung, slow, corrupt, busy, idle or none", ChangeDevice),
+        ("volume UNITS STATUS           the same for disks with units of one volume", ChangeVolume),
+        ("host N|IDC on|off             the Nth blobnode, or all of an IDC", Host),
         (
-            "disk",
-            "disk ID STATUS                normal, readonly, broken, repairing, repaired, dropping or dropped",
-            Disk
-        ),
-        ("mount", "mount ID on|off               its blobnode keeps running without the disk", Mount),
-        (
-            "io",
-            "io ID FAULT                   the device is failing, hung, slow, corrupt, busy, idle or none",
-            ChangeDevice
-        ),
-        ("volume", "volume UNITS STATUS           the same for disks with units of one volume", ChangeVolume),
-        ("host", "host N|IDC on|off             the Nth blobnode, or all of an IDC", Host),
-        (
-            "process",
             "process N|NAME FAULT [IDC]    hung, blocked, slow, starting or none: the Nth blobnode, or a service",
             ChangeProcess
         ),
+        ("firewall drop|reject|off      between the exporter and blobnodes, proxies and schedulers", ChangeFirewall),
         (
-            "firewall",
-            "firewall drop|reject|off      between the exporter and blobnodes, proxies and schedulers",
-            ChangeFirewall
-        ),
-        (
-            "repair",
             "repair STATE                  normal, stalled, failing, losing (blobs), or held (drops wait for proxies)",
             Repair
         ),
-        ("switch", "switch KEY VALUE|-            store a task switch; - makes it unset", Switch),
-        ("service", "service NAME on|off [IDC]     SCHEDULER, PROXY, ACCESS, WORKER, BLOBNODE or SHARDNODE", Service),
+        ("switch KEY VALUE|-            store a task switch; - makes it unset", Switch),
+        ("service NAME on|off [IDC]     SCHEDULER, PROXY, ACCESS, WORKER, BLOBNODE or SHARDNODE", Service),
         (
-            "access",
             "access TRAIT on|off           shared (with another cluster), old (cannot allocate), nokafka, gated "
                 + "or stale",
             Access
         ),
         (
-            "largemode",
             "largemode on|empty|off        a second code mode, for blobs above 128 KiB; empty: without volumes",
             ChangeLargeMode
         ),
-        ("fill", "fill GIB                      write GIB GiB per second; negative frees space", Fill),
-        ("scenario", "scenario NAME                 play a scenario, starting now", Play),
+        ("fill GIB                      write GIB GiB per second; negative frees space", Fill),
+        ("scenario NAME                 play a scenario, starting now", Play),
     ];
+
+    private static readonly string[] Names = [.. Commands.Select(command => command.Usage.Split(' ')[0])];
 
     public static string Help =>
         string.Join('\n', Commands.Select(command => $"  {command.Usage}"))
         + "\n  MEMBER is 1 to N, in the order in which the addresses were printed; leader, follower, most or all";
 
-    public static bool Knows(string word) => Array.Exists(Commands, command => command.Name == word);
+    public static bool Knows(string word) => Names.Contains(word);
 
     public static string Execute(SimulatedCluster cluster, string line)
     {
@@ -107,14 +85,12 @@ public static class SimulatorCommands
             case ["quit" or "exit", ..]:
                 return "Ctrl-C exits";
         }
-        var command = Commands.FirstOrDefault(c => c.Name == words[0]);
-        if (command.Run is null)
+        if (!Knows(words[0]))
         {
-            var hint = NameSuggestion.Find(words[0], Commands.Select(c => c.Name)) is { } nearest
-                ? $"did you mean {nearest}? "
-                : "";
+            var hint = NameSuggestion.Find(words[0], Names) is { } nearest ? $"did you mean {nearest}? " : "";
             return $"there is no command {words[0]}; {hint}help lists all";
         }
+        var command = Commands[Names.IndexOf(words[0])];
         try
         {
             return command.Run(cluster, words[1..]);
@@ -220,11 +196,7 @@ public static class SimulatorCommands
     private static double Number(string word, double min, double max, string what)
     {
         var number = double.Parse(word, NumberStyles.Float, CultureInfo.InvariantCulture);
-        return number >= min && number <= max
-            ? number
-            : throw new ArgumentException(
-                string.Create(CultureInfo.InvariantCulture, $"{what} go from {min} to {max}")
-            );
+        return number >= min && number <= max ? number : throw new ArgumentException($"{what} go from {min} to {max}");
     }
 
     private static string Fault(SimulatedCluster cluster, string[] args)
@@ -273,7 +245,8 @@ public static class SimulatorCommands
 
     private static string Mount(SimulatedCluster cluster, string[] args)
     {
-        cluster.SetDiskMounted(ParseDisk(args[0]), IsOn(args[1]));
+        var (disk, isMounted) = (ParseDisk(args[0]), IsOn(args[1]));
+        cluster.Update(() => cluster.State.Inventory.Find(disk).UnmountedAt = isMounted ? null : cluster.State.Now);
         return $"done: disk {args[0]} {args[1]}";
     }
 
@@ -316,10 +289,13 @@ public static class SimulatorCommands
         {
             throw new FormatException();
         }
-        cluster.SetRepairStalled(args[0] == "stalled");
-        cluster.Update(() => cluster.State.Volumes.AreHeld = args[0] == "held");
-        cluster.SetRepairErrors(args[0] == "failing" ? 0.5 : 0);
-        cluster.Update(() => cluster.State.Scheduler.LosesBlobs = args[0] == "losing");
+        cluster.Update(() =>
+        {
+            cluster.State.Scheduler.Stalled = args[0] == "stalled";
+            cluster.State.Scheduler.ErrorsPerSecond = args[0] == "failing" ? 0.5 : 0;
+            cluster.State.Scheduler.LosesBlobs = args[0] == "losing";
+            cluster.State.Volumes.AreHeld = args[0] == "held";
+        });
         return $"done: {args[0]}";
     }
 
@@ -337,7 +313,7 @@ public static class SimulatorCommands
             throw new FormatException();
         }
         var changed = cluster.SetService(name, IsOn(args[1]), args.ElementAtOrDefault(2));
-        return string.Create(CultureInfo.InvariantCulture, $"done: {changed} instances changed");
+        return $"done: {changed} instances changed";
     }
 
     private static string ChangeProcess(SimulatedCluster cluster, string[] args)
@@ -355,7 +331,7 @@ public static class SimulatorCommands
                 ) && (args.Length < 3 || service.Idc == args[2]),
             fault
         );
-        return string.Create(CultureInfo.InvariantCulture, $"done: {changed} instances changed");
+        return $"done: {changed} instances changed";
     }
 
     private static string ChangeFirewall(SimulatedCluster cluster, string[] args)

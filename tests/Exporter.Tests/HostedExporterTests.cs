@@ -20,7 +20,7 @@ public sealed class HostedExporterTests
     public async Task HostApplicationServesTheExporterAlongsideItsOwnEndpoints(string group)
     {
         using var cluster = new SimulatedCluster(new SimulatorOptions(), TimeProvider.System);
-        await using var members = SimulatorServer.Start(cluster, IPAddress.Loopback, TimeProvider.System);
+        await using var members = SimulatorServer.Start([cluster], IPAddress.Loopback, TimeProvider.System);
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
         var options = new ClustermgrExporterOptions { Cluster = "prod-z0", TelemetryPath = "/clustermgr/metrics" };

@@ -101,16 +101,8 @@ internal sealed class MemberListener : IDisposable
     private static Socket BindSocket(IPEndPoint endPoint)
     {
         var socket = new Socket(endPoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
-        try
-        {
-            socket.Bind(endPoint);
-            return socket;
-        }
-        catch
-        {
-            socket.Dispose();
-            throw;
-        }
+        socket.Bind(endPoint);
+        return socket;
     }
 
     private async Task AcceptAsync(Socket listener)

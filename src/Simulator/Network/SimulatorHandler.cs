@@ -1,18 +1,16 @@
+using System.Collections.Concurrent;
+
 namespace ClustermgrSimulator.Network;
 
 /// <summary>Connects an HttpClient to simulated clusters without a network. Responses complete inline on the timers of
 /// the clusters' clock, not on the thread pool.</summary>
-/// <param name="beside">The member whose host the client shares as a sidecar, including its network partitions; null
-/// for a separate host.</param>
-public sealed class SimulatorHandler(IReadOnlyList<SimulatedCluster> clusters, TimeProvider clock, ulong? beside = null)
-    : HttpMessageHandler
+public sealed class SimulatorHandler(IReadOnlyList<SimulatedCluster> clusters, TimeProvider clock) : HttpMessageHandler
 {
     /// <summary>The request option through which the client learns whether its connection attempt was
     /// accepted.</summary>
     private static readonly HttpRequestOptionsKey<Action<bool>> OnConnecting = new("on-connecting");
 
-    private readonly Lock _gate = new();
-    private readonly Dictionary<string, (SimulatedCluster Cluster, ulong Member)> _hosts = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, (SimulatedCluster Cluster, ulong Member)> _hosts = [];
 
     protected override async Task<HttpResponseMessage> SendAsync(
         HttpRequestMessage request,
@@ -20,14 +18,9 @@ public sealed class SimulatorHandler(IReadOnlyList<SimulatedCluster> clusters, T
     )
     {
         var (cluster, member) = Find(request.RequestUri!.Authority);
-        var isReached = beside is not { } own || ServiceActions.IsService(member) || cluster.AreConnected(own, member);
         if (request.Options.TryGetValue(OnConnecting, out var notify))
         {
-            notify(isReached && !cluster.HasVanished(member));
-        }
-        if (!isReached)
-        {
-            await Task.Delay(Timeout.InfiniteTimeSpan, clock, cancellationToken);
+            notify(!cluster.HasVanished(member));
         }
         var token = request.Headers.TryGetValues(Authentication.Header, out var values) ? values.First() : null;
         // Do not read the request body if the connection is refused, as on a real socket.
@@ -64,22 +57,13 @@ public sealed class SimulatorHandler(IReadOnlyList<SimulatedCluster> clusters, T
                 : new StreamContent(new FaultyStream(answer, clock), bufferSize: 1);
         content.Headers.ContentLength = answer.Body.Length;
         content.Headers.ContentType = answer.ContentType is { } type ? new(type) : null;
-        return new((HttpStatusCode)answer.Status)
-        {
-            RequestMessage = request,
-            Content = content,
-            Headers = { Location = answer.Location is { } elsewhere ? new Uri(elsewhere) : null },
-        };
+        return new((HttpStatusCode)answer.Status) { RequestMessage = request, Content = content };
     }
 
     private (SimulatedCluster Cluster, ulong Member) Find(string host)
     {
-        lock (_gate)
+        if (!_hosts.ContainsKey(host))
         {
-            if (_hosts.TryGetValue(host, out var known))
-            {
-                return known;
-            }
             foreach (var cluster in clusters)
             {
                 foreach (var member in cluster.Members)
@@ -91,10 +75,10 @@ public sealed class SimulatorHandler(IReadOnlyList<SimulatedCluster> clusters, T
                     _hosts.TryAdd(url.Authority, (cluster, id));
                 }
             }
-            if (_hosts.TryGetValue(host, out known))
-            {
-                return known;
-            }
+        }
+        if (_hosts.TryGetValue(host, out var known))
+        {
+            return known;
         }
         var unknown = new SocketException((int)SocketError.HostNotFound);
         throw new HttpRequestException(HttpRequestError.NameResolutionError, $"{unknown.Message} ({host})", unknown);

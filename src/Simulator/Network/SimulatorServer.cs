@@ -73,13 +73,6 @@ public sealed class SimulatorServer : IAsyncDisposable
         return server;
     }
 
-    public static SimulatorServer Start(
-        SimulatedCluster cluster,
-        IPAddress address,
-        TimeProvider clock,
-        int firstPort = 0
-    ) => Start([cluster], address, clock, firstPort);
-
     public IReadOnlyDictionary<ulong, Uri> GetUrls(SimulatedCluster cluster)
     {
         lock (_gate)

@@ -1,68 +1,55 @@
 namespace ClustermgrSimulator.Scheduling;
 
-internal static class SchedulerAnswers
+internal sealed class SchedulerAnswers(SimulationState state)
 {
     private const int Minutes = 20;
 
     private static readonly string NoCounts = $"[{string.Join(' ', Enumerable.Repeat("0", Minutes))}]";
     private static readonly string NoBytes = $"[{string.Join(' ', Enumerable.Repeat("0.000B", Minutes))}]";
 
-    /// <summary>Builds a scheduler's response. Returns null if the scheduler is hung.</summary>
-    /// <param name="version">v3.2 serves /stats/leader as /leader/stats.</param>
-    public static SimulatedAnswer? Create(
-        SimulatedScheduler scheduler,
-        SimulatedRequest request,
-        bool leads,
-        ServerVersion version
-    ) =>
-        scheduler.Fault switch
+    private SimulatedScheduler Scheduler => state.Scheduler;
+
+    /// <summary>v3.2 serves /stats/leader as /leader/stats.</summary>
+    private string LeaderPath => state.Options.Version == ServerVersion.V32 ? "/leader/stats" : "/stats/leader";
+
+    public SimulatedAnswer Create(SimulatedService service, SimulatedRequest request) =>
+        request.Path switch
         {
-            SchedulerFault.Hang => null,
-            SchedulerFault.Redirect => SimulatedAnswer.Empty(302) with { Location = "http://10.9.9.9:9800/stats" },
-            _ when request is { Method: "POST", Path: "/manual/migrate/task/add" } => request.Fields.GetNumber("vuid")
-                is null
+            "/manual/migrate/task/add" when request.Method == "POST" => request.Fields.GetNumber("vuid") is null
                 ? SimulatedAnswer.IllegalArguments
                 : SimulatedAnswer.Empty(200),
-            _ when request.Path == "/stats" => CreateStats(scheduler, leads),
-            _ when request.Path != (version == ServerVersion.V32 ? "/leader/stats" : "/stats/leader") =>
-                SimulatedAnswer.UnknownPath,
-            _ when scheduler.IsLeaderUp => CreateStats(scheduler, leads: true),
-            _ => SimulatedAnswer.Empty(502),
+            "/stats" => CreateStats(leads: service == Scheduler.Leader),
+            var path when path != LeaderPath => SimulatedAnswer.UnknownPath,
+            _ => Scheduler.Leader is { Online: true } ? CreateStats(leads: true) : SimulatedAnswer.Empty(502),
         };
 
     /// <summary>Builds the /stats response. Only the leading scheduler reports disk and volume tasks.</summary>
-    private static SimulatedAnswer CreateStats(SimulatedScheduler scheduler, bool leads)
+    private SimulatedAnswer CreateStats(bool leads)
     {
         var blobnode = new JsonObject();
         if (leads)
         {
             blobnode["disk_repair"] = CreateDiskTask(
-                scheduler,
                 SimulatedScheduler.Repair,
                 "repairing_disks",
                 "repaired_tasks_cnt"
             );
-            blobnode["disk_drop"] = CreateDiskTask(
-                scheduler,
-                SimulatedScheduler.Drop,
-                "dropping_disks",
-                "dropped_tasks_cnt"
-            );
-            blobnode["balance"] = CreateTask(scheduler.IsEnabled("balance"), 0);
+            blobnode["disk_drop"] = CreateDiskTask(SimulatedScheduler.Drop, "dropping_disks", "dropped_tasks_cnt");
+            blobnode["balance"] = CreateTask(Scheduler.IsEnabled("balance"), 0);
             blobnode["manual_migrate"] = CreateTask(null, 0);
             blobnode["volume_inspect"] = new JsonObject
             {
-                ["enable"] = scheduler.IsEnabled("volume_inspect"),
+                ["enable"] = Scheduler.IsEnabled("volume_inspect"),
                 ["finished_per_min"] = NoCounts,
                 ["time_out_per_min"] = NoCounts,
             };
         }
         blobnode["shard_repair"] = CreateMessageTask(
-            scheduler.IsEnabled("shard_repair"),
-            (long)scheduler.Errors,
-            (long)Math.Ceiling(scheduler.LostBlobErrors)
+            Scheduler.IsEnabled("shard_repair"),
+            (long)Scheduler.Errors,
+            (long)Math.Ceiling(Scheduler.LostBlobErrors)
         );
-        blobnode["blob_delete"] = CreateMessageTask(scheduler.IsEnabled("blob_delete"), scheduler.DeletionErrors);
+        blobnode["blob_delete"] = CreateMessageTask(Scheduler.IsEnabled("blob_delete"), Scheduler.DeletionErrors);
         return SimulatedAnswer.Json(
             new JsonObject
             {
@@ -72,11 +59,11 @@ internal static class SchedulerAnswers
         );
     }
 
-    private static JsonObject CreateDiskTask(SimulatedScheduler scheduler, string task, string disks, string done)
+    private JsonObject CreateDiskTask(string task, string disks, string done)
     {
-        var jobs = scheduler.Jobs.FindAll(job => job.Task == task);
+        var jobs = Scheduler.Jobs.FindAll(job => job.Task == task);
         return CreateTask(
-            scheduler.IsEnabled(task),
+            Scheduler.IsEnabled(task),
             jobs.Sum(job => job.Total - job.Done),
             new(disks, new JsonArray([.. jobs.Select(job => (JsonNode)job.Disk.Id)])),
             new("total_tasks_cnt", jobs.Sum(job => job.Total)),

@@ -36,8 +36,6 @@ internal sealed class SimulatedScheduler(SimulationState state)
 
     public List<DiskJobs> Jobs { get; } = [];
 
-    public SchedulerFault Fault { get; set; }
-
     /// <summary>True to stop all progress of repairs and drops.</summary>
     public bool Stalled { get; set; }
 
@@ -59,16 +57,15 @@ internal sealed class SimulatedScheduler(SimulationState state)
     /// <summary>Whether a task's switch is on. The scheduler accepts only the exact value "true".</summary>
     public bool IsEnabled(string task) => state.Switches.GetValueOrDefault(task) == "true";
 
-    /// <summary>Whether the leading scheduler is online. The leader is fixed by configuration: here, the first
-    /// instance.</summary>
-    public bool IsLeaderUp => state.Services.Find(service => service.Name == Service) is { Online: true };
+    /// <summary>The leading scheduler is fixed by configuration: here, the first instance.</summary>
+    public SimulatedService? Leader => state.Services.Find(service => service.Name == Service);
 
     public void Start() => state.Clock.Schedule(TickInterval, Work);
 
     private void Work()
     {
         Start();
-        if (!IsLeaderUp)
+        if (Leader is not { Online: true })
         {
             return; // schedulers have no failover
         }

@@ -10,14 +10,9 @@ internal static class SpaceStat
     /// <param name="shardnodes">True for shardnode disks, false for blobnode disks.</param>
     /// <param name="expired">Whether the reporting member considers a disk's heartbeat expired.</param>
     /// <param name="chunkError">The number of used chunks that this member miscounts as free.</param>
-    public static JsonObject Create(
-        SimulatorOptions options,
-        DiskInventory inventory,
-        bool shardnodes,
-        Func<Disk, bool> expired,
-        long chunkError
-    )
+    public static JsonObject Create(SimulationState state, bool shardnodes, Func<Disk, bool> expired, long chunkError)
     {
+        var (options, inventory) = (state.Options, state.Inventory);
         var master = options.Version == ServerVersion.Master;
         var disks = shardnodes ? inventory.ShardnodeDisks : inventory.Disks.FindAll(disk => !IsLeftOut(disk));
         var normal = disks.FindAll(disk => disk.Status == SimulatedDiskStatus.Normal);

@@ -175,15 +175,6 @@ internal sealed class VolumeSet
         }
     }
 
-    /// <summary>Uses up the free space of every volume.</summary>
-    public void Fill()
-    {
-        for (var i = 0; i < All.Count; i++)
-        {
-            All[i] = All[i] with { Used = Volume.Size };
-        }
-    }
-
     public IEnumerable<Volume> GetVolumesOn(Disk disk) => All.Where(volume => volume.Units.Contains(disk));
 
     /// <summary>Moves one unit off a disk, to a writable disk in the same IDC that its volume does not use yet (with
@@ -208,13 +199,6 @@ internal sealed class VolumeSet
     public void MoveAll(Disk from, DiskInventory inventory)
     {
         while (GetVolumesOn(from).Any() && MoveOne(from, inventory)) { }
-    }
-
-    /// <summary>Moves one volume unit to the disk from another disk in the same IDC.</summary>
-    public void PlaceUnit(Disk to)
-    {
-        var volume = All.First(candidate => !candidate.Units.Contains(to));
-        volume.Units[Array.FindIndex(volume.Units, unit => unit.Host.Idc == to.Host.Idc)] = to;
     }
 
     private static Disk? FindTarget(Volume volume, Disk from, DiskInventory inventory) =>

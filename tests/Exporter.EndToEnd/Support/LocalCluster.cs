@@ -23,7 +23,7 @@ internal sealed class LocalCluster : IAsyncDisposable
     public static LocalCluster Start(SimulatorOptions? options = null)
     {
         var cluster = new SimulatedCluster(options ?? new SimulatorOptions(), TimeProvider.System);
-        return new LocalCluster(cluster, SimulatorServer.Start(cluster, IPAddress.Loopback, TimeProvider.System));
+        return new LocalCluster(cluster, SimulatorServer.Start([cluster], IPAddress.Loopback, TimeProvider.System));
     }
 
     /// <summary>Starts a cluster whose members use the same port on different loopback addresses, as if on separate

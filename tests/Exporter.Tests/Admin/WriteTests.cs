@@ -335,7 +335,7 @@ public sealed class WriteTests
                 },
                 TimeProvider.System
             );
-            _server = SimulatorServer.Start(Simulated, IPAddress.Loopback, TimeProvider.System);
+            _server = SimulatorServer.Start([Simulated], IPAddress.Loopback, TimeProvider.System);
         }
 
         public SimulatedCluster Simulated { get; }

@@ -300,8 +300,8 @@ public sealed class PeerDiscoveryTests : IDisposable
             (_, _) =>
                 new Network(
                     this,
-                    new SimulatorHandler([_cluster], _clock, (ulong)beside),
-                    new SimulatorHandler([stranger ?? _cluster], _clock, (ulong)beside),
+                    new SidecarHandler(_cluster, _clock, (ulong)beside),
+                    new SidecarHandler(stranger ?? _cluster, _clock, (ulong)beside),
                     neighbour
                 ),
             _clock,

@@ -37,7 +37,7 @@ internal sealed class ExploredPrometheus(SimulatedCluster cluster, ManualClock c
                 {
                     Clusters = [watched with { Members = [member], Sidecar = true }],
                 },
-                () => new SimulatorHandler([cluster], clock, beside),
+                () => new SidecarHandler(cluster, clock, beside),
                 clock
             );
         }

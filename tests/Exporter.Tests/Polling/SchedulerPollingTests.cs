@@ -11,6 +11,9 @@ public sealed class SchedulerPollingTests : IDisposable
     private readonly SimulatedCluster _cluster;
     private readonly List<string> _asked = [];
 
+    /// <summary>Responds in place of the schedulers, except to probes; null to let the simulator respond.</summary>
+    private Func<CancellationToken, Task<HttpResponseMessage>>? _scheduler;
+
     public SchedulerPollingTests() =>
         _cluster = new SimulatedCluster(
             new SimulatorOptions
@@ -175,14 +178,18 @@ public sealed class SchedulerPollingTests : IDisposable
     }
 
     [Theory]
-    [InlineData(SchedulerFault.Hang, Outcome.Timeout)]
-    [InlineData(SchedulerFault.Redirect, Outcome.HttpError)]
-    public void HungOrRedirectingSchedulerExposesNoTasksAndDoesNotBlockDiskPolling(
-        SchedulerFault fault,
-        Outcome outcome
-    )
+    [InlineData(true, Outcome.Timeout)]
+    [InlineData(false, Outcome.HttpError)]
+    public void HungOrRedirectingSchedulerExposesNoTasksAndDoesNotBlockDiskPolling(bool isHung, Outcome outcome)
     {
-        _cluster.SetSchedulerFault(fault);
+        _scheduler = async ct =>
+        {
+            if (isHung)
+            {
+                await Task.Delay(Timeout.InfiniteTimeSpan, ct);
+            }
+            return new(HttpStatusCode.Redirect) { Headers = { Location = new("http://10.9.9.9:9800/stats") } };
+        };
         _cluster.SetDisk(5, SimulatedDiskStatus.Broken);
         var polled = Polled();
         polled.Run(60);
@@ -271,13 +278,21 @@ public sealed class SchedulerPollingTests : IDisposable
         var own = StatusCliFixture.Config(cluster);
         var made = new ExporterConfig { Clusters = [of is null ? own : of(own)] };
         return new PollingFixture(
-            transport: _ => new SchedulerRecordingHandler(new SimulatorHandler([cluster], _clock), _asked),
+            transport: _ => new SchedulerRecordingHandler(Connect(cluster), _asked),
             clock: _clock
         )
         {
             Config = config is null ? made : config(made),
         }.Start();
     }
+
+    private RequestRecorder Connect(SimulatedCluster cluster) =>
+        new(new SimulatorHandler([cluster], _clock))
+        {
+            IsRecording = false,
+            Intercept = (request, ct) =>
+                request.RequestUri is { Port: 9800, AbsolutePath: not "/" } ? _scheduler?.Invoke(ct) : null,
+        };
 
     /// <summary>Records the hosts from which /stats is requested.</summary>
     private sealed class SchedulerRecordingHandler(HttpMessageHandler next, List<string> asked)

@@ -21,7 +21,7 @@ public sealed class ServerTests : IAsyncLifetime
 
     public ValueTask InitializeAsync()
     {
-        _server = SimulatorServer.Start(_cluster, IPAddress.Loopback, TimeProvider.System);
+        _server = SimulatorServer.Start([_cluster], IPAddress.Loopback, TimeProvider.System);
         return ValueTask.CompletedTask;
     }
 
