@@ -86,14 +86,10 @@ internal static class CommandLine
                 break;
             }
             command = found;
-            arranged = [.. GetPath(command).Split(' '), .. flags, .. args.Skip(i + 1)];
+            arranged = [.. command.Path.Split(' '), .. flags, .. args.Skip(i + 1)];
         }
         return arranged;
     }
-
-    /// <summary>Returns the full name of a command, such as "task enable"; empty for the root command.</summary>
-    public static string GetPath(Command command) =>
-        command is RootCommand ? "" : $"{GetPath(command.Parents.OfType<Command>().First())} {command.Name}".Trim();
 
     public static IEnumerable<Option> ListOptions(Command command) =>
         command.Options.Concat(command.Subcommands.SelectMany(ListOptions));

@@ -17,14 +17,14 @@ internal static partial class UsageErrors
     public static void Print(ParseResult parse)
     {
         var verb = parse.CommandResult.Command;
-        var call = $"clustermgr-exporter {CommandLine.GetPath(verb)}".Trim();
+        var call = $"clustermgr-exporter {verb.Path}".Trim();
         if (
             verb.Subcommands.Count > 0
             && parse.UnmatchedTokens.All(word => word.StartsWith('-'))
             && verb is not RootCommand
         )
         {
-            var known = verb.Subcommands.Where(command => !command.Hidden).ToList();
+            var known = verb.Verbs.ToList();
             ProgramConsole.Error.WriteLine(
                 $"specify a subcommand: {call} {string.Join(" | ", known.Select(command => command.Name))}"
             );
@@ -84,7 +84,7 @@ internal static partial class UsageErrors
     {
         if (!word.StartsWith('-') && verb.Arguments.Count > 0 && !hasArgument)
         {
-            return $"the command comes first: clustermgr-exporter {CommandLine.GetPath(verb)} {word}";
+            return $"the command comes first: clustermgr-exporter {verb.Path} {word}";
         }
         if (!word.StartsWith('-') && verb.Subcommands.Count == 0)
         {
@@ -92,7 +92,7 @@ internal static partial class UsageErrors
             var hint =
                 verb.Name == "status" ? $"; did you mean {(IsFile(word) ? "--config.file" : "--cluster")}={word}?"
                 : flag is null ? ""
-                : $": {CommandLine.GetPath(verb)} takes flags, such as {flag.Name}";
+                : $": {verb.Path} takes flags, such as {flag.Name}";
             return $"{Quoted.From(word)} is an unexpected argument{hint}";
         }
         if (!word.StartsWith('-'))

@@ -1,24 +1,25 @@
+using System.CommandLine;
+
 namespace ClustermgrExporter.Tests.Cli;
 
 public sealed class ManPageTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    private static string Page => ManPage.Generate(Tree, "1.2.3");
+    private static string Page => ManPage.Generate(Root, "1.2.3");
 
-    private static System.Collections.Immutable.ImmutableArray<VerbText> Tree =>
-        CommandTree.FromRoot(CommandLine.Create(() => throw new InvalidOperationException("nothing is run here")));
+    private static Command Root => CommandLine.Create(() => throw new InvalidOperationException("nothing is run here"));
 
     [Fact]
     public void HelpListsEveryCommandWithASummarySentence()
     {
-        var help = HelpText.Generate(Tree[0], columns: null);
+        var help = HelpText.Generate(Root, columns: null);
 
         Assert.All(
-            Tree.SelectMany(verb => verb.Verbs),
+            Root.Tree.SelectMany(verb => verb.Verbs),
             verb => Assert.EndsWith(".", verb.Summary, StringComparison.Ordinal)
         );
-        Assert.All(Tree[0].Verbs, verb => Assert.Matches($"(?m)^  {verb.Name} .*{Regex.Escape(verb.Summary)}$", help));
+        Assert.All(Root.Verbs, verb => Assert.Matches($"(?m)^  {verb.Name} .*{Regex.Escape(verb.Summary)}$", help));
     }
 
     [Fact]
@@ -43,16 +44,16 @@ public sealed class ManPageTests
         Assert.Equal(0, exit);
         Assert.Contains("clustermgr-exporter 1.2.3", read, StringComparison.Ordinal);
         Assert.All(
-            Tree.Where(verb => verb.Verbs.Length == 0),
+            Root.Tree.Where(verb => !verb.Verbs.Any()),
             verb => Assert.Contains($"   {verb.Path}", output, StringComparison.Ordinal)
         );
         Assert.All(
-            Tree.SelectMany(verb => verb.Flags),
+            Root.Tree.SelectMany(verb => verb.Flags),
             flag =>
             {
                 Assert.Contains($"{flag.Name}", read, StringComparison.Ordinal);
                 Assert.Contains(
-                    string.Join(' ', flag.Description.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)),
+                    string.Join(' ', flag.Text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)),
                     read,
                     StringComparison.Ordinal
                 );

@@ -108,10 +108,9 @@ internal static class AdminCommand
                             _ when operation is { WasNoOp: true } => "unchanged",
                             _ => options is { DryRun: true } ? "planned" : "done",
                         };
-                        var verb = CommandLine.GetPath(values.Parse.CommandResult.Command);
                         new WriteDocument(
                             CommandJson.AdminVersion,
-                            verb,
+                            values.Parse.CommandResult.Command.Path,
                             cluster,
                             outcome,
                             exit,

@@ -8,29 +8,29 @@ internal static class CompletionLine
 
     /// <param name="typed">The words after the program name. The last word, possibly empty, is at the cursor.</param>
     public static async Task<IEnumerable<string>> CompleteAsync(
-        ImmutableArray<VerbText> tree,
+        Command root,
         string[] typed,
         AdminSession session,
         CancellationToken ct
     )
     {
         var cursor = typed.LastOrDefault("");
-        var verb = tree[0];
-        FlagText? flag = null;
+        var verb = root;
+        Option? flag = null;
         foreach (var word in typed.SkipLast(1))
         {
             // The word after a flag that takes a value is that value, even if it looks like a command name.
             var isValue = flag is not null;
-            flag = isValue ? null : FindFlag(tree, word);
-            verb = isValue ? verb : tree.FirstOrDefault(command => command.Path == $"{verb.Path} {word}".Trim(), verb);
+            flag = isValue ? null : FindFlag(root, word);
+            verb = isValue ? verb : verb.Verbs.FirstOrDefault(below => below.Name == word, verb);
         }
         var before = "";
         if (flag is null && cursor.StartsWith("--", StringComparison.Ordinal) && cursor.IndexOf('=') is var end and > 0)
         {
-            flag = FindFlag(tree, cursor[..end]);
+            flag = FindFlag(root, cursor[..end]);
             (before, cursor) = (cursor[..(end + 1)], cursor[(end + 1)..]);
         }
-        if (flag?.Value == "FILE")
+        if (flag?.Placeholder == "FILE")
         {
             return [Files];
         }
@@ -45,11 +45,13 @@ internal static class CompletionLine
         }
         else
         {
-            offered = verb.Verbs.Concat(verb.AllowedValues.Select(word => (word, "")));
+            offered = verb
+                .Verbs.Select(below => (below.Name, below.Summary))
+                .Concat((verb.Argument?.Choices ?? []).Select(word => (word, "")));
             if (cursor.StartsWith('-') || !offered.Any())
             {
                 offered = verb.Flags.Select(option =>
-                    ($"{option.Name}{(option.Value is null ? "" : "=")}", option.Summary)
+                    ($"{option.Name}{(option.Placeholder is null ? "" : "=")}", option.Summary)
                 );
             }
         }
@@ -58,7 +60,8 @@ internal static class CompletionLine
             .Select(word => $"{before}{word.Name}\t{word.Summary}".TrimEnd('\t'));
     }
 
-    private static FlagText? FindFlag(ImmutableArray<VerbText> tree, string name) =>
-        tree.SelectMany(verb => verb.Flags)
-            .FirstOrDefault(flag => flag.Value is not null && (flag.Name == name || flag.Aliases.Contains(name)));
+    private static Option? FindFlag(Command root, string name) =>
+        root
+            .Tree.SelectMany(verb => verb.Flags)
+            .FirstOrDefault(flag => flag.Placeholder is not null && flag.ShortNames.Append(flag.Name).Contains(name));
 }

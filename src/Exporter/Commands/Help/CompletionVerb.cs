@@ -34,7 +34,7 @@ internal static class CompletionVerb
     private static Verb CreateHidden(
         string name,
         string description,
-        Func<ImmutableArray<VerbText>, string[], AdminSession, CancellationToken, Task<IEnumerable<string>>> list
+        Func<Command, string[], AdminSession, CancellationToken, Task<IEnumerable<string>>> list
     )
     {
         var typed = new Argument<string[]>("WORDS") { Arity = ArgumentArity.ZeroOrMore };
@@ -45,8 +45,8 @@ internal static class CompletionVerb
             (values, session) =>
                 async ct =>
                 {
-                    var tree = CommandTree.FromParse(values.Parse);
-                    foreach (var line in await list(tree, values.Parse.GetValue(typed) ?? [], session, ct))
+                    var root = values.Parse.RootCommandResult.Command;
+                    foreach (var line in await list(root, values.Parse.GetValue(typed) ?? [], session, ct))
                     {
                         session.Out.WriteLine(line);
                     }

@@ -39,33 +39,34 @@ internal static class HelpText
     }
 
     /// <param name="columns">The terminal width; null to disable wrapping.</param>
-    public static string Generate(VerbText verb, int? columns)
+    public static string Generate(Command verb, int? columns)
     {
         // Wrap only overlong lines, so that manually aligned lines keep their layout.
         var lines = verb
-            .Description.Split('\n')
+            .Text.Split('\n')
             .SelectMany(line =>
                 line.Length > columns ? TextWidth.Wrap(line, Math.Max(MinTextColumns, columns.Value)) : [line]
             );
         var text = new StringBuilder().AppendJoin('\n', lines).Append('\n');
         var command =
-            verb.Verbs.IsEmpty ? ""
-            : verb.Path.Length > 0 ? "COMMAND"
-            : "[COMMAND]";
-        string[] usage = ["clustermgr-exporter", verb.Path, verb.Argument ?? "", command, "[FLAG...]"];
+            verb is RootCommand ? "[COMMAND]"
+            : verb.Verbs.Any() ? "COMMAND"
+            : "";
+        string[] usage = ["clustermgr-exporter", verb.Path, verb.Argument?.Name ?? "", command, "[FLAG...]"];
         text.Append($"\nUsage:\n  {string.Join(' ', usage.Where(word => word.Length > 0))}\n");
-        if (verb.AllowedValues.Length > 0)
+        if (verb.Argument is { } argument && argument.Choices.Any())
         {
-            text.Append($"\n{verb.Argument}:\n");
-            Wrap(text, "", string.Join(", ", verb.AllowedValues), 0, columns);
+            text.Append($"\n{argument.Name}:\n");
+            Wrap(text, "", string.Join(", ", argument.Choices), 0, columns);
         }
         (string, string[])[] groups =
-            verb.Path.Length == 0 ? VerbGroups : [("Commands", [.. verb.Verbs.Select(below => below.Name)])];
+            verb is RootCommand ? VerbGroups : [("Commands", [.. verb.Verbs.Select(below => below.Name)])];
         foreach (var (title, names) in groups)
         {
-            Section(text, title, [.. verb.Verbs.Where(below => names.Contains(below.Name))], columns);
+            var verbs = verb.Verbs.Where(below => names.Contains(below.Name));
+            Section(text, title, [.. verbs.Select(below => (below.Name, below.Summary))], columns);
         }
-        var flags = verb.Flags.ToLookup(GetGroup, flag => (FormatNames(flag), flag.Description));
+        var flags = verb.Flags.ToLookup(GetGroup, flag => (FormatNames(flag), flag.Text));
         foreach (var (title, _) in FlagGroups)
         {
             Section(text, title, [.. flags[title]], columns);
@@ -111,7 +112,7 @@ internal static class HelpText
             .Append('\n');
     }
 
-    private static string GetGroup(FlagText flag) =>
+    private static string GetGroup(Option flag) =>
         FlagGroups
             .FirstOrDefault(
                 group => group.Prefixes.Any(prefix => $"{flag.Name}=".StartsWith(prefix, StringComparison.Ordinal)),
@@ -119,18 +120,16 @@ internal static class HelpText
             )
             .Title;
 
-    private static string FormatNames(FlagText flag) =>
-        string.Concat(flag.Aliases.Where(alias => alias != "-?").Select(alias => $"{alias}, "))
+    private static string FormatNames(Option flag) =>
+        string.Concat(flag.ShortNames.Where(alias => alias != "-?").Select(alias => $"{alias}, "))
         + flag.Name
-        + (flag.Value is { } value ? $"={value}" : "");
+        + (flag.Placeholder is { } value ? $"={value}" : "");
 
     private sealed class PrintHelpAction : SynchronousCommandLineAction
     {
         public override int Invoke(ParseResult parseResult)
         {
-            var path = CommandLine.GetPath(parseResult.CommandResult.Command);
-            var verb = CommandTree.FromParse(parseResult).First(verb => verb.Path == path);
-            ProgramConsole.Out.Write(Generate(verb, ProgramConsole.Size()?.Columns));
+            ProgramConsole.Out.Write(Generate(parseResult.CommandResult.Command, ProgramConsole.Size()?.Columns));
             return ExitCodes.Done;
         }
     }

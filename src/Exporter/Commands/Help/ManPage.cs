@@ -2,20 +2,25 @@ namespace ClustermgrExporter.Commands.Help;
 
 internal static class ManPage
 {
-    private static readonly (string Code, string Meaning)[] ExitStatuses =
-    [
-        ("0", "Success. For a write: the effect was seen. For status: healthy."),
-        (
-            "1",
-            "Refused or not sent: nothing has changed. For status: alerts. For serve, demo and simulate: any "
-                + "error."
-        ),
-        ("2", "Unknown: the command line or the file is invalid, or the cluster does not answer. Nothing was sent."),
-        ("3", "A write was sent, but no effect was seen."),
-    ];
+    private const string ExitStatus = """
+        .SH EXIT STATUS
+        .TP
+        .B 0
+        Success. For a write: the effect was seen. For status: healthy.
+        .TP
+        .B 1
+        Refused or not sent: nothing has changed. For status: alerts. For serve, demo and simulate: any error.
+        .TP
+        .B 2
+        Unknown: the command line or the file is invalid, or the cluster does not answer. Nothing was sent.
+        .TP
+        .B 3
+        A write was sent, but no effect was seen.
+        """;
 
-    public static string Generate(ImmutableArray<VerbText> verbs, string version)
+    public static string Generate(Command root, string version)
     {
+        var verbs = root.Tree.ToList();
         var page = new List<string>();
         page.Add($".TH CLUSTERMGR\\-EXPORTER 1 \"\" \"clustermgr\\-exporter {Escape(version)}\" \"User Commands\"");
         page.Add(".ad l\n.nh"); // no hyphenation: a hyphenated flag cannot be copied and pasted
@@ -24,15 +29,15 @@ internal static class ManPage
         page.Add(".SH SYNOPSIS");
         page.Add(".B clustermgr\\-exporter\n[\\fICOMMAND\\fR] [\\fIFLAG\\fR...]");
         page.Add(".SH DESCRIPTION");
-        Paragraphs(page, verbs[0].Description);
+        Paragraphs(page, root.Text);
         page.Add(".SH COMMANDS");
-        foreach (var verb in verbs.Skip(1).Where(verb => verb.Verbs.Length == 0))
+        foreach (var verb in verbs.Where(verb => !verb.Verbs.Any()))
         {
-            page.Add($".SS {Escape(verb.Path)}{(verb.Argument is { } argument ? $" {Escape(argument)}" : "")}");
-            Paragraphs(page, verb.Description);
-            if (verb.AllowedValues.Length > 0)
+            page.Add($".SS {Escape(verb.Path)} {verb.Argument?.Name}".TrimEnd());
+            Paragraphs(page, verb.Text);
+            if (verb.Argument is { } argument && argument.Choices.Any())
             {
-                page.Add($".PP\n{Escape(verb.Argument!)} is one of: {Escape(string.Join(", ", verb.AllowedValues))}.");
+                page.Add($".PP\n{argument.Name} is one of: {Escape(string.Join(", ", argument.Choices))}.");
             }
             page.Add($".PP\nFlags: {Escape(string.Join(", ", verb.Flags.Select(flag => flag.Name)))}.");
         }
@@ -40,26 +45,22 @@ internal static class ManPage
         foreach (
             var flags in verbs
                 .SelectMany(verb => verb.Flags.Select(flag => (Flag: flag, verb.Path)))
-                .GroupBy(entry => (entry.Flag.Name, entry.Flag.Description))
+                .GroupBy(entry => (entry.Flag.Name, entry.Flag.Text))
                 .OrderBy(group => group.Key.Name, StringComparer.Ordinal)
         )
         {
             var flag = flags.First().Flag;
-            var names = flag.Aliases.Prepend(flag.Name).Select(name => $"\\fB{Escape(name)}\\fR");
-            var value = flag.Value is null ? "" : $"=\\fI{Escape(flag.Value)}\\fR";
+            var names = flag.ShortNames.Prepend(flag.Name).Select(name => $"\\fB{Escape(name)}\\fR");
+            var value = flag.Placeholder is { } placeholder ? $"=\\fI{Escape(placeholder)}\\fR" : "";
             page.Add($".TP\n{string.Join(", ", names)}{value}");
-            page.Add(Escape(flag.Description.ReplaceLineEndings(" ")));
+            page.Add(Escape(flag.Text.ReplaceLineEndings(" ")));
             var paths = flags.Select(entry => entry.Path).Where(path => path.Length > 0).ToList();
-            if (paths.Count > 0 && paths.Count < verbs.Length - 1)
+            if (paths.Count > 0 && paths.Count < verbs.Count - 1)
             {
                 page.Add($"Of {Escape(string.Join(", ", paths))}.");
             }
         }
-        page.Add(".SH EXIT STATUS");
-        foreach (var (code, meaning) in ExitStatuses)
-        {
-            page.Add($".TP\n.B {code}\n{Escape(meaning)}");
-        }
+        page.Add(ExitStatus);
         page.Add(".SH ENVIRONMENT");
         page.Add(
             "Flags can also be set by environment variables, for example \\fB\\-\\-config.file\\fR by "
@@ -74,12 +75,7 @@ internal static class ManPage
         foreach (var paragraph in text.Split("\n\n"))
         {
             // Disable line filling for paragraphs that are manually aligned in columns.
-            var byHand = paragraph
-                .Split('\n')
-                .Any(line =>
-                    line.Contains("   ", StringComparison.Ordinal)
-                    || line.Contains("  clustermgr-", StringComparison.Ordinal)
-                );
+            var byHand = paragraph.Contains("   ") || paragraph.Contains("  clustermgr-");
             page.Add(byHand ? ".PP\n.nf" : ".PP");
             page.AddRange(paragraph.Split('\n').Select(Escape));
             if (byHand)
@@ -104,6 +100,6 @@ internal static class ManVerb
         Verb.Print(
             "man",
             "Print the manual page. Example: clustermgr-exporter man | man -l -",
-            values => ManPage.Generate(CommandTree.FromParse(values.Parse), BuildVersion.Current.Version)
+            values => ManPage.Generate(values.Parse.RootCommandResult.Command, BuildVersion.Current.Version)
         );
 }
