@@ -39,17 +39,13 @@ internal static class DemoVerb
                         Clusters = simulated.Clusters,
                         VolumeScanInterval = TimeSpan.FromMinutes(1), // scanning 100 simulated volumes is cheap
                     };
-                    ServeVerb.LogStarting(log, "demo", config);
-                    foreach (var warning in warnings)
-                    {
-                        log.Warning("{Warning:l}", warning);
-                    }
+                    ServeVerb.LogStarting(log, "demo", config, warnings);
                     await using var running = await ServeVerb.StartAsync(config, options, log);
                     if (running is null)
                     {
                         return ExitCodes.Failed;
                     }
-                    var guide = DemoGuide.Format(scenarios, simulated, running.Url, options.Server);
+                    var guide = DemoGuide.Format(simulated.Running, running.Url, options.Server);
                     await simulated.RunInteractiveAsync(guide, log, ct);
                     log.Information("stopping");
                     return ExitCodes.Done;

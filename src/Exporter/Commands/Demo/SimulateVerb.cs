@@ -60,7 +60,7 @@ internal static class SimulateVerb
                     {
                         return ExitCodes.Failed;
                     }
-                    await simulated.RunInteractiveAsync(DemoGuide.Format(scenarios[0].Scenario, simulated), log, ct);
+                    await simulated.RunInteractiveAsync(DemoGuide.Format(simulated.Running[0]), log, ct);
                     return ExitCodes.Done;
                 };
             }

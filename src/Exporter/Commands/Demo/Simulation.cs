@@ -1,10 +1,16 @@
 namespace ClustermgrExporter.Commands.Demo;
 
-internal sealed class Simulation(
-    ImmutableArray<(string Name, SimulatedCluster Cluster)> clusters,
-    SimulatorServer server
-) : IAsyncDisposable
+/// <param name="Members">The member URLs, ordered by node id.</param>
+internal sealed record RunningCluster(string Name, Scenario Scenario, SimulatedCluster Cluster, Uri[] Members)
 {
+    public string Flags =>
+        string.Join(' ', Members.Select(url => $"--clustermgr.url={url.GetLeftPart(UriPartial.Authority)}"));
+}
+
+internal sealed class Simulation(List<RunningCluster> clusters, SimulatorServer server) : IAsyncDisposable
+{
+    public IReadOnlyList<RunningCluster> Running => clusters;
+
     /// <param name="firstPort">The first of consecutive member ports; 0 to use any free ports.</param>
     /// <param name="onStep">Called with the cluster's name for each scenario step as it happens.</param>
     /// <param name="name">The cluster's name, or the name prefix if there are several clusters.</param>
@@ -17,23 +23,18 @@ internal sealed class Simulation(
         string name = "demo"
     )
     {
-        ImmutableArray<(string Name, SimulatedCluster Cluster)> clusters =
-        [
-            .. scenarios.Select(entry =>
-                (
-                    scenarios.Count == 1 ? name : $"{name}-{entry.Options.ClusterId}",
-                    new SimulatedCluster(entry.Options, TimeProvider.System)
-                )
-            ),
-        ];
-        var server = SimulatorServer.Start(
-            [.. clusters.Select(entry => entry.Cluster)],
-            address,
-            TimeProvider.System,
-            firstPort
-        );
-        foreach (var ((scenario, _), (clusterName, cluster)) in scenarios.Zip(clusters))
+        var simulated = scenarios.Select(entry => new SimulatedCluster(entry.Options, TimeProvider.System)).ToList();
+        var server = SimulatorServer.Start(simulated, address, TimeProvider.System, firstPort);
+        List<RunningCluster> clusters = [];
+        foreach (var ((scenario, options), cluster) in scenarios.Zip(simulated))
         {
+            var clusterName = scenarios.Count == 1 ? name : $"{name}-{options.ClusterId}";
+            // Clients cannot connect to 0.0.0.0, so that address is replaced with 127.0.0.1.
+            var members = server
+                .GetUrls(cluster)
+                .OrderBy(url => url.Key)
+                .Select(url => url.Value.Host == "0.0.0.0" ? new Uri($"http://127.0.0.1:{url.Value.Port}") : url.Value);
+            clusters.Add(new(clusterName, scenario, cluster, [.. members]));
             scenario.Play(cluster, step => onStep(clusterName, step));
         }
         return new Simulation(clusters, server);
@@ -65,13 +66,7 @@ internal sealed class Simulation(
         }
     }
 
-    public void Restore()
-    {
-        foreach (var (_, cluster) in clusters)
-        {
-            SimulatorCommands.Restore(cluster);
-        }
-    }
+    public void Restore() => clusters.ForEach(entry => SimulatorCommands.Restore(entry.Cluster));
 
     public ImmutableArray<ClusterConfig> Clusters =>
         [
@@ -80,20 +75,13 @@ internal sealed class Simulation(
                 Name = entry.Name,
                 // This label stops the alert rules from paging when the demo exits and its clusters disappear.
                 Labels = ImmutableSortedDictionary<string, string>.Empty.Add("simulated", "true"),
-                Members = [.. GetUrls(entry.Cluster).Select(url => new MemberConfig($"{url.Host}:{url.Port}", url))],
-                CommandFlags = FormatFlags(GetUrls(entry.Cluster)),
+                Members = [.. entry.Members.Select(url => new MemberConfig($"{url.Host}:{url.Port}", url))],
+                CommandFlags = entry.Flags,
                 Canary = entry.Cluster.GetAccessServices() is [var access, ..]
                     ? new() { Access = [new(access)] }
                     : null,
             }),
         ];
-
-    public static string FormatFlags(IEnumerable<Uri> members) =>
-        string.Join(' ', members.Select(url => $"--clustermgr.url={url.GetLeftPart(UriPartial.Authority)}"));
-
-    /// <summary>Each cluster's name and member URLs, ordered by node id.</summary>
-    public IEnumerable<(string Name, ImmutableArray<Uri> Members)> Addresses =>
-        clusters.Select(entry => (entry.Name, GetUrls(entry.Cluster)));
 
     /// <summary>Prints the guide, then executes simulator commands from stdin until shutdown. With several clusters,
     /// each line starts with a cluster name.</summary>
@@ -119,10 +107,7 @@ internal sealed class Simulation(
     public async ValueTask DisposeAsync()
     {
         await server.DisposeAsync();
-        foreach (var (_, cluster) in clusters)
-        {
-            cluster.Dispose();
-        }
+        clusters.ForEach(entry => entry.Cluster.Dispose());
     }
 
     public string Execute(string line)
@@ -138,21 +123,10 @@ internal sealed class Simulation(
                 ? ""
                 : $"begin with a cluster's name, as {clusters[0].Name}\n{SimulatorCommands.Help}";
         }
-        return clusters.FirstOrDefault(entry => entry.Name == name).Cluster is { } cluster
-                ? SimulatorCommands.Execute(cluster, rest)
+        return clusters.Find(entry => entry.Name == name) is { } named ? SimulatorCommands.Execute(named.Cluster, rest)
             : SimulatorCommands.Knows(name)
-                ? $"there are {clusters.Length} clusters: name one, as in {clusters[0].Name} {line}"
+                ? $"there are {clusters.Count} clusters: name one, as in {clusters[0].Name} {line}"
             : $"there is no cluster {name}; begin with one of "
                 + $"{string.Join(", ", clusters.Take(5).Select(entry => entry.Name))}";
     }
-
-    // Clients cannot connect to 0.0.0.0, so that address is replaced with 127.0.0.1.
-    private ImmutableArray<Uri> GetUrls(SimulatedCluster cluster) =>
-        [
-            .. server
-                .GetUrls(cluster)
-                .OrderBy(url => url.Key)
-                .Select(url => url.Value)
-                .Select(url => url.Host == "0.0.0.0" ? new Uri($"http://127.0.0.1:{url.Port}") : url),
-        ];
 }

@@ -9,7 +9,7 @@ internal sealed class HangupSignals : IDisposable
     private readonly Lock _gate = new();
     private readonly PosixSignalRegistration _registration;
     private Action? _reload;
-    private bool _isPending;
+    private bool _wasSignalled;
 
     public HangupSignals() =>
         _registration = PosixSignalRegistration.Create(
@@ -19,8 +19,8 @@ internal sealed class HangupSignals : IDisposable
                 signal.Cancel = true; // by default, SIGHUP terminates the process
                 lock (_gate)
                 {
-                    _isPending = true;
-                    Dispatch();
+                    _wasSignalled = true;
+                    _reload?.Invoke();
                 }
             }
         );
@@ -31,7 +31,10 @@ internal sealed class HangupSignals : IDisposable
         lock (_gate)
         {
             _reload = reload;
-            Dispatch();
+            if (_wasSignalled)
+            {
+                reload();
+            }
         }
     }
 
@@ -40,21 +43,11 @@ internal sealed class HangupSignals : IDisposable
     public void RestoreDefault()
     {
         Dispose();
-        if (_isPending)
+        if (_wasSignalled)
         {
             Environment.Exit(129);
         }
     }
 
     public void Dispose() => _registration.Dispose();
-
-    private void Dispatch()
-    {
-        if (!_isPending || _reload is null)
-        {
-            return;
-        }
-        _isPending = false;
-        _reload();
-    }
 }

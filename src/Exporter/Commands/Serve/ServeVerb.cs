@@ -53,11 +53,7 @@ internal static class ServeVerb
         }
         CompressionBuffers.Return();
         await using var log = LoggingSetup.Create(options.LogLevel, options.LogFormat);
-        LogStarting(log, source.Name, config);
-        foreach (var warning in warnings.Concat(loaded.Warnings).Concat(web?.Warnings ?? []))
-        {
-            log.Warning("{Warning:l}", warning);
-        }
+        LogStarting(log, source.Name, config, [.. warnings, .. loaded.Warnings, .. web?.Warnings ?? []]);
         await using var running = await StartAsync(config, options, log, loaded.Reload, web?.Config, loaded.Alerting);
         if (running is null)
         {
@@ -86,7 +82,7 @@ internal static class ServeVerb
         return ExitCodes.Done;
     }
 
-    public static void LogStarting(ILogger log, string source, ExporterConfig config)
+    public static void LogStarting(ILogger log, string source, ExporterConfig config, IEnumerable<string> warnings)
     {
         var (version, revision) = BuildVersion.Current;
         log.ForContext("version", version)
@@ -95,6 +91,10 @@ internal static class ServeVerb
             .ForContext("clusters", config.Clusters.Length)
             .ForContext("members", config.Clusters.Sum(cluster => cluster.Members.Length))
             .Information("starting");
+        foreach (var warning in warnings)
+        {
+            log.Warning("{Warning:l}", warning);
+        }
     }
 
     /// <summary>Starts the exporter. Logs an error and returns null if the web configuration is invalid or an address
