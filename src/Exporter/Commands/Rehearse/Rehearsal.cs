@@ -1,15 +1,11 @@
 namespace ClustermgrExporter.Commands.Rehearse;
 
 /// <summary>An alert that fired during a rehearsal. Times count from the start of the rehearsal.</summary>
-/// <param name="Message">The latest version of the alert.</param>
-/// <param name="Sent">When Alertmanager accepted the alert; null if it did not, or if none is used.</param>
-internal sealed record RehearsedAlert(
-    Rule Rule,
-    AlertMessage Message,
-    TimeSpan Fired,
-    TimeSpan? Sent = null,
-    TimeSpan? Ended = null
-);
+internal sealed record RehearsedAlert(Rule Rule, TimeSpan Fired)
+{
+    /// <summary>When Alertmanager accepted the alert; null if it did not, or if none is used.</summary>
+    public TimeSpan? Sent { get; set; }
+}
 
 /// <summary>A running rehearsal: evaluates the rules, prints the alerts that fire, and sends them to
 /// Alertmanager.</summary>
@@ -28,6 +24,9 @@ internal sealed class Rehearsal(
 
     private readonly long _began = time.GetTimestamp();
     private readonly List<RehearsedAlert> _all = [];
+
+    /// <summary>The alerts that fire now, by the key of their message.</summary>
+    private readonly OrderedDictionary<string, RehearsedAlert> _firing = [];
 
     public IReadOnlyList<RehearsedAlert> Alerts => _all;
 
@@ -51,8 +50,7 @@ internal sealed class Rehearsal(
             while (true)
             {
                 var isLast = Age >= duration;
-                RecordAlerts(rules.Evaluate(analysis(), Age, time.GetUtcNow()));
-                await SendAsync(scenario);
+                await UpdateAsync(rules.Evaluate(analysis(), Age, time.GetUtcNow()), scenario);
                 if (isLast)
                 {
                     break;
@@ -70,10 +68,9 @@ internal sealed class Rehearsal(
             return;
         }
         // Resolve all alerts, even after an early stop, so that none outlives the simulation.
-        RecordAlerts([]);
         for (var tries = 1; ; tries++)
         {
-            await SendAsync(scenario);
+            await UpdateAsync([], scenario);
             if (outbox.HasDeliveredAll || tries == MaxResolveAttempts)
             {
                 return;
@@ -84,44 +81,28 @@ internal sealed class Rehearsal(
 
     public static string Clock(TimeSpan time) => $"{(int)time.TotalMinutes}:{time.Seconds:00}";
 
-    private void RecordAlerts(ImmutableArray<(Rule Rule, AlertMessage Message)> firing)
+    /// <summary>Prints the alerts that have ended or begun, and sends all that are firing.</summary>
+    private async Task UpdateAsync(ImmutableArray<(Rule Rule, AlertMessage Message)> firing, string scenario)
     {
-        for (var i = 0; i < _all.Count; i++)
+        foreach (var key in _firing.Keys.Except(firing.Select(alert => alert.Message.Key)).ToList())
         {
-            if (_all[i].Ended is null && !firing.Any(alert => alert.Message.Key == _all[i].Message.Key))
-            {
-                _all[i] = _all[i] with { Ended = Age };
-                print($"{Clock(Age)}  {_all[i].Rule.ShortName} ends");
-            }
+            print($"{Clock(Age)}  {_firing[key].Rule.ShortName} ends");
+            _firing.Remove(key);
         }
-        foreach (var (rule, message) in firing)
+        foreach (var (rule, message) in firing.Where(alert => !_firing.ContainsKey(alert.Message.Key)))
         {
-            var i = _all.FindIndex(alert => alert.Ended is null && alert.Message.Key == message.Key);
-            if (i >= 0)
-            {
-                _all[i] = _all[i] with { Message = message };
-                continue;
-            }
-            _all.Add(new(rule, message, Age));
+            _all.Add(_firing[message.Key] = new(rule, Age));
             print(
                 $"{Clock(Age)}  {rule.ShortName} ({rule.Severity}) {(outbox is null ? "should fire" : "fires")}: "
                     + message.Summary
             );
         }
-    }
-
-    private async Task SendAsync(string scenario)
-    {
-        if (outbox is null)
+        if (outbox is not null)
         {
-            return;
-        }
-        await outbox.SendAsync(_all.Where(alert => alert.Ended is null).Select(alert => alert.Message), scenario, Age);
-        for (var i = 0; outbox.HasDeliveredAll && i < _all.Count; i++)
-        {
-            if (_all[i] is { Ended: null, Sent: null })
+            await outbox.SendAsync(firing.Select(alert => alert.Message), scenario, Age);
+            foreach (var alert in _firing.Values)
             {
-                _all[i] = _all[i] with { Sent = Age };
+                alert.Sent ??= outbox.HasDeliveredAll ? Age : null;
             }
         }
     }

@@ -8,14 +8,13 @@ internal sealed class RehearsalOutbox : IAsyncDisposable
 {
     private readonly AlertingTelemetry _telemetry = new();
     private readonly TimeProvider _time;
-    private readonly Logger _log;
     private readonly AlertmanagerSender _sender;
 
     public RehearsalOutbox(AlertmanagerConfig config, Action<string> print, TimeProvider time)
     {
         _time = time;
-        _log = new LoggerConfiguration().WriteTo.Sink(new PrintSink(print)).CreateLogger();
-        _sender = new(config, new NameResolver(), _telemetry, time, _log);
+        var log = new LoggerConfiguration().WriteTo.Sink(new PrintSink(print)).CreateLogger();
+        _sender = new(config, new NameResolver(), _telemetry, time, log);
     }
 
     public bool HasDeliveredAll => _telemetry.Dropped.IsEmpty && _telemetry.Waiting.Values.All(count => count == 0);
@@ -34,11 +33,7 @@ internal sealed class RehearsalOutbox : IAsyncDisposable
         }
     }
 
-    public async ValueTask DisposeAsync()
-    {
-        await _sender.DisposeAsync();
-        await _log.DisposeAsync();
-    }
+    public ValueTask DisposeAsync() => _sender.DisposeAsync();
 
     private static AlertMessage AddRehearsalNotice(AlertMessage message, string scenario) =>
         message with

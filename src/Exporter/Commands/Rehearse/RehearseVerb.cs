@@ -84,15 +84,8 @@ internal static class RehearseVerb
                 (_, step) => Write($"{Rehearsal.Clock(step.At)}  {step.Description}\n"),
                 plan.Cluster
             );
-            Write(
-                RehearsalText.Plan(
-                    plan,
-                    played,
-                    duration,
-                    expected,
-                    [.. predicted.Where(alert => alert.FiresAt >= duration)]
-                )
-            );
+            var later = predicted.Where(alert => alert.FiresAt >= duration);
+            Write(RehearsalText.Plan(plan, played, duration, expected, [.. later]));
             return config is null
                 ? await ServeAsync(simulated, options, duration, expected, ct)
                 : await SendAsync(simulated, config, GetExporterPage(options.Server), duration, expected, ct);
@@ -111,14 +104,9 @@ internal static class RehearseVerb
         {
             var pages = predicted
                 .Where(alert => site.IsPage(alert.Rule))
-                .Select(alert => alert.InhibitedBy is null ? alert.NotifiedAt : alert.FiresAt)
-                .ToList();
-            var tickets = predicted.Select(alert => alert.FiresAt);
-            return (
-                    pages.Count > 0
-                        ? pages.Max()
-                        : tickets.Concat(_scenario.Steps.Select(step => step.At)).DefaultIfEmpty().Max()
-                ) + ExtraDuration;
+                .Max(alert => (TimeSpan?)(alert.InhibitedBy is null ? alert.NotifiedAt : alert.FiresAt));
+            var others = predicted.Select(alert => alert.FiresAt).Concat(_scenario.Steps.Select(step => step.At));
+            return (pages ?? others.DefaultIfEmpty().Max()) + ExtraDuration;
         }
 
         private async Task<string?> FindProblemAsync(AlertmanagerConfig config, CancellationToken ct)

@@ -29,17 +29,11 @@ internal sealed class RehearsedRules(RehearsedSite site, Uri? page = null)
             _evaluator.Prune();
         }
         var at = _evaluator.CreateInstant(sample, now);
-        var alerts = new List<(Rule Rule, AlertMessage Message)>();
-        foreach (var alert in _evaluator.Active)
-        {
-            if (
-                AlertDispatcher.CreateMessage(alert, _site, at, now, AlertDispatcher.Expiry, site.Alerting) is
-                { } message
-            )
-            {
-                alerts.Add((alert.Rule, MarkAsRehearsal(message)));
-            }
-        }
+        var alerts =
+            from alert in _evaluator.Active
+            let message = AlertDispatcher.CreateMessage(alert, _site, at, now, AlertDispatcher.Expiry, site.Alerting)
+            where message is not null
+            select (alert.Rule, Message: MarkAsRehearsal(message));
         return [.. alerts.DistinctBy(alert => alert.Message.Key)];
     }
 

@@ -144,47 +144,39 @@ internal static class RulesVerb
 
     private static void Set(RuleFile rules, string set, ShippedOptions options, FlagValues values)
     {
-        var equals = set.IndexOf('=', StringComparison.Ordinal);
-        var dot = equals < 0 ? -1 : set.IndexOf('.', 0, equals);
-        if (dot < 0)
+        if (set.Split('=', 2) is not [var target, var value] || target.Split('.', 2) is not [var name, var key])
         {
             values.Errors.Add($"--set {Quoted.From(set)} is not an ALERT.KEY=VALUE; write DiskBroken.for=15m");
             return;
         }
-        var name = set[..dot];
-        var key = set[(dot + 1)..equals];
-        var value = set[(equals + 1)..];
         if (FindAlert(rules, name, "--set", values) is not { } alert)
         {
             return;
         }
+        var origin = $"--set {Quoted.From(set)}";
         switch (key)
         {
             case "for" or "keep_firing_for":
-                if (DurationText.ParseUnbounded(value) is { } duration && duration <= MaxDuration)
+                if (DurationText.ParseUnbounded(value) is not { } duration || duration > MaxDuration)
                 {
-                    if (key == "for" && rules.GetFor(alert) is { } shipped && duration < shipped)
-                    {
-                        values.Warnings.Add(
-                            $"--set {Quoted.From(set)}: shipped with {DurationText.Format(shipped)}, so that nothing normal "
-                                + "fires it; a change of the leader takes 36 s, a restart of a member minutes"
-                        );
-                    }
-                    rules.Change(alert, block => block.WithDuration(key, DurationText.Format(duration)));
+                    values.Errors.Add($"{origin}: it must be a duration from 0s to 30d; write {alert}.{key}=15m");
                     return;
                 }
-                values.Errors.Add(
-                    $"--set {Quoted.From(set)}: it must be a duration from 0s to 30d; write {alert}.{key}=15m"
-                );
+                if (key == "for" && rules.GetFor(alert) is { } shipped && duration < shipped)
+                {
+                    values.Warnings.Add(
+                        $"{origin}: shipped with {DurationText.Format(shipped)}, so that nothing normal fires it; "
+                            + "a change of the leader takes 36 s, a restart of a member minutes"
+                    );
+                }
+                rules.Change(alert, block => block.WithDuration(key, DurationText.Format(duration)));
+                return;
+            case "severity" when ShippedFlags.IsSeverity(value):
+                // --severity=OLD=NEW also applies to a severity that is given with --set.
+                rules.Change(alert, block => block.WithSeverity(options.Rename(value)));
                 return;
             case "severity":
-                if (ShippedFlags.IsSeverity(value))
-                {
-                    // --severity=OLD=NEW also applies to a severity that is given with --set.
-                    rules.Change(alert, block => block.WithSeverity(options.Rename(value)));
-                    return;
-                }
-                values.Errors.Add($"--set {Quoted.From(set)}: that is not a severity; write {alert}.severity=ticket");
+                values.Errors.Add($"{origin}: that is not a severity; write {alert}.severity=ticket");
                 return;
         }
         if ($"{alert}.{key}" == RuleThresholds.Retired)
@@ -204,14 +196,12 @@ internal static class RulesVerb
         if (thresholds.Find(candidate => candidate.Name == key) is not { } threshold)
         {
             string[] known = ["for", "keep_firing_for", "severity", .. thresholds.Select(candidate => candidate.Name)];
-            values.Errors.Add(
-                $"--set {Quoted.From(set)}: {alert} has no {Quoted.From(key)}{WordSuggestion.Hint(key, known)}"
-            );
+            values.Errors.Add($"{origin}: {alert} has no {Quoted.From(key)}{WordSuggestion.Hint(key, known)}");
             return;
         }
         if (threshold.Parse(value, out var error) is not { } number)
         {
-            values.Errors.Add($"--set {Quoted.From(set)}: {error}");
+            values.Errors.Add($"{origin}: {error}");
             return;
         }
         rules.Change(

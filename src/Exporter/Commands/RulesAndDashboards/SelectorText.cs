@@ -8,9 +8,8 @@ internal sealed partial class SelectorText(string plain)
 
     /// <param name="texts">PromQL matchers, with or without braces. All apply, except that a later equality matcher
     /// replaces an earlier one for the same label.</param>
-    public static SelectorText? Parse(IEnumerable<string> texts, out string error)
+    public static SelectorText? Parse(IEnumerable<string> texts, List<string> errors)
     {
-        error = "";
         var all = new List<string>();
         foreach (var text in texts)
         {
@@ -19,9 +18,10 @@ internal sealed partial class SelectorText(string plain)
             var matchers = Matcher().Matches(inner).Select(matcher => matcher.Value).ToList();
             if (matchers.Count == 0 || matchers.Sum(matcher => matcher.Length) != inner.Length)
             {
-                error =
-                    $" is {Quoted.From(text)}; write matchers as in PromQL, their values without quotes, backslashes, "
-                    + "braces, %, colons and number signs: --selector='job=\"clustermgr\"'";
+                errors.Add(
+                    $"--selector is {Quoted.From(text)}; write matchers as in PromQL, their values without quotes, "
+                        + "backslashes, braces, %, colons and number signs: --selector='job=\"clustermgr\"'"
+                );
                 return null;
             }
             matchers = matchers.ConvertAll(matcher => matcher.Trim(' ', ','));

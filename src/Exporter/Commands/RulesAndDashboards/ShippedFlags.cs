@@ -39,15 +39,7 @@ internal sealed partial class ShippedFlags(string[] formats, string formatHelp)
         {
             errors.Add($"--format is {Quoted.From(format)}{WordSuggestion.Hint(format, formats)}");
         }
-        SelectorText? selector = null;
-        if (parse.GetValue(_selector) is { Length: > 0 } matchers)
-        {
-            selector = SelectorText.Parse(matchers, out var error);
-            if (selector is null)
-            {
-                errors.Add($"--selector{error}");
-            }
-        }
+        var selector = parse.GetValue(_selector) is [_, ..] matchers ? SelectorText.Parse(matchers, errors) : null;
         var isKubernetes = format != formats[0];
         var @namespace = parse.GetValue(_namespace);
         var labels = parse.GetValue(_labels) ?? [];
@@ -94,24 +86,20 @@ internal sealed partial class ShippedFlags(string[] formats, string formatHelp)
 
     private static ImmutableArray<KeyValuePair<string, string>> Labels(string[] labels, List<string> errors)
     {
-        var read = ImmutableArray.CreateBuilder<KeyValuePair<string, string>>();
+        var read = new OrderedDictionary<string, string>();
         foreach (var label in labels)
         {
-            if (label.Split('=', 2) is [var key, var value] && LabelKey().IsMatch(key) && LabelValue().IsMatch(value))
+            var (key, value) = label.Split('=', 2) is [var before, var after] ? (before, after) : ("", "");
+            if (!LabelKey().IsMatch(key) || !LabelValue().IsMatch(value))
             {
-                if (KubernetesObjects.BuiltInLabels.Contains(key) || read.Any(other => other.Key == key))
-                {
-                    errors.Add($"--label {key} is there already");
-                    continue;
-                }
-                read.Add(KeyValuePair.Create(key, value));
-                continue;
+                errors.Add($"--label {Quoted.From(label)} is not a valid Kubernetes label; write release=prometheus");
             }
-            errors.Add(
-                $"--label {Quoted.From(label)} is not a valid Kubernetes label; write release=prometheus"
-            );
+            else if (KubernetesObjects.BuiltInLabels.Contains(key) || !read.TryAdd(key, value))
+            {
+                errors.Add($"--label {key} is there already");
+            }
         }
-        return read.ToImmutable();
+        return [.. read];
     }
 
     public static bool IsSeverity(string text) => Severity().IsMatch(text);

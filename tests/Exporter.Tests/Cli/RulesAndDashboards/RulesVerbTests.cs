@@ -454,7 +454,7 @@ public sealed class RulesVerbTests
         Assert.DoesNotMatch(@"(process_docs|http_api)\{job", rules);
         Assert.Equal(
             "clustermgr_up{job=\"cm\",outcome=\"http_error\"}",
-            SelectorText.Parse(["job=\"cm\""], out _)!.AddTo("clustermgr_up{outcome=\"http_error\"}")
+            SelectorText.Parse(["job=\"cm\""], [])!.AddTo("clustermgr_up{outcome=\"http_error\"}")
         );
     }
 }
