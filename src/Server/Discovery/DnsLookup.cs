@@ -3,7 +3,7 @@ using DnsClient.Protocol;
 
 namespace ClustermgrExporter.Discovery;
 
-/// <param name="Members">The members, sorted by address; empty after a failure.</param>
+/// <param name="Members">The members, sorted by address. A failed lookup returns none.</param>
 /// <param name="Failure">Why the lookup failed; empty on success. A failure never means "no members".</param>
 internal sealed record DnsAnswer(ImmutableArray<MemberConfig> Members, string Failure = "")
 {

@@ -58,7 +58,7 @@ internal sealed class MemberDiscovery(ResolveMembers resolve, Func<Task> onChang
             [
                 .. sources.Where(source => IsNew(source, config)).Select(source => LookUp(source, config.DnsServers)),
             ];
-            _running ??= RunAsync(_stop.Token);
+            _running ??= new PollScheduler(time, log).RunAsync(Interval, Interval, _ => RefreshAsync(), _stop.Token);
         }
         await WaitAsync(first);
         return ExpandKnown(config);
@@ -105,28 +105,17 @@ internal sealed class MemberDiscovery(ResolveMembers resolve, Func<Task> onChang
     private bool IsNew(MemberSource source, ExporterConfig config) =>
         !_names.TryGetValue(source, out var name) || !name.Servers.SequenceEqual(config.DnsServers);
 
-    private async Task RunAsync(CancellationToken ct)
+    private async Task RefreshAsync()
     {
-        using var timer = new PeriodicTimer(Interval, time);
-        try
+        Task[] round;
+        lock (_gate)
         {
-            while (await timer.WaitForNextTickAsync(ct))
-            {
-                Task[] round;
-                lock (_gate)
-                {
-                    round = [.. _names.Select(name => LookUp(name.Key, name.Value.Servers))];
-                }
-                await WaitAsync(round);
-                if (_changed)
-                {
-                    await onChanged();
-                }
-            }
+            round = [.. _names.Select(name => LookUp(name.Key, name.Value.Servers))];
         }
-        catch (OperationCanceledException) when (ct.IsCancellationRequested)
+        await WaitAsync(round);
+        if (_changed)
         {
-            // Shutting down.
+            await onChanged();
         }
     }
 
@@ -218,10 +207,7 @@ internal sealed class MemberDiscovery(ResolveMembers resolve, Func<Task> onChang
             var conflicts = new List<MemberConflict>();
             var expanded = MemberExpansion.Expand(
                 config,
-                source =>
-                    _names.GetValueOrDefault(source) is { } name
-                        ? new(name.Members, name.Failure.Length == 0)
-                        : new([], false),
+                source => _names.TryGetValue(source, out var name) ? new(name.Members, name.Failure) : new([]),
                 conflicts
             );
             foreach (var conflict in conflicts.Except(_loggedConflicts))

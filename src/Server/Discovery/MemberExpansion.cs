@@ -1,19 +1,16 @@
 namespace ClustermgrExporter.Discovery;
 
-/// <param name="Fresh">False if the latest lookup failed, so the members are from an earlier lookup.</param>
-internal readonly record struct KnownMembers(ImmutableArray<MemberConfig> Members, bool Fresh);
-
 /// <summary>A warning about a member that was skipped because it belongs to another cluster.</summary>
 internal sealed record MemberConflict(string Cluster, string Sentence);
 
 internal static class MemberExpansion
 {
-    /// <param name="known">Returns the members of a DNS name; none if the name has never resolved.</param>
+    /// <param name="known">Returns the last known members of a DNS name, and the failure of its latest lookup.</param>
     /// <param name="conflicts">Receives a warning for each member that is skipped because it belongs to another
     /// cluster; polling it for both would count its statistics twice.</param>
     public static ExporterConfig Expand(
         ExporterConfig config,
-        Func<MemberSource, KnownMembers> known,
+        Func<MemberSource, DnsAnswer> known,
         List<MemberConflict> conflicts
     )
     {
@@ -23,7 +20,7 @@ internal static class MemberExpansion
             .Clusters.SelectMany(cluster =>
                 cluster
                     .Sources.Select(known)
-                    .SelectMany(found => found.Members.Select(member => (member, Rank: found.Fresh ? 1 : 2)))
+                    .SelectMany(found => found.Members.Select(member => (member, Rank: found.Failure == "" ? 1 : 2)))
                     .Concat(cluster.Members.Select(member => (member, Rank: 0)))
                     .Select(claim => (claim.member.Address, claim.Rank, cluster.Name))
             )
@@ -60,7 +57,7 @@ internal static class MemberExpansion
                 .Where(result => result.Value.Failure.Length > 0)
                 .Select(result => $"{result.Key} does not resolve: {result.Value.Failure}")
         );
-        return Expand(config, source => new(known[source].Members, Fresh: true), conflicts);
+        return Expand(config, source => known[source], conflicts);
 
         async Task<DnsAnswer> AnswerAsync(MemberSource source)
         {
@@ -77,7 +74,7 @@ internal static class MemberExpansion
 
     private static ClusterConfig Expand(
         ClusterConfig cluster,
-        Func<MemberSource, KnownMembers> known,
+        Func<MemberSource, DnsAnswer> known,
         Dictionary<string, string> owners,
         List<MemberConflict> conflicts
     )

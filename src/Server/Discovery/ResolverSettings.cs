@@ -7,25 +7,15 @@ internal sealed record ResolverSettings(ImmutableArray<IPEndPoint> Servers, Immu
 {
     public const int Port = 53;
 
-    private const string SystemFile = "/etc/resolv.conf";
-
     // These limits match the resolver of the C library.
     private const int MaxServers = 3;
     private const int MaxDots = 15;
     private const int MaxDomains = 32;
 
-    /// <summary>Reads /etc/resolv.conf. The result is not cached, because DHCP may change the servers.</summary>
-    public static ResolverSettings ReadSystem()
-    {
-        try
-        {
-            return Parse(File.ReadAllText(SystemFile));
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            return Parse(""); // use the defaults, as the C library does
-        }
-    }
+    /// <summary>Reads /etc/resolv.conf. An unreadable file gives the defaults, as in the C library. The result is not
+    /// cached, because DHCP may change the servers.</summary>
+    public static ResolverSettings ReadSystem() =>
+        Parse(FileText.Read("/etc/resolv.conf", maxBytes: 1 << 20, latin1: true).Text ?? "");
 
     /// <summary>Parses the content of resolv.conf. Unknown lines are ignored, as in the C library.</summary>
     public static ResolverSettings Parse(string text)

@@ -94,13 +94,10 @@ public sealed class ExpansionTests
         var config = MemberExpansion.Expand(
             read.Config!,
             source =>
-                new(
-                    [
-                        .. _dns.GetValueOrDefault(source.Name, [])
-                            .Select(host => source.CreateMember(host, source.Port ?? 1)!),
-                    ],
-                    Fresh: true
-                ),
+                new([
+                    .. _dns.GetValueOrDefault(source.Name, [])
+                        .Select(host => source.CreateMember(host, source.Port ?? 1)!),
+                ]),
             _conflicts
         );
         return [.. config.Clusters];

@@ -54,8 +54,8 @@ public sealed class MemberDiscoveryTests : IAsyncDisposable
         await Wait.UntilAsync(() => _applied == 1);
         Assert.Contains("Information: dns+http://b:9998 stands for 10.0.0.5:9998", _log.Lines);
         Assert.Equal(["10.0.0.1:9998", "10.0.0.2:9998", "10.0.0.7:9998", "10.0.0.5:9998"], await ExpandAsync("a", "b"));
-        Advance(30);
-        await WaitForLookupsAsync("a", 3);
+        // The scheduler skips a tick that comes while the previous refresh is still ending.
+        await Wait.UntilAsync(() => _lookups.Count(name => name == "a") >= 3, () => Advance(30));
         Assert.Equal(1, _applied);
     }
 
