@@ -40,11 +40,9 @@ internal sealed class LoginFlags(string server)
             }
             return null;
         }
-        string error,
-            warning;
-        var secret = file is not null
-            ? SecretSource.FromFile(given.Text, "", out error, out warning, "password")
-            : SecretSource.FromEnvironment(given.Text, values.Environment, out error, out warning);
+        var (secret, error, warning) = file is not null
+            ? SecretSource.FromFile(given.Text, "", "password")
+            : SecretSource.FromEnvironment(given.Text, values.Environment);
         if (error.Length > 0)
         {
             values.Errors.Add($"{given.Origin} {error}");

@@ -54,7 +54,7 @@ internal static class AuthReader
         {
             return null;
         }
-        var secret = SecretSource.FromFile(path, folder, out var error, out var warning, what);
+        var (secret, error, warning) = SecretSource.FromFile(path, folder, what);
         section.Problems.Report(section.GetLine(key), section.GetPath(key), error, warning);
         return secret;
     }
@@ -65,7 +65,7 @@ internal static class AuthReader
         {
             return null;
         }
-        var secret = SecretSource.FromEnvironment(name, context.Environment, out var error, out var warning);
+        var (secret, error, warning) = SecretSource.FromEnvironment(name, context.Environment);
         context.Problems.Report(auth.GetLine(key), $"{auth.GetPath(key)}:", error, warning);
         return secret;
     }

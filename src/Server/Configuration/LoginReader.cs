@@ -91,8 +91,11 @@ internal static partial class LoginReader
         }
         return headers.ToImmutable();
 
-        Secret? ReadFile(string path, out string error) =>
-            SecretSource.FromFile(path, context.Folder, out error, out _);
+        Secret? ReadFile(string path, out string error)
+        {
+            (var secret, error, _) = SecretSource.FromFile(path, context.Folder);
+            return secret;
+        }
     }
 
     private static Login? ReadBasic(ConfigSection section, ConfigContext context, string key)

@@ -2,6 +2,9 @@ using System.Collections;
 
 namespace ClustermgrExporter.Configuration;
 
+/// <summary>A secret, or null with an error. The error and the warning are empty if there is none.</summary>
+internal sealed record SecretResult(Secret? Secret, string Error, string Warning = "");
+
 /// <summary>Reads a secret from a file or an environment variable. Secrets never come from the configuration file or
 /// from flags, which other users of the machine can read.</summary>
 internal static partial class SecretSource
@@ -12,51 +15,30 @@ internal static partial class SecretSource
         "has quotes around it, and they are part of it; remove them unless they are meant: docker's --env-file keeps "
         + "quotes";
 
-    /// <summary>Reads a secret from a file; returns null on error. The error and warning are empty if there is
-    /// none.</summary>
     /// <param name="what">The word for the secret in error messages, such as "password".</param>
-    public static Secret? FromFile(
-        string path,
-        string baseFolder,
-        out string error,
-        out string warning,
-        string what = "secret"
-    )
+    public static SecretResult FromFile(string path, string baseFolder, string what = "secret")
     {
         var full = Path.Combine(baseFolder, path);
         var file = FileText.Read(full, MaxBytes);
         if (file.Text is not { } text)
         {
-            error = $"{Quoted.From(full)}: {file.Problem}; name a file that holds the {what} alone";
-            warning = "";
-            return null;
+            return new(null, $"{Quoted.From(full)}: {file.Problem}; name a file that holds the {what} alone");
         }
-        var secret = Validate(text, Quoted.From(full), what, full, out error, out warning);
-        if (secret is not null && file.IsWorldReadable)
-        {
-            warning = $"{Quoted.From(full)} can be read by every user; chmod o= it";
-        }
-        return secret;
+        var result = Validate(text, Quoted.From(full), what, full);
+        return result.Secret is null || !file.IsWorldReadable
+            ? result
+            : new(result.Secret, "", $"{Quoted.From(full)} can be read by every user; chmod o= it");
     }
 
-    public static Secret? FromEnvironment(
-        string name,
-        IReadOnlyDictionary<string, string> environment,
-        out string error,
-        out string warning
-    )
+    public static SecretResult FromEnvironment(string name, IReadOnlyDictionary<string, string> environment)
     {
         // The user may have written the secret instead of a variable name, so show only upper-case names in messages.
         var shown = VariableName.IsMatch(name)
             ? $"the environment variable {name}"
             : "the environment variable it names";
-        if (environment.TryGetValue(name, out var value))
-        {
-            return Validate(value, shown, "secret", null, out error, out warning);
-        }
-        error = $"{shown} is not set; set it to the secret, or name a file instead";
-        warning = "";
-        return null;
+        return environment.TryGetValue(name, out var value)
+            ? Validate(value, shown, "secret", null)
+            : new(null, $"{shown} is not set; set it to the secret, or name a file instead");
     }
 
     /// <summary>Whether a value is enclosed in quotes that a shell would have removed.</summary>
@@ -77,29 +59,21 @@ internal static partial class SecretSource
     private static partial Regex TypographicQuotes { get; }
 
     /// <param name="source">The file or variable that the text came from, for messages.</param>
-    /// <param name="warning">Why the secret may be mistyped; empty if it looks fine.</param>
-    private static Secret? Validate(
-        string text,
-        string source,
-        string what,
-        string? file,
-        out string error,
-        out string warning
-    )
+    private static SecretResult Validate(string text, string source, string what, string? file)
     {
         // A clustermgr secret is a single line, so drop the trailing newline that editors add.
         var secret = text.TrimEnd();
-        error =
+        var error =
             secret.Length == 0 ? $"{source} is empty; put the {what} there"
             : secret.Any(char.IsControl) ? $"{source} holds more than one line of text; put the {what} there alone"
             : "";
-        warning =
+        var warning =
             error.Length > 0 ? ""
             : IsQuoted(secret) ? $"{source} {QuotesAreKept}"
             : char.IsWhiteSpace(secret[0])
                 ? $"{source} begins with a blank, which is part of it; remove it unless it is meant"
             : "";
-        return error.Length == 0 ? new Secret(secret) { File = file } : null;
+        return new(error.Length == 0 ? new Secret(secret) { File = file } : null, error, warning);
     }
 
     [GeneratedRegex("^[A-Z_][A-Z0-9_]*$", RegexOptions.CultureInvariant)]

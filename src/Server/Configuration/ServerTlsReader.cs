@@ -48,7 +48,7 @@ internal sealed class ServerTlsReader(string folder, DateTimeOffset now)
             return (null, []);
         }
         var certificate = ReadCertificate(tls, cert, key);
-        var authorities = ca is null ? [] : ReadAuthorities(tls, ca);
+        var authorities = TlsFiles.ReadCertificates(tls, "client_ca_file", ca) ?? [];
         return (
             certificate is null
                 ? null
@@ -70,39 +70,22 @@ internal sealed class ServerTlsReader(string folder, DateTimeOffset now)
 
     private SslStreamCertificateContext? ReadCertificate(ConfigSection tls, string cert, string key)
     {
-        if (!TlsFiles.Check(tls, new TlsConfig(null, cert, key, null, false)))
+        if (TlsFiles.ReadPair(tls, cert, key) is not var (own, all))
         {
             return null;
         }
         try
         {
-            // These reads can still fail if a file has changed since the check above.
-            var all = PemFile.ReadCertificates(cert);
-            var own = PemFile.Pair(all, PemFile.ReadKey(key).Key, cert, key);
             if (own.NotAfter.ToUniversalTime() < now.UtcDateTime)
             {
                 tls.Warning("cert_file", $"{Quoted.From(cert)} has expired; renew it");
             }
             return SslStreamCertificateContext.Create(own, all, offline: true);
         }
-        catch (Exception e) when (e is InvalidDataException or CryptographicException)
+        catch (CryptographicException e)
         {
             tls.Error("cert_file", e.Message);
             return null;
-        }
-    }
-
-    /// <summary>Reads the CA certificates for client authentication. The result is empty after an error.</summary>
-    private static X509Certificate2Collection ReadAuthorities(ConfigSection tls, string path)
-    {
-        try
-        {
-            return PemFile.ReadCertificates(path);
-        }
-        catch (InvalidDataException e)
-        {
-            tls.Error("client_ca_file", e.Message);
-            return [];
         }
     }
 

@@ -8,20 +8,21 @@ internal static class TlsReader
         {
             return null;
         }
-        var config = new TlsConfig(
-            FullPath("ca_file"),
-            FullPath("cert_file"),
-            FullPath("key_file"),
-            tls.Text("server_name"),
-            tls.Flag("insecure_skip_verify") ?? false
-        );
-        TlsFiles.Check(tls, config);
+        var (ca, cert, key) = (FullPath("ca_file"), FullPath("cert_file"), FullPath("key_file"));
+        var config = new TlsConfig(ca, cert, key, tls.Text("server_name"), tls.Flag("insecure_skip_verify") ?? false);
+        // A missing OpenSSL library is reported for each https URL.
+        if (!OpenSsl.IsMissing)
+        {
+            TlsFiles.ReadCertificates(tls, "ca_file", ca);
+            TlsFiles.ReadPair(tls, cert, key);
+            config = config with { Digest = TlsFiles.Hash(ca) + TlsFiles.Hash(cert) + TlsFiles.Hash(key) };
+        }
         if (config.ServerName is { } name && Uri.CheckHostName(name) == UriHostNameType.Unknown)
         {
             tls.Error("server_name", $"{Quoted.From(name)} is not a host name; write the one in the certificate");
         }
-        return config with { Digest = TlsFiles.ComputeDigest(config) };
+        return config;
 
-        string? FullPath(string key) => tls.Text(key) is { } path ? Path.Combine(context.Folder, path) : null;
+        string? FullPath(string setting) => tls.Text(setting) is { } path ? Path.Combine(context.Folder, path) : null;
     }
 }
