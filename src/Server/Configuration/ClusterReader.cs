@@ -30,6 +30,7 @@ internal sealed class ClusterReader(ConfigContext context, NameRegistry usedName
             Schedulers = section.ParseEach("schedulers", ParseScheduler),
             SchedulerSecret = AuthReader.Read(section, context, "scheduler_auth"),
             Canary = CanaryReader.Read(section, context),
+            CommandFlags = context.CommandFlags?.Invoke(name ?? "") ?? "",
         };
         if (!cluster.DiscoversPeers && !cluster.Sidecar)
         {

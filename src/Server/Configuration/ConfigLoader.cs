@@ -7,6 +7,10 @@ internal sealed record ConfigContext(
 )
 {
     public string MachineName { get; init; } = System.Environment.MachineName;
+
+    /// <summary>Returns the flags that select a cluster by its name, for the commands that the exporter
+    /// suggests.</summary>
+    public Func<string, string>? CommandFlags { get; init; }
 }
 
 /// <summary>Reads a configuration file. All problems are returned as errors in the result, never thrown.</summary>
@@ -20,26 +24,13 @@ internal static class ConfigLoader
         var file = FileText.Read(path, MaxBytes);
         if (file.Text is { } text)
         {
-            var folder = Path.GetDirectoryName(Path.GetFullPath(path)) ?? "/";
+            var full = Path.GetFullPath(path);
             return Load() with { Reload = Load };
 
-            ConfigResult Load()
-            {
-                var result = Parse(text, path, folder, environment);
-                return result.Config is { } config
-                    ? result with
-                    {
-                        Config = config with { Clusters = [.. config.Clusters.Select(AddCommandFlags)] },
-                    }
-                    : result;
-            }
+            ConfigResult Load() => Parse(text, path, Path.GetDirectoryName(full) ?? "/", environment, FormatFlags);
 
-            ClusterConfig AddCommandFlags(ClusterConfig cluster) =>
-                cluster with
-                {
-                    CommandFlags =
-                        $"--config.file={ShellText.Quote(Path.GetFullPath(path))} --cluster={ShellText.Quote(cluster.Name)}",
-                };
+            string FormatFlags(string cluster) =>
+                $"--config.file={ShellText.Quote(full)} --cluster={ShellText.Quote(cluster)}";
         }
         var problems = new ConfigProblems(path);
         var advice =
@@ -61,13 +52,11 @@ internal static class ConfigLoader
         string text,
         string name,
         string folder,
-        IReadOnlyDictionary<string, string> environment
+        IReadOnlyDictionary<string, string> environment,
+        Func<string, string>? commandFlags = null
     )
     {
-        var problems = new ConfigProblems(name);
-        var root = YamlTree.Parse(text, problems);
-        AlertingConfig? alerting = null;
-        var config = root is null ? null : RootReader.Read(root, new(folder, environment, problems), out alerting);
-        return problems.ToResult(config) with { Alerting = alerting };
+        var context = new ConfigContext(folder, environment, new(name)) { CommandFlags = commandFlags };
+        return RootReader.Read(YamlTree.Parse(text, context.Problems), context);
     }
 }

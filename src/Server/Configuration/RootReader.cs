@@ -6,19 +6,17 @@ internal static class RootReader
 
     private const int DnsPort = 53;
 
-    /// <summary>Reads the top level of the configuration. The result is incomplete if errors were reported.</summary>
-    public static ExporterConfig? Read(YamlNode root, ConfigContext context, out AlertingConfig? alerting)
+    /// <param name="root">The top level of the configuration; null after a syntax error.</param>
+    public static ConfigResult Read(YamlNode? root, ConfigContext context)
     {
-        alerting = null;
-        if (root.IsNull)
+        if (root is { IsNull: true })
         {
             context.Problems.Error(1, "the file holds no settings; start from exporter.example.yaml");
-            return null;
+            return context.Problems.ToResult(null);
         }
-
-        if (ConfigSection.Open(root, "", context.Problems) is not { } top)
+        if (root is null || ConfigSection.Open(root, "", context.Problems) is not { } top)
         {
-            return null;
+            return context.Problems.ToResult(null);
         }
         var config = new ExporterConfig { Clusters = [] };
         config = config with
@@ -44,7 +42,7 @@ internal static class RootReader
             ),
             PageSeverities = top.Has("page_severities") ? top.Texts("page_severities") : config.PageSeverities,
         };
-        alerting = new AlertingReader(context).Read(top);
+        var alerting = new AlertingReader(context).Read(top);
         var patterns = ClusterFiles.ReadPatterns(top, context);
         var usedNames = new NameRegistry();
         var own =
@@ -81,7 +79,7 @@ internal static class RootReader
                     + $"a member that does not answer in time skips polls; set timeout to {interval} or less"
             );
         }
-        return config;
+        return context.Problems.ToResult(config) with { Alerting = alerting };
     }
 
     private static TimeSpan? ParseVolumeScanInterval(string text, out string error)

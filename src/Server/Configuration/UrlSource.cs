@@ -15,31 +15,32 @@ internal sealed record UrlSource(ImmutableArray<FlagValue> Urls, string MachineN
 
     public ConfigResult Load(IReadOnlyDictionary<string, string> environment)
     {
-        var problems = new ConfigProblems("");
-        var context = new ConfigContext("", environment, problems) { MachineName = MachineName };
-        var config = RootReader.Read(CreateRoot(problems), context, out _);
-        return problems.ToResult(
-            config is null
-                ? null
-                : config with
-                {
-                    Clusters = [.. config.Clusters.Select(cluster => cluster with { CommandFlags = FormatFlags() })],
-                }
-        ) with
+        var context = new ConfigContext("", environment, new(""))
         {
-            Reload = () => Load(environment),
+            MachineName = MachineName,
+            CommandFlags = _ => FormatFlags(),
         };
+        return RootReader.Read(CreateRoot(context.Problems), context) with { Reload = () => Load(environment) };
     }
 
     /// <summary>Converts the flags to the YAML tree of an equivalent file, so that the same reader handles
     /// both.</summary>
     private YamlNode CreateRoot(ConfigProblems problems)
     {
-        var name = ReadMemberName(problems);
-        var members = Urls.Select(url =>
-            name is null ? CreateText(url)! : CreateMap(("name", name), ("url", CreateText(url)))
-        );
         var isSidecar = Urls is [var only] && !MemberSource.IsMatch(only.Text);
+        var name = CreateText(Settings.GetValueOrDefault("member"));
+        if (name is not null && !isSidecar)
+        {
+            problems.Error(
+                0,
+                Urls.Length > 1
+                    ? $"{name.Origin} names one member, but there are {Urls.Length} URLs; give names in a file"
+                    : $"{name.Origin} names one member, and a DNS name can resolve to several; remove it"
+            );
+        }
+        var members = Urls.Select(url =>
+            name is not null && isSidecar ? CreateMap(("name", name), ("url", CreateText(url))) : CreateText(url)!
+        );
         var cluster = CreateMap(
             ("name", CreateText(Settings.GetValueOrDefault("cluster")) ?? CreateText(DefaultCluster)),
             isSidecar ? ("beside", members.First()) : ("members", CreateList(members)),
@@ -52,25 +53,6 @@ internal sealed record UrlSource(ImmutableArray<FlagValue> Urls, string MachineN
             ("timeout", CreateText(Settings.GetValueOrDefault("timeout"))),
             ("clusters", CreateList([cluster]))
         );
-    }
-
-    private YamlNode? ReadMemberName(ConfigProblems problems)
-    {
-        if (Settings.GetValueOrDefault("member") is not { } name)
-        {
-            return null;
-        }
-        if (Urls is [var only] && !MemberSource.IsMatch(only.Text))
-        {
-            return CreateText(name);
-        }
-        problems.Error(
-            0,
-            Urls.Length > 1
-                ? $"{name.Origin} names one member, but there are {Urls.Length} URLs; give names in a file"
-                : $"{name.Origin} names one member, and a DNS name can resolve to several; remove it"
-        );
-        return null;
     }
 
     /// <summary>Builds a mapping from the settings with this key prefix; returns null if there are none.</summary>
