@@ -59,7 +59,7 @@ internal sealed record Rule(
     [.. Expression.All().OfType<Selector>().Select(selector => selector.Metric).Distinct()];
 }
 
-internal sealed class AlertRules
+internal sealed record AlertRules
 {
     /// <summary>An instant selector needs only the newest sample; this lookback allows for a late sample.</summary>
     private const double MinLookbackSeconds = 60;
@@ -71,15 +71,14 @@ internal sealed class AlertRules
     private readonly ILookup<string, Selector> _selectors;
     private readonly HashSet<string> _annotationMetrics;
 
-    private AlertRules(ImmutableArray<Rule> all, ImmutableArray<string> pageSeverities)
+    public AlertRules(IEnumerable<Rule> rules)
     {
-        All = all;
-        PageSeverities = pageSeverities;
-        _selectors = all.SelectMany(rule => rule.Expression.All())
+        All = [.. rules];
+        _selectors = All.SelectMany(rule => rule.Expression.All())
             .OfType<Selector>()
             .ToLookup(selector => selector.Metric);
-        _annotationMetrics = [.. all.SelectMany(rule => rule.Annotations).SelectMany(text => text.Value.Metrics)];
-        _lookbackSeconds = all.SelectMany(rule => rule.Reads)
+        _annotationMetrics = [.. All.SelectMany(rule => rule.Annotations).SelectMany(text => text.Value.Metrics)];
+        _lookbackSeconds = All.SelectMany(rule => rule.Reads)
             .Select(read => (read.Metric, Seconds: read.LookbackSeconds))
             .Concat(_annotationMetrics.Select(metric => (Metric: metric, Seconds: AnnotationLookbackSeconds)))
             .GroupBy(read => read.Metric)
@@ -88,10 +87,10 @@ internal sealed class AlertRules
 
     public ImmutableArray<Rule> All { get; }
 
-    private ImmutableArray<string> PageSeverities { get; }
+    public ImmutableArray<string> PageSeverities { get; init; } = ["page"];
 
     /// <summary>Why built-in alerts of the rules file had to be skipped; empty if none were skipped.</summary>
-    public string Failure { get; private init; } = "";
+    public string Failure { get; init; } = "";
 
     /// <summary>The version of the rules file: the constant in its RulesOutdated alert. Null without that
     /// alert.</summary>
@@ -145,12 +144,7 @@ internal sealed class AlertRules
     public double MaxLookbackSeconds => _lookbackSeconds.Values.DefaultIfEmpty().Max() + MinLookbackSeconds;
 
     public AlertRules Where(Func<Rule, bool> predicate) =>
-        new([.. All.Where(predicate)], PageSeverities) { Failure = Failure };
-
-    public AlertRules WithFailure(string failure) => new(All, PageSeverities) { Failure = failure };
-
-    public AlertRules WithPageSeverities(ImmutableArray<string> severities) =>
-        new(All, severities) { Failure = Failure };
+        new(All.Where(predicate)) { PageSeverities = PageSeverities, Failure = Failure };
 
     public Severity GetSeverity(string severity) => PageSeverities.Contains(severity) ? Severity.Page : Severity.Ticket;
 
@@ -160,16 +154,11 @@ internal sealed class AlertRules
         All.FirstOrDefault(rule => rule.Matches(name, label))
         ?? All.FirstOrDefault(rule => rule.IsAlert && rule.Name == name);
 
-    public static AlertRules Create(IEnumerable<Rule> rules) => new([.. rules], ["page"]);
-
     /// <exception cref="FormatException">The text is not a rules file, or uses an unsupported feature.</exception>
     public static AlertRules Parse(string text, string name)
     {
-        var root = TrustedYaml.Parse(text, name);
-        return Create(
-            root.Get("groups")
-                .Items.SelectMany(group => group.Get("rules").Items.Select(rule => ReadNamed(rule, group)))
-        );
+        var groups = TrustedYaml.Parse(text, name).Get("groups").Items;
+        return new(groups.SelectMany(group => group.Get("rules").Items.Select(rule => ReadNamed(rule, group))));
 
         Rule ReadNamed(YamlNode rule, YamlNode group)
         {

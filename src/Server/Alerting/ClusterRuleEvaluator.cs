@@ -1,7 +1,15 @@
 namespace ClustermgrExporter.Alerting;
 
 /// <summary>Stores the samples of one cluster, or of the exporter itself, and evaluates the rules on them.</summary>
-internal sealed class ClusterRuleEvaluator
+/// <param name="exporter">The evaluator of the exporter's own series, which these rules may also read; null when
+/// creating that evaluator.</param>
+/// <param name="readers">All rules that read this evaluator's series. Default: <paramref name="rules"/>.</param>
+internal sealed class ClusterRuleEvaluator(
+    AlertRules rules,
+    SampleTimes times,
+    ClusterRuleEvaluator? exporter,
+    AlertRules? readers = null
+) : RuleEvaluator(rules, new(times, exporter?.Store))
 {
     /// <summary>Labels that do not identify the subject of an alert.</summary>
     private static readonly ImmutableArray<string> CommonLabels =
@@ -23,38 +31,10 @@ internal sealed class ClusterRuleEvaluator
     /// <summary>Alerts that become active within this many seconds of startup may predate the exporter.</summary>
     private const double StartupWindowSeconds = 15;
 
-    /// <summary>The time of the first evaluation, in monotonic seconds.</summary>
-    private double? _firstEvaluatedAt;
-
     private readonly Dictionary<string, string> _memberNames = new(StringComparer.Ordinal);
-    private AlertRules _readers;
-    private RuleEvaluator _evaluator;
-
-    /// <param name="exporter">The evaluator of the exporter's own series, which these rules may also read; null when
-    /// creating that evaluator.</param>
-    /// <param name="readers">All rules that read this evaluator's series. Default: <paramref name="rules"/>.</param>
-    public ClusterRuleEvaluator(
-        AlertRules rules,
-        SampleTimes times,
-        ClusterRuleEvaluator? exporter,
-        AlertRules? readers = null
-    )
-    {
-        Rules = rules;
-        _readers = readers ?? rules;
-        Store = new(times, exporter?.Store);
-        _evaluator = new(rules, Store);
-    }
-
-    public SeriesStore Store { get; }
+    private AlertRules _readers = readers ?? rules;
 
     public AlertTemplateGlobals Site { get; set; } = AlertTemplateGlobals.None;
-
-    public AlertRules Rules { get; private set; }
-
-    public IReadOnlyCollection<ActiveAlert> Active => _evaluator.Active;
-
-    public IReadOnlyDictionary<string, string> Failures => _evaluator.Failures;
 
     /// <summary>Whether a built-in alert cannot be evaluated, so an incident may go unnoticed.</summary>
     public bool IsImpaired =>
@@ -67,14 +47,10 @@ internal sealed class ClusterRuleEvaluator
                 .Any(rule => Failures.ContainsKey(rule.Name))
         );
 
-    /// <summary>Replaces the rules. Keeps all samples, and the active alerts whose rule still exists.</summary>
     public void UseRules(AlertRules rules, AlertRules? readers = null)
     {
-        var active = _evaluator.Active;
-        Rules = rules;
+        ReplaceRules(rules);
         _readers = readers ?? rules;
-        _evaluator = new(rules, Store);
-        _evaluator.AdoptAlerts(active);
     }
 
     /// <summary>Evaluates the rules on a single poll, as if the polled state had lasted 40 s, because some rules need
@@ -147,12 +123,6 @@ internal sealed class ClusterRuleEvaluator
         }
     }
 
-    public void Evaluate(Instant at, bool isComplete)
-    {
-        _firstEvaluatedAt ??= at.MonotonicSeconds;
-        _evaluator.Evaluate(at, isComplete);
-    }
-
     /// <summary>Adds the cluster's current samples, evaluates the rules and returns the alerts with their texts. The
     /// commands serve, status and rehearse all use this method.</summary>
     /// <param name="sample">The index of the sample time in <see cref="SampleTimes"/>.</param>
@@ -171,7 +141,7 @@ internal sealed class ClusterRuleEvaluator
     {
         AddSamples(analysis, sample);
         var at = CreateInstant(sample, wall);
-        var result = GetResult(_evaluator.Preview(at), at, wall);
+        var result = GetResult(Preview(at), at, wall);
         Store.Remove(sample);
         return result;
     }
@@ -192,8 +162,6 @@ internal sealed class ClusterRuleEvaluator
             .Select(alert => CreateAlert(alert, at, wall));
 
     public void Prune() => Store.Forget(_readers.GetLookbackSeconds, Active.Select(alert => alert.Labels));
-
-    public void Restore(IEnumerable<ActiveAlert> alerts) => _evaluator.Restore(alerts);
 
     /// <summary>Returns the values of stateful recording rules for the state file; empty if no alert is
     /// active.</summary>
@@ -306,7 +274,7 @@ internal sealed class ClusterRuleEvaluator
         return new(
             alert.Rule.ShortName,
             Rules.GetSeverity(alert.Labels["severity"]),
-            GetSubject(subject.ToDictionary(label => label.Key, label => label.Value, StringComparer.Ordinal)),
+            GetSubject(subject.ToDictionary()),
             texts.Sentence
         )
         {
@@ -320,8 +288,7 @@ internal sealed class ClusterRuleEvaluator
             Since = since,
             FiresAt = alert.State == AlertState.Pending ? since + alert.Rule.For : null,
             FiredAt = alert.FiredAt is { } fired ? wall - TimeSpan.FromSeconds(at.MonotonicSeconds - fired) : null,
-            MayBeOlder =
-                alert.ActiveAt >= _firstEvaluatedAt && alert.ActiveAt < _firstEvaluatedAt + StartupWindowSeconds,
+            MayBeOlder = alert.ActiveAt >= FirstEvaluatedAt && alert.ActiveAt < FirstEvaluatedAt + StartupWindowSeconds,
         };
     }
 }

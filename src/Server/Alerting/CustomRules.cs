@@ -74,14 +74,13 @@ internal static partial class CustomRules
             );
         }
 
-        var rules = AlertRules
-            .Create(read.Select(entry => entry.Rule))
-            .WithFailure(
-                skipped
-                    .Values.Where(entry => shipped.Contains(entry.Name))
-                    .Select(entry => $"{entry.Name} cannot be evaluated: {entry.Reason}")
-                    .FirstOrDefault("")
-            );
+        var rules = new AlertRules(read.Select(entry => entry.Rule))
+        {
+            Failure = skipped
+                .Values.Where(entry => shipped.Contains(entry.Name))
+                .Select(entry => $"{entry.Name} cannot be evaluated: {entry.Reason}")
+                .FirstOrDefault(""),
+        };
 
         if (
             !problems.HasErrors
@@ -119,7 +118,7 @@ internal static partial class CustomRules
     /// <param name="invalid">The names of the rules that could not be parsed.</param>
     private static HashSet<string> FindShipped(List<Rule> read, IEnumerable<string> invalid)
     {
-        var rules = AlertRules.Create(read);
+        var rules = new AlertRules(read);
         var chains = read.Where(rule => DirectRules.IsShippedAlert(rule.Name)).SelectMany(rule => rules.GetChain(rule));
         return
         [

@@ -39,7 +39,7 @@ internal static class DirectRules
         var problems = new ConfigProblems(config.Rules?.Path ?? "");
         var rules = config.Rules is { } site ? CustomRules.Parse(site.Text, problems) : LoadShipped();
         skipped = problems.ToResult(null).Warnings.Length;
-        return rules.WithPageSeverities(config.PageSeverities);
+        return rules with { PageSeverities = config.PageSeverities };
     }
 
     public static string ReadShippedText() => Assets.ReadText(ShippedFile);

@@ -72,13 +72,20 @@ internal sealed class ActiveAlert(Rule rule, LabelSet labels, double activeAt)
 }
 
 /// <summary>Evaluates recording and alerting rules on a series store, with the semantics of Prometheus.</summary>
-internal sealed class RuleEvaluator(AlertRules rules, SeriesStore store)
+internal class RuleEvaluator(AlertRules rules, SeriesStore store)
 {
     public const string Alerts = "ALERTS";
 
     private Dictionary<(Rule, LabelSet), ActiveAlert> _active = [];
 
+    public AlertRules Rules { get; private set; } = rules;
+
+    public SeriesStore Store => store;
+
     public IReadOnlyCollection<ActiveAlert> Active => _active.Values;
+
+    /// <summary>The time of the first evaluation, in monotonic seconds.</summary>
+    protected double? FirstEvaluatedAt { get; private set; }
 
     /// <summary>The error message of each rule that failed in the latest evaluation, by rule name.</summary>
     public Dictionary<string, string> Failures { get; } = new(StringComparer.Ordinal);
@@ -94,21 +101,24 @@ internal sealed class RuleEvaluator(AlertRules rules, SeriesStore store)
     }
 
     /// <summary>Evaluates the rules on copies of the active alerts, so the real alerts do not change state.</summary>
-    public IReadOnlyCollection<ActiveAlert> Preview(Instant at)
+    protected IReadOnlyCollection<ActiveAlert> Preview(Instant at)
     {
-        var original = _active;
+        var (original, first) = (_active, FirstEvaluatedAt);
         _active = original.ToDictionary(entry => entry.Key, entry => entry.Value.Clone());
         Evaluate(at, isComplete: false);
-        (var preview, _active) = (_active, original);
+        (var preview, _active, FirstEvaluatedAt) = (_active, original, first);
         return preview.Values;
     }
 
-    /// <summary>Adopts the active alerts of the previous rule set after a reload, if their rules still exist.</summary>
-    public void AdoptAlerts(IEnumerable<ActiveAlert> alerts)
+    /// <summary>Replaces the rules. Keeps all samples, and the active alerts whose rule still exists.</summary>
+    protected void ReplaceRules(AlertRules next)
     {
+        var alerts = Active;
+        (Rules, _active) = (next, []);
+        Failures.Clear();
         foreach (var alert in alerts)
         {
-            if (rules.Find(alert.Rule.Name, name => alert.Labels[name]) is { } rule)
+            if (next.Find(alert.Rule.Name, name => alert.Labels[name]) is { } rule)
             {
                 alert.Rule = rule;
                 _active[(rule, alert.Labels)] = alert;
@@ -120,8 +130,9 @@ internal sealed class RuleEvaluator(AlertRules rules, SeriesStore store)
     /// <param name="isComplete">False while some data has not been polled yet; restored alerts are then kept.</param>
     public void Evaluate(Instant at, bool isComplete = true)
     {
+        FirstEvaluatedAt ??= at.MonotonicSeconds;
         Failures.Clear();
-        foreach (var rule in rules.All)
+        foreach (var rule in Rules.All)
         {
             try
             {
@@ -239,11 +250,10 @@ internal sealed class RuleEvaluator(AlertRules rules, SeriesStore store)
     private ActiveAlert? AdoptLegacyAlert(Rule rule, LabelSet labels)
     {
         var before = labels.With("condition", "");
-        if (before == labels || !_active.TryGetValue((rule, before), out var saved))
+        if (before == labels || !_active.Remove((rule, before), out var saved))
         {
             return null;
         }
-        _active.Remove((rule, before));
         saved.Labels = labels;
         return saved;
     }
