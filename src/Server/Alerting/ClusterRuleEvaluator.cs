@@ -166,13 +166,11 @@ internal sealed class ClusterRuleEvaluator(
     /// <summary>Returns the values of stateful recording rules for the state file; empty if no alert is
     /// active.</summary>
     public IEnumerable<SavedSample> GetSavedSamples() =>
-        Active.Count == 0
-            ? []
-            : Rules.SelfReferencing.SelectMany(metric =>
-                Store
-                    .Newest(metric)
-                    .Select(element => new SavedSample(metric, element.Labels.Pairs.ToDictionary(), element.Value))
-            );
+        from metric in Active.Count == 0 ? [] : Rules.SelfReferencing
+        from series in Store.Find(metric)
+        let value = series.At(Store.Times.Last)
+        where value is not null && double.IsFinite(value.Value)
+        select new SavedSample(metric, series.Labels.Pairs.ToDictionary(), value.Value);
 
     /// <summary>Returns the sample history for the state file; empty if no alert is active. With this history, a
     /// restart looks to the rules like a few failed scrapes.</summary>
@@ -196,31 +194,9 @@ internal sealed class ClusterRuleEvaluator(
             .SelectMany(rule => rule.Metrics)
             .Concat(Rules.LongLookbackMetrics)
             .Distinct()
-            .SelectMany(metric =>
-                Store
-                    .GetHistory(metric)
-                    .Select(series => new SavedSeries(
-                        metric,
-                        series.Labels.Pairs.ToDictionary(),
-                        [
-                            .. (
-                                series.Runs.Length <= MaxPastRuns || past.Contains(metric)
-                                    ? series.Runs
-                                    : series.Runs[^1..]
-                            ).Select(run => (double[])[run.FirstAge, run.LastAge, run.Value]),
-                        ]
-                    ))
-            );
+            .SelectMany(metric => Store.Find(metric).Select(series => SavedSeries.Create(metric, series, Store.Times)))
+            .Select(saved => saved.Runs.Length <= MaxPastRuns || past.Contains(saved.Metric) ? saved : saved.Latest());
     }
-
-    /// <param name="end">The monotonic time in seconds from which the ages of the saved samples count back.</param>
-    public void RestoreHistory(SavedSeries saved, double end) =>
-        Store.AddHistory(
-            saved.Metric,
-            InternLabels([.. saved.Labels]),
-            saved.Runs.Select(run => new PastRun(run[0], run[1], run[2])),
-            end
-        );
 
     public void RestoreSample(SavedSample saved, int sample)
     {

@@ -10,12 +10,8 @@ public sealed class SavedAlertsTests
     public void ExporterSeriesWithAClusterLabelAreRestoredToTheExporterEvaluator()
     {
         var labels = new Dictionary<string, string> { ["cluster"] = "prod" };
-        var saved = new SavedAlerts
+        var saved = new SavedAlerts(Version: 1, AlertHarness.Start, Sends: true, Alerts: [])
         {
-            Version = 1,
-            SavedAt = AlertHarness.Start,
-            Sends = true,
-            Alerts = [],
             Past =
             [
                 new(

@@ -128,10 +128,6 @@ internal readonly record struct Run(int First, int Last, double Value)
     public int Count => Last - First + 1;
 }
 
-/// <summary>Consecutive samples with the same value, given by the age in seconds of the oldest and the
-/// newest.</summary>
-internal readonly record struct PastRun(double FirstAge, double LastAge, double Value);
-
 /// <param name="others">A fallback store for unknown metrics; it holds the exporter's own series.</param>
 /// <param name="labels">A label table to share with another store; null to create a new table.</param>
 internal sealed class SeriesStore(SampleTimes times, SeriesStore? others = null, LabelTable? labels = null)
@@ -155,41 +151,6 @@ internal sealed class SeriesStore(SampleTimes times, SeriesStore? others = null,
     /// that is the index of its previous evaluation. For ordinary metrics, returns <paramref name="sample"/>.</summary>
     public int GetNewest(string rule, int sample) =>
         _evaluated.TryGetValue(rule, out var last) ? Math.Min(last, sample) : sample;
-
-    /// <summary>Returns the history of each series of a metric, as runs of equal values with their ages.</summary>
-    public IEnumerable<(LabelSet Labels, ImmutableArray<PastRun> Runs)> GetHistory(string metric)
-    {
-        var now = times[times.Last];
-        return Find(metric)
-            .Select(series =>
-                (
-                    series.Labels,
-                    series
-                        .GetRuns(0, times.Last)
-                        .Where(run => double.IsFinite(run.Value))
-                        .Select(run => new PastRun(now - times[run.First], now - times[run.Last], run.Value))
-                        .ToImmutableArray()
-                )
-            );
-    }
-
-    /// <param name="end">The monotonic time in seconds from which the ages of the runs count back.</param>
-    public void AddHistory(string metric, LabelSet labels, IEnumerable<PastRun> runs, double end)
-    {
-        foreach (var run in runs)
-        {
-            for (var sample = times.At(end - run.FirstAge + 1); sample <= times.At(end - run.LastAge + 1); sample++)
-            {
-                Add(metric, labels, sample, run.Value);
-            }
-        }
-    }
-
-    public IEnumerable<Element> Newest(string metric) =>
-        Find(metric)
-            .Select(series => (series.Labels, Value: series.At(times.Last)))
-            .Where(series => series.Value is not null)
-            .Select(series => new Element(series.Labels, series.Value!.Value));
 
     public void Add(string name, LabelSet labels, int sample, double value)
     {

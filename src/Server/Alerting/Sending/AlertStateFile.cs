@@ -45,18 +45,10 @@ internal sealed class AlertStateFile(StorageDirectory storage) : IAsyncDisposabl
         {
             return;
         }
-        var state = new SavedAlerts
+        var alerts = kept.Select(alert => SavedAlert.Create(alert, now, wall));
+        var state = new SavedAlerts(Version, wall, sends, [.. alerts])
         {
-            Version = Version,
-            SavedAt = wall,
-            Sends = sends,
-            Alerts = [.. kept.Select(alert => SavedAlert.Create(alert, now, wall))],
-            Memory =
-            [
-                .. clusters
-                    .SelectMany(cluster => cluster.GetSavedSamples())
-                    .Where(sample => double.IsFinite(sample.Value)),
-            ],
+            Memory = [.. clusters.SelectMany(cluster => cluster.GetSavedSamples())],
             Past = [.. clusters.SelectMany(cluster => cluster.GetSavedSeries())],
             Sent = sent,
         };

@@ -13,13 +13,11 @@ namespace ClustermgrExporter.Alerting.Sending;
 [JsonSerializable(typeof(SavedAlerts))]
 internal sealed partial class SavedAlertsJson : JsonSerializerContext;
 
-internal sealed record SavedVersion
-{
-    public required int Version { get; init; }
-}
+internal sealed record SavedVersion(int Version);
 
 /// <summary>The content of the alert state file. Every release must be able to read this format, version 1.</summary>
-internal sealed record SavedAlerts
+/// <param name="Sends">Whether the exporter was sending alerts rather than standing by.</param>
+internal sealed record SavedAlerts(int Version, DateTimeOffset SavedAt, bool Sends, ImmutableArray<SavedAlert> Alerts)
 {
     /// <summary>The state is saved at least this often, so the exporter may have run this long after the last
     /// save.</summary>
@@ -30,15 +28,6 @@ internal sealed record SavedAlerts
     public static readonly TimeSpan MaxFiringAge = TimeSpan.FromMinutes(4) - SaveInterval;
 
     public static readonly TimeSpan MaxAge = TimeSpan.FromHours(1);
-
-    public required int Version { get; init; }
-
-    public required DateTimeOffset SavedAt { get; init; }
-
-    /// <summary>Whether the exporter was sending alerts rather than standing by.</summary>
-    public required bool Sends { get; init; }
-
-    public required ImmutableArray<SavedAlert> Alerts { get; init; }
 
     /// <summary>The latest values of recording rules that read their own output, for clusters with an active
     /// alert.</summary>
@@ -102,7 +91,10 @@ internal sealed record SavedAlerts
             foreach (var series in Past)
             {
                 var isOwn = DirectRules.ExporterMetrics.Contains(series.Metric);
-                find(isOwn ? "" : series.Labels.GetValueOrDefault("cluster", ""))?.RestoreHistory(series, savedAt);
+                if (find(isOwn ? "" : series.Labels.GetValueOrDefault("cluster", "")) is { } owner)
+                {
+                    series.Restore(owner, savedAt);
+                }
             }
         }
         var sample = times.Add(now, rules.MaxLookbackSeconds);
@@ -129,8 +121,36 @@ internal sealed record SavedAlerts
 
 internal sealed record SavedSample(string Metric, Dictionary<string, string> Labels, double Value);
 
-/// <param name="Runs">Each run is [FirstAge, LastAge, Value], as in <see cref="PastRun"/>.</param>
-internal sealed record SavedSeries(string Metric, Dictionary<string, string> Labels, double[][] Runs);
+/// <param name="Runs">Consecutive samples with the same value, each as [age of the oldest, age of the newest, value].
+/// Ages are in seconds.</param>
+internal sealed record SavedSeries(string Metric, Dictionary<string, string> Labels, double[][] Runs)
+{
+    public static SavedSeries Create(string metric, TimeSeries series, SampleTimes times)
+    {
+        var now = times[times.Last];
+        var runs = series
+            .GetRuns(0, times.Last)
+            .Where(run => double.IsFinite(run.Value))
+            .Select(run => new[] { now - times[run.First], now - times[run.Last], run.Value });
+        return new(metric, series.Labels.Pairs.ToDictionary(), [.. runs]);
+    }
+
+    public SavedSeries Latest() => this with { Runs = Runs[^1..] };
+
+    /// <param name="end">The monotonic time in seconds from which the ages count back.</param>
+    public void Restore(ClusterRuleEvaluator owner, double end)
+    {
+        var (labels, times) = (owner.InternLabels([.. Labels]), owner.Store.Times);
+        foreach (var run in Runs)
+        {
+            var (firstAge, lastAge, value) = (run[0], run[1], run[2]);
+            for (var sample = times.At(end - firstAge + 1); sample <= times.At(end - lastAge + 1); sample++)
+            {
+                owner.Store.Add(Metric, labels, sample, value);
+            }
+        }
+    }
+}
 
 /// <summary>An alert that was delivered to an Alertmanager, as stored in the state file.</summary>
 /// <param name="Texts">The annotations.</param>
