@@ -48,7 +48,6 @@ internal sealed class RuleMonitor : IAsyncDisposable
     /// <summary>The number of progress checks since the last completed evaluation.</summary>
     private int _checks;
 
-    private AlertTemplateGlobals _site;
     private RuleSelection _rules;
     private string _failures = "";
 
@@ -61,18 +60,9 @@ internal sealed class RuleMonitor : IAsyncDisposable
         _rules = new RuleSelection(config);
         _exporter = new ClusterRuleEvaluator(_rules.ExporterRules, _times, null, _rules.All);
         _outbox = new AlertOutbox(services, file);
-        _site = AlertTemplateGlobals.Create(null, Page);
     }
 
-    public Uri Page
-    {
-        get;
-        set
-        {
-            field = value;
-            _site = AlertTemplateGlobals.Create(_outbox.Config, value);
-        }
-    } = new($"http://{Environment.MachineName}/");
+    public Uri Page { get; set; } = new($"http://{Environment.MachineName}/");
 
     /// <summary>Starts the evaluation loop. Restore the saved alerts first: they are ignored once it has run.</summary>
     public void Start()
@@ -106,17 +96,16 @@ internal sealed class RuleMonitor : IAsyncDisposable
             {
                 _rules = rules;
                 _exporter.UseRules(rules.ExporterRules, rules.All);
-                foreach (var (name, cluster) in _clusters)
+                foreach (var cluster in _clusters.Values)
                 {
                     cluster.UseRules(_rules.ClusterRules);
                 }
             }
-            if (!_outbox.IsEnabled && config is not null)
+            if (_outbox.Config is null && config is not null)
             {
                 Restore(config, senders);
             }
             await _outbox.UseAsync(config, senders);
-            _site = AlertTemplateGlobals.Create(config, Page);
         }
         finally
         {
@@ -243,7 +232,7 @@ internal sealed class RuleMonitor : IAsyncDisposable
         var wall = _services.Time.GetUtcNow();
         var sample = _times.Add(now, _rules.ClusterRules.MaxLookbackSeconds);
         var own = _services.Telemetry.Read();
-        _exporter.Site = _site;
+        _exporter.Site = Site;
         _exporter.AddSamples(own with { Url = own.Url ?? Page.AbsoluteUri.TrimEnd('/') }, sample);
         _exporter.Evaluate(_exporter.CreateInstant(sample, wall), isComplete: true);
         var watched = new HashSet<string>(StringComparer.Ordinal);
@@ -272,12 +261,12 @@ internal sealed class RuleMonitor : IAsyncDisposable
         _services.Telemetry.Alerting.Current = new(
             _outbox.Send([.. All], sample, now, wall),
             wall,
-            [.. All.SelectMany(cluster => cluster.GetAlerts(cluster.Active, cluster.CreateInstant(sample, wall), wall))]
-        )
-        {
-            SkippedRules = _rules.Skipped,
-        };
+            [.. All.SelectMany(owner => owner.GetAlerts(owner.Active, owner.CreateInstant(sample, wall), wall))],
+            _rules.Skipped
+        );
     }
+
+    private AlertTemplateGlobals Site => AlertTemplateGlobals.Create(_outbox.Config, Page);
 
     private double ElapsedSeconds => _services.Time.GetElapsedTime(_startedAt).TotalSeconds;
 
@@ -289,7 +278,7 @@ internal sealed class RuleMonitor : IAsyncDisposable
         {
             _clusters.Add(cluster, alerts = new ClusterRuleEvaluator(_rules.ClusterRules, _times, _exporter));
         }
-        alerts.Site = _site;
+        alerts.Site = Site;
         return alerts;
     }
 

@@ -9,11 +9,9 @@ internal sealed record ExporterReading(
     string? Url,
     double? RulesVersion,
     DateTimeOffset? CertificateExpiresAt,
-    DateTimeOffset? LastScrape
-)
-{
-    public ImmutableArray<(string Problem, string Reason)> Problems { get; init; } = [];
-}
+    DateTimeOffset? LastScrape,
+    ImmutableArray<(string Problem, string Reason)> Problems
+);
 
 /// <summary>Defines the exporter's own metrics, in the order in which they appear on /metrics.</summary>
 internal static class ExporterSeries

@@ -97,10 +97,7 @@ internal sealed class ExporterTelemetry
     public void RecordScrape(DateTimeOffset at) => _lastScrape = at;
 
     public ExporterReading Read() =>
-        new(_config(), _process(), Alerting, Url, RulesVersion, CertificateExpiry(), _lastScrape)
-        {
-            Problems = [.. FindProblems()],
-        };
+        new(_config(), _process(), Alerting, Url, RulesVersion, CertificateExpiry(), _lastScrape, [.. FindProblems()]);
 
     public ExporterLines Collect()
     {

@@ -16,8 +16,6 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
 
     public AlertingConfig? Config { get; private set; }
 
-    public bool IsEnabled => Config is not null;
-
     /// <summary>Completes when no request to Alertmanager is in flight.</summary>
     public Task Idle =>
         Task.WhenAll(_senders.Concat(_draining.Select(removed => removed.Sender)).Select(sender => sender.Idle));
@@ -44,7 +42,6 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
         var unused = _senders.Except(senders).ToList();
         _senders = senders;
         Config = config;
-        _heartbeat.Use(config?.HeartbeatUrl, config?.HeartbeatProxy);
         foreach (var sender in unused)
         {
             if (senders.FirstOrDefault(other => other.Name == sender.Name) is { } next)
@@ -94,17 +91,14 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
         {
             sender.Send(new(alerts, now, wall));
         }
-        file?.Save([.. clusters], GetDelivered(), sends, now, wall);
-        if (isWorking)
+        var sent = _senders.SelectMany(sender => sender.Delivered.Select(alert => SentAlert.Create(sender.Name, alert)));
+        file?.Save(clusters, [.. sent], sends, now, wall);
+        if (isWorking && config.HeartbeatUrl is { } url)
         {
-            _heartbeat.SendIfDue(now);
+            _heartbeat.SendIfDue(url, config.HeartbeatProxy, now);
         }
         return sends;
     }
-
-    /// <summary>Returns the alerts that were delivered to each Alertmanager and are not yet resolved there.</summary>
-    private ImmutableArray<SentAlert> GetDelivered() =>
-        [.. _senders.SelectMany(sender => sender.Delivered.Select(alert => SentAlert.Create(sender.Name, alert)))];
 
     /// <summary>Resolves all alerts at Alertmanagers that were removed from the configuration.</summary>
     private void DrainRemovedSenders(double now, DateTimeOffset wall)

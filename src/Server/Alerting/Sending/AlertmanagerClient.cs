@@ -27,8 +27,15 @@ internal sealed record AlertDelivery(Outcome Outcome, string Detail, bool IsRetr
         };
     }
 
-    public static AlertDelivery TimedOut(TimeSpan timeout) =>
-        new(Outcome.Timeout, $"no answer within {timeout.TotalSeconds} s", IsRetriable: true);
+    /// <summary>Describes a timeout or a failure of the connection.</summary>
+    public static AlertDelivery FromException(Exception e, Uri url, TimeSpan timeout)
+    {
+        var (outcome, detail) =
+            e is TimeoutException
+                ? (Outcome.Timeout, $"no answer within {timeout.TotalSeconds} s")
+                : TransportFailure.FromException(e, url.Scheme);
+        return new(outcome, detail, IsRetriable: true);
+    }
 }
 
 internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageHandler transport, TimeProvider time)
@@ -138,9 +145,9 @@ internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageH
                 ct
             );
         }
-        catch (TimeoutException)
+        catch (TimeoutException e)
         {
-            return statusOnly ?? AlertDelivery.TimedOut(config.Timeout);
+            return statusOnly ?? AlertDelivery.FromException(e, config.Url, config.Timeout);
         }
         catch (InvalidDataException e)
         {
@@ -152,8 +159,7 @@ internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageH
         }
         catch (Exception e) when (HttpApi.IsFailure(e) && !ct.IsCancellationRequested)
         {
-            var (outcome, detail) = TransportFailure.FromException(e, config.Url.Scheme);
-            return new(outcome, detail, IsRetriable: true);
+            return AlertDelivery.FromException(e, config.Url, config.Timeout);
         }
     }
 

@@ -25,7 +25,7 @@ internal sealed class AlertmanagerSender(
     /// <summary>Alerts delivered before a restart or reload, held here until the host name has been resolved.</summary>
     private ImmutableArray<AlertMessage> _restored = [];
     private Outcome _outcome = Outcome.Ok;
-    private bool _isResolving;
+    private Task _resolving = Task.CompletedTask;
     private Task _running = Task.CompletedTask;
 
     public AlertmanagerConfig Config => config;
@@ -89,10 +89,9 @@ internal sealed class AlertmanagerSender(
             var isDue =
                 _recipients.Values.Any(IsDue)
                 || (!_recipients.Values.Any(recipient => recipient.IsListed) && CountInitialBacklog() > 0);
-            if (isDue && !_isResolving)
+            if (isDue && _resolving.IsCompleted)
             {
-                _isResolving = true;
-                Run(ResolveAsync);
+                _resolving = Run(ResolveAsync);
             }
             SendToIdle();
         }
@@ -167,23 +166,19 @@ internal sealed class AlertmanagerSender(
             var resolving = names.ResolveAsync(config.Url.DnsSafeHost, ct);
             return (await resolving.WaitAsync(config.Timeout, time, ct), null);
         }
-        catch (TimeoutException)
+        catch (Exception e) when (e is TimeoutException or SocketException)
         {
-            return ([], AlertDelivery.TimedOut(config.Timeout));
-        }
-        catch (SocketException e)
-        {
-            var (outcome, detail) = TransportFailure.FromException(e, config.Url.Scheme);
-            return ([], new(outcome, detail, IsRetriable: true));
+            return ([], AlertDelivery.FromException(e, config.Url, config.Timeout));
         }
     }
 
     /// <summary>Runs a task in the background until it completes or the sender is disposed. Requires the
     /// lock.</summary>
-    private void Run(Func<CancellationToken, Task> work)
+    private Task Run(Func<CancellationToken, Task> work)
     {
         var running = RunAsync();
         _running = _running.IsCompleted ? running : Task.WhenAll(_running, running);
+        return running;
 
         async Task RunAsync()
         {
@@ -207,40 +202,30 @@ internal sealed class AlertmanagerSender(
     /// use.</summary>
     private async Task ResolveAsync(CancellationToken ct)
     {
-        try
+        var (addresses, failure) = await ResolveAsync(config, names, time, ct);
+        lock (_gate)
         {
-            var (addresses, failure) = await ResolveAsync(config, names, time, ct);
-            lock (_gate)
+            if (failure is { } unresolved)
             {
-                if (failure is { } unresolved)
-                {
-                    RecordResult(unresolved, CountInitialBacklog());
-                    return;
-                }
-                foreach (var address in addresses.Except(_recipients.Keys))
-                {
-                    var recipient = _recipients[address] = new();
-                    recipient.Delivered.Restore(_restored, _firing);
-                }
-                _restored = [];
-                foreach (var (address, recipient) in _recipients.ToList())
-                {
-                    // Keep an address that left DNS while it has alerts: if it returns, they must be resolved there.
-                    recipient.IsListed = addresses.Contains(address);
-                    if (!recipient.IsListed && recipient.Delivered.IsEmpty)
-                    {
-                        _recipients.Remove(address);
-                    }
-                }
-                SendToIdle();
+                RecordResult(unresolved, CountInitialBacklog());
+                return;
             }
-        }
-        finally
-        {
-            lock (_gate)
+            foreach (var address in addresses.Except(_recipients.Keys))
             {
-                _isResolving = false;
+                var recipient = _recipients[address] = new();
+                recipient.Delivered.Restore(_restored, _firing);
             }
+            _restored = [];
+            foreach (var (address, recipient) in _recipients.ToList())
+            {
+                // Keep an address that left DNS while it has alerts: if it returns, they must be resolved there.
+                recipient.IsListed = addresses.Contains(address);
+                if (!recipient.IsListed && recipient.Delivered.IsEmpty)
+                {
+                    _recipients.Remove(address);
+                }
+            }
+            SendToIdle();
         }
     }
 
@@ -257,7 +242,7 @@ internal sealed class AlertmanagerSender(
         foreach (var (address, recipient) in _recipients.Where(entry => !entry.Value.IsSending && IsDue(entry.Value)))
         {
             recipient.IsSending = true;
-            Run(ct => SendAsync(address, recipient, ct));
+            _ = Run(ct => SendAsync(address, recipient, ct));
         }
     }
 

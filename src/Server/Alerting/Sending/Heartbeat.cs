@@ -13,21 +13,15 @@ internal sealed class Heartbeat(NameResolver names, TimeProvider time, ILogger l
     private double? _lastSentSeconds;
     private string _lastLogged = "";
 
-    private Uri? _url;
-    private HttpProxy? _proxy;
-
-    /// <summary>Sets the target. A null URL disables the heartbeat, and a null proxy connects directly.</summary>
-    public void Use(Uri? url, HttpProxy? proxy) => (_url, _proxy) = (url, proxy);
-
     /// <param name="now">The monotonic time in seconds.</param>
-    public void SendIfDue(double now)
+    public void SendIfDue(Uri url, HttpProxy? proxy, double now)
     {
-        if (_url is null || now - _lastSentSeconds < IntervalSeconds || !_sending.IsCompleted)
+        if (now - _lastSentSeconds < IntervalSeconds || !_sending.IsCompleted)
         {
             return;
         }
         _lastSentSeconds = now;
-        _sending = SendAsync(_url);
+        _sending = SendAsync(url, proxy);
     }
 
     public async ValueTask DisposeAsync()
@@ -37,10 +31,10 @@ internal sealed class Heartbeat(NameResolver names, TimeProvider time, ILogger l
         _stop.Dispose();
     }
 
-    private async Task<int> GetStatusAsync(Uri url, CancellationToken ct)
+    private async Task<int> GetStatusAsync(Uri url, HttpProxy? proxy, CancellationToken ct)
     {
         using var http = new HttpMessageInvoker(
-            new LoginHandler(null, HttpProxy.AddLogin(_proxy, ClustermgrTransport.Create(null, names, _proxy)))
+            new LoginHandler(null, HttpProxy.AddLogin(proxy, ClustermgrTransport.Create(null, names, proxy)))
         );
         using var request = new HttpRequestMessage(HttpMethod.Get, url);
         request.Headers.Add("User-Agent", BuildVersion.UserAgent);
@@ -48,12 +42,12 @@ internal sealed class Heartbeat(NameResolver names, TimeProvider time, ILogger l
         return (int)answer.StatusCode;
     }
 
-    private async Task SendAsync(Uri url)
+    private async Task SendAsync(Uri url, HttpProxy? proxy)
     {
         var failure = "";
         try
         {
-            var status = await Deadline.RunAsync(stop => GetStatusAsync(url, stop), RequestTimeout, time, _stop.Token);
+            var status = await Deadline.RunAsync(ct => GetStatusAsync(url, proxy, ct), RequestTimeout, time, _stop.Token);
             failure = status is >= 200 and < 300 ? "" : $"HTTP {status}";
         }
         catch (Exception e) when (HttpApi.IsFailure(e))
@@ -62,10 +56,7 @@ internal sealed class Heartbeat(NameResolver names, TimeProvider time, ILogger l
             {
                 return;
             }
-            failure =
-                e is TimeoutException
-                    ? $"no answer within {RequestTimeout.TotalSeconds} s"
-                    : TransportFailure.FromException(e, url.Scheme).Detail;
+            failure = AlertDelivery.FromException(e, url, RequestTimeout).Detail;
         }
         if (failure == _lastLogged)
         {
