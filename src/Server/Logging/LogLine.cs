@@ -79,15 +79,9 @@ internal static partial class LogLine
         return key is "ts" or "level" or "msg" or "err" or "stack" or "logger" or "" ? $"field_{key}" : key;
     }
 
-    private static string FormatExceptionChain(Exception exception)
-    {
-        var chain = new List<string>();
-        for (var e = exception; e is not null; e = e.InnerException)
-        {
-            chain.Add($"{e.GetType().Name}: {e.Message}");
-        }
-        return string.Join(" <- ", chain);
-    }
+    private static string FormatExceptionChain(Exception e) =>
+        $"{e.GetType().Name}: {e.Message}"
+        + (e.InnerException is { } inner ? $" <- {FormatExceptionChain(inner)}" : "");
 
     [GeneratedRegex("(?<=[a-z])(?=[A-Z])")]
     private static partial Regex NextWord();

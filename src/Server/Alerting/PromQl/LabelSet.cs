@@ -56,7 +56,7 @@ internal sealed class LabelSet(LabelTable table, KeyValuePair<string, string>[] 
 
 internal sealed class LabelTable
 {
-    private readonly Dictionary<KeyValuePair<string, string>[], LabelSet> _sets = new(ByContents.Instance);
+    private readonly Dictionary<KeyValuePair<string, string>[], LabelSet> _sets = new(new ByContents());
 
     public LabelTable() => Empty = Intern([]);
 
@@ -90,8 +90,6 @@ internal sealed class LabelTable
 
     private sealed class ByContents : IEqualityComparer<KeyValuePair<string, string>[]>
     {
-        public static readonly ByContents Instance = new();
-
         // The default comparer of KeyValuePair uses reflection, which is slow.
         private static readonly EqualityComparer<KeyValuePair<string, string>> PairComparer = EqualityComparer<
             KeyValuePair<string, string>

@@ -18,26 +18,16 @@ internal static partial class PromQlLexer
     /// <exception cref="FormatException">The text contains an invalid token.</exception>
     public static List<Token> Split(string text)
     {
-        var tokens = new List<Token>();
-        for (var at = 0; at < text.Length; )
+        var matches = Part.Matches(text);
+        var tokens = matches.Where(match => !match.Groups["blank"].Success).Select(CreateToken).ToList();
+        // Each match starts where the previous one ends, so the matches stop at the first invalid character.
+        if (text[matches.Sum(match => match.Length)..] is [var invalid, ..])
         {
-            var match = Part.Match(text, at);
-            if (!match.Success)
-            {
-                throw new FormatException(
-                    text[at] is '"' or '\''
-                        ? "unterminated quoted string"
-                        : $"{text[at]} is not valid in an expression"
-                );
-            }
-            if (!match.Groups["blank"].Success)
-            {
-                tokens.Add(CreateToken(match));
-            }
-            at += match.Length;
+            throw new FormatException(
+                invalid is '"' or '\'' ? "unterminated quoted string" : $"{invalid} is not valid in an expression"
+            );
         }
-        tokens.Add(new(TokenKind.End, "the end"));
-        return tokens;
+        return [.. tokens, new(TokenKind.End, "the end")];
     }
 
     private static Token CreateToken(Match match) =>

@@ -117,7 +117,7 @@ internal sealed class PromQlParser(string text)
     }
 
     private Selector ParseSelector(string metric) =>
-        new(metric, TakeIf("{") ? [.. ParseList("}", ParseMatcher)] : [], ParseOffsetSeconds());
+        new(metric, TakeIf("{") ? [.. ParseList("}", ParseMatcher)] : [], TakeIf("offset") ? TakeSeconds() : 0);
 
     private Matcher ParseMatcher()
     {
@@ -134,8 +134,6 @@ internal sealed class PromQlParser(string text)
             _ => throw new FormatException($"{operation} is not a label matching operator"),
         };
     }
-
-    private double ParseOffsetSeconds() => TakeIf("offset") ? TakeSeconds() : 0;
 
     private Aggregation ParseAggregation(string operation)
     {
@@ -182,16 +180,11 @@ internal sealed class PromQlParser(string text)
 
     private RangeExpression ParseRange(string function)
     {
-        var metric = Take().Text;
-        var selector = ParseSelector(metric);
+        var selector = ParseSelector(Take().Text);
         Expect("[");
         var range = TakeSeconds();
         Expect("]");
-        if (NextKeyword == "offset")
-        {
-            selector = selector.WithOffset(ParseOffsetSeconds());
-        }
-        return new(function, selector, range);
+        return new(function, TakeIf("offset") ? selector.WithOffset(TakeSeconds()) : selector, range);
     }
 
     private LabelReplaceExpression ParseLabelReplace()

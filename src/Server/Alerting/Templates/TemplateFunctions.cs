@@ -8,6 +8,9 @@ internal sealed record QueryRow(IReadOnlyDictionary<string, string> Labels, doub
 /// rows.</summary>
 internal static partial class TemplateFunctions
 {
+    /// <summary>Patterns from templates run in linear time, as in Go.</summary>
+    private const RegexOptions Linear = RegexOptions.NonBacktracking | RegexOptions.CultureInvariant;
+
     private static readonly string[] LargePrefixes = ["k", "M", "G", "T", "P", "E", "Z", "Y"];
     private static readonly string[] BinaryPrefixes = ["ki", "Mi", "Gi", "Ti", "Pi", "Ei", "Zi", "Yi"];
     private static readonly string[] SmallPrefixes = ["m", "u", "n", "p", "f", "a", "z", "y"];
@@ -60,11 +63,7 @@ internal static partial class TemplateFunctions
                 label,
                 ""
             ),
-            ("match", [string pattern, string text]) => Regex.IsMatch(
-                text,
-                pattern,
-                RegexOptions.NonBacktracking | RegexOptions.CultureInvariant
-            ),
+            ("match", [string pattern, string text]) => Regex.IsMatch(text, pattern, Linear),
             ("stripPort", [string address]) => Port.Replace(address, "$1"),
             ("sortByLabel", [string label, IReadOnlyList<QueryRow> rows]) => rows.OrderBy(
                     row => row.Labels.GetValueOrDefault(label, ""),
@@ -75,16 +74,11 @@ internal static partial class TemplateFunctions
             ("urlquery", [string text]) => Uri.EscapeDataString(text).Replace("%20", "+", StringComparison.Ordinal),
             ("reReplaceAll", [string pattern, string replacement, string text]) => new Regex(
                 pattern,
-                RegexOptions.NonBacktracking | RegexOptions.CultureInvariant
+                Linear
             ).Replace(text, replacement),
             ("not", [var value]) => !IsTrue(value),
             ("toUpper", [string text]) => text.ToUpperInvariant(),
-            ("title", [string text]) => Regex.Replace(
-                text,
-                @"(?<![\w'])\w",
-                first => first.Value.ToUpperInvariant(),
-                RegexOptions.CultureInvariant
-            ),
+            ("title", [string text]) => Regex.Replace(text, @"(?<![\w'])\w", first => first.Value.ToUpperInvariant()),
             ("toLower", [string text]) => text.ToLowerInvariant(),
             ("humanize", [double number]) => Humanize(number),
             ("humanize1024", [double number]) => Scale(number, 1024, BinaryPrefixes),
