@@ -91,7 +91,9 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
         {
             sender.Send(new(alerts, now, wall));
         }
-        var sent = _senders.SelectMany(sender => sender.Delivered.Select(alert => SentAlert.Create(sender.Name, alert)));
+        var sent = _senders.SelectMany(sender =>
+            sender.Delivered.Select(alert => SentAlert.Create(sender.Name, alert))
+        );
         file?.Save(clusters, [.. sent], sends, now, wall);
         if (isWorking && config.HeartbeatUrl is { } url)
         {

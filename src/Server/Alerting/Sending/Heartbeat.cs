@@ -31,23 +31,12 @@ internal sealed class Heartbeat(NameResolver names, TimeProvider time, ILogger l
         _stop.Dispose();
     }
 
-    private async Task<int> GetStatusAsync(Uri url, HttpProxy? proxy, CancellationToken ct)
-    {
-        using var http = new HttpMessageInvoker(
-            new LoginHandler(null, HttpProxy.AddLogin(proxy, ClustermgrTransport.Create(null, names, proxy)))
-        );
-        using var request = new HttpRequestMessage(HttpMethod.Get, url);
-        request.Headers.Add("User-Agent", BuildVersion.UserAgent);
-        using var answer = await http.SendAsync(request, ct);
-        return (int)answer.StatusCode;
-    }
-
     private async Task SendAsync(Uri url, HttpProxy? proxy)
     {
         var failure = "";
         try
         {
-            var status = await Deadline.RunAsync(ct => GetStatusAsync(url, proxy, ct), RequestTimeout, time, _stop.Token);
+            var status = await Deadline.RunAsync(GetStatusAsync, RequestTimeout, time, _stop.Token);
             failure = status is >= 200 and < 300 ? "" : $"HTTP {status}";
         }
         catch (Exception e) when (HttpApi.IsFailure(e))
@@ -71,6 +60,17 @@ internal sealed class Heartbeat(NameResolver names, TimeProvider time, ILogger l
         else
         {
             log.Information("the heartbeat reaches {Host:l} again", url.Host);
+        }
+
+        async Task<int> GetStatusAsync(CancellationToken ct)
+        {
+            using var http = new HttpMessageInvoker(
+                new LoginHandler(null, HttpProxy.AddLogin(proxy, ClustermgrTransport.Create(null, names, proxy)))
+            );
+            using var request = new HttpRequestMessage(HttpMethod.Get, url);
+            request.Headers.Add("User-Agent", BuildVersion.UserAgent);
+            using var answer = await http.SendAsync(request, ct);
+            return (int)answer.StatusCode;
         }
     }
 }
