@@ -43,7 +43,8 @@ public static class LeaderGuards
         const string Effect = "until it has caught up the leader takes no writes";
         return peer.Row.State != PeerState.Replicate
                 ? Forcible($"{name} is in state {LabelNames.ToLabel(peer.Row.State)}, and does not replicate")
-            : peer.LagEntries is not { } lag ? Forcible($"the leader does not report how far {name} lags behind: {Effect}")
+            : peer.LagEntries is not { } lag
+                ? Forcible($"the leader does not report how far {name} lags behind: {Effect}")
             : lag > Thresholds.CaughtUpLagEntries
                 ? Forcible($"{name} lags {lag} entries behind: {Effect}") with
                 {

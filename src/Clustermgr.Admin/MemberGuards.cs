@@ -114,7 +114,7 @@ public static class MemberGuards
                 : null,
             peer.IsHeard && !IsReached(analysis, peer)
                 ? new Objection(
-                    $"the leader hears {name}, and no address in the configuration reaches it: the address may be wrong "
+                    $"the leader reaches {name}, but no address in the configuration reaches it: the address may be wrong "
                         + "and the member healthy",
                     Forcible: true
                 )

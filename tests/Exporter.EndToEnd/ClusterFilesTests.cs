@@ -62,10 +62,7 @@ public sealed class ClusterFilesTests
             _ =>
                 Task.FromResult(
                     exporter.Child.Error.Contains("b.yaml:3: unknown key", StringComparison.Ordinal)
-                        && exporter.Child.Error.Contains(
-                            "the previous content stays active",
-                            StringComparison.Ordinal
-                        )
+                        && exporter.Child.Error.Contains("the previous content stays active", StringComparison.Ordinal)
                 ),
             () => exporter.Child,
             Ct

@@ -77,8 +77,7 @@ public sealed class DnsMembersTests
         );
         Assert.Equal(3 + 1 + (2 * Many), blind.All("clustermgr_up").Count());
         Assert.Contains(
-            "dns+srv+http://_cm._tcp.here.test does not resolve: the DNS server fails: ServerFailure; the members that it "
-                + "stood for stay: ",
+            "dns+srv+http://_cm._tcp.here.test does not resolve: the DNS server fails: ServerFailure; its previous members are kept: ",
             exporter.Child.Error,
             StringComparison.Ordinal
         );

@@ -200,8 +200,7 @@ public sealed class RehearseTests
     )]
     [InlineData(
         "rehearse quorum-lost --cluster=rehearsal --alertmanager.url=http://u:s3cr3t@127.0.0.1:9093",
-        "--alertmanager.url is not a valid URL; write scheme, host and port, such as "
-            + "http://127.0.0.1:9093\n"
+        "--alertmanager.url is not a valid URL; write scheme, host and port, such as " + "http://127.0.0.1:9093\n"
     )]
     [InlineData(
         "rehearse quorum-lost --cluster=prod-z0 --alertmanager.url=http://127.0.0.1:1",

@@ -31,7 +31,7 @@ public sealed class FileWatcherTests : IDisposable
         await using var running = await StartAsync();
         Assert.Equal("first", Secret(running));
         await PollAgainAsync();
-        Assert.DoesNotContain(_log.Lines, line => line.Contains("read again: ", StringComparison.Ordinal));
+        Assert.DoesNotContain(_log.Lines, line => line.Contains("files reloaded: ", StringComparison.Ordinal));
 
         Mount("second");
         await PollAsync(() => Renewals() == 1); // the log line is the last step of a reload
@@ -170,7 +170,7 @@ public sealed class FileWatcherTests : IDisposable
         return await http.GetStringAsync(new Uri(running.Url, "metrics"), Ct);
     }
 
-    private int Renewals() => _log.Lines.Count(line => line.Contains("read again: ", StringComparison.Ordinal));
+    private int Renewals() => _log.Lines.Count(line => line.Contains("files reloaded: ", StringComparison.Ordinal));
 
     /// <summary>Updates the secret as the kubelet does: writes a new directory, and then points the ..data symlink to
     /// it.</summary>

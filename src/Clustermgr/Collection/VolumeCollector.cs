@@ -59,7 +59,10 @@ public sealed class VolumeCollector(ClusterCollector cluster)
                 cluster.State.Apply(before => before with { VolumeStock = stock });
             }
             last = from;
-            await cluster.Clock.DelayAsync(ScanShare.GetPause(took, isOld ? ScanShare.Background : ScanShare.Interactive), ct);
+            await cluster.Clock.DelayAsync(
+                ScanShare.GetPause(took, isOld ? ScanShare.Background : ScanShare.Interactive),
+                ct
+            );
         }
 
         cluster.State.Apply(before => before with { VolumeStock = stock });

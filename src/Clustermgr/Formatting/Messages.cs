@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace Clustermgr.Formatting;
 
-/// <summary>The English text of the translatable messages of the analysis. Each C# member name is the translation key.</summary>
+/// <summary>The English text of the analysis. Each C# member name is the translation key.</summary>
 public static class Messages
 {
     public static Message Of(FormattableString english, [CallerMemberName] string key = "") =>

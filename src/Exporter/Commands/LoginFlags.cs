@@ -7,8 +7,7 @@ internal sealed class LoginFlags(string server)
 {
     private readonly Option<string> _user = Flag.Text(
         $"--{server}.username=NAME",
-        "User name; without one, the password is sent as a bearer token. Example: "
-            + $"--{server}.username=oncall"
+        "User name; without one, the password is sent as a bearer token. Example: " + $"--{server}.username=oncall"
     );
 
     private readonly Option<string> _file = Flag.Text(

@@ -155,7 +155,7 @@ internal sealed class ClusterRuleEvaluator(
 
     public IEnumerable<Alert> GetAlerts(IEnumerable<ActiveAlert> alerts, Instant at, DateTimeOffset wall) =>
         alerts
-            .Where(alert => !DirectRules.IsWatchdog(alert.Rule))
+            .Where(alert => DirectRules.IsShown(alert.Rule))
             .OrderByDescending(alert => Rules.GetSeverity(alert.Labels["severity"]))
             .ThenBy(alert => Rules.All.IndexOf(alert.Rule))
             .ThenBy(alert => $"{alert.Labels}", StringComparer.Ordinal)

@@ -61,6 +61,9 @@ internal static class DirectRules
 
     public static bool IsWatchdog(Rule rule) => rule.Name == Watchdog;
 
+    /// <summary>False for the alerts that only Alertmanager needs. Outage repeats its worst symptom.</summary>
+    public static bool IsShown(Rule rule) => !IsWatchdog(rule) && rule.ShortName != "Outage";
+
     /// <summary>Returns the cluster of a saved alert, or an empty string for an alert about the exporter.</summary>
     public static string GetCluster(SavedAlert alert) =>
         alert.Labels.GetValueOrDefault("cluster", "") is var cluster and not AllClusters

@@ -54,7 +54,10 @@ internal sealed class MembersReader(ConfigSection cluster, NameRegistry usedName
         ReadMember(node, path);
         if (_sources.Count > 0)
         {
-            cluster.Error(Beside, "is the URL of one member, and a DNS name can resolve to several; list it in members");
+            cluster.Error(
+                Beside,
+                "is the URL of one member, and a DNS name can resolve to several; list it in members"
+            );
         }
     }
 

@@ -50,7 +50,7 @@ internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory h
                     ? new()
                     {
                         Snapshot = after.Snapshot,
-                        Memory = after.Memory,
+                        Memory = after.Memory with { Leading = null },
                         IsExporterPartitioned = true,
                     }
                     : after,

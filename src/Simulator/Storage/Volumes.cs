@@ -23,7 +23,6 @@ internal sealed record Volume(uint Id, VolumeStatus Status, long Used, Disk[] Un
 {
     public const long Size = 16L << 30;
 
-    
     public required int CodeMode { get; init; }
 
     public VolumeStatus Status { get; set; } = Status;

@@ -345,8 +345,7 @@ public sealed class ConditionsTests
             Healthy()
                 .Says(0, Leader(1, 5, [Peer(1), Peer(2, state: PeerState.Probe), Peer(3, state: PeerState.Snapshot)])),
             "peer_not_replicating: Node 2 (b:10110): the leader only probes it.",
-            "peer_snapshot: Node 3 (c:10110): the leader sends it a snapshot, which should take seconds. The member may "
-                + "crash repeatedly over it."
+            "peer_snapshot: Node 3 (c:10110): the leader sends it a snapshot, which should take seconds. The member may be crash-looping while it installs the snapshot."
         );
 
     [Fact]

@@ -157,8 +157,7 @@ public sealed class StorageConditionsTests
 
         AssertHolds(
             Healthy().Fold(DiskState.Repaired, repaired).Apply(new HostChunks(Start, Start)),
-            "disk_not_replaced: http://h /d5 in z0 was repaired and not replaced. Whether it is empty is not known: do not pull "
-                + "it yet."
+            "disk_not_replaced: http://h /d5 in z0 was repaired and not replaced. The disk may not be empty: do not pull it yet."
         );
     }
 

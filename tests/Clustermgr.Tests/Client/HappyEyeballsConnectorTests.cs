@@ -96,7 +96,10 @@ public sealed class HappyEyeballsConnectorTests
     public async Task MemberIsReachedAtItsSecondAddressWhenTheFirstRefuses()
     {
         await using var server = RawServer.Once(
-            "HTTP/1.1 200 OK\r\nContent-Length: " + ClientTestBase.SmallStat.Length + "\r\n\r\n" + ClientTestBase.SmallStat
+            "HTTP/1.1 200 OK\r\nContent-Length: "
+                + ClientTestBase.SmallStat.Length
+                + "\r\n\r\n"
+                + ClientTestBase.SmallStat
         );
         var names = new NameResolver(_ =>
             Task.FromResult<IPAddress[]>([IPAddress.Parse("127.9.9.9"), IPAddress.Loopback])

@@ -258,7 +258,11 @@ public sealed class CanaryTests : IDisposable
         await _canary.TryAsync(Ct);
         await _canary.TryAsync(Ct);
 
-        Assert.StartsWith("it serves several clusters, and is too old", Record.InconclusiveReason, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "it serves several clusters, and is too old",
+            Record.InconclusiveReason,
+            StringComparison.Ordinal
+        );
         Assert.Empty(_state.Snapshot.CanaryTries);
     }
 

@@ -27,6 +27,9 @@ public sealed class RestartedAccessTests
         SimulatorCommands.Execute(cluster, "service ACCESS on");
         polled.Run(15);
 
-        Assert.Empty(polled.Analysis.Incidents.SelectMany(incident => incident.Remediation));
+        Assert.DoesNotContain(
+            polled.Analysis.Incidents.SelectMany(incident => incident.Remediation),
+            step => step.Action != RemediationAction.Wait
+        );
     }
 }

@@ -123,7 +123,7 @@ public sealed class ChangedMeanwhileTests : IDisposable
 
         var (_, _, error) = _acted.Run($"leader transfer --peer=2 --force --dry-run {Members}");
 
-        Assert.Contains("is none of the members that answer", error, StringComparison.Ordinal);
+        Assert.Contains("is not among the responding members", error, StringComparison.Ordinal);
         Assert.Contains("lags 2000 entries behind", error, StringComparison.Ordinal);
     }
 

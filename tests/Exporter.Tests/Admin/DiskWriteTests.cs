@@ -377,8 +377,8 @@ public class DiskWriteTests : IDisposable
     [Theory]
     [InlineData("disk broken", "name either one disk")]
     [InlineData("disk drop 1 --host=10.1.0.1", "name either one disk")]
-    [InlineData("disk readonly on sdb", "\"sdb\" is no disk")]
-    [InlineData("disk broken 1 --lose-volumes=all", "--lose-volumes: \"all\" is no volume")]
+    [InlineData("disk readonly on sdb", "\"sdb\" is not a disk id")]
+    [InlineData("disk broken 1 --lose-volumes=all", "--lose-volumes: \"all\" is not a volume id")]
     public void InvalidDiskArgumentsExitWithAUsageError(string line, string why)
     {
         var (exit, _, error) = _acted.Run(line);

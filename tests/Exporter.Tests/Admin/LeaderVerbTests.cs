@@ -122,7 +122,7 @@ public sealed class LeaderVerbTests : IDisposable
         _acted.Break("isolate 2");
         _acted.Pass(20);
         Assert.Contains(
-            "does not hear node 2",
+            "has no contact with node 2",
             _acted.Run("leader transfer --peer=2 --yes").Error,
             StringComparison.Ordinal
         );
@@ -160,8 +160,7 @@ public sealed class LeaderVerbTests : IDisposable
             (
                 AdminResult.Refused,
                 "refused: node 2 (10.0.0.2:10110) is not among the responding members; it may be 10.0.0.2:9998: "
-                    + "HTTP 403: the member asks for a token; "
-                    + "configure the secret of its auth section; --force sends it\n"
+                    + "HTTP 403: the member requires a token; configure the secret of its auth section; --force sends it\n"
             ),
             _acted.Run("leader transfer --peer=2 --yes") is var (exit, _, error) ? (exit, error) : default
         );

@@ -41,15 +41,15 @@ public sealed class StrangerTests : IDisposable
     [Theory]
     [InlineData(
         "127.7.7.7:9999",
-        "127.7.7.7:9999 is a loopback address of its own machine; ask the leader by its own "
+        "127.7.7.7:9999 is a loopback address of its own machine; query the leader at its own "
     )]
-    [InlineData("db.localhost:9999", "db.localhost:9999 is a loopback address of its own machine; ask ")]
-    [InlineData("localhost.:9999", "localhost.:9999 is a loopback address of its own machine; ask ")]
-    [InlineData("[::1]:9999", "[::1]:9999 is a loopback address of its own machine; ask ")]
-    [InlineData("[::ffff:127.0.0.2]:9999", "[::ffff:127.0.0.2]:9999 is a loopback address of its own machine; ask ")]
-    [InlineData("0.0.0.0:9999", "its address \"0.0.0.0:9999\" is none; ask the leader ")]
-    [InlineData("[::]:9999", "its address \"[::]:9999\" is none; ask the leader ")]
-    [InlineData("[::ffff:0.0.0.0]:9999", "its address \"[::ffff:0.0.0.0]:9999\" is none; ask the leader ")]
+    [InlineData("db.localhost:9999", "db.localhost:9999 is a loopback address of its own machine; query ")]
+    [InlineData("localhost.:9999", "localhost.:9999 is a loopback address of its own machine; query ")]
+    [InlineData("[::1]:9999", "[::1]:9999 is a loopback address of its own machine; query ")]
+    [InlineData("[::ffff:127.0.0.2]:9999", "[::ffff:127.0.0.2]:9999 is a loopback address of its own machine; query ")]
+    [InlineData("0.0.0.0:9999", "its address \"0.0.0.0:9999\" is none; query the leader ")]
+    [InlineData("[::]:9999", "its address \"[::]:9999\" is none; query the leader ")]
+    [InlineData("[::ffff:0.0.0.0]:9999", "its address \"[::ffff:0.0.0.0]:9999\" is none; query the leader ")]
     public void LoopbackOrWildcardLeaderAddressFromARemoteFollowerIsNotContacted(string named, string why)
     {
         StartStranger(named, term: 7);
@@ -118,8 +118,7 @@ public sealed class StrangerTests : IDisposable
         3,
         900,
         "10.0.0.1:9999",
-        "follows node 1 in term 7, and 10.0.0.1:9999 (node 1) leads in term 900: an election just now, so try again "
-            + "in 20 s, or they belong to two "
+        "follows node 1 in term 7, and 10.0.0.1:9999 (node 1) leads in term 900: an election may be in progress, so try again in 20 s, or they belong to two "
     )]
     public void WriteIsRefusedWhenTheConfiguredLeaderBelongsToAnotherCluster(
         int members,

@@ -42,7 +42,10 @@ public sealed class CustomRulesTests : IDisposable
         "clustermgr_up{member=~'\\\\d+'} == 0",
         "the pattern \\d+ uses syntax that the exporter does not support"
     )]
-    [InlineData("predict_linear(clustermgr_up[1h], 60) < 0", "the function predict_linear is not supported by the exporter")]
+    [InlineData(
+        "predict_linear(clustermgr_up[1h], 60) < 0",
+        "the function predict_linear is not supported by the exporter"
+    )]
     public void UnsupportedRuleIsSkippedWithAWarningAndOthersAreKept(string expression, string reason)
     {
         var (rules, problems) = Parse($"{Head}{OurRule}  - alert: Own\n    expr: {expression}\n");
@@ -91,7 +94,10 @@ public sealed class CustomRulesTests : IDisposable
     /// <summary>An alert with a broken annotation is better than no alert.</summary>
     [Theory]
     [InlineData("{{ if eq $labels.cluster \"x\" }}a{{ else if eq $labels.cluster \"prod\" }}b{{ end }}", "b")]
-    [InlineData("{{ nothing $value }}", "<error expanding template: the function nothing is not supported by the exporter>")]
+    [InlineData(
+        "{{ nothing $value }}",
+        "<error expanding template: the function nothing is not supported by the exporter>"
+    )]
     [InlineData("{{ if }}", "<error expanding template:")]
     [InlineData("{{ title \"its in prod-z0 now\" }}", "Its In Prod-Z0 Now")]
     [InlineData("{{ query \"time()\" | first | value | humanize }} s", "1.")]

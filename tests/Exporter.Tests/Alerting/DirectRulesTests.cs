@@ -50,7 +50,7 @@ public sealed class DirectRulesTests
     [InlineData("up ==", "the end is unexpected here")]
     [InlineData("rate(up[5])", "a duration is expected")]
     [InlineData("up{a=\"b}", "unterminated quoted string")]
-    [InlineData("label_replace(up, \"a\", \"$1\", \"b\", \"\\\\d\")", "the pattern \\d may mean something else")]
+    [InlineData("label_replace(up, \"a\", \"$1\", \"b\", \"\\\\d\")", "the pattern \\d uses syntax that the exporter")]
     [InlineData("up[5m]", "[ is unexpected here")]
     [InlineData("up @ 5", "@ is not valid in an expression")]
     [InlineData("up == 0 and 1", "and needs series on both sides, not a number")]

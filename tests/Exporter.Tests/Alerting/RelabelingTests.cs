@@ -58,7 +58,7 @@ public sealed class RelabelingTests : IDisposable
     [InlineData("{ regex: '(', action: drop }", "alert_relabel_configs[0].regex: ( is not a valid regular expression")]
     [InlineData(
         "{ regex: '\\d', action: drop }",
-        "alert_relabel_configs[0].regex: the pattern \\d may mean something else"
+        "alert_relabel_configs[0].regex: the pattern \\d uses syntax that the exporter"
     )]
     public void InvalidRelabelConfigIsRejectedWithAReason(string rule, string expected) =>
         Assert.Contains(expected, Assert.Single(Load(rule).Errors), StringComparison.Ordinal);

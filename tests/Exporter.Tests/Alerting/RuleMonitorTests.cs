@@ -39,7 +39,7 @@ public sealed class RuleMonitorTests : IDisposable
         await AdvanceUntilAsync(() => !_log.Lines.IsEmpty);
         Assert.Equal("no state", telemetry.Alerting.Failure);
         Assert.Equal(0, receiver.Connections);
-        Assert.Contains("a bug in this program", Assert.Single(_log.Lines), StringComparison.Ordinal);
+        Assert.Contains("internal error", Assert.Single(_log.Lines), StringComparison.Ordinal);
 
         _fault = "";
         await AdvanceUntilAsync(() => telemetry.Alerting.Failure.Length == 0 && receiver.Connections > 0);

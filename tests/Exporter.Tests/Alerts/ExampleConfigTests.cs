@@ -7,7 +7,7 @@ public sealed partial class ExampleConfigTests
 
     private static readonly string[] NeverInhibited =
     [
-        "ClustermgrClusterBlind",
+        "ClustermgrOutage",
         "ClustermgrExporterAbsent",
         "ClustermgrStaleData",
         "ClustermgrWatchdog",
@@ -144,7 +144,7 @@ public sealed partial class ExampleConfigTests
     }
 
     [Fact]
-    public void PagesAreGroupedByClusterExceptExporterAbsent()
+    public void PagesAreGroupedByClusterAndAlertExceptExporterAbsent()
     {
         var ours = AlertFiles.Yaml(Alertmanager).Map("route").List("routes").Cast<YamlMappingNode>().Single();
         var routes = ours.List("routes")
@@ -158,8 +158,8 @@ public sealed partial class ExampleConfigTests
 
         Assert.Equal(["cluster", "exported_cluster", "alertname", "rehearsal"], ours.Words("group_by"));
         Assert.Equal(
-            ["cluster", "exported_cluster", "rehearsal"],
-            routes["severity=~\"page|critical\""].Words("group_by")
+            ["cluster", "exported_cluster", "alertname", "scope", "rehearsal"],
+            routes.Single(route => route.Key.Contains("Outage", StringComparison.Ordinal)).Value.Words("group_by")
         );
         Assert.Equal(
             ["alertname", "rehearsal"],
@@ -176,7 +176,7 @@ public sealed partial class ExampleConfigTests
         );
 
     [Fact]
-    public void AlertsAboutLostMonitoringAreNeverInhibited() =>
+    public void OutageAndAlertsAboutLostMonitoringAreNeverInhibited() =>
         Assert.All(
             Inhibitions(),
             rule =>

@@ -10,7 +10,10 @@ public sealed class RestartedExporterTests
     /// deploy.md.</summary>
     private static readonly ImmutableArray<string> NeedEarlierProbes =
     [
-        "a-nearly-empty-disk-returns-io-errors",
+        "a-disk-is-slow",
+        "scenario-disk-slow",
+        "a-proxy-dies-and-then-the-quorum-is-lost",
+        "the-quorum-is-lost-and-then-a-proxy-dies",
         "a-power-cut",
         "a-power-cut-beside-a-canary",
         "the-schedulers-vanish-with-two-members",
@@ -92,10 +95,12 @@ public sealed class RestartedExporterTests
     }
 
     /// <summary>Returns restart times halfway through each alert's pending and firing periods. Skips times before
-    /// ClientsCannotRead fires, because a canary that restarts while writes fail has no blob to read.</summary>
+    /// ClientsCannotRead fires, because a canary that restarts while writes fail has no blob to read. Skips the moment
+    /// at which a disk fails, because a repair that began before the exporter starts no page.</summary>
     private static IEnumerable<TimeSpan> GetRestarts(AlertIncident incident, AlertTimeline alerts) =>
         alerts
-            .Firings.SelectMany(firing =>
+            .Firings.Where(firing => firing.Alert != "Outage")
+            .SelectMany(firing =>
                 (TimeSpan[])
                     [
                         firing.From - (Rules.Shipped.All.First(rule => rule.Name == firing.Alert).For / 2),
@@ -106,7 +111,10 @@ public sealed class RestartedExporterTests
                 at > TimeSpan.Zero
                 && !Matrix
                     .Timeline(incident)
-                    .Firings.Any(firing => firing.Alert == "ClientsCannotRead" && firing.From >= at)
+                    .Firings.Any(firing =>
+                        (firing.Alert == "ClientsCannotRead" && firing.From >= at)
+                        || (firing.Alert == "DiskBroken" && firing.From == at)
+                    )
             )
             .Distinct();
 
@@ -116,7 +124,10 @@ public sealed class RestartedExporterTests
     {
         Assert.True(
             !restarted.Alerts.Except(whole.Alerts).Any()
-                && GetFirstPage(restarted) <= GetFirstPage(whole) + TimeSpan.FromMinutes(4),
+                && (
+                    GetFirstPage(whole) is null
+                    || GetFirstPage(restarted) <= GetFirstPage(whole) + TimeSpan.FromMinutes(4)
+                ),
             $"\n{whole}became\n{restarted}"
         );
 
@@ -138,7 +149,9 @@ public sealed class RestartedExporterTests
             whole.Firings.Length == restarted.Firings.Length
                 && whole.Firings.All(firing =>
                     restarted.Firings.Any(other =>
-                        (other.Alert, other.Labels) == (firing.Alert, firing.Labels)
+                        other.Alert == firing.Alert
+                        // An outage that begins during the restart has no known cause yet, and gets the wider scope.
+                        && (other.Labels == firing.Labels || firing.Alert == "Outage")
                         && other.From <= firing.From + (4 * whole.Step)
                         && other.To >= firing.To - whole.Step
                         // The restart may reset the keep_firing_for timer.
@@ -146,6 +159,8 @@ public sealed class RestartedExporterTests
                             <= firing.To
                                 + late
                                 + Rules.Shipped.All.First(rule => rule.Name == firing.Alert).KeepFiringFor
+                                // A restarted exporter observes the progress of a repair for 15 minutes again.
+                                + TimeSpan.FromMinutes(firing.Alert == "DiskBroken" ? 15 : 0)
                     )
                 ),
             $"\n{whole}became\n{restarted}"

@@ -140,7 +140,7 @@ public sealed class VariantTests
                 var timeline = IncidentRun.Play(failover).Evaluate(Matrix.Rules);
 
                 // A hung former leader stays hung after the failover, which does justify a page.
-                string[] expected = seed % 3 == 0 ? ["ClientsCannotWrite", "MemberHangs"] : [];
+                string[] expected = seed % 3 == 0 ? ["ClientsCannotWrite", "MemberHangs", "Outage"] : [];
                 Assert.True(timeline.Alerts.All(expected.Contains), $"seed {seed}: {timeline}");
             }
         );

@@ -101,8 +101,7 @@ public sealed class LeaderLocatorTests
         Assert.Equal("10.0.0.2:9998", Assert.Single(report.Analysis.Snapshot.Members).Name);
         Assert.Equal(
             [
-                $"the leader, named as 10.0.0.1:9998, was also queried and is not responding to this host ({seen}): what "
-                    + $"only it knows is missing",
+                $"the leader, named as 10.0.0.1:9998, was also queried and is not responding to this host ({seen}): data that only the leader has is missing",
             ],
             report.Notes
         );

@@ -250,7 +250,10 @@ public sealed class ServeFlagsTests
 
     [Theory]
     [InlineData("/", "\"/\" is the status page; choose another path, such as /metrics")]
-    [InlineData("/runbooks.md", "\"/runbooks.md\" is already used by another page; choose another path, such as /metrics")]
+    [InlineData(
+        "/runbooks.md",
+        "\"/runbooks.md\" is already used by another page; choose another path, such as /metrics"
+    )]
     [InlineData("/runbooks", "\"/runbooks\" is already used by another page; choose another path, such as /metrics")]
     [InlineData(
         "/api/v1/clusters",

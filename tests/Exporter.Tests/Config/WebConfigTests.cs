@@ -32,7 +32,7 @@ public sealed class WebConfigTests : IDisposable
         var read = WebConfigReader.Load(file, TimeProvider.System);
 
         Assert.NotNull(read.Config);
-        Assert.Contains("no password is asked for", Assert.Single(read.Warnings), StringComparison.Ordinal);
+        Assert.Contains("authentication is disabled", Assert.Single(read.Warnings), StringComparison.Ordinal);
     }
 
     /// <summary>Windows PowerShell saves redirected openssl output as UTF-16.</summary>

@@ -70,8 +70,7 @@ public sealed class MemberDiscoveryTests : IAsyncDisposable
         Assert.Equal(["10.0.0.1:9998", "10.0.0.2:9998"], await ExpandAsync("cm"));
         Assert.Equal(
             [
-                "Warning: dns+http://cm:9998 does not resolve: the DNS query timed out; the members that it stood "
-                    + "for stay: 10.0.0.1:9998, 10.0.0.2:9998, retrying every 30 s",
+                "Warning: dns+http://cm:9998 does not resolve: the DNS query timed out; its previous members are kept: 10.0.0.1:9998, 10.0.0.2:9998, retrying every 30 s",
             ],
             _log.Lines.Where(line => line.StartsWith("Warning", StringComparison.Ordinal))
         );

@@ -118,7 +118,10 @@ public sealed class ReloadedStateTests
             .WaitAsync(TimeSpan.FromSeconds(20), TestContext.Current.CancellationToken);
         Assert.Empty(calm.Unwatched);
         // Removing "other" logs nothing, because that cluster had no alerts yet.
-        Assert.Single(_polled.Log.Lines, line => line.Contains("no longer watched", StringComparison.Ordinal));
+        Assert.Single(
+            _polled.Log.Lines,
+            line => line.Contains("removed from the configuration", StringComparison.Ordinal)
+        );
     }
 
     private async Task ApplyAsync(string change)

@@ -49,7 +49,7 @@ public sealed class MessageTests
     {
         var html = Markup.From($"<p>{PageMessages.LastWorked(Messages.Hangs("<{0}>"), Markup.From($"<i>1</i>"))}</p>");
 
-        Assert.Equal("<p>&lt;{0}&gt; hangs; the last one worked <i>1</i></p>", html.Render(Language.English));
+        Assert.Equal("<p>&lt;{0}&gt; is hung; the last one worked <i>1</i></p>", html.Render(Language.English));
         Assert.Equal("<p>&lt;{0}&gt; 卡死；上次成功：<i>1</i></p>", html.Render(Language.Chinese));
     }
 

@@ -553,7 +553,7 @@ public sealed partial class StatusPageTests
             );
         await using var some = await StatusSite.StartAsync(polled);
         var page = await some.TextAsync("/");
-        Assert.Contains("no recent read was answered: <code>balance</code>, <code>blob_delete</code>.</p>", page);
+        Assert.Contains("no recent read succeeded: <code>balance</code>, <code>blob_delete</code>.</p>", page);
         Assert.DoesNotContain("<th scope=\"row\" role=\"rowheader\"><code>balance</code></th>", page);
     }
 

@@ -29,7 +29,10 @@ internal static class ClientConditions
             ConditionKind.CanaryProvesNothing.Decide(
                 !inconclusive.IsEmpty,
                 isKnown: !snapshot.Canaries.Any(canary => canary.Tries.IsEmpty),
-                () => inconclusive.Select(canary => $"The canary at {canary.Access} is inconclusive: {canary.InconclusiveReason}.")
+                () =>
+                    inconclusive.Select(canary =>
+                        $"The canary at {canary.Access} is inconclusive: {canary.InconclusiveReason}."
+                    )
             ),
             ConditionKind.CanaryPathRefused.Decide(
                 !refused.IsEmpty,

@@ -34,8 +34,7 @@ public class ConditionAnalysis : ClientAnalysis
     public bool Holds(ConditionKind kind, Subject? subject = null) =>
         FindHolding(kind).Any(condition => subject is null || condition.Subject == subject);
 
-    public IEnumerable<Condition> FindHolding(ConditionKind kind) =>
-        Holding.Where(condition => condition.Kind == kind);
+    public IEnumerable<Condition> FindHolding(ConditionKind kind) => Holding.Where(condition => condition.Kind == kind);
 
     /// <summary>Disk, host and task conditions use all members' data: a network partition does not change
     /// them.</summary>

@@ -8,7 +8,9 @@ internal static class HostCauses
         {
             return [];
         }
-        var hosts = analysis.Hosts.Unhealthy.Where(host => dead.Contains(host.Idc) && host.Liveness.IsUnavailable).ToList();
+        var hosts = analysis
+            .Hosts.Unhealthy.Where(host => dead.Contains(host.Idc) && host.Liveness.IsUnavailable)
+            .ToList();
         // Suspect power or network only if hosts are unreachable: a host that refuses connections has both.
         var isDark = hosts.Exists(host =>
             host is { IsBlobnode: true, Liveness: Liveness.HostDown or Liveness.Unverified }

@@ -66,7 +66,9 @@ public sealed record PeerView(PeerReading Row, bool IsLeader, MemberRecord? Memb
                         member is { Reading.Raft: var own }
                         && analysis.GetHealth(member).IsPresent
                         && (own.Term < raft.Term || own.Leader == raft.NodeId),
-                    IneligibleReason = member is null ? null : Handicaps.FindIneligibleReason(analysis.Snapshot, leader, member),
+                    IneligibleReason = member is null
+                        ? null
+                        : Handicaps.FindIneligibleReason(analysis.Snapshot, leader, member),
                 };
             }),
         ];

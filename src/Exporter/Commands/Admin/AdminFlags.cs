@@ -32,7 +32,9 @@ internal sealed class WriteFlags
         var json = values.IsGiven(_output) && _output.Json(values);
         if (json && !(IsOnCommandLine(_yes, values) || values.IsSet(_dryRun)))
         {
-            values.Errors.Add($"{_output.Name}=json disables the confirmation prompt; give {_yes.Name} or {_dryRun.Name} with it");
+            values.Errors.Add(
+                $"{_output.Name}=json disables the confirmation prompt; give {_yes.Name} or {_dryRun.Name} with it"
+            );
         }
         return json;
     }

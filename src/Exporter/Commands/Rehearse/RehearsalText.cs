@@ -82,8 +82,7 @@ internal static class RehearsalText
         if (sent && !rehearsal.Delivered)
         {
             text.Add(
-                "  Alertmanager did not accept everything, see above. Accepted alerts expire within four "
-                    + "minutes."
+                "  Alertmanager did not accept everything, see above. Accepted alerts expire within four " + "minutes."
             );
         }
         else if (sent && rehearsal.Alerts.Count > 0)

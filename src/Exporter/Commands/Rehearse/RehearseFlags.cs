@@ -104,9 +104,7 @@ internal sealed partial class RehearseFlags
     {
         var url = WebUrl.ParsePlain(text);
         // Do not echo the URL in the error: it may contain a password.
-        error = url is null
-            ? "is not a valid URL; write scheme, host and port, such as http://127.0.0.1:9093"
-            : "";
+        error = url is null ? "is not a valid URL; write scheme, host and port, such as http://127.0.0.1:9093" : "";
         return url;
     }
 

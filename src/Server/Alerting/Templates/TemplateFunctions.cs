@@ -72,10 +72,10 @@ internal static partial class TemplateFunctions
                 .ToList(),
             ("printf", [string format, .. var rest]) => Format(format, rest),
             ("urlquery", [string text]) => Uri.EscapeDataString(text).Replace("%20", "+", StringComparison.Ordinal),
-            ("reReplaceAll", [string pattern, string replacement, string text]) => new Regex(
-                pattern,
-                Linear
-            ).Replace(text, replacement),
+            ("reReplaceAll", [string pattern, string replacement, string text]) => new Regex(pattern, Linear).Replace(
+                text,
+                replacement
+            ),
             ("not", [var value]) => !IsTrue(value),
             ("toUpper", [string text]) => text.ToUpperInvariant(),
             ("title", [string text]) => Regex.Replace(text, @"(?<![\w'])\w", first => first.Value.ToUpperInvariant()),

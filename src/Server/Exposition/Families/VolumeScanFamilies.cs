@@ -37,7 +37,8 @@ internal static class VolumeScanFamilies
             "Units that the worst volume can still lose before data is lost; -1 if it has lost more.",
             "kind is exact, or bound where too many disks are unavailable to read their units. Absent while no volume "
                 + "has lost a unit, and while the risk is unknown.",
-            analysis => analysis.Risk is { UnknownReason: null, Worst: { } worst } ? [worst] : Array.Empty<VolumeLoss>(),
+            analysis =>
+                analysis.Risk is { UnknownReason: null, Worst: { } worst } ? [worst] : Array.Empty<VolumeLoss>(),
             (lines, worst) => lines.Add(worst.Left, worst.IsWorstCase ? "bound" : "exact")
         ),
         Each(

@@ -19,7 +19,7 @@ public sealed class RehearsedRulesTests
         cluster.Kill(3);
         Assert.Equal([], Run(registry, 10));
 
-        var fired = Assert.Single(Run(registry, 30));
+        var fired = Assert.Single(Run(registry, 30), alert => alert.Rule.ShortName != "Outage");
 
         Assert.Equal("QuorumLost", fired.Rule.ShortName);
         Assert.Equal("prod-z0: Writes at risk: quorum lost, 2 of 3 members are down", fired.Message.Summary);

@@ -321,7 +321,10 @@ public sealed class RulesVerbTests
     [InlineData("--severity=page=null", "--severity \"page=null\" is not an OLD=NEW; write page=critical")]
     [InlineData("--severity=page=1", "--severity \"page=1\" is not an OLD=NEW; write page=critical")]
     [InlineData("--format=yaml", "--format is \"yaml\"; known: prometheus, operator")]
-    [InlineData("--namespace=x", "--namespace and --label apply only to Kubernetes objects; give --format=operator too")]
+    [InlineData(
+        "--namespace=x",
+        "--namespace and --label apply only to Kubernetes objects; give --format=operator too"
+    )]
     [InlineData(
         "--runbook-url=wiki",
         "--runbook-url \"wiki\" is not an http or https URL; write one such as https://grafana.example.com"
@@ -392,9 +395,7 @@ public sealed class RulesVerbTests
         // Renaming the page severity prints a reminder to update the Alertmanager route.
         var pages = flags.LastOrDefault(flag => flag.StartsWith("--severity=page=", StringComparison.Ordinal));
         Assert.StartsWith(
-            pages is null
-                ? ""
-                : $"Paging alerts have severity=\"{pages.Split('=', ',')[2]}\": " + "match it",
+            pages is null ? "" : $"Paging alerts have severity=\"{pages.Split('=', ',')[2]}\": " + "match it",
             error,
             StringComparison.Ordinal
         );
