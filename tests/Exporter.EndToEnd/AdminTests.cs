@@ -104,7 +104,7 @@ public sealed class AdminTests
 
         Assert.DoesNotContain("s3cr3t", seen, StringComparison.OrdinalIgnoreCase);
         Assert.Contains(
-            expected == 0 ? "done: node 2" : "HTTP 403: the member refuses the token",
+            expected == 0 ? "done: node 2" : "HTTP 403: the member rejects the token",
             seen,
             StringComparison.Ordinal
         );

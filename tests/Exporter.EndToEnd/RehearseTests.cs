@@ -86,7 +86,7 @@ public sealed class RehearseTests
 
         Assert.Equal(0, await rehearsal.EndAsync(ExporterProcess.Patience, Ct));
         Assert.Contains("  QuorumLost ends\n", rehearsal.Output, StringComparison.Ordinal);
-        Assert.Contains("All alerts have ended.", rehearsal.Output, StringComparison.Ordinal);
+        Assert.Contains("All alerts are resolved.", rehearsal.Output, StringComparison.Ordinal);
         using var http = new HttpClient { BaseAddress = alertmanager.Url };
         await Eventually.HoldsAsync(
             ExporterProcess.Patience,

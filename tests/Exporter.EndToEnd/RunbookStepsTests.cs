@@ -63,8 +63,11 @@ public sealed partial class RunbookStepsTests
         string[] more = line.Contains("--clustermgr.url", StringComparison.Ordinal) ? [] : [$"--config.file={config}"];
         string[] confirmation =
             line.Split(' ') is [_, "status", ..] or [_, _, "list" or "show", ..] ? []
-            // --force is needed because clustermgr still lists the blobnode as live, as it does just after a failure.
-            : command.Contains("--host=BLOBNODE", StringComparison.Ordinal) ? ["--yes", "--force"]
+            // --force is needed because clustermgr still lists the blobnode as live, as it does just after a failure,
+            // and because the simulated disk is healthy.
+            : command.Contains("--host=BLOBNODE", StringComparison.Ordinal)
+            || command.Contains("broken DISK", StringComparison.Ordinal)
+                ? ["--yes", "--force"]
             : ["--yes"];
 
         var (exit, output, error) = await ExporterProcess.RunAsync(

@@ -113,13 +113,11 @@ internal static class Cluster
         DateTimeOffset? at = null
     ) =>
         snapshot.Apply(
-            ServiceRecord.Proxy,
             ServiceRecord.Create(ServiceRecord.Proxy, proxies, new([.. proxies.Where(isLive)]), at ?? Start)
         );
 
     public static ClusterSnapshot WithExpiredBlobnodes(this ClusterSnapshot snapshot, params string[] urls) =>
         snapshot.Apply(
-            ServiceRecord.Blobnode,
             ServiceRecord.Create(
                 ServiceRecord.Blobnode,
                 urls.Select(url => new ServiceInstance("BLOBNODE", url, "z0")),

@@ -138,10 +138,7 @@ public sealed class RecordedClientsTests
         if (row.Path.EndsWith("=PROXY", StringComparison.Ordinal))
         {
             var live = ServiceListParser.Parse(row.Body, out _)!;
-            return snapshot.Apply(
-                ServiceRecord.Proxy,
-                ServiceRecord.Create(ServiceRecord.Proxy, live.Instances, live, at)
-            );
+            return snapshot.Apply(ServiceRecord.Create(ServiceRecord.Proxy, live.Instances, live, at));
         }
         return snapshot;
     }

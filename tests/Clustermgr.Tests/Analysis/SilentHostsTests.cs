@@ -21,12 +21,12 @@ public sealed class SilentHostsTests
         var snapshot = Healthy()
             .Says(0, Leader(1, 5, [1, 2, 3]).WithSpace(Started))
             .Apply(Listed())
-            .Apply("blobnode", Read("http://10.1.0.2:8889"));
+            .Apply(Read("http://10.1.0.2:8889"));
 
         Assert.Equal((0, 3), CountExpiredAndSilent(snapshot));
         snapshot = snapshot.Says(0, Leader(1, 5, [1, 2, 3]).WithSpace(Started), at: 5);
         Assert.Equal((0, 3), CountExpiredAndSilent(snapshot));
-        snapshot = snapshot.Apply("blobnode", Read(Silent, "http://10.1.0.2:8889"));
+        snapshot = snapshot.Apply(Read(Silent, "http://10.1.0.2:8889"));
         Assert.Equal((0, 0), CountExpiredAndSilent(snapshot));
 
         static (long?, long?) CountExpiredAndSilent(ClusterSnapshot snapshot)

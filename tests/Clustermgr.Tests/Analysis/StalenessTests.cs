@@ -63,7 +63,6 @@ public sealed class StalenessTests
         var read = Healthy()
             .Fold(DiskState.Broken, new DiskList(Start, [disk], false))
             .Apply(
-                "proxy",
                 ServiceRecord.Create("proxy", [new ServiceInstance("PROXY", "h", "z0")], new ServiceList([]), Start)
             );
         var fresh = read.Says(0, Leader(1, 5, [1, 2, 3]), at: 180);
