@@ -16,8 +16,8 @@ public static class LeaderGuards
             peer.IsLeader ? $"{name} leads already"
             : peer.Row.Learner is true ? $"{name} is a learner, and the server ignores a transfer to one"
             : !peer.IsHeard
-                ? $"the leader has no contact with {name}, and would accept no writes until it gives up the transfer. After "
-                    + "an election this can last 10 s"
+                ? $"the leader has no contact with {name}, and would accept no writes until it gives up the "
+                    + "transfer. After an election this can last 10 s"
             : peer.IneligibleReason is { } handicap ? $"{name} {handicap}: it must not lead"
             : null;
         if (refusal is not null)

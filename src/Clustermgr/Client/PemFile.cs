@@ -84,7 +84,8 @@ public static partial class PemFile
         var index = certificates.ToList().FindIndex(other => TryPair(other, key) is not null);
         throw new InvalidDataException(
             index < 0
-                ? $"{Quoted.From(keyPath)} is not the key of {Quoted.From(certPath)}; specify a matching certificate and key"
+                ? $"{Quoted.From(keyPath)} is not the key of {Quoted.From(certPath)}; "
+                    + "specify a matching certificate and key"
                 : $"{Quoted.From(keyPath)} is the key of certificate {index + 1} in {Quoted.From(certPath)}; put "
                     + "that one first, then the one that issued it, and so on"
         );

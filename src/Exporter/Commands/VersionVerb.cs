@@ -25,7 +25,8 @@ internal static class VersionVerb
                 );
                 return output.Json(values)
                     ? CommandJson.Format(new VersionDocument(version, revision, runtime, platform))
-                    : $"clustermgr-exporter {version}\nrevision  {revision}\nruntime   {runtime}\nplatform  {platform}\n";
+                    : $"clustermgr-exporter {version}\nrevision  {revision}\n"
+                        + $"runtime   {runtime}\nplatform  {platform}\n";
             },
             output
         );

@@ -160,7 +160,8 @@ public sealed class LeaderVerbTests : IDisposable
             (
                 AdminResult.Refused,
                 "refused: node 2 (10.0.0.2:10110) is not among the responding members; it may be 10.0.0.2:9998: "
-                    + "HTTP 403: the member requires a token; configure the secret of its auth section; --force sends it\n"
+                    + "HTTP 403: the member requires a token; "
+                    + "configure the secret of its auth section; --force sends it\n"
             ),
             _acted.Run("leader transfer --peer=2 --yes") is var (exit, _, error) ? (exit, error) : default
         );

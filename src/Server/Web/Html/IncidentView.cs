@@ -101,7 +101,9 @@ internal static class IncidentView
         Markup.From(
             $"""
             <details data-key="explained"><summary>{(
-                explained.Length == 1 ? PageMessages.OneAlertOfIt : PageMessages.AlertsOfIt(HtmlText.Count(explained.Length))
+                explained.Length == 1
+                    ? PageMessages.OneAlertOfIt
+                    : PageMessages.AlertsOfIt(HtmlText.Count(explained.Length))
             )}</summary>
             <ul class="findings">{AlertItems.Render(page, explained)}</ul></details>
             """
