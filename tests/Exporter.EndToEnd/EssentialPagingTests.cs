@@ -25,7 +25,7 @@ public sealed class EssentialPagingTests
         clusters["prod"].Simulated.Kill(2);
         clusters["prod"].Simulated.Kill(3);
 
-        Assert.Equal(["QuorumLost"], (await chain.PageAsync("prod", Ct)).FiringAlerts);
+        Assert.Equal(["Outage"], (await chain.PageAsync("prod", Ct)).FiringAlerts);
     }
 }
 
@@ -52,6 +52,6 @@ public sealed class EssentialDirectPagingTests
         clusters["prod"].Simulated.Kill(2);
         clusters["prod"].Simulated.Kill(3);
 
-        Assert.Equal(["QuorumLost"], (await DirectPages.PageAsync(receiver, "prod", exporter)).FiringAlerts);
+        Assert.Equal(["Outage"], (await DirectPages.PageAsync(receiver, "prod", exporter)).FiringAlerts);
     }
 }

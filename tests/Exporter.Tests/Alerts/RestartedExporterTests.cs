@@ -10,6 +10,7 @@ public sealed class RestartedExporterTests
     /// deploy.md.</summary>
     private static readonly ImmutableArray<string> NeedEarlierProbes =
     [
+        "a-nearly-empty-disk-returns-io-errors",
         "a-disk-is-slow",
         "scenario-disk-slow",
         "a-proxy-dies-and-then-the-quorum-is-lost",

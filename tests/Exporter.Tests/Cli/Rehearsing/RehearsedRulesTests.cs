@@ -33,7 +33,7 @@ public sealed class RehearsedRulesTests
             ],
             fired.Message.Labels.Select(label => (label.Key, label.Value))
         );
-        Assert.Equal(fired.Message.Key, Assert.Single(_firing).Message.Key);
+        Assert.Equal(["QuorumLost", "Outage"], _firing.Select(alert => alert.Rule.ShortName));
         cluster.Start(2);
         cluster.Start(3);
         Run(registry, 120); // covers the election and keep_firing_for
