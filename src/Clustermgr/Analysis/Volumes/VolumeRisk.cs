@@ -13,7 +13,7 @@ public sealed record VolumeLoss(CodeMode Mode, int Lost, long Volumes, int BestL
 
 /// <param name="Disks">The IDC of each unavailable disk, by disk id.</param>
 /// <param name="Losses">The groups of damaged volumes, worst first.</param>
-/// <param name="Doubt">The reason why the real risk may be higher; null if the risk is known.</param>
+/// <param name="UnknownReason">The reason why the real risk may be higher; null if the risk is known.</param>
 public sealed record VolumeRisk(
     IReadOnlyDictionary<ulong, string> Disks,
     ImmutableArray<VolumeLoss> Losses,
