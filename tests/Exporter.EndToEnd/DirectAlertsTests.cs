@@ -40,10 +40,10 @@ public sealed class DirectAlertsTests
                 clusters["blind"].Simulated.Kill(node);
             }
             var quorum = await DirectPages.PageAsync(receiver, "no-quorum", exporter);
-            Assert.Equal(["QuorumLost"], quorum.FiringAlerts);
+            Assert.Equal(["Outage"], quorum.FiringAlerts);
             var alert = quorum.Alerts[0];
             Assert.Equal(
-                ["alertname", "cluster", "condition", "datacenter", "severity"],
+                ["alertname", "cluster", "datacenter", "scope", "severity"],
                 alert.Labels.Keys.Order(StringComparer.Ordinal)
             );
             Assert.Equal(
@@ -56,12 +56,12 @@ public sealed class DirectAlertsTests
                 StringComparison.Ordinal
             );
             Assert.EndsWith(
-                "/runbooks.md?cluster=no-quorum#clustermgrquorumlost",
+                "/runbooks.md?cluster=no-quorum#clustermgroutage",
                 alert.Annotations["runbook_url"],
                 StringComparison.Ordinal
             );
             var blind = await DirectPages.PageAsync(receiver, "blind", exporter);
-            Assert.Equal(["ClusterBlind"], blind.FiringAlerts);
+            Assert.Equal(["Outage"], blind.FiringAlerts);
             Console.WriteLine(
                 string.Create(
                     CultureInfo.InvariantCulture,

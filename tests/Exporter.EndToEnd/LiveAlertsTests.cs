@@ -14,19 +14,13 @@ public sealed class LiveAlertsTests(LiveIncidents incidents) : IClassFixture<Liv
 
         var incident = await incidents.QuorumLost.WaitAsync(Ct);
 
-        incidents.AssertPagedOnceFor(incident, "QuorumLost");
-        // The resolved notification must list only the alert that was notified as firing.
-        Assert.Equal(["QuorumLost"], incident.Resolved.Alerts.Select(alert => alert.Name));
+        incidents.AssertPagedOnceFor(incident, "quorum lost, 2 of 3 members are down");
         Assert.EndsWith(
-            "/runbooks.md?cluster=demo-2#clustermgrquorumlost",
+            "/runbooks.md?cluster=demo-2#clustermgroutage",
             await OpenAsync("runbook_url"),
             StringComparison.Ordinal
         );
         Assert.EndsWith("/?cluster=demo-2", await OpenAsync("dashboard_url"), StringComparison.Ordinal);
-        Assert.Matches(
-            "^demo-2: .+: quorum lost, 2 of 3 members are down",
-            incident.Page.Alerts[0].Annotations["summary"]
-        );
 
         async Task<string> OpenAsync(string annotation)
         {
@@ -45,7 +39,7 @@ public sealed class LiveAlertsTests(LiveIncidents incidents) : IClassFixture<Liv
 
         var incident = await incidents.NoLeader.WaitAsync(Ct);
 
-        incidents.AssertPagedOnceFor(incident, "NoLeader");
+        incidents.AssertPagedOnceFor(incident, "no leader");
     }
 
     [Fact]
@@ -55,8 +49,7 @@ public sealed class LiveAlertsTests(LiveIncidents incidents) : IClassFixture<Liv
 
         var incident = await incidents.Blind.WaitAsync(Ct);
 
-        // Either alert may fire first, depending on when the canary last ran.
-        incidents.AssertPagedOnceFor(incident, "ClientsCannotWrite", "ClusterBlind");
+        incidents.AssertPagedOnceFor(incident, "no member answers");
     }
 
     [Fact]

@@ -19,9 +19,6 @@ public sealed class NightTests
     /// an alert immediately or not at all.</summary>
     private static readonly TimeSpan AfterOtherRestart = TimeSpan.FromMinutes(3);
 
-    /// <summary>The time that a restarted program needs to restore its alerts.</summary>
-    private static readonly TimeSpan UntilRestored = TimeSpan.FromMinutes(1);
-
     private static readonly TimeSpan SameTime = TimeSpan.FromMinutes(1);
 
     /// <summary>How long to watch for a late page after the fix, if the incident has not paged before.</summary>
@@ -49,7 +46,7 @@ public sealed class NightTests
                 Array.ForEach(followers, cluster.Kill);
                 return () => Array.ForEach(followers, cluster.Start);
             },
-            "QuorumLost",
+            "Outage",
             TimeSpan.FromSeconds(75),
             RestartedProgram.Exporter
         ),
@@ -68,14 +65,14 @@ public sealed class NightTests
                 cluster.Isolate(follower);
                 return () => cluster.Heal(follower);
             },
-            "ClientsCannotWrite",
+            "Outage",
             TimeSpan.FromMinutes(4),
             RestartedProgram.Alertmanager
         ),
         new(
             "an IDC dies",
             cluster => KillHosts(cluster, cluster.GetBlobnodes("z1")),
-            "ClientsCannotWrite",
+            "Outage",
             TimeSpan.FromMinutes(4),
             RestartedProgram.Exporter
         )
@@ -92,12 +89,9 @@ public sealed class NightTests
                 return () => cluster.SetSwitch("disk_repair", "true");
             },
             "DiskBroken",
-            TimeSpan.FromSeconds(390),
+            TimeSpan.FromMinutes(2),
             RestartedProgram.Prometheus
-        )
-        {
-            KeepsFiring = TimeSpan.FromMinutes(6),
-        },
+        ),
         new(
             "the proxies of an IDC die",
             cluster =>
@@ -105,8 +99,8 @@ public sealed class NightTests
                 cluster.SetService("PROXY", online: false, "z0");
                 return () => cluster.SetService("PROXY", online: true, "z0");
             },
-            "ProxiesDown",
-            TimeSpan.FromMinutes(4), // three minutes until the alert fires, plus group_interval
+            "Outage",
+            TimeSpan.FromMinutes(3.5),
             RestartedProgram.Alertmanager
         ),
         new(
@@ -116,7 +110,7 @@ public sealed class NightTests
                 cluster.SetFillRate(FillRate);
                 return () => cluster.SetFillRate(-FillRate);
             },
-            "ClientsCannotWrite",
+            "Outage",
             TimeSpan.FromMinutes(5),
             RestartedProgram.Exporter
         ),
@@ -184,9 +178,7 @@ public sealed class NightTests
         var fix = incident.Begin(cluster);
         var nights = watches.Select(watch => new Night(watch, incident, began, watch.Pages.Count)).ToList();
         await Task.WhenAll(nights.Select(night => night.AwaitPageAsync()));
-        var watched = incident.Restarted == RestartedProgram.Prometheus ? AfterRestart : AfterOtherRestart;
-        // If keep_firing_for is longer than the observation time, watch for early resolution after the fix instead.
-        await Task.Delay(incident.KeepsFiring > watched ? UntilRestored : watched, Ct);
+        await Task.Delay(incident.Restarted == RestartedProgram.Prometheus ? AfterRestart : AfterOtherRestart, Ct);
         if (began + incident.Lasts - TimeProvider.System.GetUtcNow() is var rest && rest > TimeSpan.Zero)
         {
             await Task.Delay(rest, Ct);
@@ -211,7 +203,7 @@ public sealed class NightTests
         private Notification? _end;
         private string _lastSummary = "";
 
-        private List<Notification> Received => HeardPages.Select(watch.Pages.Skip(before));
+        private List<Notification> Received => [.. watch.Pages.Skip(before)];
 
         public async Task AwaitPageAsync()
         {
@@ -258,10 +250,7 @@ public sealed class NightTests
                     .Skip(1)
                     .Select(notification => $"paged again: {notification}"),
                 .. heard
-                    .Where(notification =>
-                        notification.At < fixedAt + incident.KeepsFiring
-                        && notification.Alerts.Any(alert => !alert.Firing)
-                    )
+                    .Where(notification => notification.At < fixedAt && notification.Alerts.Any(alert => !alert.Firing))
                     .Select(notification => $"said to be over too early: {notification}"),
             ];
             return faults.Select(fault => $"{watch}: {fault}");
@@ -355,9 +344,5 @@ public sealed class NightTests
     {
         /// <summary>The minimum time before the fault is fixed.</summary>
         public TimeSpan Lasts { get; init; }
-
-        /// <summary>The keep_firing_for of the expected alert, which must not resolve sooner than this after the
-        /// fix.</summary>
-        public TimeSpan KeepsFiring { get; init; }
     }
 }

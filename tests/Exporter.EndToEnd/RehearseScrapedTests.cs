@@ -15,7 +15,7 @@ public sealed class RehearseScrapedTests
         );
         await using var chain = await AlertChain.StartAsync([rehearsal.Metrics], Ct);
 
-        var page = await WaitForNotificationAsync(chain, rehearsal, notification => notification.Has("QuorumLost"));
+        var page = await WaitForNotificationAsync(chain, rehearsal, notification => notification.Has("Outage"));
 
         Assert.Equal(("pages", "prod-z0-rehearsal"), (page.Receiver, page.Cluster));
         Assert.All(page.Alerts, alert => Assert.Equal("true", alert.Labels["rehearsal"]));

@@ -31,9 +31,9 @@ public sealed class RehearseTests
         Assert.Equal(
             new Dictionary<string, string>
             {
-                ["alertname"] = "ClustermgrQuorumLost",
+                ["alertname"] = "ClustermgrOutage",
                 ["cluster"] = Name,
-                ["condition"] = "quorum_lost",
+                ["scope"] = "cluster",
                 ["rehearsal"] = "true",
                 ["severity"] = "page",
             },
@@ -49,7 +49,7 @@ public sealed class RehearseTests
             StringComparison.Ordinal
         );
         Assert.Equal(
-            $"http://{Environment.MachineName}:19998/runbooks.md?cluster={Name}#clustermgrquorumlost",
+            $"http://{Environment.MachineName}:19998/runbooks.md?cluster={Name}#clustermgroutage",
             alert.Annotations["runbook_url"]
         );
         Assert.Equal(0, await rehearsal.EndAsync(AlertChain.Patience, Ct));
@@ -80,7 +80,7 @@ public sealed class RehearseTests
             .. VerbArguments,
             $"--alertmanager.url={alertmanager.Url}",
         ]);
-        await WaitForNotificationAsync(receiver, rehearsal, notification => notification.Has("QuorumLost"));
+        await WaitForNotificationAsync(receiver, rehearsal, notification => notification.Has("Outage"));
 
         rehearsal.Signal(PosixSignal.SIGINT);
 

@@ -84,20 +84,15 @@ public sealed class LiveIncidents : IAsyncLifetime
     internal async Task AllEndedAsync() =>
         await ((Task)Task.WhenAll(QuorumLost, NoLeader, Blind)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
-    /// <summary>Asserts that the incident caused exactly one page, with exactly one of the given alerts, and one
-    /// resolved notification in the same alert group.</summary>
-    internal void AssertPagedOnceFor(LiveIncident incident, params string[] oneOf)
+    /// <summary>Asserts that the pager got exactly one Outage with this cause in its title, and its
+    /// resolution.</summary>
+    internal void AssertPagedOnceFor(LiveIncident incident, string cause)
     {
-        var heard = Chain.Receiver.Of(AlertChain.Pages, incident.Cluster);
-        Assert.Contains(Assert.Single(incident.Page.FiringAlerts), oneOf);
-        // Count pages only before the fix. During recovery, an inhibited alert may outlast the inhibiting alert by one
-        // evaluation, and Alertmanager may notify it.
-        Assert.Equal([incident.Page], heard.Where(notification => notification.At < incident.FixedAt));
-        Assert.Equal([incident.Resolved], heard.Where(notification => !notification.Firing));
-        Assert.Equal(incident.Resolved, heard[^1]);
-        Assert.Single(heard.Select(notification => notification.GroupKey).Distinct());
-        // The resolved notification may also list alerts that were inhibited throughout the incident.
-        Assert.Contains(incident.Resolved.Alerts, ended => oneOf.Contains(ended.Name));
+        Assert.Equal([incident.Page, incident.Resolved], Chain.Receiver.Of(AlertChain.Pages, incident.Cluster));
+        Assert.Equal(incident.Page.GroupKey, incident.Resolved.GroupKey);
+        var alert = Assert.Single(incident.Page.Alerts);
+        Assert.Equal("Outage", alert.Name);
+        Assert.Contains(cause, alert.Annotations["summary"], StringComparison.Ordinal);
         // The incident is too short for any ticket-severity alert to be notified.
         Assert.DoesNotContain(
             Chain.Receiver.All,
