@@ -57,7 +57,6 @@ spec:
     - groupBy:
       - cluster
       - exported_cluster
-      - alertname
       - scope
       - rehearsal
       groupInterval: 10s
@@ -65,7 +64,18 @@ spec:
       matchers:
       - matchType: =~
         name: alertname
-        value: Clustermgr(Outage|VolumeAtRisk|DiskBroken|DiskHung)
+        value: Clustermgr(Outage|DiskHung)
+      - matchType: =~
+        name: severity
+        value: page|critical
+      receiver: clustermgr-pages
+      repeatInterval: 1h
+    - groupInterval: 10s
+      groupWait: 3s
+      matchers:
+      - matchType: =~
+        name: alertname
+        value: Clustermgr(VolumeAtRisk|DiskBroken)
       - matchType: =~
         name: severity
         value: page|critical
@@ -91,7 +101,7 @@ spec:
       targetMatch:
       - matchType: =~
         name: alertname
-        value: Clustermgr(ClusterBlind|QuorumLost|NoLeader|MemberHangs|ClientsCannotWrite|ClientsCannotRead|ProxiesDown|SchedulerLeaderDown|NoQuorumMargin|DiskHung|LeaderFlapping|NoAllocatableVolumes)
+        value: Clustermgr(ClusterBlind|QuorumLost|NoLeader|MemberHangs|ClientsCannotWrite|ClientsCannotRead|ProxiesDown|SchedulerLeaderDown|NoQuorumMargin|LeaderFlapping|NoAllocatableVolumes)
     - equal:
       - cluster
       - exported_cluster
@@ -196,14 +206,42 @@ spec:
       - cluster
       - exported_cluster
       - rehearsal
+      - scope
+      sourceMatch:
+      - matchType: =
+        name: alertname
+        value: ClustermgrOutage
+      targetMatch:
+      - matchType: =
+        name: alertname
+        value: ClustermgrDiskHung
+    - equal:
+      - cluster
+      - exported_cluster
+      - rehearsal
+      sourceMatch:
+      - matchType: =
+        name: alertname
+        value: ClustermgrDiskBroken
+      - matchType: =~
+        name: severity
+        value: page|critical
+      targetMatch:
+      - matchType: =~
+        name: alertname
+        value: Clustermgr(RepairOffWithBrokenDisks|RepairHasNoTarget)
+    - equal:
+      - cluster
+      - exported_cluster
+      - rehearsal
       sourceMatch:
       - matchType: =~
         name: alertname
         value: Clustermgr(RepairOffWithBrokenDisks|RepairHasNoTarget)
       targetMatch:
-      - matchType: =~
+      - matchType: =
         name: alertname
-        value: Clustermgr(DiskBroken|RepairStalled)
+        value: ClustermgrRepairStalled
   receivers:
     - name: clustermgr-pages
       webhookConfigs:

@@ -47,14 +47,23 @@ route:
           group_interval: 1m
           repeat_interval: 1h
 
-        # Each of these is a single alert, so its group has nothing to wait for. A group is one incident in PagerDuty or
-        # Opsgenie: an open page never swallows an outage, or data at risk. If your rules have another severity for pages
-        # than page or critical, add it to all three routes.
+        # A group is one incident in PagerDuty or Opsgenie: an open page never swallows an outage, or data at risk.
+        # Only DiskHung shares its scope, and so its group, with an Outage that the disk causes within ten minutes.
+        # If your rules have another severity for pages than page or critical, add it wherever this file has those.
         - matchers:
-            - alertname =~ "Clustermgr(Outage|VolumeAtRisk|DiskBroken|DiskHung)"
+            - alertname =~ "Clustermgr(Outage|DiskHung)"
             - severity =~ "page|critical"
           receiver: clustermgr-pages
-          group_by: [cluster, exported_cluster, alertname, scope, rehearsal]
+          group_by: [cluster, exported_cluster, scope, rehearsal]
+          group_wait: 3s
+          group_interval: 10s
+          repeat_interval: 1h
+
+        # Each of these is a single alert, so its group has nothing to wait for.
+        - matchers:
+            - alertname =~ "Clustermgr(VolumeAtRisk|DiskBroken)"
+            - severity =~ "page|critical"
+          receiver: clustermgr-pages
           group_wait: 3s
           group_interval: 10s
           repeat_interval: 1h
@@ -90,7 +99,7 @@ inhibit_rules:
   - source_matchers:
       - alertname = "ClustermgrOutage"
     target_matchers:
-      - alertname =~ "Clustermgr(ClusterBlind|QuorumLost|NoLeader|MemberHangs|ClientsCannotWrite|ClientsCannotRead|ProxiesDown|SchedulerLeaderDown|NoQuorumMargin|DiskHung|LeaderFlapping|NoAllocatableVolumes)"
+      - alertname =~ "Clustermgr(ClusterBlind|QuorumLost|NoLeader|MemberHangs|ClientsCannotWrite|ClientsCannotRead|ProxiesDown|SchedulerLeaderDown|NoQuorumMargin|LeaderFlapping|NoAllocatableVolumes)"
     equal: [cluster, exported_cluster, rehearsal]
 
   # No member answers: everything else that still fires is outdated, including tickets.
@@ -151,11 +160,26 @@ inhibit_rules:
       - alertname = "ClustermgrDisksSilent"
     equal: [cluster, exported_cluster, rehearsal, idc]
 
-  # Broken disks that cannot be repaired (with the reason) replace the alert about broken disks.
+  # A hung disk is a symptom only of the outage that it has just caused.
+  - source_matchers:
+      - alertname = "ClustermgrOutage"
+    target_matchers:
+      - alertname = "ClustermgrDiskHung"
+    equal: [cluster, exported_cluster, rehearsal, scope]
+
+  # The open page about a failed disk says why its repair is blocked.
+  - source_matchers:
+      - alertname = "ClustermgrDiskBroken"
+      - severity =~ "page|critical"
+    target_matchers:
+      - alertname =~ "Clustermgr(RepairOffWithBrokenDisks|RepairHasNoTarget)"
+    equal: [cluster, exported_cluster, rehearsal]
+
+  # The reason of the stall is known.
   - source_matchers:
       - alertname =~ "Clustermgr(RepairOffWithBrokenDisks|RepairHasNoTarget)"
     target_matchers:
-      - alertname =~ "Clustermgr(DiskBroken|RepairStalled)"
+      - alertname = "ClustermgrRepairStalled"
     equal: [cluster, exported_cluster, rehearsal]
 
 # Placeholders on this machine. receivers.example.yaml has Slack, PagerDuty, Opsgenie, e-mail, Telegram and WeChat.

@@ -20,12 +20,12 @@ public sealed class DiskIoCollector(
         select host.Url;
 
     /// <summary>Reads the blobnodes that are due. A busy disk has operations in flight in most samples, so a host is
-    /// read early only after a second sample without progress.</summary>
+    /// read early only after a second sample without progress, or while canary writes fail.</summary>
     public async Task<bool> CollectAsync(CancellationToken ct)
     {
-        var interval = TimeSpan.FromTicks(
-            Math.Max(config.DiskHealthInterval.Ticks, 2 * budget.GetInterval(TimeSpan.Zero).Ticks)
-        );
+        var areWritesFailing = state.Snapshot.CanaryTries.Any(tries => tries.Put.IsInDoubt);
+        // Metrics are read at half the rate that the budget allows for probes.
+        var interval = 2 * budget.GetInterval((areWritesFailing ? config.PollInterval : config.DiskHealthInterval) / 2);
         var due = clock.Now - interval + (config.PollInterval / 2);
         await ReadAsync(
             [

@@ -18,6 +18,7 @@ internal sealed class ClusterRuleEvaluator(
         "cluster",
         "condition",
         "exported_cluster",
+        "scope",
         "severity",
     ];
 

@@ -12,7 +12,13 @@ internal sealed class SchedulerAnswers(SimulationState state)
     /// <summary>v3.2 serves /stats/leader as /leader/stats.</summary>
     private string LeaderPath => state.Options.Version == ServerVersion.V32 ? "/leader/stats" : "/stats/leader";
 
-    public SimulatedAnswer Create(SimulatedService service, SimulatedRequest request) =>
+    /// <summary>During a repair or drop, the leading scheduler lists its tasks in clustermgr for each
+    /// /stats.</summary>
+    private bool WaitsForClustermgr =>
+        Scheduler.Jobs.Count > 0 && state.Raft.ServingLeader?.Faults.Delay != TimeSpan.Zero;
+
+    /// <returns>Null if the request gets no response.</returns>
+    public SimulatedAnswer? Create(SimulatedService service, SimulatedRequest request) =>
         request.Path switch
         {
             "/manual/migrate/task/add" when request.Method == "POST" => request.Fields.GetNumber("vuid") is null
@@ -24,8 +30,12 @@ internal sealed class SchedulerAnswers(SimulationState state)
         };
 
     /// <summary>Builds the /stats response. Only the leading scheduler reports disk and volume tasks.</summary>
-    private SimulatedAnswer CreateStats(bool leads)
+    private SimulatedAnswer? CreateStats(bool leads)
     {
+        if (leads && WaitsForClustermgr)
+        {
+            return null;
+        }
         var blobnode = new JsonObject();
         if (leads)
         {

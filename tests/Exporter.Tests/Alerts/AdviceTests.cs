@@ -225,6 +225,45 @@ public sealed class AdviceTests
         Assert.Empty(blamed);
     }
 
+    [Theory]
+    [InlineData("fault 1 slow")]
+    [InlineData("fault 1 late")]
+    [InlineData("kill 2 3")]
+    public void ASchedulerThatWaitsForClustermgrIsNotBlamed(string fault)
+    {
+        var analysis = Play("4:00", $"0:10 disk 5 broken; 2:00 {fault}", "jobs=60");
+
+        Assert.False(analysis.Snapshot.Scheduler.LeaderAnswers);
+        Assert.False(analysis.Holds(ConditionKind.SchedulerLeaderDown));
+    }
+
+    [Fact]
+    public void AHungSchedulerIsBlamedWhileTheLeaderIsSlow() =>
+        Assert.Contains(
+            "RestartScheduler 10.2.0.1:9800",
+            GetSteps(Play("4:00", "0:30 fault 1 slow; 2:00 process SCHEDULER hung z0", "jobs=2"), "scheduler_down")
+        );
+
+    [Fact]
+    public void HungDisksAreNamedBeforeTheFailingWritesPage()
+    {
+        var causes = new HashSet<string>();
+
+        foreach (var second in (int[])[11, 21, 29, 32])
+        {
+            var steps = $"2:{second} io 1 hung; 2:{second} io 9 hung";
+            IncidentRun.Play(
+                IncidentTable.Create(["hung", "4:00", "", steps, "canary hosts=4 disks=1 step=5"]),
+                watch: (_, analysis) =>
+                    causes.UnionWith(
+                        analysis.FindHolding(ConditionKind.CanaryCannotWrite).Select(_ => analysis.Incidents[0].Cause)
+                    )
+            );
+        }
+
+        Assert.Equal(["disk_hung"], causes);
+    }
+
     [Fact]
     public void IncidentClearsSoonAfterAHungSchedulerIsRestarted() =>
         Assert.Empty(Play("6:15", "0:10 process SCHEDULER hung; 6:00 process SCHEDULER none", "jobs=2").Incidents);

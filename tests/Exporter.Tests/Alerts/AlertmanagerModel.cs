@@ -4,7 +4,11 @@ namespace ClustermgrExporter.Tests.Alerts;
 
 /// <summary>A page that Prometheus sends to Alertmanager. Times are in seconds.</summary>
 /// <param name="To">When it is sent as resolved; null if it never is.</param>
-internal sealed record SentPage(string Alert, string Labels, int From, int? To, string FirstTitle, string LastTitle);
+internal sealed record SentPage(string Alert, string Labels, int From, int? To, string FirstTitle, string LastTitle)
+{
+    /// <summary>The label scope; empty if the alert has none.</summary>
+    public string Scope { get; } = Regex.Match(Labels, @"scope=""(\w+)").Groups[1].Value;
+}
 
 /// <summary>Computes the notifications of an Alertmanager with the example's routes and inhibitions.
 /// PagerSequenceTests of the end-to-end tests compares the result with a real one.</summary>
@@ -20,7 +24,7 @@ internal static class AlertmanagerModel
         int seconds
     ) =>
         pages
-            .GroupBy(page => (page.Alert, Scope: page.Alert == "Outage" ? page.Labels : ""))
+            .GroupBy(page => page.Scope.Length > 0 ? page.Scope : page.Alert)
             .SelectMany(group => NotifyGroup([.. group], pages, seconds))
             .OrderBy(notification => notification.At);
 
@@ -82,6 +86,7 @@ internal static class AlertmanagerModel
     private static bool IsInhibited(SentPage page, IReadOnlyList<SentPage> all, int now) =>
         all.Any(source =>
             IsFiring(source, now)
+            && (page.Scope.Length == 0 || source.Scope.Length == 0 || page.Scope == source.Scope)
             && Routing.Inhibitions.Any(rule =>
                 rule.Applies(AlertTimeline.Prefix + source.Alert, AlertTimeline.Prefix + page.Alert)
             )

@@ -158,7 +158,7 @@ public sealed partial class ExampleConfigTests
 
         Assert.Equal(["cluster", "exported_cluster", "alertname", "rehearsal"], ours.Words("group_by"));
         Assert.Equal(
-            ["cluster", "exported_cluster", "alertname", "scope", "rehearsal"],
+            ["cluster", "exported_cluster", "scope", "rehearsal"],
             routes.Single(route => route.Key.Contains("Outage", StringComparison.Ordinal)).Value.Words("group_by")
         );
         Assert.Equal(
@@ -196,8 +196,9 @@ public sealed partial class ExampleConfigTests
         "ClustermgrNoLeader ClustermgrNoQuorumMargin ClustermgrPeerNotReplicating ClustermgrExpiredSurge"
     )]
     [InlineData("ClustermgrNoLeader", "ClustermgrTermChurn ClustermgrPeerLagging")]
-    [InlineData("ClustermgrRepairOffWithBrokenDisks", "ClustermgrDiskBroken ClustermgrRepairStalled")]
-    [InlineData("ClustermgrRepairHasNoTarget", "ClustermgrDiskBroken ClustermgrRepairStalled")]
+    [InlineData("ClustermgrRepairOffWithBrokenDisks", "ClustermgrRepairStalled")]
+    [InlineData("ClustermgrRepairHasNoTarget", "ClustermgrRepairStalled")]
+    [InlineData("ClustermgrDiskBroken", "ClustermgrRepairOffWithBrokenDisks ClustermgrRepairHasNoTarget")]
     public void ACauseInhibitsItsConsequences(string cause, string consequences) =>
         Assert.All(
             consequences.Split(' '),
@@ -227,6 +228,7 @@ public sealed partial class ExampleConfigTests
 
     private static bool Matches(YamlMappingNode rule, string side, string alert) =>
         rule.Words(side)
+            .Where(matcher => !matcher.StartsWith("severity", StringComparison.Ordinal))
             .All(matcher =>
             {
                 var parts = Matcher().Match(matcher);

@@ -4,16 +4,22 @@ namespace ClustermgrExporter.Tests.Alerts;
 /// "resolved" for each.</summary>
 public sealed class NotificationSequenceTests
 {
-    /// <summary>The number of firing notifications of incidents with two faults.</summary>
-    private static readonly Dictionary<string, int> Pairs = new()
+    /// <summary>The number of notifications of incidents with two faults.</summary>
+    private static readonly Dictionary<string, (int Firing, int Resolved)> Pairs = new()
     {
-        ["a-disk-fails-and-then-the-quorum-is-lost"] = 2,
-        ["a-proxy-dies-and-then-the-quorum-is-lost"] = 2,
-        ["a-proxy-dies-and-then-another-idc"] = 2,
-        ["the-quorum-is-lost-and-then-a-proxy-dies"] = 1,
-        ["an-idc-dies-and-then-a-follower"] = 1,
-        ["the-leader-loses-power-and-a-blobnode-dies"] = 1,
-        ["a-proxy-hangs-soon-after-a-lost-quorum"] = 2,
+        ["a-disk-fails-and-then-the-quorum-is-lost"] = (2, 2),
+        ["a-proxy-dies-and-then-the-quorum-is-lost"] = (2, 2),
+        ["a-proxy-dies-and-then-another-idc"] = (2, 2),
+        ["a-proxy-dies-and-then-a-disk-hangs"] = (2, 2),
+        ["the-quorum-is-lost-and-then-a-proxy-dies"] = (1, 1),
+        ["an-idc-dies-and-then-a-follower"] = (1, 1),
+        ["the-leader-loses-power-and-a-blobnode-dies"] = (1, 1),
+        ["a-proxy-hangs-soon-after-a-lost-quorum"] = (2, 2),
+        ["a-disk-breaks-and-repair-is-off"] = (1, 1),
+        ["two-disks-hang-and-writes-fail"] = (1, 1),
+        ["writes-fail-soon-after-a-disk-paged-as-hung"] = (2, 1),
+        ["writes-fail-long-after-a-disk-paged-as-hung"] = (2, 2),
+        ["hung-disks-in-two-idcs-are-marked-broken"] = (1, 1),
     };
 
     private static readonly string[] SingleFaults =
@@ -29,6 +35,7 @@ public sealed class NotificationSequenceTests
         "an-idc-with-the-leading-scheduler-dies-for-three-minutes",
         "a-disk-is-hung-and-then-marked-broken",
         "a-disk-returns-io-errors-and-its-repair-takes-long",
+        "a-repair-lacks-a-host",
     ];
 
     public static TheoryData<string> Names =>
@@ -49,10 +56,14 @@ public sealed class NotificationSequenceTests
 
         var notifications = AlertmanagerModel.Notify(pages, (int)incident.Length.TotalSeconds + 150).ToList();
 
-        if (SingleFaults.Contains(name) || Pairs.ContainsKey(name))
+        var firing = notifications.Count(notification => notification.IsFiring);
+        if (Pairs.TryGetValue(name, out var expected))
         {
-            Assert.Equal(Pairs.GetValueOrDefault(name, 1), notifications.Count(notification => notification.IsFiring));
-            Assert.True(notifications.Count <= 2 * Pairs.GetValueOrDefault(name, 1));
+            Assert.Equal(expected, (firing, notifications.Count - firing));
+        }
+        if (SingleFaults.Contains(name))
+        {
+            Assert.Equal(1, firing);
         }
         if (pages.Count > 0)
         {

@@ -68,11 +68,15 @@ internal static class ClientConditions
             ClientAnswer? answer,
             string requests
         ) =>
-            kind.Decide(
-                answer is { Failing.IsEmpty: false },
-                isKnown: snapshot.CanaryTries.All(tries => get(tries).IsFailing is not null),
-                () => DescribeFailing(answer!, requests)
-            );
+            // A stalled disk counts as hung within seconds. Wait for that, so that the page can name the disk.
+            answer?.Obstacle == WriteObstacle.Canary
+            && analysis.Health.IsHangPending
+                ? kind.Unknown
+                : kind.Decide(
+                    answer is { Failing.IsEmpty: false },
+                    isKnown: snapshot.CanaryTries.All(tries => get(tries).IsFailing is not null),
+                    () => DescribeFailing(answer!, requests)
+                );
     }
 
     private static IEnumerable<Condition> FindRejectionsBy(

@@ -91,8 +91,12 @@ internal static class TaskConditions
     private static Condition FindSchedulerDown(HostAnalysis analysis)
     {
         var (snapshot, failed) = (analysis.Snapshot, analysis.Hosts.GetUnavailable(ServiceRecord.Scheduler).ToList());
+        var isMemberAtFault =
+            analysis.AreHeartbeatsUnreliable(snapshot.At) || analysis.Members.Any(member => member.IsSlow);
         bool? isDown = snapshot.Scheduler switch
         {
+            // During a repair, the scheduler queries clustermgr before it answers /stats.
+            { Outcome: Outcome.Timeout } when isMemberAtFault && failed.Count == 0 => null,
             { LeaderAnswers: { } answers } => !answers,
             _ when analysis.Hosts.IsAnyUnknown(ServiceRecord.Scheduler) => null,
             { WasLeaderDown: true } when failed.Count > 0 => true,

@@ -46,6 +46,8 @@ public static class DiskHealthRules
     public static bool IsHung(DiskIo io) =>
         io.Stalls.Any(stall => stall.Samples >= HungSamples && io.ReadAt - stall.Since >= HungAfter);
 
+    internal static bool IsStalled(DiskIo io) => io.Stalls.Any(stall => stall.Samples >= HungSamples);
+
     internal static bool IsSuspect(DiskIo io) => IsHung(io) || io.BadShards > 0 || IsAboveFloor(io);
 
     /// <param name="peers">The medians of similar disks; null skips the check for a slow disk.</param>

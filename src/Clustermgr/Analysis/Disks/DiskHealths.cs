@@ -41,6 +41,9 @@ public sealed class DiskHealths
     /// <summary>The unhealthy disks that clustermgr still lists as normal, worst first.</summary>
     public ImmutableArray<UnhealthyDisk> Unhealthy { get; }
 
+    /// <summary>Whether no disk is hung yet, but one has completed no operation in several samples.</summary>
+    public bool IsHangPending => !Get(DiskHealth.Hung).Any() && FindMeasured(DiskHealthRules.IsStalled).Any();
+
     private Dictionary<int, IoWindow> Medians =>
         field ??= FindMeasured(io => io.Last is not null)
             .GroupBy(entry => GetSizeClass(entry.Disk), entry => entry.Io.Last!.Value)

@@ -31,7 +31,7 @@ internal sealed record AlertmanagerRouting(
             [
                 .. file.Get("inhibit_rules")
                     .Items.Select(rule => new Inhibition(
-                        Matchers(rule.Get("source_matchers")),
+                        Matchers(rule.Get("source_matchers")).Remove(IsPage),
                         Matchers(rule.Get("target_matchers"))
                     )),
             ]
