@@ -12,6 +12,7 @@ public sealed class RestartedExporterTests
     [
         "a-nearly-empty-disk-returns-io-errors",
         "a-disk-is-slow",
+        "a-proxy-dies-and-then-a-disk-hangs",
         "scenario-disk-slow",
         "a-proxy-dies-and-then-the-quorum-is-lost",
         "the-quorum-is-lost-and-then-a-proxy-dies",

@@ -13,7 +13,7 @@ public sealed class RulesReadTests
         Assert.Equal(TimeSpan.FromMinutes(5), routes.GetRoute("ClustermgrMemberDown", isPage: false).Wait);
         Assert.True(Inhibits("QuorumLost", "NoLeader"));
         Assert.False(Inhibits("NoLeader", "QuorumLost"));
-        Assert.True(Inhibits("RepairOffWithBrokenDisks", "DiskBroken"));
+        Assert.True(Inhibits("DiskBroken", "RepairOffWithBrokenDisks"));
         Assert.True(Inhibits("ClusterBlind", "MemberDown"));
         Assert.False(Inhibits("ClusterBlind", "StaleData"));
         bool Inhibits(string source, string inhibited) =>
