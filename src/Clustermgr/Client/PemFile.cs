@@ -33,7 +33,11 @@ public static partial class PemFile
             }
             certificates.Add(certificate);
         }
-        return certificates;
+        return certificates.Count > 0
+            ? certificates
+            : throw new InvalidDataException(
+                $"{Quoted.From(path)}: every certificate is commented out; remove the # before the lines of one"
+            );
     }
 
     /// <summary>Parses the PEM block at the very start of the text; returns null if that block is damaged.</summary>

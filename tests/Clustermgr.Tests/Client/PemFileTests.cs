@@ -49,6 +49,13 @@ public sealed class PemFileTests : IDisposable
     }
 
     [Fact]
+    public void AFileWithOnlyCommentedOutCertificatesIsAnError() =>
+        Assert.Equal(
+            $"\"{_path}\": every certificate is commented out; remove the # before the lines of one",
+            Refusal($"# {Ed25519Certificate.Replace("\n", "\n# ", StringComparison.Ordinal)}")
+        );
+
+    [Fact]
     public void ADamagedCertificateInABundleIsAnErrorWithItsLine()
     {
         var (good, _) = Make("good");
