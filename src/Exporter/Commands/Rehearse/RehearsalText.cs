@@ -74,7 +74,11 @@ internal static class RehearsalText
         {
             text.Add($"  and, unexpectedly: {string.Join(", ", unexpected)}");
         }
-        var missing = expected.Except(confirmed).Select(alert => alert.Rule.ShortName).ToList();
+        var missing = expected
+            .Except(confirmed)
+            .Where(alert => alert.FiresAt <= rehearsal.Age)
+            .Select(alert => alert.Rule.ShortName)
+            .ToList();
         if (missing.Count > 0)
         {
             text.Add($"  and not {string.Join(", ", missing)}, although it was expected to fire by then");

@@ -46,7 +46,7 @@ public sealed class RehearsalTests
     }
 
     [Fact]
-    public async Task RehearsalSummaryReportsAnExpectedAlertThatDidNotFire()
+    public async Task RehearsalSummaryReportsAMissingAlertOnlyIfItWasDue()
     {
         var healthy = ClusterAnalysis.FromSnapshot(Samples.Snapshot("prod"));
         var rehearsal = new Rehearsal(
@@ -65,6 +65,11 @@ public sealed class RehearsalTests
         Assert.Contains(
             "and not QuorumLost, although it was expected to fire by then",
             RehearsalText.Summary(rehearsal, expected, sent: true),
+            StringComparison.Ordinal
+        );
+        Assert.DoesNotContain(
+            "QuorumLost",
+            RehearsalText.Summary(rehearsal, [expected[0] with { FiresAt = TimeSpan.FromMinutes(1) }], sent: true),
             StringComparison.Ordinal
         );
     }
