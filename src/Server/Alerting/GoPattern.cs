@@ -4,11 +4,9 @@ namespace ClustermgrExporter.Alerting;
 /// accepted.</summary>
 internal sealed partial class GoPattern
 {
-    private readonly Lazy<Regex> _pattern;
+    private const int MaxBacktrackingChoices = 4;
 
-    /// <summary>The alternatives of a plain "a|b|c" pattern; null for other patterns. Most patterns are plain, and
-    /// skipping the non-backtracking regex saves about 250 KB for each.</summary>
-    private readonly string[]? _values;
+    private readonly Regex _pattern;
 
     /// <exception cref="FormatException">The pattern is invalid, or may mean something else in .NET.</exception>
     public GoPattern(string pattern)
@@ -17,15 +15,9 @@ internal sealed partial class GoPattern
         {
             throw new FormatException($"the pattern {pattern} uses syntax that the exporter does not support");
         }
-        _pattern = new(() => new($@"\A(?:{pattern})\z", RegexOptions.NonBacktracking | RegexOptions.CultureInvariant));
-        if (pattern.All(character => char.IsAsciiLetterOrDigit(character) || character is '_' or '-' or '|'))
-        {
-            _values = pattern.Split('|');
-            return;
-        }
         try
         {
-            _ = _pattern.Value;
+            _pattern = new($@"\A(?:{pattern})\z", ChooseOptions(pattern));
         }
         catch (ArgumentException e)
         {
@@ -33,11 +25,18 @@ internal sealed partial class GoPattern
         }
     }
 
-    public bool IsMatch(string value) => _values?.Contains(value) ?? _pattern.Value.IsMatch(value);
+    /// <summary>Go matches in linear time. The linear engine of .NET takes about 250 KB for each pattern, so simple
+    /// patterns, which cannot backtrack exponentially, do without it.</summary>
+    private static RegexOptions ChooseOptions(string pattern) =>
+        RepeatedGroup().IsMatch(pattern) || pattern.Count("*+?{(".Contains) > MaxBacktrackingChoices
+            ? RegexOptions.CultureInvariant | RegexOptions.NonBacktracking
+            : RegexOptions.CultureInvariant;
+
+    public bool IsMatch(string value) => _pattern.IsMatch(value);
 
     /// <summary>Expands $1 and ${1} in the replacement; returns null if the value does not match.</summary>
     public string? Replace(string value, string replacement) =>
-        _pattern.Value.Match(value) is { Success: true } match
+        _pattern.Match(value) is { Success: true } match
             ? Reference()
                 .Replace(replacement, name => name.Value == "$$" ? "$" : match.Groups[name.Groups["name"].Value].Value)
             : null;
@@ -49,6 +48,9 @@ internal sealed partial class GoPattern
             + @"|\[\^?[A-Za-z0-9_ ./:-]+\]|\{[0-9]+(?:,[0-9]*)?\})*\z"
     )]
     private static partial Regex CommonPattern();
+
+    [GeneratedRegex(@"\)[*+{]")]
+    private static partial Regex RepeatedGroup();
 
     [GeneratedRegex(@"\$(?:\$|\{(?<name>[A-Za-z0-9_]+)\}|(?<name>[A-Za-z0-9_]+))")]
     private static partial Regex Reference();

@@ -72,9 +72,11 @@ internal static partial class TemplateFunctions
                 .ToList(),
             ("printf", [string format, .. var rest]) => Format(format, rest),
             ("urlquery", [string text]) => Uri.EscapeDataString(text).Replace("%20", "+", StringComparison.Ordinal),
-            ("reReplaceAll", [string pattern, string replacement, string text]) => new Regex(pattern, Linear).Replace(
+            ("reReplaceAll", [string pattern, string replacement, string text]) => Regex.Replace(
                 text,
-                replacement
+                pattern,
+                replacement,
+                Linear
             ),
             ("not", [var value]) => !IsTrue(value),
             ("toUpper", [string text]) => text.ToUpperInvariant(),
