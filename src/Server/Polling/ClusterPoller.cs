@@ -73,7 +73,7 @@ internal sealed class ClusterPoller(
             // reads are spread over the read interval.
             var first = read.Interval * (1 - (phase.Offset / config.PollInterval));
             var due = new ScheduledRead(read, first, tick / 2, time);
-            return scheduler.RunAsync(tick, begin, due.TickAsync, ct, phase.Since);
+            return scheduler.RunAsync(tick, begin + read.Delay, due.TickAsync, ct, phase.Since);
         }
     }
 }

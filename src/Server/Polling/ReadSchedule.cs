@@ -4,7 +4,11 @@ namespace ClustermgrExporter.Polling;
 internal delegate bool EarlyRead(bool hasSucceeded, int earlyReads);
 
 /// <param name="ReadAsync">Returns true if everything was read.</param>
-internal sealed record RepeatedRead(TimeSpan Interval, Func<CancellationToken, Task<bool>> ReadAsync, EarlyRead IsDue);
+internal sealed record RepeatedRead(TimeSpan Interval, Func<CancellationToken, Task<bool>> ReadAsync, EarlyRead IsDue)
+{
+    /// <summary>How long after each tick the read starts, so that it sees the responses of the other reads.</summary>
+    public TimeSpan Delay { get; init; }
+}
 
 /// <summary>When each source of a cluster is read. /stat is not listed: it is read first, and shows which member to
 /// query for the rest.</summary>
@@ -71,7 +75,11 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
             yield return new(config.VolumeScanInterval, cluster.Volumes.CollectAsync, (_, _) => IsScanDue());
         }
 
-        yield return new(config.DiskInterval, cluster.LostUnits.CollectAsync, When(() => cluster.LostUnits.IsDue));
+        // The first page about a disk should state the risk, so count its units in the round that finds the fault.
+        yield return new(config.DiskInterval, cluster.LostUnits.CollectAsync, When(() => cluster.LostUnits.IsDue))
+        {
+            Delay = TimeSpan.FromMilliseconds(250),
+        };
     }
 
     /// <summary>The reads of a one-off check, in stages. The reads of a stage run concurrently, and depend on earlier

@@ -132,6 +132,9 @@ internal static class HostCauses
                         [.. idc.Select(lost => $"{lost.Host.Name}:{lost.Disk.Path}")]
                     ),
                     new RemediationStep(RemediationAction.GiveUpDisk, [.. idc.Select(lost => $"{lost.Disk.Id}")])
+                    {
+                        IsFallback = true,
+                    }
                 )
                 {
                     Idcs = [idc.Key],

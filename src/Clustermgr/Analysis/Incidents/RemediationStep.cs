@@ -91,9 +91,7 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
     internal bool IsRestart { get; init; }
 
     /// <summary>Whether this is a fallback or follow-up step, which alert descriptions leave out.</summary>
-    public bool CanWait =>
-        IsFallback
-        || Action is RemediationAction.FollowRepair or RemediationAction.GiveUpHost or RemediationAction.GiveUpDisk;
+    public bool CanWait => IsFallback || Action is RemediationAction.FollowRepair or RemediationAction.GiveUpHost;
 
     /// <summary>The translatable reason of a <see cref="RemediationAction.Wait"/> step.</summary>
     private Message? Reason { get; init; }
