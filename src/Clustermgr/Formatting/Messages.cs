@@ -323,7 +323,7 @@ public static class Messages
     public static Message WaitForVolumeRelease => Of($"units move once the proxies release their volumes");
     public static Message WaitForElection => Of($"an election takes up to 40 s");
     public static Message WaitForRefresh => Of($"clustermgr refreshes disk status within 5 minutes");
-    public static Message WaitForClients => Of($"the cause is gone, and clients recover within a minute");
+    public static Message WaitForClients => Of($"the fault is no longer seen, and clients need up to a minute");
     public static Message WaitForRepair => Of($"the scheduler repairs one disk at a time");
 
     // Actions that make an incident worse, phrased to follow "Do not"

@@ -187,7 +187,12 @@ public sealed partial class CoverageTests
         {
             var incident = Incidents.FindShortest(incident => incident.Raises.Contains(alert))!;
             var firing = Matrix.Timeline(incident).Firings.First(firing => firing.Alert == alert);
-            var rules = Rules.Shipped.With(Rules.Shipped.All.Where(rule => rule.Name == alert));
+            // Outage fires only together with one of its symptoms.
+            var rules = Rules.Shipped.With(
+                Rules.Shipped.All.Where(rule =>
+                    rule.Name == alert || (alert == "Outage" && incident.Raises.Contains(rule.Name))
+                )
+            );
 
             var (_, output) = await rules.TestAsync(
                 Matrix.Input(incident),

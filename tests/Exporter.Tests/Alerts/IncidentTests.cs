@@ -126,6 +126,26 @@ public sealed class IncidentTests
             FindCausesInSecondHalf("2:00 fault 3 auth; 2:00 kill 2; 2:30 exporters restart")
         );
 
+    [Theory]
+    [InlineData("2:00 hang 3; 2:40 fault 1 stuck; 2:55 fault 1 none")]
+    [InlineData("2:00 fault 1 stuck; 2:10 hang 3; 2:55 fault 1 none")]
+    public void TitleNamesTheHungMemberOnceTheLeaderRespondsAgain(string steps)
+    {
+        var blamed = new SortedSet<string>();
+
+        IncidentRun.Play(
+            IncidentTable.Create(["a-leader-pauses", "3:30", "", steps, ""]) with
+            {
+                StepSeconds = 5,
+                PollSeconds = 5,
+            },
+            watch: (at, analysis) =>
+                blamed.UnionWith(analysis.Incidents.Take(at.TotalSeconds > 180 ? 1 : 0).SelectMany(first => first.Subjects))
+        );
+
+        Assert.Equal(["10.0.0.3:9998"], blamed);
+    }
+
     private static SortedSet<string> FindCausesInSecondHalf(string steps)
     {
         var causes = new SortedSet<string>();

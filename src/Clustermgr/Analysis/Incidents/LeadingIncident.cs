@@ -14,10 +14,14 @@ internal static class LeadingIncident
     /// date.</summary>
     public static ImmutableArray<Incident> Hold(ConditionAnalysis analysis, ImmutableArray<Incident> found)
     {
-        if (
-            analysis.Memory.Leading is not var (past, confirmedAt)
-            || (found is [var worst, ..] && !IsWorse(past, worst))
-        )
+        if (analysis.Memory.Leading is not var (past, confirmedAt))
+        {
+            return found;
+        }
+
+        // Among equally severe incidents, the title stays with the member that it names.
+        found = [.. found.OrderBy(incident => (incident.Impact, BlamesAnotherMember(past, incident)))];
+        if (found is [var worst, ..] && !IsWorse(past, worst))
         {
             return found;
         }
@@ -27,12 +31,12 @@ internal static class LeadingIncident
         if (found.FirstOrDefault(incident => remaining.Exists(incident.Explains.Invoke)) is { } successor)
         {
             var held = past with { Remediation = successor.Remediation, Explains = successor.Explains, IsHeld = true };
-            return age < FallsAfter
+            return age < FallsAfter && !BlamesAnotherMember(past, successor)
                 ? [held with { Never = successor.Never, Risk = successor.Risk }, .. found.Remove(successor)]
                 : found;
         }
 
-        // The cause is gone, but client requests still fail.
+        // The cause is no longer found, but client requests still fail.
         var waiting = past with
         {
             Remediation = [RemediationStep.Wait(Messages.WaitForClients)],
@@ -100,6 +104,12 @@ internal static class LeadingIncident
 
     private static bool IsAboutMembers(Incident incident) =>
         Causes.All.Any(cause => cause.Name == incident.Cause && cause.Explains.Contains(ConditionKind.MemberDown));
+
+    private static bool BlamesAnotherMember(Incident past, Incident current) =>
+        IsAboutMembers(past)
+        && IsAboutMembers(current)
+        && (past.Subjects, current.Subjects) is ([var before], [var now])
+        && before != now;
 
     /// <summary>If the impact is equal, the cause that is listed first in <see cref="Causes"/> counts as
     /// worse.</summary>
