@@ -8,6 +8,9 @@ public sealed class DiskIoCollector(
     SteadyClock clock
 )
 {
+    /// <summary>Each response in flight takes about 100 KB for decompression and parsing.</summary>
+    private const int MaxConcurrent = 12;
+
     private static readonly TimeSpan OneOffInterval = TimeSpan.FromSeconds(2);
 
     private readonly Dictionary<string, (DateTimeOffset At, int Failures)> _attempts = [];
@@ -27,14 +30,13 @@ public sealed class DiskIoCollector(
         // Metrics are read at half the rate that the budget allows for probes.
         var interval = 2 * budget.GetInterval((areWritesFailing ? config.PollInterval : config.DiskHealthInterval) / 2);
         var due = clock.Now - interval + (config.PollInterval / 2);
-        await ReadAsync(
-            [
-                .. RespondingHosts.Where(host =>
-                    _attempts.GetValueOrDefault(host).At <= due || IsUndecided(host, samples: 2)
-                ),
-            ],
-            ct
-        );
+        // Spread a large cluster over the interval: the samples of a round stay in memory until it ends.
+        var perRound = Math.Max(ProbeBudget.MaxShare, 1.5 * RespondingHosts.Count() * (config.PollInterval / interval));
+        var regular = RespondingHosts
+            .Where(host => GetLastAttempt(host) <= due)
+            .OrderBy(GetLastAttempt)
+            .Take((int)perRound);
+        await ReadAsync([.. RespondingHosts.Where(host => IsUndecided(host, samples: 2)).Union(regular)], ct);
         return true;
     }
 
@@ -65,6 +67,8 @@ public sealed class DiskIoCollector(
         }
     }
 
+    private DateTimeOffset GetLastAttempt(string host) => _attempts.GetValueOrDefault(host).At;
+
     private bool IsUndecided(string host, int samples, DateTimeOffset? stalledBy = null) =>
         Records
             .ByHost.GetValueOrDefault(host, [])
@@ -80,7 +84,8 @@ public sealed class DiskIoCollector(
         var samples = await budget.RunAsync(
             hosts,
             async host => (Counters: await client.ReadDiskCountersAsync(new(host), clusterId, ct), At: clock.Now),
-            ct
+            ct,
+            MaxConcurrent
         );
         var records = Records;
         foreach (var (host, (counters, at)) in hosts.Zip(samples))

@@ -28,11 +28,12 @@ public sealed class ProbeBudget
     public async Task<TResult[]> RunAsync<THost, TResult>(
         List<THost> hosts,
         Func<THost, Task<TResult>> probe,
-        CancellationToken ct
+        CancellationToken ct,
+        int maxShare = MaxShare
     )
     {
         var (results, next) = (new TResult[hosts.Count], -1);
-        var share = Math.Max(MinShare, MaxShare / Interlocked.Increment(ref _rounds));
+        var share = Math.Clamp(MaxShare / Interlocked.Increment(ref _rounds), MinShare, maxShare);
         try
         {
             await Task.WhenAll(hosts.Take(share).Select(_ => WorkAsync()));
