@@ -9,6 +9,9 @@ public readonly record struct Latency(byte Recent, bool IsSlow)
 {
     public static readonly TimeSpan SlowAbove = TimeSpan.FromSeconds(1);
 
+    /// <summary>Whether any of the last four responses was slow.</summary>
+    public bool IsUnsteady => (Recent & 0b1111) != 0;
+
     /// <param name="wasLate">True if the exporter itself was stalled, in which case a slow response is ignored.</param>
     public Latency Add(TimeSpan took, bool wasLate = false)
     {

@@ -127,10 +127,13 @@ public sealed class IncidentTests
         );
 
     [Theory]
-    [InlineData("2:00 hang 3; 2:40 fault 1 stuck; 2:55 fault 1 none")]
-    [InlineData("2:00 fault 1 stuck; 2:10 hang 3; 2:55 fault 1 none")]
-    public void TitleNamesTheHungMemberOnceTheLeaderRespondsAgain(string steps)
+    [InlineData(121)]
+    [InlineData(131)]
+    [InlineData(141)]
+    [InlineData(151)]
+    public void TitleNamesTheHungMemberOnceTheLeaderRespondsAgain(int pausesAt)
     {
+        var steps = $"2:00 hang 3; 0:{pausesAt} fault 1 stuck; 0:{pausesAt + 13} fault 1 none";
         var blamed = new SortedSet<string>();
 
         IncidentRun.Play(
@@ -140,10 +143,31 @@ public sealed class IncidentTests
                 PollSeconds = 5,
             },
             watch: (at, analysis) =>
-                blamed.UnionWith(analysis.Incidents.Take(at.TotalSeconds > 180 ? 1 : 0).SelectMany(first => first.Subjects))
+                blamed.UnionWith(
+                    analysis.Incidents.Take(at.TotalSeconds > pausesAt + 13 ? 1 : 0).SelectMany(first => first.Subjects)
+                )
         );
 
         Assert.Equal(["10.0.0.3:9998"], blamed);
+    }
+
+    [Fact]
+    public void TitleHoldsStillWhileTheLeaderRespondsOnlyNowAndThen()
+    {
+        const string Steps = "1:00 fault 1 stuck; 1:31 fault 1 none; 1:41 fault 1 stuck; 2:06 fault 1 none";
+        var titles = new List<string?>();
+
+        IncidentRun.Play(
+            IncidentTable.Create(["a-leader-stutters", "2:35", "", Steps, ""]) with
+            {
+                StepSeconds = 5,
+                PollSeconds = 5,
+            },
+            watch: (_, analysis) => titles.Add(analysis.Incidents.FirstOrDefault()?.What)
+        );
+
+        Assert.Equal(["10.0.0.1:9998 is not responding, but still votes"], titles[(90 / 5)..(125 / 5)].Distinct());
+        Assert.Null(titles[^1]);
     }
 
     private static SortedSet<string> FindCausesInSecondHalf(string steps)

@@ -36,14 +36,18 @@ internal static class LeadingIncident
                 : found;
         }
 
-        // The cause is no longer found, but client requests still fail.
+        // The cause is no longer found, but client requests still fail, or a member responds only now and then.
+        var clientsFail = analysis.Writes?.Obstacle is not null && remaining.Count > 0;
+        var mayRelapse = analysis.Members.Any(member => member.Record.Latency.IsUnsteady);
         var waiting = past with
         {
             Remediation = [RemediationStep.Wait(Messages.WaitForClients)],
             Never = null,
             IsHeld = true,
         };
-        return age < StorageCauses.ClientsRecoverWithin && analysis.Writes?.Obstacle is not null && remaining.Count > 0
+        return
+            (clientsFail && age < StorageCauses.ClientsRecoverWithin)
+            || (past.IsUrgent && mayRelapse && age < FallsAfter)
             ? [waiting, .. found]
             : found;
     }

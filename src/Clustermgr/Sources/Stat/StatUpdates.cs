@@ -40,8 +40,8 @@ public static class StatUpdates
             Forwarded = forwarded,
             Latency = answer.Outcome switch
             {
-                // A single timeout followed by a success counts as a slow response.
-                Outcome.Ok when member is { Outcome: Outcome.Timeout, ConsecutiveFailures: 1 } => member
+                // Timeouts followed by a success count as one slow response.
+                Outcome.Ok when member.Outcome == Outcome.Timeout => member
                     .Latency.Add(TimeSpan.MaxValue)
                     .Add(answer.Took, answer.WasLate),
                 Outcome.Ok => member.Latency.Add(answer.Took, answer.WasLate),
