@@ -38,6 +38,7 @@ internal static class LeadingIncident
 
         // The cause is no longer found, but client requests still fail, or a member responds only now and then.
         var clientsFail = analysis.Writes?.Obstacle is not null && remaining.Count > 0;
+        var impactFalls = past.IsUrgent && found.All(incident => incident.Impact > past.Impact);
         var mayRelapse = analysis.Members.Any(member => member.Record.Latency.IsUnsteady);
         var waiting = past with
         {
@@ -46,8 +47,7 @@ internal static class LeadingIncident
             IsHeld = true,
         };
         return
-            (clientsFail && age < StorageCauses.ClientsRecoverWithin)
-            || (past.IsUrgent && mayRelapse && age < FallsAfter)
+            (clientsFail && age < StorageCauses.ClientsRecoverWithin) || (impactFalls && mayRelapse && age < FallsAfter)
             ? [waiting, .. found]
             : found;
     }
