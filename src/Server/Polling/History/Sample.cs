@@ -12,23 +12,6 @@ internal readonly record struct Sample(
     long? UsedBytes
 )
 {
-    // A nullable number takes twice the space, which adds up to 14 MiB for the samples of 1,000 clusters.
-    private readonly ulong _term = Term ?? ulong.MaxValue;
-    private readonly ulong _lag = LagEntries ?? ulong.MaxValue;
-    private readonly long _total = TotalBytes ?? long.MinValue;
-    private readonly long _writable = WritableBytes ?? long.MinValue;
-    private readonly long _used = UsedBytes ?? long.MinValue;
-
-    public ulong? Term => _term == ulong.MaxValue ? null : _term;
-
-    public ulong? LagEntries => _lag == ulong.MaxValue ? null : _lag;
-
-    public long? TotalBytes => _total == long.MinValue ? null : _total;
-
-    public long? WritableBytes => _writable == long.MinValue ? null : _writable;
-
-    public long? UsedBytes => _used == long.MinValue ? null : _used;
-
     public static Sample FromAnalysis(ClusterAnalysis analysis)
     {
         var space = analysis.Leader?.Reading?.Blobnodes;
