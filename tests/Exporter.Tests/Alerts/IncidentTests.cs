@@ -127,13 +127,10 @@ public sealed class IncidentTests
         );
 
     [Theory]
-    [InlineData(121)]
-    [InlineData(131)]
-    [InlineData(141)]
-    [InlineData(151)]
-    public void TitleNamesTheHungMemberOnceTheLeaderRespondsAgain(int pausesAt)
+    [InlineData("2:00 hang 3; 2:11 fault 1 stuck; 2:24 fault 1 none", 144)]
+    [InlineData("2:00 hang 3; 2:21 hang 1; 2:34 resume 1", 159)]
+    public void TitleNamesTheHungMemberOnceTheLeaderRespondsAgain(string steps, int fromSecond)
     {
-        var steps = $"2:00 hang 3; 0:{pausesAt} fault 1 stuck; 0:{pausesAt + 13} fault 1 none";
         var blamed = new SortedSet<string>();
 
         IncidentRun.Play(
@@ -144,7 +141,9 @@ public sealed class IncidentTests
             },
             watch: (at, analysis) =>
                 blamed.UnionWith(
-                    analysis.Incidents.Take(at.TotalSeconds > pausesAt + 13 ? 1 : 0).SelectMany(first => first.Subjects)
+                    analysis
+                        .Incidents.Take(at.TotalSeconds > fromSecond ? 1 : 0)
+                        .Select(first => first.Subjects.FirstOrDefault(first.What))
                 )
         );
 

@@ -109,11 +109,13 @@ internal static class LeadingIncident
     private static bool IsAboutMembers(Incident incident) =>
         Causes.All.Any(cause => cause.Name == incident.Cause && cause.Explains.Contains(ConditionKind.MemberDown));
 
+    /// <summary>A new leader often misses a poll or two, and looks stuck, or like the loss of the quorum. Such a title
+    /// must not outlast the pause, or the page about the faulty member would carry it.</summary>
     private static bool BlamesAnotherMember(Incident past, Incident current) =>
         IsAboutMembers(past)
         && IsAboutMembers(current)
-        && (past.Subjects, current.Subjects) is ([var before], [var now])
-        && before != now;
+        && current.Subjects is [var member]
+        && (past.Subjects.IsEmpty ? past.Impact == current.Impact : !past.Subjects.Contains(member));
 
     /// <summary>If the impact is equal, the cause that is listed first in <see cref="Causes"/> counts as
     /// worse.</summary>
