@@ -13,6 +13,7 @@ receivers:
         fallback: '{{ template "clustermgr.title" . }}'
         text: '{{ template "clustermgr.body" . }}'
         mrkdwn_in: [pretext] # the text is plain
+    # PagerDuty appends later notifications of a group to the log of its open incident.
     pagerduty_configs:
       - url: https://events.pagerduty.com/v2/enqueue
         routing_key: REPLACE
