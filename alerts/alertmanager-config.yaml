@@ -82,7 +82,7 @@ spec:
       receiver: clustermgr-pages
       repeatInterval: 1h
     - groupInterval: 70s
-      groupWait: 10s
+      groupWait: 15s
       matchers:
       - matchType: =~
         name: severity
@@ -101,7 +101,19 @@ spec:
       targetMatch:
       - matchType: =~
         name: alertname
-        value: Clustermgr(ClusterBlind|QuorumLost|NoLeader|MemberHangs|ClientsCannotWrite|ClientsCannotRead|ProxiesDown|SchedulerLeaderDown|NoQuorumMargin|LeaderFlapping|NoAllocatableVolumes)
+        value: Clustermgr(ClusterBlind|QuorumLost|NoLeader|MemberHangs|ClientsCannotWrite|ClientsCannotRead|ProxiesDown|SchedulerLeaderDown|NoQuorumMargin|MemberStillDown|LeaderFlapping|NoAllocatableVolumes)
+    - equal:
+      - cluster
+      - exported_cluster
+      - rehearsal
+      sourceMatch:
+      - matchType: =
+        name: alertname
+        value: ClustermgrMemberStillDown
+      targetMatch:
+      - matchType: =
+        name: alertname
+        value: ClustermgrNoQuorumMargin
     - equal:
       - cluster
       - exported_cluster

@@ -71,8 +71,9 @@ route:
         - matchers:
             - severity =~ "page|critical"
           receiver: clustermgr-pages
-          # Long enough for all alerts of one evaluation to arrive, including an inhibiting one.
-          group_wait: 10s
+          # Keeps each flush between two evaluations, which are 10 s apart. During one, a symptom can have arrived, and
+          # the Outage that inhibits it not yet.
+          group_wait: 15s
           # Prometheus repeats resolved alerts every 70 s, for 15 minutes. With a shorter interval, those of an earlier
           # incident would make each flush a new notification.
           group_interval: 70s
@@ -99,7 +100,14 @@ inhibit_rules:
   - source_matchers:
       - alertname = "ClustermgrOutage"
     target_matchers:
-      - alertname =~ "Clustermgr(ClusterBlind|QuorumLost|NoLeader|MemberHangs|ClientsCannotWrite|ClientsCannotRead|ProxiesDown|SchedulerLeaderDown|NoQuorumMargin|LeaderFlapping|NoAllocatableVolumes)"
+      - alertname =~ "Clustermgr(ClusterBlind|QuorumLost|NoLeader|MemberHangs|ClientsCannotWrite|ClientsCannotRead|ProxiesDown|SchedulerLeaderDown|NoQuorumMargin|MemberStillDown|LeaderFlapping|NoAllocatableVolumes)"
+    equal: [cluster, exported_cluster, rehearsal]
+
+  # Clients work again, and the member that has just paged as the cause of their outage is still down.
+  - source_matchers:
+      - alertname = "ClustermgrMemberStillDown"
+    target_matchers:
+      - alertname = "ClustermgrNoQuorumMargin"
     equal: [cluster, exported_cluster, rehearsal]
 
   # No member answers: everything else that still fires is outdated, including tickets.

@@ -117,7 +117,7 @@ public sealed class DirectAlertsTests
             output[..output.IndexOf("ClustermgrTest", StringComparison.Ordinal)]
         );
         Assert.Contains(
-            "after the group_wait of its route: 10s for pages and 5m for tickets",
+            "after the group_wait of its route: 15s for pages and 5m for tickets",
             output,
             StringComparison.Ordinal
         );

@@ -53,7 +53,8 @@ public sealed partial class PagerSequenceTests
         Assert.Equal(
             expected.Select(sent => $"{sent.Key} {sent.row[1]} {sent.row[2]}").Order(StringComparer.Ordinal),
             receiver
-                .All.Select(sent => $"{sent.Cluster} {sent.Status} {sent.Alerts[0].Annotations["summary"]}")
+                .All.Where(sent => !sent.Has("MemberStillDown"))
+                .Select(sent => $"{sent.Cluster} {sent.Status} {sent.Alerts[0].Annotations["summary"]}")
                 .Order(StringComparer.Ordinal)
         );
     }

@@ -6,41 +6,52 @@ namespace ClustermgrExporter.Tests.Alerts;
 /// <param name="To">When it is sent as resolved; null if it never is.</param>
 internal sealed record SentPage(string Alert, string Labels, int From, int? To, string FirstTitle, string LastTitle)
 {
+    public const string Ticket = "severity=\"ticket\"";
+
     /// <summary>The label scope; empty if the alert has none.</summary>
     public string Scope { get; } = Regex.Match(Labels, @"scope=""(\w+)").Groups[1].Value;
 }
 
-/// <summary>Computes the notifications of an Alertmanager with the example's routes and inhibitions.
-/// PagerSequenceTests of the end-to-end tests compares the result with a real one.</summary>
-internal static class AlertmanagerModel
+/// <summary>Computes the notifications of an Alertmanager. PagerSequenceTests of the end-to-end tests compares the
+/// result with a real one.</summary>
+internal sealed class AlertmanagerModel(AlertmanagerRouting routing, Func<SentPage, string> getGroup)
 {
     /// <summary>Prometheus repeats a resolved alert at this interval, for 15 minutes.</summary>
     private const int RepeatsEvery = 70;
 
-    private static readonly AlertmanagerRouting Routing = AlertmanagerRouting.LoadShipped();
+    /// <summary>An empty group keeps its flush timer until Alertmanager deletes it, up to this much later.</summary>
+    private const int DeletedAfter = 30;
 
-    public static IEnumerable<(int At, bool IsFiring, string Title)> Notify(
-        IReadOnlyList<SentPage> pages,
-        int seconds
-    ) =>
+    public static AlertmanagerModel Shipped { get; } =
+        new(AlertmanagerRouting.LoadShipped(), page => page.Scope.Length > 0 ? page.Scope : page.Alert);
+
+    /// <summary>The example of version 1.3.0, which has one group for all pages of a cluster.</summary>
+    public static AlertmanagerModel Released { get; } =
+        new(
+            AlertmanagerRouting.Parse(AlertFiles.Text("tests/Exporter.Tests/Released/alertmanager-3eb57619.yaml")),
+            _ => ""
+        );
+
+    public IEnumerable<(int At, bool IsFiring, string Title)> Notify(IReadOnlyList<SentPage> pages, int seconds) =>
         pages
-            .GroupBy(page => page.Scope.Length > 0 ? page.Scope : page.Alert)
+            .Where(page => !page.Labels.Contains(SentPage.Ticket, StringComparison.Ordinal))
+            .GroupBy(getGroup)
             .SelectMany(group => NotifyGroup([.. group], pages, seconds))
             .OrderBy(notification => notification.At);
 
-    private static IEnumerable<(int At, bool IsFiring, string Title)> NotifyGroup(
+    private IEnumerable<(int At, bool IsFiring, string Title)> NotifyGroup(
         List<SentPage> own,
         IReadOnlyList<SentPage> all,
         int seconds
     )
     {
-        var route = Routing.GetRoute(AlertTimeline.Prefix + own[0].Alert, isPage: true);
+        var route = routing.GetRoute(AlertTimeline.Prefix + own[0].Alert, isPage: true);
         var (held, firing, resolved) = (
             new Dictionary<string, SentPage>(),
             new HashSet<string>(),
             new HashSet<string>()
         );
-        var flushAt = 0.0;
+        var (flushAt, emptyAt) = (0.0, -DeletedAfter);
         for (var now = 0; now <= seconds; now++)
         {
             foreach (
@@ -49,16 +60,18 @@ internal static class AlertmanagerModel
             {
                 if (page.From == now || (now - page.To is >= 0 and <= 900 and var over && over % RepeatsEvery == 0))
                 {
-                    flushAt = held.Count > 0 ? flushAt : now + (page.From == now ? route.Wait.TotalSeconds : 0);
+                    var exists = held.Count > 0 || now - emptyAt < DeletedAfter;
+                    flushAt = exists ? flushAt : now + (page.From == now ? route.Wait.TotalSeconds : 0);
                     held[page.Labels] = page;
                 }
             }
-            if (held.Count == 0 || now < flushAt)
+            if (now < flushAt)
             {
                 continue;
             }
 
             flushAt = now + route.Interval.TotalSeconds;
+            emptyAt = held.Count > 0 ? now : emptyAt;
             var shown = held.Values.Where(page => !IsInhibited(page, all, now)).ToLookup(page => IsFiring(page, now));
             var (fires, ends) = (
                 shown[true].Select(page => page.Labels).ToHashSet(),
@@ -83,11 +96,14 @@ internal static class AlertmanagerModel
 
     private static bool IsFiring(SentPage page, int now) => page.From <= now && !(page.To <= now);
 
-    private static bool IsInhibited(SentPage page, IReadOnlyList<SentPage> all, int now) =>
+    /// <summary>Prometheus sends the alerts of one evaluation rule by rule, so a flush in that second can miss the
+    /// source.</summary>
+    private bool IsInhibited(SentPage page, IReadOnlyList<SentPage> all, int now) =>
         all.Any(source =>
             IsFiring(source, now)
+            && source.From < now
             && (page.Scope.Length == 0 || source.Scope.Length == 0 || page.Scope == source.Scope)
-            && Routing.Inhibitions.Any(rule =>
+            && routing.Inhibitions.Any(rule =>
                 rule.Applies(AlertTimeline.Prefix + source.Alert, AlertTimeline.Prefix + page.Alert)
             )
         );

@@ -131,7 +131,7 @@ internal sealed class InputSeries(TimeSpan interval)
     public AlertTimeline Evaluate(AlertRules rules) =>
         Evaluate(rules, times => new() { [""] = new(rules, times, null) }, static (_, _) => "");
 
-    /// <summary>Returns the paging alerts that Prometheus would send, with their summaries.</summary>
+    /// <summary>Returns the paging alerts that Prometheus would send, and the ticket that inhibits one.</summary>
     public List<SentPage> GetSentPages(AlertRules rules)
     {
         var titles = new Dictionary<(string Alert, string Labels, double At), string>();
@@ -143,14 +143,16 @@ internal sealed class InputSeries(TimeSpan interval)
         );
         return
         [
-            .. timeline.Pages.Select(page => new SentPage(
-                page.Alert,
-                page.Labels,
-                (int)page.From.TotalSeconds,
-                page.To < (Scrapes - 1) * interval ? (int)(page.To + interval).TotalSeconds : null,
-                titles[(page.Alert, page.Labels, page.From.TotalSeconds)],
-                titles[(page.Alert, page.Labels, page.To.TotalSeconds)]
-            )),
+            .. timeline
+                .Firings.Where(firing => firing.Severity == "page" || firing.Alert == "MemberStillDown")
+                .Select(page => new SentPage(
+                    page.Alert,
+                    page.Severity == "page" ? page.Labels : $"{page.Labels},{SentPage.Ticket}",
+                    (int)page.From.TotalSeconds,
+                    page.To < (Scrapes - 1) * interval ? (int)(page.To + interval).TotalSeconds : null,
+                    titles[(page.Alert, page.Labels, page.From.TotalSeconds)],
+                    titles[(page.Alert, page.Labels, page.To.TotalSeconds)]
+                )),
         ];
 
         void AddTitles(ClusterRuleEvaluator evaluator, Instant at)

@@ -15,6 +15,7 @@ public sealed class NotificationSequenceTests
         ["an-idc-dies-and-then-a-follower"] = (1, 1),
         ["the-leader-loses-power-and-a-blobnode-dies"] = (1, 1),
         ["a-proxy-hangs-soon-after-a-lost-quorum"] = (2, 2),
+        ["a-member-dies-soon-after-another-one-hung"] = (2, 2),
         ["a-disk-breaks-and-repair-is-off"] = (1, 1),
         ["two-disks-hang-and-writes-fail"] = (1, 1),
         ["writes-fail-soon-after-a-disk-paged-as-hung"] = (2, 1),
@@ -30,6 +31,8 @@ public sealed class NotificationSequenceTests
         "both-followers-killed",
         "a-leader-hangs",
         "scenario-member-isolated",
+        "the-machine-of-a-member-vanishes-and-clients-cannot-write",
+        "a-partitioned-member-is-stopped",
         "the-access-service-is-dead",
         "an-access-service-is-hung-for-two-minutes",
         "an-idc-with-the-leading-scheduler-dies-for-three-minutes",
@@ -54,7 +57,8 @@ public sealed class NotificationSequenceTests
         var incident = Incidents.Named(name);
         var pages = Matrix.Alone(incident).GetSentPages(Matrix.Rules);
 
-        var notifications = AlertmanagerModel.Notify(pages, (int)incident.Length.TotalSeconds + 150).ToList();
+        var seconds = (int)incident.Length.TotalSeconds + 150;
+        var notifications = AlertmanagerModel.Shipped.Notify(pages, seconds).ToList();
 
         var firing = notifications.Count(notification => notification.IsFiring);
         if (Pairs.TryGetValue(name, out var expected))
@@ -64,6 +68,11 @@ public sealed class NotificationSequenceTests
         if (SingleFaults.Contains(name))
         {
             Assert.Equal(1, firing);
+        }
+        // With the configuration of an earlier release, Outage adds a notification only for a wider second outage.
+        if (name != "a-proxy-dies-and-then-another-idc")
+        {
+            Assert.Equal(NotifyAsReleased(pages.FindAll(page => page.Alert != "Outage")), NotifyAsReleased(pages));
         }
         if (pages.Count > 0)
         {
@@ -83,5 +92,31 @@ public sealed class NotificationSequenceTests
                 string.Join('\n', lines) + "\n"
             );
         }
+
+        IEnumerable<(int, bool)> NotifyAsReleased(List<SentPage> sent) =>
+            AlertmanagerModel
+                .Released.Notify(sent, seconds)
+                .Select(notification => (notification.At, notification.IsFiring));
+    }
+
+    /// <summary>The group of a symptom outlives an outage, and keeps flushing at its own interval.</summary>
+    [Fact]
+    public void ASymptomNeverPagesBeforeTheOutageThatFollowsAnEarlierOne()
+    {
+        var evaluations = Enumerable.Range(1, 21).Select(evaluation => evaluation * 10).ToList();
+        var leaks =
+            from end in evaluations
+            from next in evaluations.Select(pause => end + 60 + pause)
+            let pages = CreateOutage(0, end).Concat(CreateOutage(next, null)).ToList()
+            where AlertmanagerModel.Shipped.Notify(pages, next + 100).Any(sent => sent.Title == "symptom")
+            select (end, next);
+
+        Assert.Empty(leaks);
+
+        static SentPage[] CreateOutage(int from, int? to) =>
+            [
+                new("ClientsCannotWrite", "", from, to, "symptom", "symptom"),
+                new("Outage", "scope=\"cluster\"", from, to, "outage", "outage"),
+            ];
     }
 }

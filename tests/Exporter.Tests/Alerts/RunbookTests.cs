@@ -192,18 +192,20 @@ public sealed partial class RunbookTests
                         .Map("annotations")
                         .Text("runbook_url")
                         .Replace(
-                            """{{ reReplaceAll "_" "" $labels.condition }}""",
-                            Condition()
+                            """{{ or $labels.alertname $labels.condition | reReplaceAll "^Clustermgr|_" "" | toLower }}""",
+                            AnchorLabel()
                                 .Match(alert.Text("expr"))
                                 .Groups[1]
-                                .Value.Replace("_", "", StringComparison.Ordinal),
+                                .Value.Replace("_", "", StringComparison.Ordinal)
+                                .ToLowerInvariant(),
                             StringComparison.Ordinal
                         )
                 )
         );
 
-    [GeneratedRegex("condition=\"(\\w+)\"")]
-    private static partial Regex Condition();
+    /// <summary>Matches the alert name that an expression sets, or else its first condition.</summary>
+    [GeneratedRegex("""(?s)^(?:.*"alertname", |.*?condition=)"(\w+)""")]
+    private static partial Regex AnchorLabel();
 
     [Fact]
     public void EveryLinkWithinTheRunbooksLeadsToAnEntry()

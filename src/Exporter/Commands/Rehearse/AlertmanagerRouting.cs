@@ -16,13 +16,16 @@ internal sealed record AlertmanagerRouting(
 
     private const string File = "alertmanager.example.yaml";
 
-    public static AlertmanagerRouting LoadShipped()
+    public static AlertmanagerRouting LoadShipped() => Parse(Assets.ReadText(File, typeof(AlertmanagerRouting)));
+
+    public static AlertmanagerRouting Parse(string text)
     {
-        var file = TrustedYaml.Parse(Assets.ReadText(File, typeof(AlertmanagerRouting)), File);
+        var file = TrustedYaml.Parse(text, File);
         var ours = file.Get("route")
             .Get("routes")
             .Items.First(route =>
-                Matchers(route.Get("matchers")).Any(text => text.Contains(DirectRules.Prefix, StringComparison.Ordinal))
+                Matchers(route.Get("matchers"))
+                    .Any(match => match.Contains(DirectRules.Prefix, StringComparison.Ordinal))
             );
         var pages = ours.Get("routes").Items.Where(route => Matchers(route.Get("matchers")).Contains(IsPage));
         return new AlertmanagerRouting(

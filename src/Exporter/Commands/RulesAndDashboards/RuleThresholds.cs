@@ -54,7 +54,7 @@ internal static class RuleThresholds
         new("IdcBottleneck", "share", "chunks_usable:ratio < ", "\n", 0.001, 0.5, "share of the chunks"),
         new("PeerLagging", "entries", "[1m])) > ", "\n", 1, 1e9, "entries of the log", Whole: true),
         new("LearnerStuck", "entries", "[1m])) > ", "\n", 1, 1e9, "entries of the log", Whole: true),
-        new("TermChurn", "elections", "[15m]) >= ", "\n", 2, 1000, "elections in 15 minutes", Whole: true),
+        new("TermChurn", "elections", "[15m]) >= ", ",", 2, 1000, "elections in 15 minutes", Whole: true),
         new("CertificateExpires", "days", "< ", " * 86400", 0.1, 365, "days until it expires"),
         new("ExporterCertificateExpires", "days", "< ", " * 86400", 0.1, 365, "days until it expires"),
         new("StaleData", "seconds", "[1m])) > ", "\n", 60, 86400, "seconds"),

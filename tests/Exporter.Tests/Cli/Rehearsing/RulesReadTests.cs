@@ -9,7 +9,7 @@ public sealed class RulesReadTests
     {
         var routes = AlertmanagerRouting.LoadShipped();
         Assert.Equal(TimeSpan.FromSeconds(3), routes.GetRoute("ClustermgrOutage", isPage: true).Wait);
-        Assert.Equal(TimeSpan.FromSeconds(10), routes.GetRoute("ClustermgrQuorumLost", isPage: true).Wait);
+        Assert.Equal(TimeSpan.FromSeconds(15), routes.GetRoute("ClustermgrQuorumLost", isPage: true).Wait);
         Assert.Equal(TimeSpan.FromMinutes(5), routes.GetRoute("ClustermgrMemberDown", isPage: false).Wait);
         Assert.True(Inhibits("QuorumLost", "NoLeader"));
         Assert.False(Inhibits("NoLeader", "QuorumLost"));

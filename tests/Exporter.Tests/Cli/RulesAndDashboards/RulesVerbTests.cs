@@ -1,3 +1,4 @@
+using ClustermgrExporter.Alerting.Templates;
 using YamlNode = YamlDotNet.RepresentationModel.YamlNode;
 
 namespace ClustermgrExporter.Tests.Cli.RulesAndDashboards;
@@ -240,7 +241,7 @@ public sealed class RulesVerbTests
     {
         var rules = Print("--runbook-url=https://wiki/runbooks", "--dashboard-url=https://grafana.example.com/");
         var alert = Alert(rules, "TermChurn").Map("annotations");
-        Assert.Equal("https://wiki/runbooks#clustermgrtermchurn", alert.Text("runbook_url"));
+        Assert.Equal("https://wiki/runbooks#clustermgrtermchurn", RenderRunbook(alert));
         Assert.Equal(
             "https://grafana.example.com/d/clustermgr-cluster?var-cluster={{ $labels.cluster | urlquery }}",
             alert.Text("dashboard_url")
@@ -252,8 +253,20 @@ public sealed class RulesVerbTests
         Assert.DoesNotContain("externalLabels", rules, StringComparison.Ordinal);
         Assert.Equal(
             "https://wiki/clustermgrtermchurn.html",
-            Alert(Print("--runbook-url=https://wiki/{alert}.html"), "TermChurn").Map("annotations").Text("runbook_url")
+            RenderRunbook(Alert(Print("--runbook-url=https://wiki/{alert}.html"), "TermChurn").Map("annotations"))
         );
+
+        static string RenderRunbook(YamlMappingNode annotations) =>
+            AlertTemplate
+                .Parse(annotations.Text("runbook_url"))
+                .Render(
+                    new(
+                        new Dictionary<string, string> { ["alertname"] = "TermChurn" },
+                        new Dictionary<string, string>(),
+                        1,
+                        _ => []
+                    )
+                );
     }
 
     /// <summary>The selector applies to expressions and to queries in annotations, but not to recorded
