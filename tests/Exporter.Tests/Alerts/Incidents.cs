@@ -33,10 +33,10 @@ internal static class Incidents
     /// <summary>The names of the incidents to test in this run.</summary>
     public static TheoryData<string> Names => SelectNames(_ => true);
 
-    /// <summary>Selects the matching incidents of at most 20 minutes, plus the shortest incident for each
-    /// alert.</summary>
+    /// <summary>Selects the matching incidents of at most 20 minutes, and the longer ones that guard against a missed
+    /// or a false page.</summary>
     public static TheoryData<string> SelectNames(Func<AlertIncident, bool> isMeant) =>
-        Select(isMeant, incident => incident.Length <= MaxUsualLength || SelectFastest(incident, isMeant).Any());
+        Select(isMeant, incident => incident.Length <= MaxUsualLength || GuardsAPage(incident));
 
     /// <summary>Selects a small sample for tests that simulate incidents again: the shortest incident for each paging
     /// alert, if it lasts at most 20 minutes.</summary>
@@ -66,6 +66,11 @@ internal static class Incidents
         incident.Raises.Where(alert =>
             FindShortest(other => isMeant(other) && other.Raises.Contains(alert))!.Name == incident.Name
         );
+
+    /// <summary>DiskBroken does not count: most long incidents about tickets begin with a broken disk.</summary>
+    private static bool GuardsAPage(AlertIncident incident) =>
+        (incident.JustBelow is { } alert && IsPage(alert))
+        || (incident.Length <= TimeSpan.FromHours(1) && incident.Raises.Except(["DiskBroken"]).Any(IsPage));
 
     private static bool IsPage(string alert) =>
         AlertFiles
