@@ -113,6 +113,8 @@ public static class Messages
     public static Message DiskFailedInDrop(ulong disk, Message place) =>
         Of($"disk {disk} failed during its drop: {place}");
 
+    public static Message IsNotResponding(string name) => Of($"{name} is not responding");
+
     public static Message IsStuck(string name) => Of($"{name} is not responding, but still votes");
 
     public static Message ExpiredUnverified(string name) => Of($"{name} expired (unverified)");

@@ -169,6 +169,24 @@ public sealed class IncidentTests
         Assert.Null(titles[^1]);
     }
 
+    [Theory]
+    [InlineData("kill 3", "10.0.0.3:9998 is down")]
+    [InlineData("fault 3 stuck", "10.0.0.3:9998 is not responding")]
+    public void MemberIsTitledDownOnlyIfItDoesNotTimeOut(string fault, string expected)
+    {
+        var titles = new List<string>();
+
+        IncidentRun.Play(
+            IncidentTable.Create(["a-follower-fails", "1:30", "", $"1:00 {fault}", ""]) with
+            {
+                StepSeconds = 5,
+            },
+            watch: (_, analysis) => titles.AddRange(analysis.Incidents.Select(incident => incident.What))
+        );
+
+        Assert.Equal([expected], titles.Distinct());
+    }
+
     private static SortedSet<string> FindCausesInSecondHalf(string steps)
     {
         var causes = new SortedSet<string>();

@@ -173,7 +173,9 @@ internal static class MemberCauses
     public static IEnumerable<Fault> FindDown(ConditionAnalysis analysis) =>
         from member in analysis.Members
         where analysis.Holds(ConditionKind.MemberDown, new(Member: member.Name)) && !IsStuck(analysis, member)
-        select Of(analysis, member, Messages.IsDown(member.Name), Revive([member]));
+        let timesOut = member.Record.Outcome == Outcome.Timeout
+        let what = timesOut ? Messages.IsNotResponding(member.Name) : Messages.IsDown(member.Name)
+        select Of(analysis, member, what, Revive([member]));
 
     /// <summary>Whether this is a sidecar that sees only its own member, and that member has no leader.</summary>
     private static bool IsAlone(ConditionAnalysis analysis) =>
@@ -191,7 +193,7 @@ internal static class MemberCauses
         && !(IsAlone(analysis) && analysis.WritesByMember[0]?.Obstacle == WriteObstacle.CutOff);
 
     /// <summary>A member that times out but still votes is reported as stuck only if it leads, is needed for the
-    /// quorum, or blocks heartbeats. Otherwise it is reported as down.</summary>
+    /// quorum, or blocks heartbeats. Otherwise it is only not responding.</summary>
     private static bool IsStuck(ConditionAnalysis analysis, MemberHealth member) =>
         member.Raft == RaftStanding.Stuck
         && (
