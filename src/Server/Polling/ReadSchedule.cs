@@ -39,11 +39,15 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
             cluster.Switches.CollectAsync,
             (wasRead, _) => IsQuorumInDoubt || !wasRead || cluster.Switches.HasUnconfirmed
         );
+        // The first page about a disk should name it, so list the disks in the round in which the leader counts it.
         yield return new(
             config.DiskInterval,
             ListDisksAsync,
             (hasSucceeded, early) => (!IsQuorumInDoubt && AreDisksDue()) || ShouldCatchUp(hasSucceeded, early)
-        );
+        )
+        {
+            Delay = TimeSpan.FromMilliseconds(100),
+        };
         yield return new(
             HostChunks.ScanInterval,
             ct => cluster.NormalDisks.CollectAsync(isUrgent: false, ct),

@@ -90,7 +90,14 @@ public sealed class DiskHealthTests
     public void UnhealthyDiskRaisesOneIncidentThatNamesTheDiskOrItsHost(string situation, string title) =>
         Assert.Equal([title], Analyze(situation).Incidents.Select(incident => incident.Title));
 
-    private static ClusterAnalysis Analyze(string situation)
+    [Fact]
+    public void TitleKeepsTheHostOfADiskWithALongPath() =>
+        Assert.Equal(
+            "Writes at risk: disk 1 is hung: …/1 on 10.1.0.0:8889",
+            Analyze("no progress in three samples", "/home/service/cubefs/blobstore/disks").Incidents[0].Title
+        );
+
+    private static ClusterAnalysis Analyze(string situation, string directory = "/data")
     {
         var row = Rows[situation];
         var disks = Enumerable
@@ -98,7 +105,7 @@ public sealed class DiskHealthTests
             .Select(id => new DiskReading(
                 (ulong)id,
                 $"http://10.1.0.{(id - 1) / 3}:8889",
-                $"/data/{id}",
+                $"{directory}/{id}",
                 "z0",
                 "",
                 false

@@ -187,6 +187,31 @@ public sealed class IncidentTests
         Assert.Equal([expected], titles.Distinct());
     }
 
+    /// <summary>The firewall blocks the probes, so the leader's count of broken disks is the first sign.</summary>
+    [Fact]
+    public void FirstTitleOfABrokenDiskNamesIt()
+    {
+        var incident = IncidentTable.Create([
+            "a-disk-breaks",
+            "1:50",
+            "",
+            "0:00 firewall reject; 1:11 disk 5 broken",
+            "",
+        ]);
+        var titles = new List<string>();
+
+        IncidentRun.Play(
+            incident with
+            {
+                StepSeconds = 5,
+                Tell = incident.Tell + (run => run.At("0:31", () => run.DelayStat(TimeSpan.FromMilliseconds(50)))),
+            },
+            watch: (_, analysis) => titles.AddRange(analysis.Incidents.Select(incident => incident.What))
+        );
+
+        Assert.Equal(["disk 5 is broken: /data/disk1 on 10.1.0.2:8889"], titles.Distinct());
+    }
+
     private static SortedSet<string> FindCausesInSecondHalf(string steps)
     {
         var causes = new SortedSet<string>();

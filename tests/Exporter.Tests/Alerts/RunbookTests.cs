@@ -192,7 +192,7 @@ public sealed partial class RunbookTests
                         .Map("annotations")
                         .Text("runbook_url")
                         .Replace(
-                            """{{ or $labels.alertname $labels.condition | reReplaceAll "^Clustermgr|_" "" | toLower }}""",
+                            SharedAnchor,
                             AnchorLabel()
                                 .Match(alert.Text("expr"))
                                 .Groups[1]
@@ -202,6 +202,9 @@ public sealed partial class RunbookTests
                         )
                 )
         );
+
+    private const string SharedAnchor =
+        """{{ or $labels.alertname $labels.condition | reReplaceAll "^Clustermgr|_" "" | toLower }}""";
 
     /// <summary>Matches the alert name that an expression sets, or else its first condition.</summary>
     [GeneratedRegex("""(?s)^(?:.*"alertname", |.*?condition=)"(\w+)""")]

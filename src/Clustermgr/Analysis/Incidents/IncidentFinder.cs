@@ -183,6 +183,8 @@ internal static partial class IncidentFinder
     {
         // Reserve a minimum length for the clauses, even if start and end contain long host or IDC names.
         var most = Math.Max(Incident.MaxTitle - start.Length - end.Length, Incident.MaxTitle / 4);
+        // A title about a disk ends with its host, which matters more than the directories of its path.
+        clauses = clauses.Length > most ? Directories().Replace(clauses, "…") : clauses;
         if (clauses.Length > most)
         {
             var clause = ClauseEnd().Matches(clauses[..most]).LastOrDefault()?.Index ?? 0;
@@ -199,4 +201,7 @@ internal static partial class IncidentFinder
     /// <summary>Requires a space after the punctuation, so that the colon in a URL does not match.</summary>
     [GeneratedRegex("[,:;] ")]
     private static partial Regex ClauseEnd();
+
+    [GeneratedRegex(@"(?<= )/\S+(?=/\S)")]
+    private static partial Regex Directories();
 }
