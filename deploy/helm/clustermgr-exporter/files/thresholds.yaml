@@ -24,7 +24,7 @@ PeerLagging:
 LearnerStuck:
   entries: { before: "[1m])) > ", min: 1, max: 1000000000, whole: true }
 TermChurn:
-  elections: { before: "[15m]) >= ", min: 2, max: 1000, whole: true }
+  elections: { before: "[15m]) >= ", after: ",", min: 2, max: 1000, whole: true }
 CertificateExpires:
   days: { before: "< ", after: " * 86400", min: 0.1, max: 365 }
 ExporterCertificateExpires:
