@@ -44,6 +44,11 @@ public sealed partial class PagerSequenceTests
                 TimeSpan.FromSeconds(Math.Max(0, ((double)batch.Key / Speed) - watch.Elapsed.TotalSeconds)),
                 Ct
             );
+            // A slow machine posts late. Alertmanager would then skip group_wait, and flush before it has inhibited.
+            foreach (var post in batch.Where(post => (DateTimeOffset)post.Alert["endsAt"]! > DateTimeOffset.UtcNow))
+            {
+                post.Alert["startsAt"] = DateTimeOffset.UtcNow;
+            }
             var alerts = new JsonArray([.. batch.Select(post => post.Alert)]).ToJsonString();
             using var body = new StringContent(alerts, Encoding.UTF8, "application/json");
             (await http.PostAsync("/api/v2/alerts", body, Ct)).EnsureSuccessStatusCode();
@@ -53,7 +58,7 @@ public sealed partial class PagerSequenceTests
         Assert.Equal(
             expected.Select(sent => $"{sent.Key} {sent.row[1]} {sent.row[2]}").Order(StringComparer.Ordinal),
             receiver
-                .All.Where(sent => !sent.Has("MemberStillDown"))
+                .All.Where(sent => sent.Receiver == AlertChain.Pages)
                 .Select(sent => $"{sent.Cluster} {sent.Status} {sent.Alerts[0].Annotations["summary"]}")
                 .Order(StringComparer.Ordinal)
         );

@@ -1,4 +1,5 @@
 using ClustermgrSimulator.Faults;
+using ClustermgrSimulator.Storage;
 
 namespace ClustermgrExporter.EndToEnd.Dashboards;
 
@@ -281,6 +282,7 @@ public sealed class DashboardClusters : IAsyncLifetime
         Sim(TwoIdcs).KillBlobnode(Sim(TwoIdcs).Blobnodes[0]);
         Sim(TwoIdcs).KillBlobnode(Sim(TwoIdcs).Blobnodes[1]);
         Sim(TwoIdcs).SetDisk(20, SimulatedDiskStatus.Broken);
+        Sim(Ineffective).SetDiskFault(9, DiskFault.Corrupt);
         Sim(Filling).SetFillRate(FillBytesPerSecond);
         Sim(Ineffective).SetSwitch("balance", "Enable");
         Sim(Ineffective).SetSwitch("vol_inspect", "true");
