@@ -19,6 +19,7 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
     private static readonly TimeSpan StockInterval = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan EmptyStockInterval = TimeSpan.FromMinutes(1);
 
+    private Task<bool> _listing = Task.FromResult(false);
     private DateTimeOffset _disksListedAt;
     private (double, double, double, double, double)? _listedDiskCounts;
 
@@ -39,15 +40,11 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
             cluster.Switches.CollectAsync,
             (wasRead, _) => IsQuorumInDoubt || !wasRead || cluster.Switches.HasUnconfirmed
         );
-        // The first page about a disk should name it, so list the disks in the round in which the leader counts it.
         yield return new(
             config.DiskInterval,
             ListDisksAsync,
             (hasSucceeded, early) => (!IsQuorumInDoubt && AreDisksDue()) || ShouldCatchUp(hasSucceeded, early)
-        )
-        {
-            Delay = TimeSpan.FromMilliseconds(100),
-        };
+        );
         yield return new(
             HostChunks.ScanInterval,
             ct => cluster.NormalDisks.CollectAsync(isUrgent: false, ct),
@@ -79,8 +76,12 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
             yield return new(config.VolumeScanInterval, cluster.Volumes.CollectAsync, (_, _) => IsScanDue());
         }
 
-        // The first page about a disk should state the risk, so count its units in the round that finds the fault.
-        yield return new(config.DiskInterval, cluster.LostUnits.CollectAsync, When(() => cluster.LostUnits.IsDue))
+        // The first page about a disk must name it and the risk, so read both in the round that finds the fault.
+        yield return new(
+            config.DiskInterval,
+            FollowUpDisksAsync,
+            When(() => HaveCountsChanged || cluster.LostUnits.IsDue)
+        )
         {
             Delay = TimeSpan.FromMilliseconds(250),
         };
@@ -115,10 +116,27 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
     private bool ShouldCatchUp(bool hasSucceeded, int earlyReads) =>
         !hasSucceeded && earlyReads == 0 && Snapshot.LinearizableReadUp is true && !IsQuorumInDoubt;
 
+    private bool HaveCountsChanged =>
+        !IsQuorumInDoubt && CountAbnormalDisks() is { } counts && counts != _listedDiskCounts;
+
     private Task<bool> ListDisksAsync(CancellationToken ct)
     {
-        (_disksListedAt, _listedDiskCounts) = (Snapshot.At, CountAbnormalDisks() ?? _listedDiskCounts);
-        return cluster.Disks.CollectAsync(ct);
+        if (_listing.IsCompleted)
+        {
+            (_disksListedAt, _listedDiskCounts) = (Snapshot.At, CountAbnormalDisks() ?? _listedDiskCounts);
+            _listing = cluster.Disks.CollectAsync(ct);
+        }
+        return _listing;
+    }
+
+    /// <summary>The leader's /stat response can arrive after the other reads of its round have started.</summary>
+    private async Task<bool> FollowUpDisksAsync(CancellationToken ct)
+    {
+        if (HaveCountsChanged)
+        {
+            await ListDisksAsync(ct);
+        }
+        return await cluster.LostUnits.CollectAsync(ct);
     }
 
     /// <summary>True if the leader's disk counts changed, a blobnode reports an unlisted disk failure, or the repair
@@ -129,7 +147,7 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
         var hasUnlistedFailure = Analysis
             .Health.Get(DiskHealth.Failed)
             .Any(disk => !Snapshot.Disks.ByHost[disk.Host].Any(record => record.Disk.Id == disk.Id));
-        return (CountAbnormalDisks() is { } counts && counts != _listedDiskCounts)
+        return HaveCountsChanged
             || (hasUnlistedFailure && Snapshot.At - _disksListedAt >= FailureRecheckInterval)
             || (
                 config.SchedulerInterval > TimeSpan.Zero

@@ -14,8 +14,9 @@ internal sealed class RecordedMembers(Recording recording, DateTimeOffset start,
         Assert.Equal(HttpMethod.Get, request.Method);
         var member = request.RequestUri!.Authority;
         var path = request.RequestUri.PathAndQuery;
-        var answer = await AnswerAsync(member, path, ct);
-        if (answer.Refused)
+        // The other processes were not recorded. They refuse their probes, as behind a firewall.
+        var answer = recording.Members.Contains(member) ? await AnswerAsync(member, path, ct) : null;
+        if (answer is not { Refused: false })
         {
             throw new HttpRequestException(
                 HttpRequestError.ConnectionError,
