@@ -89,7 +89,7 @@ internal static class DiskHealthConditions
         var waitingHung = recent.Count(disk => disk.State == DiskState.Broken && WasHung(disk.Disk));
         return ConditionKind.DiskBroken.Decide(
             reported.Count + witnessed.Count > 0 || broken.Sum(row => (double)row.Disks) > waitingHung,
-            isKnown: analysis.Figures is not null && open.Count == 0,
+            isKnown: analysis.Figures is not null && disks.ReadAt is not null && open.Count == 0,
             () =>
                 [
                     .. Describe(reported.Concat(witnessed.Select(record => record.Disk)), "has failed"),
