@@ -187,10 +187,11 @@ public sealed partial class CoverageTests
         {
             var incident = Incidents.FindShortest(incident => incident.Raises.Contains(alert))!;
             var firing = Matrix.Timeline(incident).Firings.First(firing => firing.Alert == alert);
-            // Outage fires only together with one of its symptoms.
+            // These two fire only together with the symptoms of an outage.
             var rules = Rules.Shipped.With(
                 Rules.Shipped.All.Where(rule =>
-                    rule.Name == alert || (alert == "Outage" && incident.Raises.Contains(rule.Name))
+                    rule.Name == alert
+                    || (alert is "Outage" or "MemberStillDown" && incident.Raises.Contains(rule.Name))
                 )
             );
 

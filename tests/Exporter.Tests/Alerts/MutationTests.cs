@@ -43,6 +43,8 @@ public sealed class MutationTests(ITestOutputHelper output)
         // clustermgr_unanswered clause, which keeps them firing while no member responds, so mutate it only once.
         var mutants = Rules
             .Shipped.All.Where(rule => IsSelected(rule.Name) && (rule.IsAlert || Rules.Shipped.Dependants(rule).Any()))
+            // This rule decides only the title of Outage, which no timeline shows. The golden notifications check it.
+            .Where(rule => rule.Name != "cluster_text:clustermgr_outage:impact")
             .SelectMany(Mutant.Of)
             .DistinctBy(mutant =>
                 mutant.Original.IsAlert && mutant.Fault.Contains("clustermgr_unanswered:", StringComparison.Ordinal)

@@ -12,11 +12,15 @@ public sealed class RestartedExporterTests
     [
         "a-nearly-empty-disk-returns-io-errors",
         "a-disk-is-slow",
+        "writes-fail-soon-after-a-disk-paged-as-hung",
+        "the-access-service-is-dead-beside-a-read-only-member",
+        "a-partitioned-member-is-stopped-for-over-an-hour",
         "a-proxy-dies-and-then-a-disk-hangs",
         "scenario-disk-slow",
         "a-proxy-dies-and-then-the-quorum-is-lost",
         "the-quorum-is-lost-and-then-a-proxy-dies",
         "a-power-cut",
+        "a-blob-cannot-be-rebuilt-while-two-idcs-are-down",
         "a-power-cut-beside-a-canary",
         "the-schedulers-vanish-with-two-members",
         "an-exporter-restarts-while-all-idcs-are-dark",
@@ -36,6 +40,8 @@ public sealed class RestartedExporterTests
     public static TheoryData<string> Watched =>
         Incidents.SelectSample(incident =>
             incident is { Watching: ExporterPlacement.Central, Also: null, Raises.Length: > 0 }
+            // Disks that are marked broken within 30 s after a restart have not been seen hung, and page again.
+            && incident.Name != "hung-disks-in-two-idcs-are-marked-broken"
         );
 
     public static TheoryData<string> Direct =>
@@ -101,7 +107,7 @@ public sealed class RestartedExporterTests
     /// at which a disk fails, because a repair that began before the exporter starts no page.</summary>
     private static IEnumerable<TimeSpan> GetRestarts(AlertIncident incident, AlertTimeline alerts) =>
         alerts
-            .Firings.Where(firing => firing.Alert != "Outage")
+            .Firings.Where(firing => firing.Alert is not ("Outage" or "MemberStillDown"))
             .SelectMany(firing =>
                 (TimeSpan[])
                     [
@@ -109,6 +115,8 @@ public sealed class RestartedExporterTests
                         firing.From + ((firing.To - firing.From) / 2),
                     ]
             )
+            // With steps of minutes, a restart between two steps would make every later scrape see stale polls.
+            .Select(at => incident.StepSeconds < 300 ? at : at - TimeSpan.FromTicks(at.Ticks % alerts.Step.Ticks))
             .Where(at =>
                 at > TimeSpan.Zero
                 && !Matrix
@@ -155,7 +163,8 @@ public sealed class RestartedExporterTests
                         // An outage that begins during the restart has no known cause yet, and gets the wider scope.
                         && (other.Labels == firing.Labels || firing.Alert == "Outage")
                         && other.From <= firing.From + (4 * whole.Step)
-                        && other.To >= firing.To - whole.Step
+                        // A restarted exporter does not prolong the page of a repair that is over.
+                        && other.To >= firing.To - (firing.Alert == "DiskBroken" ? 2 * whole.Step : whole.Step)
                         // The restart may reset the keep_firing_for timer.
                         && other.To
                             <= firing.To
