@@ -12,8 +12,9 @@ public sealed class NightTests
     private static readonly TimeSpan UntilOver = TimeSpan.FromMinutes(20);
 
     /// <summary>How long to watch for a premature resolution after Prometheus restarts. Alertmanager resolves an alert
-    /// that Prometheus has not resent for four minutes.</summary>
-    private static readonly TimeSpan AfterRestart = TimeSpan.FromMinutes(5);
+    /// that Prometheus has not resent for four minutes. A title that ended during the restart stays visible to queries
+    /// for five minutes, and the next one is sent up to 70 s later.</summary>
+    private static readonly TimeSpan AfterRestart = TimeSpan.FromMinutes(6.5);
 
     /// <summary>How long to watch for a premature resolution after the exporter or Alertmanager restarts. These resolve
     /// an alert immediately or not at all.</summary>

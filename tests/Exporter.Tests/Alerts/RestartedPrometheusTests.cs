@@ -56,4 +56,27 @@ public sealed class RestartedPrometheusTests
             );
         }
     }
+
+    /// <summary>Prometheus starts its groups in any order, so the pages can be evaluated before the base URL of their
+    /// links is recorded.</summary>
+    [Theory]
+    [InlineData("ExporterAbsent", """clustermgr_exporter_build_info{job="j",instance="e"}""")]
+    [InlineData("DiskBroken", """clustermgr_condition{job="j",instance="e",cluster="prod",condition="disk_broken"}""")]
+    public async Task PageRendersWithoutTheBaseUrl(string alert, string series)
+    {
+        var input = new InputSeries(TimeSpan.FromMinutes(1));
+        for (var i = 0; i <= 6; i++)
+        {
+            input.Add(new Dictionary<string, string> { [series] = "1" });
+        }
+
+        var (_, output) = await new Rules(Rules.Shipped.All.RemoveAll(rule => rule.Name == "clustermgr:url")).TestAsync(
+            input,
+            TestContext.Current.CancellationToken,
+            "  alert_rule_test:",
+            $"  - {{eval_time: 6m, alertname: {AlertTimeline.Prefix}{alert}}}"
+        );
+
+        Assert.Contains("runbook_url=\"/runbooks.md", output, StringComparison.Ordinal);
+    }
 }
