@@ -25,5 +25,5 @@ check "native program" "${short_lived[@]}" dotnet publish src/Exporter -c Releas
 export CLUSTERMGR_TEST_SHIPPED=1 CLUSTERMGR_TEST_NIGHT=${1:-}
 [ $# -gt 0 ] || start Stryker calculate mutation_tests
 check "incidents" run_tests Exporter.EndToEnd -trait Run=night -diagnostics
-[ $# -gt 0 ] || check "mutation of who leads, who votes and who can write, with Stryker" await Stryker
+[ $# -gt 0 ] || check "mutation of the decisions about members, hosts, disks and writes, with Stryker" await Stryker
 finish

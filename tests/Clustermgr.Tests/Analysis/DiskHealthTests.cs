@@ -90,6 +90,13 @@ public sealed class DiskHealthTests
     public void UnhealthyDiskRaisesOneIncidentThatNamesTheDiskOrItsHost(string situation, string title) =>
         Assert.Equal([title], Analyze(situation).Incidents.Select(incident => incident.Title));
 
+    [Theory]
+    [InlineData(0.3, 0.0085, "300 ms (8.5 ms)")]
+    [InlineData(0.3, null, "300 ms (-)")]
+    [InlineData(null, 0.008, null)]
+    public void LatencyIsShownBesideThatOfThePeers(double? own, double? peers, string? shown) =>
+        Assert.Equal(shown, new DiskMeasurement(DiskHealth.Ok, own, peers).FormatLatencies());
+
     [Fact]
     public void TitleKeepsTheHostOfADiskWithALongPath() =>
         Assert.Equal(

@@ -11,6 +11,16 @@ public sealed class MemberHealthTests
         ["follows"] = new(Healthy(), HttpState.Answers, RaftStanding.Working),
         ["refuses"] = new(Healthy().Fails(2, Outcome.Refused), HttpState.Refused, RaftStanding.Unknown),
         ["rejects the token"] = new(Healthy().Fails(2, Outcome.Auth), HttpState.Failing, RaftStanding.Unknown),
+        ["rejects the token, and has been inactive for 14 s"] = new(
+            ListedAsInactive(ListedAsInactive(Healthy().Fails(2, Outcome.Auth), readings: 2), readings: 1, at: 14),
+            HttpState.Failing,
+            RaftStanding.Unknown
+        ),
+        ["rejects the token, and has been inactive for 15 s"] = new(
+            ListedAsInactive(ListedAsInactive(Healthy().Fails(2, Outcome.Auth), readings: 2), readings: 1, at: 15),
+            HttpState.Failing,
+            RaftStanding.Partitioned
+        ),
         ["waits for an election"] = new(
             Healthy().Fails(0, Outcome.Refused).Says(2, Follower(3, 5, 0)),
             HttpState.Answers,
@@ -40,6 +50,22 @@ public sealed class MemberHealthTests
             },
             HttpState.Hung,
             RaftStanding.Stuck
+        ),
+        ["is hung, and its leader is down"] = new(
+            Silent(Unresponsiveness.Hangs, inactiveReadings: 0).Fails(0, Outcome.Refused),
+            HttpState.Hung,
+            RaftStanding.Unheard,
+            BlocksHeartbeats: true
+        ),
+        ["is hung, and has just been elected"] = new(
+            Silent(Unresponsiveness.Hangs, inactiveReadings: 0).Says(0, Follower(1, 6, 3)).Says(1, Follower(2, 6, 3)),
+            HttpState.Hung,
+            RaftStanding.Unknown
+        ),
+        ["is hung, and no other member responds"] = new(
+            Silent(Unresponsiveness.Hangs, inactiveReadings: 0).Fails(0, Outcome.Refused).Fails(1, Outcome.Refused),
+            HttpState.Hung,
+            RaftStanding.Unknown
         ),
         ["has been unreachable for 959 s"] = new(
             Silent(Unresponsiveness.Unreachable, inactiveReadings: 2, at: 959),
@@ -77,8 +103,12 @@ public sealed class MemberHealthTests
     private static ClusterSnapshot Silent(Unresponsiveness how, int inactiveReadings, double at = 0)
     {
         var timeout = new Answer<StatReading>(Outcome.Timeout, null, "", Start, TimeSpan.FromSeconds(3));
-        var snapshot = Healthy().Apply(2, timeout with { Unresponsiveness = how });
-        for (var i = 0; i < inactiveReadings; i++)
+        return ListedAsInactive(Healthy().Apply(2, timeout with { Unresponsiveness = how }), inactiveReadings, at);
+    }
+
+    private static ClusterSnapshot ListedAsInactive(ClusterSnapshot snapshot, int readings, double at = 0)
+    {
+        for (var i = 0; i < readings; i++)
         {
             snapshot = snapshot.Says(0, Leader(1, 5, [Peer(1), Peer(2), Peer(3, active: false)]), at);
         }
