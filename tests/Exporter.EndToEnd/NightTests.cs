@@ -69,7 +69,10 @@ public sealed class NightTests
             "Outage",
             TimeSpan.FromMinutes(4),
             RestartedProgram.Alertmanager
-        ),
+        )
+        {
+            Symptom = "ClientsCannotWrite",
+        },
         new(
             "an IDC dies",
             cluster => KillHosts(cluster, cluster.GetBlobnodes("z1")),
@@ -103,7 +106,10 @@ public sealed class NightTests
             "Outage",
             TimeSpan.FromMinutes(3.5),
             RestartedProgram.Alertmanager
-        ),
+        )
+        {
+            Symptom = "ProxiesDown",
+        },
         new(
             "the disks are full",
             cluster =>
@@ -237,6 +243,11 @@ public sealed class NightTests
         public IEnumerable<string> FindFaults(DateTimeOffset fixedAt)
         {
             var heard = Received;
+            var repeated = heard.Find(notification => notification.FiringAlerts.SequenceEqual([incident.Symptom]));
+            if (watch.Chain is not null && repeated?.At > _page?.At)
+            {
+                heard.Remove(repeated!);
+            }
             string[] faults =
             [
                 .. incident.Page is not null && _page is null ? new[] { $"no page within {incident.Limit}" } : [],
@@ -345,5 +356,9 @@ public sealed class NightTests
     {
         /// <summary>The minimum time before the fault is fixed.</summary>
         public TimeSpan Lasts { get; init; }
+
+        /// <summary>The inhibited alert that a restarted Alertmanager may notify once, because Prometheus resends it
+        /// just before the Outage that inhibits it.</summary>
+        public string Symptom { get; init; } = "";
     }
 }
