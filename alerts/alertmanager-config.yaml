@@ -98,6 +98,9 @@ spec:
       - matchType: =
         name: alertname
         value: ClustermgrOutage
+      - matchType: =~
+        name: severity
+        value: page|critical
       targetMatch:
       - matchType: =~
         name: alertname
@@ -223,6 +226,9 @@ spec:
       - matchType: =
         name: alertname
         value: ClustermgrOutage
+      - matchType: =~
+        name: severity
+        value: page|critical
       targetMatch:
       - matchType: =
         name: alertname

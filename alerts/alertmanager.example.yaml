@@ -99,6 +99,7 @@ inhibit_rules:
   # Outage is the one page of an outage, and has the text of its worst symptom. Without it, the symptoms page.
   - source_matchers:
       - alertname = "ClustermgrOutage"
+      - severity =~ "page|critical"
     target_matchers:
       - alertname =~ "Clustermgr(ClusterBlind|QuorumLost|NoLeader|MemberHangs|ClientsCannotWrite|ClientsCannotRead|ProxiesDown|SchedulerLeaderDown|NoQuorumMargin|MemberStillDown|LeaderFlapping|NoAllocatableVolumes)"
     equal: [cluster, exported_cluster, rehearsal]
@@ -171,6 +172,7 @@ inhibit_rules:
   # A hung disk is a symptom only of the outage that it has just caused.
   - source_matchers:
       - alertname = "ClustermgrOutage"
+      - severity =~ "page|critical"
     target_matchers:
       - alertname = "ClustermgrDiskHung"
     equal: [cluster, exported_cluster, rehearsal, scope]

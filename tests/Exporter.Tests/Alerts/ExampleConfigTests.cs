@@ -186,6 +186,18 @@ public sealed partial class ExampleConfigTests
                 )
         );
 
+    /// <summary>A site may turn these into tickets. The pages that they would inhibit must then be sent.</summary>
+    [Theory]
+    [InlineData("ClustermgrOutage")]
+    [InlineData("ClustermgrDiskBroken")]
+    public void AlertThatReplacesOtherPagesInhibitsOnlyAsAPage(string alert)
+    {
+        var rules = Inhibitions().FindAll(rule => Matches(rule, "source_matchers", alert));
+
+        Assert.NotEmpty(rules);
+        Assert.All(rules, rule => Assert.Contains("severity =~ \"page|critical\"", rule.Words("source_matchers")));
+    }
+
     [Theory]
     [InlineData(
         "ClustermgrClusterBlind",
