@@ -98,6 +98,14 @@ public sealed class DiskHealthTests
         Assert.Equal(shown, new DiskMeasurement(DiskHealth.Ok, own, peers).FormatLatencies());
 
     [Fact]
+    public void HungDiskDoesNotShowTheLatencyThatItHadBefore()
+    {
+        var health = Analyze("no progress in three samples").Health;
+
+        Assert.Equal(new(DiskHealth.Hung, BadShards: 0), health.Measure(Assert.Single(health.Unhealthy).Disk));
+    }
+
+    [Fact]
     public void TitleKeepsTheHostOfADiskWithALongPath() =>
         Assert.Equal(
             "Writes at risk: disk 1 is hung: …/1 on 10.1.0.0:8889",

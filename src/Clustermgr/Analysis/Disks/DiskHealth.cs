@@ -14,7 +14,7 @@ public enum DiskHealth
     Unmeasured,
 }
 
-/// <summary>The health of a disk, with its measurements. Latencies are null while the disk is idle.</summary>
+/// <summary>The health of a disk, with its measurements. An idle, hung or failed disk has no latencies.</summary>
 /// <param name="PeerLatencySeconds">The median of disks of a similar size; null if there are too few.</param>
 public sealed record DiskMeasurement(
     DiskHealth Health,
@@ -23,7 +23,7 @@ public sealed record DiskMeasurement(
     long? BadShards = null
 )
 {
-    /// <summary>Formats the disk's latency and its peers' median as "300 ms (8 ms)"; null for an idle disk.</summary>
+    /// <summary>Formats the disk's latency and its peers' median as "300 ms (8 ms)"; null without a latency.</summary>
     public string? FormatLatencies() =>
         LatencySeconds is null ? null : $"{Format(LatencySeconds)} ({Format(PeerLatencySeconds)})";
 

@@ -69,8 +69,9 @@ public sealed class DiskHealths
         var health = _snapshot.Disks.HasLeftService(host, disk.Id)
             ? DiskHealth.Failed
             : Unhealthy.FirstOrDefault(other => other.Disk.Id == disk.Id)?.Health ?? DiskHealthRules.Decide(io, null);
-        var peers = io?.Last is null ? null : FindPeers(disk);
-        return new(health, io?.Last?.Milliseconds / 1000, peers?.Milliseconds / 1000, io?.BadShards);
+        var last = health is DiskHealth.Failed or DiskHealth.Hung ? null : io?.Last;
+        var peers = last is null ? null : FindPeers(disk);
+        return new(health, last?.Milliseconds / 1000, peers?.Milliseconds / 1000, io?.BadShards);
     }
 
     /// <summary>Counts the disks in service that have this health. Null until the disk list has been read.</summary>
