@@ -18,7 +18,7 @@ try
     }
     var root = CommandLine.Create(ConsoleSession.Create, hangups);
     var parse = CommandLine.Parse(root, args);
-    if (parse.Action is ParseErrorAction)
+    if (parse.Action is ParseErrorAction || UsageErrors.FindFlagsTakenAsArgument(parse).Any())
     {
         UsageErrors.Print(parse);
         return Fail(ExitCodes.Usage);

@@ -95,6 +95,8 @@ public sealed partial class HelpTests
         "there is no flag \"--web.listen-adress\"; did you mean \"--web.listen-address\"?\n"
     )]
     [InlineData("--clustermgr.auth.secert=s3cr3t", "there is no flag \"--clustermgr.auth.secert\"")]
+    [InlineData("history --clustermgr.auth.secert=s3cr3t", "there is no flag \"--clustermgr.auth.secert\"")]
+    [InlineData("disk show --wacth 5", "there is no flag \"--wacth\"; did you mean \"--watch\"?\n")]
     [InlineData("--clustermgr.auth.secert s3cr3t", "there is no flag \"--clustermgr.auth.secert\"")]
     [InlineData(
         "task",

@@ -14,6 +14,12 @@ internal static partial class UsageErrors
         ["--to"] = "--peer",
     };
 
+    /// <summary>The parser takes an unknown flag for the command's argument, if that is still missing.</summary>
+    public static IEnumerable<string> FindFlagsTakenAsArgument(ParseResult parse) =>
+        parse
+            .CommandResult.Tokens.Select(token => token.Value)
+            .Where(word => word.StartsWith("--", StringComparison.Ordinal));
+
     public static void Print(ParseResult parse)
     {
         var verb = parse.CommandResult.Command;
@@ -35,7 +41,7 @@ internal static partial class UsageErrors
             return;
         }
         var before = "";
-        foreach (var word in parse.UnmatchedTokens)
+        foreach (var word in FindFlagsTakenAsArgument(parse).Concat(parse.UnmatchedTokens))
         {
             var isValue = !word.StartsWith('-') && before.StartsWith('-') && !before.Contains('=');
             if (!isValue)
