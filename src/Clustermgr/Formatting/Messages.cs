@@ -365,7 +365,6 @@ public static class Messages
     public static Message FixedDisksRepaired => Of($"the disks are repaired");
     public static Message FixedDiskWorksOrBroken => Of($"the disk works again, or is marked broken");
     public static Message FixedDiskDropped => Of($"the disk is dropped, or works normally again");
-    public static Message FixedRepaired => Of($"they are repaired");
     public static Message FixedRepairMoves => Of($"the repair makes progress");
     public static Message FixedUnitsMove => Of($"the migration makes progress");
     public static Message FixedDropMoves => Of($"disk_drop is enabled again, and units leave the disk");

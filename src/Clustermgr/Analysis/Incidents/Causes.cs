@@ -352,7 +352,7 @@ internal static class Causes
         {
             Impact = Impact.LessRedundancy,
             Never = Messages.NeverPullBeforeRepaired,
-            FixedWhen = Messages.FixedRepaired,
+            FixedWhen = Messages.FixedDisksRepaired,
         },
         new("disk_corrupt", DiskCauses.FindCorrupt, [DiskCorrupt, VolumeAtRisk, VolumeOneLossLeft])
         {
