@@ -95,7 +95,10 @@ public sealed class NightTests
             "DiskBroken",
             TimeSpan.FromMinutes(2),
             RestartedProgram.Prometheus
-        ),
+        )
+        {
+            CauseComesLater = true,
+        },
         new(
             "the proxies of an IDC die",
             cluster =>
@@ -244,7 +247,7 @@ public sealed class NightTests
         {
             var heard = Received;
             var repeated = heard.Find(notification => notification.FiringAlerts.SequenceEqual([incident.Symptom]));
-            if (watch.Chain is not null && repeated?.At > _page?.At)
+            if (repeated?.At > _page?.At)
             {
                 heard.Remove(repeated!);
             }
@@ -284,7 +287,8 @@ public sealed class NightTests
             // Compare by prefix: the setup that fired later may have appended more evidence to the description.
             var (words, others) = (GetPageText(_page), GetPageText(other._page));
             if (
-                !words.StartsWith(others, StringComparison.Ordinal)
+                !incident.CauseComesLater
+                && !words.StartsWith(others, StringComparison.Ordinal)
                 && !others.StartsWith(words, StringComparison.Ordinal)
             )
             {
@@ -357,8 +361,12 @@ public sealed class NightTests
         /// <summary>The minimum time before the fault is fixed.</summary>
         public TimeSpan Lasts { get; init; }
 
-        /// <summary>The inhibited alert that a restarted Alertmanager may notify once, because Prometheus resends it
-        /// just before the Outage that inhibits it.</summary>
+        /// <summary>The inhibited alert that a restarted Alertmanager may notify once: it notifies a resent
+        /// alert at once, without waiting for the Outage that inhibits it.</summary>
         public string Symptom { get; init; } = "";
+
+        /// <summary>Whether the page may go out before the exporter has read the cause. The first texts of two setups
+        /// may then differ, and only the last ones are compared.</summary>
+        public bool CauseComesLater { get; init; }
     }
 }

@@ -12,8 +12,6 @@ internal static class DirectRules
 
     public const string Prefix = "Clustermgr";
 
-    public const string Outage = "ClustermgrOutage";
-
     private const string Watchdog = "ClustermgrWatchdog";
 
     /// <summary>The value of the cluster label on alerts that are not about a single cluster.</summary>
@@ -64,7 +62,7 @@ internal static class DirectRules
     public static bool IsWatchdog(Rule rule) => rule.Name == Watchdog;
 
     /// <summary>False for the alerts that only Alertmanager needs. Outage repeats its worst symptom.</summary>
-    public static bool IsShown(Rule rule) => !IsWatchdog(rule) && rule.Name != Outage;
+    public static bool IsShown(Rule rule) => !IsWatchdog(rule) && rule.ShortName != "Outage";
 
     /// <summary>Returns the cluster of a saved alert, or an empty string for an alert about the exporter.</summary>
     public static string GetCluster(SavedAlert alert) =>

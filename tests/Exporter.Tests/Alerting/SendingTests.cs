@@ -52,28 +52,6 @@ public sealed class SendingTests : IDisposable
         Assert.Empty(harness.Active);
     }
 
-    /// <summary>A restarted Alertmanager notifies an old alert at once, unless it already has the inhibiting
-    /// one.</summary>
-    [Fact]
-    public void OutageIsSentBeforeItsSymptoms()
-    {
-        var delivered = new DeliveredAlerts();
-        var alerts = ((string[])["ClustermgrProxiesDown", "ClustermgrOutage"]).Select(name => new AlertMessage(
-            [new("alertname", name)],
-            [],
-            AlertHarness.Start,
-            AlertHarness.Start.AddMinutes(4),
-            Resolved: false
-        ));
-
-        delivered.Update(new(alerts.ToDictionary(alert => alert.Key), 0, AlertHarness.Start));
-
-        Assert.Equal(
-            ["ClustermgrOutage", "ClustermgrProxiesDown"],
-            delivered.GetDue().Select(alert => alert.Labels[0].Value)
-        );
-    }
-
     [Fact]
     public void StatusPageShowsTheSameSummaryAsTheSentAlert()
     {

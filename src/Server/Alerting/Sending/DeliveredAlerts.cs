@@ -81,9 +81,7 @@ internal sealed class DeliveredAlerts
                     .Where(delivered => !delivered.Message.Resolved || IsResendDue(delivered))
                     .Select(delivered => delivered.Message.End(delivered.EndedAt!.Value.Wall))
             )
-            .OrderBy(alert => alert.Cluster, StringComparer.Ordinal)
-            // A restarted Alertmanager notifies an old symptom at once, unless it already has the Outage.
-            .ThenByDescending(alert => alert.Labels.Contains(new("alertname", DirectRules.Outage)));
+            .OrderBy(alert => alert.Cluster, StringComparer.Ordinal);
 
     /// <param name="isAccepted">False if delivery is uncertain; the alerts then stay due.</param>
     public void Add(IEnumerable<AlertMessage> alerts, double now, bool isAccepted)
