@@ -14,11 +14,11 @@ internal static partial class UsageErrors
         ["--to"] = "--peer",
     };
 
-    /// <summary>The parser takes an unknown flag for the command's argument, if that is still missing.</summary>
+    /// <summary>The parser takes an unknown flag for a command's single argument, if that is still missing.</summary>
     public static IEnumerable<string> FindFlagsTakenAsArgument(ParseResult parse) =>
-        parse
-            .CommandResult.Tokens.Select(token => token.Value)
-            .Where(word => word.StartsWith("--", StringComparison.Ordinal));
+        parse.CommandResult is { Command.Arguments: [Argument<string>], Tokens: [{ Value: ['-', '-', ..] word }, ..] }
+            ? [word]
+            : [];
 
     public static void Print(ParseResult parse)
     {
