@@ -9,7 +9,7 @@ const Page =
   '<!doctype html><meta charset="utf-8"><title>dashboards</title><link rel="stylesheet" href="/page.css">' +
   '<div id="root"></div><script src="/page.js"></script>';
 
-const Highest = 4600; // page height in pixels: enough for all panels with every row expanded
+const Highest = 5600; // page height in pixels: enough for all panels with every row expanded
 
 export class Drawing {
   static async open() {
