@@ -86,6 +86,10 @@ internal sealed record AlertIncident(string Name, string Lasts, string[] Raises,
     /// <summary>True if no blobnode or service process fails. Hosts are then probed only every five minutes.</summary>
     public bool HostsAreStatic { get; init; }
 
+    /// <summary>True if no step touches a disk or its host. IO counters are then read only every five
+    /// minutes.</summary>
+    public bool DisksAreStatic { get; init; }
+
     /// <summary>The cause for which IncidentTests uses this incident as the example. Empty for all other
     /// incidents.</summary>
     public string Cause { get; init; } = "";

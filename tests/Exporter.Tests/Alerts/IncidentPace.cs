@@ -24,6 +24,11 @@ internal static partial class IncidentPace
 
     public static bool LeavesHosts(string steps) => !OfHosts().IsMatch(steps);
 
+    public static bool LeavesDisks(string steps) => LeavesHosts(steps) && !OfDisks().IsMatch(steps);
+
+    [GeneratedRegex(@"\b(io|disks?)\b")]
+    private static partial Regex OfDisks();
+
     [GeneratedRegex(@"\b(host|idc z\d (on|off)|process|mount|firewall|BLOBNODE)\b")]
     private static partial Regex OfHosts();
 

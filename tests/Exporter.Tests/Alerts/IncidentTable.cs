@@ -56,6 +56,7 @@ internal static class IncidentTable
             JustBelow = alerts.FirstOrDefault(alert => alert[0] == '<')?[1..],
             SwitchesAreStatic = IncidentPace.LeavesSwitches(columns[3]),
             HostsAreStatic = IncidentPace.LeavesHosts(columns[3]),
+            DisksAreStatic = IncidentPace.LeavesDisks(columns[3]),
             StorageIsStatic = IncidentPace.LeavesStorage(columns[3]),
         };
         return Words(columns.ElementAtOrDefault(4) ?? "").Aggregate(incident, Set);

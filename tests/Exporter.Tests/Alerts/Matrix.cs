@@ -76,6 +76,8 @@ internal static class Matrix
                 LabelsClash = like.LabelsClash,
                 SwitchesAreStatic = true,
                 StorageIsStatic = true,
+                HostsAreStatic = true,
+                DisksAreStatic = true,
             },
             ExporterPlacement.Central,
             Other,
