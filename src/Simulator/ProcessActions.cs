@@ -16,6 +16,9 @@ public enum ProcessFault
 
     /// <summary>The process sends heartbeats but does not listen, as during a slow start or a crash loop.</summary>
     Starting,
+
+    /// <summary>The process works, but its /metrics answers 500.</summary>
+    NoMetrics,
 }
 
 public enum Firewall
@@ -73,7 +76,7 @@ public static class ProcessActions
     {
         var disks = state
             .GetMountedDisks(blobnode)
-            .Where(disk => disk.Status < SimulatedDiskStatus.Repaired)
+            .Where(disk => disk.Status != SimulatedDiskStatus.Repaired)
             .Select(disk => new JsonObject
             {
                 ["cluster_id"] = state.Options.ClusterId,
@@ -96,8 +99,19 @@ public static class ProcessActions
         {
             var labels = $"cluster_id=\"{state.Options.ClusterId}\",disk_id=\"{disk.Id}\"";
             disk.Device.WriteMetrics(text, labels, blobnode.Host, state.Now);
+            var volumes = state.Volumes.All.Where(volume => volume.Units.Contains(disk)).Select(volume => volume.Id);
+            disk.Device.Inspection.WriteMetrics(text, labels, state.Options.Version, volumes);
         }
         return new(200, "text/plain", Encoding.UTF8.GetBytes(text.ToString()));
+    }
+
+    /// <summary>Builds the response of a blobnode of master to GET /inspect/stat.</summary>
+    internal static SimulatedAnswer ListInspections(this SimulationState state, SimulatedService blobnode)
+    {
+        var progress = state
+            .GetMountedDisks(blobnode)
+            .Select(disk => KeyValuePair.Create($"{disk.Id}", (JsonNode?)disk.Device.Inspection.ProgressPercent));
+        return SimulatedAnswer.Json(new JsonObject { ["open"] = true, ["progress"] = new JsonObject(progress) });
     }
 
     private static bool IsSame(SimulatedService service, SimulatedService other) =>

@@ -102,6 +102,8 @@ public static class ServiceActions
             { Name: ProcessActions.BlobnodeService } => request.Path switch
             {
                 "/stat" => state.ListLoadedDisks(service),
+                "/inspect/stat" when state.Options.Version == ServerVersion.Master => state.ListInspections(service),
+                "/metrics" when service.Fault == ProcessFault.NoMetrics => SimulatedAnswer.Empty(500),
                 "/metrics" when state.Options.Version >= ServerVersion.V35 => state.ListMetrics(service),
                 _ => SimulatedAnswer.UnknownPath,
             },

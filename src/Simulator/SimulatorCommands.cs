@@ -39,10 +39,11 @@ public static class SimulatorCommands
         ("disk ID STATUS                normal, readonly, broken, repairing, repaired, dropping or dropped", Disk),
         ("mount ID on|off               its blobnode keeps running without the disk", Mount),
         ("io ID FAULT                   the device is failing, hung, slow, corrupt, busy, idle or none", ChangeDevice),
+        ("inspect ID RESULT             bad COUNT [VOLUME], deleted COUNT, or reset (a new round begins)", Inspect),
         ("volume UNITS STATUS           the same for disks with units of one volume", ChangeVolume),
         ("host N|IDC on|off             the Nth blobnode, or all of an IDC", Host),
         (
-            "process N|NAME FAULT [IDC]    hung, blocked, slow, starting or none: the Nth blobnode, or a service",
+            "process N|NAME FAULT [IDC]    hung, blocked, slow, starting, nometrics or none: blobnode N, or a service",
             ChangeProcess
         ),
         ("firewall drop|reject|off      between the exporter and blobnodes, proxies and schedulers", ChangeFirewall),
@@ -254,6 +255,23 @@ public static class SimulatorCommands
     {
         cluster.SetDiskFault(ParseDisk(args[0]), Parse<DiskFault>(args[1]));
         return $"done: disk {args[0]} {args[1]}";
+    }
+
+    private static string Inspect(SimulatedCluster cluster, string[] args)
+    {
+        Action<Inspection> change = args[1..] switch
+        {
+            ["bad", _] => inspection => inspection.Finish(Count()),
+            ["bad", _, var volume] => inspection =>
+                inspection.Finish(Count(), uint.Parse(volume, CultureInfo.InvariantCulture)),
+            ["deleted", _] => inspection => inspection.Deleted = Count(),
+            ["reset"] => inspection => inspection.Reset(),
+            _ => throw new FormatException(),
+        };
+        cluster.Update(() => change(cluster.State.Inventory.Find(ParseDisk(args[0])).Device.Inspection));
+        return $"done: disk {string.Join(' ', args)}";
+
+        int Count() => (int)Number(args[2], 0, 1_000_000, "shards");
     }
 
     private static T Parse<T>(string word)

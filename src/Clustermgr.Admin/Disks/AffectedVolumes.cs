@@ -16,7 +16,7 @@ public sealed class AffectedVolumes
     private readonly CodeModePolicies _modes;
     private readonly IReadOnlySet<ulong> _leaving;
 
-    /// <summary>Maps each disk that is being removed or is not writable to its host.</summary>
+    /// <summary>Maps each disk that is being removed, corrupt or not writable to its host.</summary>
     private readonly Dictionary<ulong, string> _hosts;
 
     private AffectedVolumes(DiskAnalysis analysis, HostChunks normal, IReadOnlySet<ulong> leaving)
@@ -26,12 +26,14 @@ public sealed class AffectedVolumes
             .Hosts.Values.SelectMany(host => host.Listed, (host, disk) => (disk.Id, host.Host))
             .Concat(
                 analysis
-                    .Snapshot.Disks.All.Where(record => record.IsUnderWay || leaving.Contains(record.Disk.Id))
+                    .Snapshot.Disks.All.Where(record => record.IsUnderWay || IsAffected(record.Disk.Id))
                     .Select(record => (record.Disk.Id, record.Disk.Host))
             )
-            .Where(disk => leaving.Contains(disk.Id) || _map.GetState(disk.Id, disk.Host) != UnitState.Writable)
+            .Where(disk => IsAffected(disk.Id) || _map.GetState(disk.Id, disk.Host) != UnitState.Writable)
             .Distinct()
             .ToDictionary();
+
+        bool IsAffected(ulong disk) => leaving.Contains(disk) || _map.Unavailable.ContainsKey(disk);
     }
 
     /// <summary>Returns null if a full scan takes fewer requests, or if disks or code modes are unknown.</summary>

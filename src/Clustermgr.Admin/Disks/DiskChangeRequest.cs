@@ -17,6 +17,9 @@ public sealed record DiskChangeRequest(DiskChange Change, ulong? Disk, string Ho
     /// blobnode.</summary>
     public bool? IsOfShardnode { get; init; }
 
+    /// <summary>Whether --force is given, so that no guard needs proof that a disk is hung.</summary>
+    public bool IsForced { get; init; }
+
     /// <summary>The volumes whose data loss the user has accepted with --lose-volumes.</summary>
     public ImmutableHashSet<ulong> LostVolumes { get; init; } = [];
 

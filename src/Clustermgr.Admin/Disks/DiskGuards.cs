@@ -90,6 +90,10 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
 
     private IEnumerable<string> DescribeConsequences()
     {
+        foreach (var disk in survey.Analysis.Health.Get(DiskHealth.Suspect))
+        {
+            yield return $"disk {disk.Id} is suspect: it completed no operation in 2 s, so its units count as lost";
+        }
         if (_order.Change == DiskChange.Broken)
         {
             yield return "this cannot be undone, and clients do not read a broken disk any more";

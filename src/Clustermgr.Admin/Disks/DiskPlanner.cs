@@ -22,7 +22,16 @@ public sealed class DiskPlanner(DiskChangeRequest order, Func<string, string> ca
             Verify = (_, _) => Task.FromResult(new Observation(false, "nothing was sent")),
             FollowUpCommand = "disk list",
         };
-        if (await DiskSurvey.ReadAsync(order, view, reportProgress, ct) is not { } survey)
+        if (
+            await DiskSurvey.ReadAsync(
+                order,
+                view,
+                _exporter ??= view.QueryExporterAsync(view.Cluster, ct),
+                reportProgress,
+                ct
+            )
+            is not { } survey
+        )
         {
             return plan with { Guards = GuardResult.Refused("the disks and their hosts cannot be listed; try again") };
         }
@@ -51,10 +60,7 @@ public sealed class DiskPlanner(DiskChangeRequest order, Func<string, string> ca
         var host = RemovalImpact.NormalizeHost(targets[0].Disk.Host);
         var (downtime, warning) =
             order.Change == DiskChange.Broken && survey.Analysis.Hosts.UnusableBlobnodes.Contains(targets[0].Disk.Host)
-                ? DescribeDowntime(
-                    targets[0].Disk.Host,
-                    await (_exporter ??= view.QueryExporterAsync(view.Cluster, ct))
-                )
+                ? DescribeDowntime(targets[0].Disk.Host, await _exporter)
                 : ([], "");
         return plan with
         {

@@ -24,6 +24,7 @@ public sealed record DiskSurvey(
     public static async Task<DiskSurvey?> ReadAsync(
         DiskChangeRequest order,
         ClusterView view,
+        Task<ExporterKnowledge?> exporter,
         Action<string> reportProgress,
         CancellationToken ct
     )
@@ -43,7 +44,14 @@ public sealed record DiskSurvey(
             await probes.SweepAsync(ct);
             if (order.MovesUnits && collector.DiskIo is { } io)
             {
-                await io.MeasureAsync(TimeSpan.Zero, reportProgress, ct);
+                collector.State.AdoptDamage(await exporter);
+                var unproven = inventory.Disks.Where(listed => !order.IsForced && order.Means(listed));
+                await io.MeasureAsync(
+                    TimeSpan.Zero,
+                    unproven.Select(listed => listed.Disk.Id).ToHashSet().Contains,
+                    reportProgress,
+                    ct
+                );
             }
         }
 

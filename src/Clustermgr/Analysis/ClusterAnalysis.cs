@@ -58,13 +58,12 @@ public sealed class ClusterAnalysis : ConditionAnalysis
 
     /// <summary>Builds the alert description for an active condition, starting with cause and remediation.</summary>
     public string Describe(Condition condition) =>
-        FindIncident(condition) switch
-        {
-            // The incident's title names only the first of several hosts.
-            { Fault: not null } incident
-                when condition.Kind.Scope == ConditionScope.Host && FindHolding(condition.Kind).Skip(1).Any() =>
-                incident.Describe([], condition.Sentences[0]),
-            { Fault: not null } incident => incident.Describe(condition.Sentences),
-            _ => Incident.Join(condition.Sentences),
-        };
+        FindOwnIncident(condition)?.Describe(condition.Sentences) ?? Incident.Join(condition.Sentences);
+
+    public string GetTitle(Condition condition) =>
+        FindOwnIncident(condition)?.Title ?? Incident.Shorten($"{condition.Sentences[0]}".TrimEnd('.'));
+
+    /// <summary>The incident of a condition with a known cause, reduced to the condition's disk or host.</summary>
+    public Incident? FindOwnIncident(Condition condition) =>
+        FindIncident(condition) is { Fault: not null } incident ? incident.Narrow(condition.Subject) ?? incident : null;
 }

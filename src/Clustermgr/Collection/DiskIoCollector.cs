@@ -11,7 +11,7 @@ public sealed class DiskIoCollector(
     /// <summary>Each response in flight takes about 100 KB for decompression and parsing.</summary>
     private const int MaxConcurrent = 12;
 
-    private static readonly TimeSpan OneOffInterval = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan OneOffInterval = TimeSpan.FromSeconds(1);
 
     private readonly Dictionary<string, (DateTimeOffset At, int Failures)> _attempts = [];
 
@@ -36,15 +36,23 @@ public sealed class DiskIoCollector(
             .Where(host => GetLastAttempt(host) <= due)
             .OrderBy(GetLastAttempt)
             .Take((int)perRound);
-        await ReadAsync([.. RespondingHosts.Where(host => IsUndecided(host, samples: 2)).Union(regular)], ct);
+        await ReadAsync(
+            [.. RespondingHosts.Where(host => FindStalls(host).Any(found => found.Stall.Samples >= 2)).Union(regular)],
+            ct
+        );
         return true;
     }
 
-    /// <summary>Samples all blobnodes for a one-off check. Blobnodes with operations in flight are sampled again until
-    /// each disk has made progress or is considered hung.</summary>
+    /// <summary>Samples all blobnodes for a one-off check. A disk with operations in flight is sampled again
+    /// until it has made progress or is suspect.</summary>
     /// <param name="duration">The minimum time for which all disks are observed.</param>
-    /// <param name="say">Prints a notice, once, if the check has to wait.</param>
-    public async Task MeasureAsync(TimeSpan duration, Action<string>? say, CancellationToken ct)
+    /// <param name="needsProof">Selects the disks that are watched until they count as hung.</param>
+    public async Task MeasureAsync(
+        TimeSpan duration,
+        Func<ulong, bool> needsProof,
+        Action<string>? reportProgress,
+        CancellationToken ct
+    )
     {
         var (began, hosts) = (clock.Now, RespondingHosts.ToList());
         await ReadAsync(hosts, ct);
@@ -56,52 +64,103 @@ public sealed class DiskIoCollector(
 
         // Follow only stalls that have already begun: a busy disk shows a new stall in every sample.
         began = clock.Now;
-        for (var round = 0; (hosts = hosts.FindAll(host => IsUndecided(host, 1, began))).Count > 0; round++)
+        for (var round = 0; (hosts = hosts.FindAll(host => FindOpen(host).Any())).Count > 0; round++)
         {
-            if (round == 1)
+            if (round % 10 == 3)
             {
-                say?.Invoke($"a disk of {hosts[0]} completes no operation; watching it for up to 30 s");
+                reportProgress?.Invoke(
+                    $"disk {FindOpen(hosts[0]).First()} has completed no operation for {round} s; watching it for up to 30 s"
+                );
             }
             await clock.DelayAsync(OneOffInterval, ct);
             await ReadAsync(hosts, ct);
         }
+        state.Apply(before => before with { DiskIo = before.DiskIo with { IsFinal = true } });
+
+        IEnumerable<ulong> FindOpen(string host) =>
+            from found in FindStalls(host)
+            where
+                found.Stall.Since <= began
+                && (
+                    needsProof(found.Disk)
+                    || (_attempts[host].Failures == 0 && found.Stall.Samples < DiskHealthRules.HungSamples)
+                )
+            select found.Disk;
     }
 
     private DateTimeOffset GetLastAttempt(string host) => _attempts.GetValueOrDefault(host).At;
 
-    private bool IsUndecided(string host, int samples, DateTimeOffset? stalledBy = null) =>
-        Records
-            .ByHost.GetValueOrDefault(host, [])
-            .Any(disk =>
-                disk.Stalls.Any(stall => stall.Samples >= samples && !(stall.Since > stalledBy))
-                && !DiskHealthRules.IsHung(disk)
-                && !state.Snapshot.Disks.HasLeftService(host, disk.Id)
-            );
+    /// <summary>The stalls of a host's disks that have not yet lasted long enough for a verdict.</summary>
+    private IEnumerable<(ulong Disk, IoStall Stall)> FindStalls(string host) =>
+        from disk in Records.ByHost.GetValueOrDefault(host, [])
+        from stall in disk.Stalls
+        where !DiskHealthRules.IsHung(disk) && !state.Snapshot.Disks.HasLeftService(disk.Id)
+        select (disk.Id, stall);
 
     private async Task ReadAsync(List<string> hosts, CancellationToken ct)
     {
-        var clusterId = state.Snapshot.ClusterId;
-        var samples = await budget.RunAsync(
-            hosts,
-            async host => (Counters: await client.ReadDiskCountersAsync(new(host), clusterId, ct), At: clock.Now),
-            ct,
-            MaxConcurrent
-        );
+        var samples = await budget.RunAsync(hosts, host => SampleAsync(host, ct), ct, MaxConcurrent);
         var records = Records;
-        foreach (var (host, (counters, at)) in hosts.Zip(samples))
+        foreach (var (host, (counters, failure, at)) in hosts.Zip(samples))
         {
             var failures = counters is null ? _attempts.GetValueOrDefault(host).Failures + 1 : 0;
             _attempts[host] = (at, failures);
-            records = failures == 0 || failures >= config.StaleAfter ? records.Add(host, counters, at) : records;
+            records =
+                counters is not null ? records.Add(host, counters, at)
+                : failures >= config.StaleAfter
+                    ? KeepVerdicts(records with { BeganAt = records.BeganAt ?? at }, host, failure!)
+                : records;
         }
-
-        if (records.ByHost.Keys.Except(RespondingHosts).ToList() is [_, ..] unresponsive)
+        foreach (var host in state.Snapshot.Hosts.Suspects.Where(host => host.Probes.Verdict > ProbeOutcome.Answers))
         {
-            records = records with { ByHost = records.ByHost.RemoveRange(unresponsive) };
+            records = KeepVerdicts(records, host.Url, "its blobnode does not respond");
         }
         if (records != Records)
         {
             state.Apply(before => before with { At = clock.Now, DiskIo = records });
         }
+    }
+
+    private async Task<(Dictionary<ulong, DiskCounters>? Counters, string? Failure, DateTimeOffset At)> SampleAsync(
+        string host,
+        CancellationToken ct
+    )
+    {
+        var isRetry = _attempts.GetValueOrDefault(host).Failures == 1;
+        var (counters, failure) = await client.ReadDiskCountersAsync(new(host), state.Snapshot.ClusterId, isRetry, ct);
+        var at = clock.Now;
+        if (
+            counters?.Any(disk => disk.Value.BadShards == 0 && Records.Find(host, disk.Key)?.Damage is not null) is true
+        )
+        {
+            foreach (var disk in await client.ListInspectedDisksAsync(new(host), ct))
+            {
+                counters.GetValueOrDefault(disk)?.IsInspected = true;
+            }
+        }
+        return (counters, failure, at);
+    }
+
+    /// <summary>Drops the samples of a host that cannot be read, except the evidence against faulty disks: only a new
+    /// measurement clears a verdict.</summary>
+    private DiskIoRecords KeepVerdicts(DiskIoRecords records, string host, string failure)
+    {
+        var known = records.ByHost.GetValueOrDefault(host, []);
+        if (known.All(io => io.ReadFailure == failure))
+        {
+            return records;
+        }
+        var kept =
+            from io in known
+            let isHung = DiskHealthRules.IsHung(io)
+            let isSlow = state.Analysis.Health.Get(DiskHealth.Slow).Any(disk => disk.Id == io.Id)
+            where isHung || isSlow || io.Damage is not null
+            select io with
+            {
+                ReadFailure = failure,
+                Stalls = isHung ? io.Stalls : [],
+                Last = isSlow ? io.Last : null,
+            };
+        return records with { ByHost = records.ByHost.SetItem(host, [.. kept]) };
     }
 }

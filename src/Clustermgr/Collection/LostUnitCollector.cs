@@ -34,8 +34,9 @@ public sealed class LostUnitCollector(ClusterCollector cluster)
             return true;
         }
 
-        var (disks, lists) = (cluster.State.Analysis.Risk.Disks, cluster.Units.Lists);
-        var idcs = disks.GroupBy(disk => disk.Value, disk => disk.Key).OrderBy(idc => idc.Count()).ToList();
+        var map = cluster.State.Analysis.DiskMap;
+        var (disks, lists) = (map.Unavailable, cluster.Units.Lists);
+        var idcs = disks.GroupBy(disk => disk.Value.Idc, disk => disk.Key).OrderBy(idc => idc.Count()).ToList();
         var total = 0;
         var exact = idcs.TakeWhile(idc => (total += idc.Count()) <= MaxLists).ToList();
         var listed = exact.SelectMany(idc => idc).ToHashSet();
@@ -46,7 +47,7 @@ public sealed class LostUnitCollector(ClusterCollector cluster)
 
         var isRead = await cluster.Units.ReadListsAsync(listed, ct);
         var lost = lists
-            .Values.SelectMany(units => units)
+            .SelectMany(list => list.Value.Where(unit => map.IsLost(list.Key, unit.Volume)))
             .AggregateBy(unit => unit.Volume, default(UnitSet), (units, unit) => units.Add(unit.Position))
             .ToDictionary();
         var modes = cluster.State.Snapshot.CodeModes.All;
@@ -56,7 +57,7 @@ public sealed class LostUnitCollector(ClusterCollector cluster)
         }
 
         var counted = new LostUnits(
-            [.. disks.Keys.Where(disk => lists.ContainsKey(disk) || !listed.Contains(disk))],
+            [.. disks.Where(disk => lists.ContainsKey(disk.Key) || !listed.Contains(disk.Key))],
             lost.CountBy(volume => VolumeDamage.Create(FindMode(volume, modes), volume.Value, volume.Value))
                 .ToImmutableDictionary(count => count.Key, count => (long)count.Value),
             [.. idcs.Except(exact).Select(idc => idc.Key)]

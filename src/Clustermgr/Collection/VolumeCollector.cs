@@ -90,7 +90,7 @@ public sealed class VolumeCollector(ClusterCollector cluster)
                 // instead.
                 var analysis = cluster.State.Analysis;
                 var isDistorted = share == ScanShare.Background && analysis.AreHeartbeatsUnreliable(cluster.Clock.Now);
-                var needsUnits = units || isDistorted || !analysis.DiskMap.AreAllWritable;
+                var needsUnits = units || isDistorted || !analysis.DiskMap.AreAllHealthy;
                 var answer = await cluster.AskAsync(
                     member,
                     Endpoint.Volumes,

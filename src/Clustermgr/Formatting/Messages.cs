@@ -147,8 +147,7 @@ public static class Messages
     public static Message UnitsNotCounted => Of($"the lost units have not been counted yet");
     public static Message CodeModeUnknown => Of($"a code mode is unknown to this exporter");
 
-    public static Message DiskLost(ulong disk, string path, string host) =>
-        Of($"disk {disk} ({path}) is missing on {host}");
+    public static Message DiskLost(ulong disk, Message place) => Of($"disk {disk} is missing: {place}");
 
     public static Message AccessNotResponding(string access) => Of($"access {access} is not responding");
 
@@ -195,15 +194,29 @@ public static class Messages
 
     public static Message DiskBroken(ulong disk, Message place) => Of($"disk {disk} is broken: {place}");
 
-    public static Message DiskInRepair(ulong disk, Message place) => Of($"disk {disk} failed, is in repair: {place}");
+    public static Message DiskInRepair(ulong disk, Message place) =>
+        Of($"failed disk {disk} is being repaired: {place}");
 
-    public static Message DiskRepaired(ulong disk, Message place) => Of($"disk {disk} failed, is repaired: {place}");
+    public static Message DiskRepaired(ulong disk, Message place) => Of($"failed disk {disk} was repaired: {place}");
 
     public static Message DiskHung(ulong disk, Message place) => Of($"disk {disk} is hung: {place}");
 
     public static Message DiskSlow(ulong disk, Message place) => Of($"disk {disk} is slow: {place}");
 
     public static Message DiskCorrupt(ulong disk, Message place) => Of($"disk {disk} corrupts data: {place}");
+
+    public static Message DiskSuspect(ulong disk, Message place) => Of($"disk {disk} is suspect: {place}");
+
+    public static Message DiskHas(ulong disk, Message shards, Message place) =>
+        Of($"disk {disk} has {shards}: {place}");
+
+    public static Message UnmeasuredSince(ulong disk, string time, string reason) =>
+        Of($"Disk {disk} is unmeasured since {time} UTC: {reason}.");
+
+    public static Message Sentences(Message first, Message second) => Of($"{first} {second}");
+
+    public static Message WatchDisk(Message disk) =>
+        Of($"Disk {disk} completed no operation in 2 s: watch it for 30 s.");
 
     public static Message AllDisksAre(string host, Message state) => Of($"all disks of {host} are {state}");
 

@@ -9,6 +9,9 @@ public sealed record ClusterSnapshot
     /// <summary>When the newest response was applied. All times in a snapshot use a monotonic clock.</summary>
     public required DateTimeOffset At { get; init; }
 
+    /// <summary>When this process began to poll the cluster.</summary>
+    public DateTimeOffset BeganAt { get; init; }
+
     /// <summary>Wall-clock time minus monotonic time.</summary>
     public TimeSpan WallClockOffset { get; init; }
 
@@ -79,6 +82,9 @@ public sealed record ClusterSnapshot
     /// <summary>Free chunks by host; null before the first listing of all normal disks, and once it is stale.</summary>
     public HostChunks? HostChunks { get; init; }
 
+    /// <summary>The last listing, however old: its chunk counts go stale, but the paths and racks do not.</summary>
+    public HostChunks? LastHostChunks { get; init; }
+
     /// <summary>Shardnode disks are numbered separately, so their IDs can collide with those of blobnode
     /// disks.</summary>
     public ImmutableArray<DiskReading> BrokenShardnodeDisks { get; init; } = [];
@@ -123,6 +129,7 @@ public sealed record ClusterSnapshot
         {
             Cluster = cluster,
             At = at,
+            BeganAt = at,
             Settings = settings,
             Members =
             [

@@ -59,6 +59,9 @@ internal sealed class ExporterQuery(ExporterAddress? exporter, AdminSession sess
                         disk.PeerLatencySeconds,
                         disk.BadShards
                     )
+                    {
+                        DamagedVolumes = [.. disk.DamagedVolumes ?? []],
+                    }
                 ),
         };
     }

@@ -44,6 +44,7 @@ internal static partial class CommandText
             RemediationAction.GiveUpDisk => $"disk broken {remedy.Targets[0]} --dry-run",
             RemediationAction.CloseDisk => $"disk readonly on {remedy.Targets[0]}",
             RemediationAction.DropDisk => $"disk drop {remedy.Targets[0]} --dry-run",
+            RemediationAction.WatchDisk => "disk list --state=hung",
             RemediationAction.FindCause => "runbook ClientsCannotWrite",
             _ => null,
         };

@@ -92,7 +92,9 @@ internal static partial class IncidentMarkdown
                     ? "Unknown from here on: the cluster left the configuration"
                     : $"Unknown until {FormatTime(gap.To)}: the exporter was stopped or frozen, or its clock jumped"
             )),
-            .. incident.Ongoing || IsEndUnknown(incident) ? [] : (TimelineEntry[])[new(incident.End, "Recovered")],
+            .. incident.Ongoing || IsEndUnknown(incident)
+                ? []
+                : (TimelineEntry[])[new(incident.End, "End of this incident")],
         ];
 
     private static TimelineEntry[] ListEnds(TimeRange range, string requests) =>

@@ -13,6 +13,7 @@ internal sealed class RunningExporter : IAsyncDisposable
     private readonly ExporterMetrics _exporterPage;
     private readonly StorageDirectory? _storage;
     private readonly HistoryFiles? _history;
+    private readonly FaultFile? _faults;
     private readonly WatchedTime _time;
     private RuleMonitor? _rules;
     private ExporterServer? _server;
@@ -37,6 +38,7 @@ internal sealed class RunningExporter : IAsyncDisposable
         _telemetry.FindProblems = FindProblems;
         _storage = options.StoragePath is { } directory ? new(directory, log) : null;
         _history = _storage is null ? null : new(_storage, Registry.Incidents, time, log);
+        _faults = _storage is null ? null : new(_storage, Registry, time);
         _config = new ActiveConfig(config, Registry, descriptors, time, log, _storage);
         _exporterPage = new ExporterMetrics(_telemetry, time);
         Site = new PageRouter(options, Registry, _exporterPage, time, () => Reload?.Invoke() ?? Task.FromResult(false));
@@ -78,6 +80,7 @@ internal sealed class RunningExporter : IAsyncDisposable
         try
         {
             running._history?.Start();
+            running._faults?.Start();
             await running._config.StartAsync(reload);
             running._rules = new RuleMonitor(
                 config,
@@ -139,6 +142,10 @@ internal sealed class RunningExporter : IAsyncDisposable
         if (_history is not null)
         {
             await _history.DisposeAsync();
+        }
+        if (_faults is not null)
+        {
+            await _faults.DisposeAsync();
         }
         if (_rules is not null)
         {

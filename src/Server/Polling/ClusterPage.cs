@@ -95,14 +95,15 @@ internal sealed record ClusterPage(ClusterAnalysis Analysis, RenderFault? Fault 
     public string GetDetail(Alert alert)
     {
         if (
-            Analysis.FindIncident(alert.FindCondition(Analysis)) is not { Fault: not null } incident
+            alert.FindCondition(Analysis) is not { } own
+            || Analysis.FindOwnIncident(own) is not { } incident
             || !alert.Sentence.StartsWith(incident.Title, StringComparison.Ordinal)
         )
         {
             return alert.Sentence;
         }
         return (
-            Analysis.Holding.FirstOrDefault(alert.FindCondition(Analysis)!.IsSameAs) is { Text.Length: > 0 } condition
+            Analysis.Holding.FirstOrDefault(own.IsSameAs) is { Text.Length: > 0 } condition
                 ? condition.Text
                 : alert.Sentence.Replace(incident.Describe([]), "", StringComparison.Ordinal)
         ).Trim();

@@ -66,6 +66,9 @@ internal sealed class ClusterRegistry(
 
     public IncidentArchive Incidents { get; } = new(time);
 
+    /// <summary>The faults that the previous process saved, until the first pollers have taken them over.</summary>
+    public ImmutableArray<SavedFaults> Restored { private get; set; } = [];
+
     public PageLinks Links { get; private set; } = new();
 
     /// <summary>Lists local failures of the exporter that prevent it from probing hosts.</summary>
@@ -137,7 +140,7 @@ internal sealed class ClusterRegistry(
             ),
             StringComparer.Ordinal
         );
-        Links = config.Links;
+        (Links, Restored) = (config.Links, []);
         Incidents.Keep(_pollers.Keys);
         var change = RegistryChange.Between(old.Keys, config.Clusters.Select(cluster => cluster.Name), kept);
         var unwatched = change
@@ -201,6 +204,7 @@ internal sealed class ClusterRegistry(
             (!cluster.Sources.IsEmpty && before?.Cluster.Sources.SequenceEqual(cluster.Sources) is true)
             || (before?.Cluster.OwnMember is { } own && cluster.Members.Contains(own));
         var start = _collectors.CreateAnalysis(cluster, config, before?.Publication.Analysis, out var continues, same);
+        start = Restored.FirstOrDefault(saved => saved.Cluster == cluster.Name)?.Restore(start) ?? start;
         var history = continues
             ? before!.Publication.History
             : new ClusterHistory(cluster.Name, _events, Incidents.GetRecorder(cluster.Name));

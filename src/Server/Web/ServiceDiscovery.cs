@@ -6,6 +6,9 @@ namespace ClustermgrExporter.Web;
 /// metrics.</summary>
 internal sealed class ServiceDiscovery(ClusterRegistry registry, ServerOptions options)
 {
+    /// <summary>How long a cluster whose processes are unknown holds back the targets of the others.</summary>
+    private static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(15);
+
     public Task ServeAsync(HttpContext context)
     {
         if (context.Request.Query.TryGetValue("role", out var role))
@@ -61,9 +64,49 @@ internal sealed class ServiceDiscovery(ClusterRegistry registry, ServerOptions o
                 "role is clustermgr, blobnode, proxy or scheduler, as in /sd?role=blobnode\n"
             );
         }
-        SdTarget[] targets = [.. registry.Clusters.SelectMany(poller => FindProcesses(poller, role))];
+        var name = $"{context.Request.Query["cluster"]}";
+        var clusters = registry.Clusters.Where(poller => name.Length == 0 || poller.Cluster.Name == name).ToList();
+        if (name.Length > 0 && clusters.Count == 0)
+        {
+            return PlainText.WriteAsync(
+                context,
+                StatusCodes.Status404NotFound,
+                $"{registry.DescribeUnknown(name, "/sd lists all")}\n"
+            );
+        }
+
+        // After an error, Prometheus keeps the targets that it has.
+        var unknown = clusters
+            .Select(poller => poller.Publication.Snapshot)
+            .Where(cluster => !IsListed(cluster, role))
+            .ToList();
+        if (
+            unknown.Find(cluster => unknown.Count == clusters.Count || cluster.At - cluster.BeganAt < MaxWait) is
+            { } waiting
+        )
+        {
+            return PlainText.WriteAsync(
+                context,
+                StatusCodes.Status503ServiceUnavailable,
+                $"the processes of {waiting.Cluster} have not been listed yet; add &cluster=NAME for another cluster\n"
+            );
+        }
+        SdTarget[] targets = [.. clusters.SelectMany(poller => FindProcesses(poller, role))];
         return ApiDocument.WriteAsync(context, targets, ApiJsonContext.Default.SdTargetArray);
     }
+
+    private static bool IsListed(ClusterSnapshot snapshot, string role) =>
+        role == "clustermgr"
+        || snapshot.Services.Registered?.Contains(role) is false
+        || (
+            snapshot.Hosts.ListedAt.ContainsKey(role)
+            && (role != ServiceRecord.Blobnode || snapshot.LastHostChunks is not null)
+        );
+
+    /// <summary>Null until a disk of the blobnode was listed. A label that changed would start new series.</summary>
+    private static string? FindRack(ClusterSnapshot snapshot, HostRecord host) =>
+        snapshot.LastHostChunks?.Hosts.GetValueOrDefault(host.Url)?.Rack
+        ?? snapshot.Disks.ByHost[host.Url].FirstOrDefault()?.Disk.Rack;
 
     private static IEnumerable<SdTarget> FindProcesses(ClusterPoller poller, string role)
     {
@@ -78,8 +121,9 @@ internal sealed class ServiceDiscovery(ClusterRegistry registry, ServerOptions o
         }
         return from host in analysis.Hosts.Get(role)
             where host.Liveness != Liveness.Retired && Uri.IsWellFormedUriString(host.Url, UriKind.Absolute)
-            let rack = host.IsBlobnode ? analysis.Snapshot.HostChunks?.Hosts.GetValueOrDefault(host.Url)?.Rack : null
-            select CreateTarget(new(host.Url), host.Idc, rack ?? "");
+            let rack = host.IsBlobnode ? FindRack(analysis.Snapshot, host) : ""
+            where rack is not null
+            select CreateTarget(new(host.Url), host.Idc, rack);
 
         SdTarget CreateTarget(Uri url, string idc, string rack) =>
             new(

@@ -44,7 +44,7 @@ internal sealed class SimulatedScheduler(SimulationState state)
 
     public double Errors { get; private set; }
 
-    /// <summary>Whether a blob cannot be rebuilt. The scheduler retries it, and counts an error, every ten
+    /// <summary>Whether a blob cannot be rebuilt. The scheduler retries it, and counts an error, every four
     /// minutes.</summary>
     public bool LosesBlobs { get; set; }
 
@@ -70,7 +70,7 @@ internal sealed class SimulatedScheduler(SimulationState state)
             return; // schedulers have no failover
         }
         Errors += ErrorsPerSecond * TickInterval.TotalSeconds;
-        LostBlobErrors += LosesBlobs ? TickInterval / TimeSpan.FromMinutes(10) : 0;
+        LostBlobErrors += LosesBlobs ? TickInterval / TimeSpan.FromMinutes(4) : 0;
         DeletionErrors += state.Inventory.Disks.Any(disk =>
             disk.Status is SimulatedDiskStatus.Broken or SimulatedDiskStatus.Repairing
         )

@@ -24,9 +24,10 @@ internal sealed class Device
     private DateTimeOffset? _countedAt;
     private double _operations;
     private double _milliseconds;
-    private double _badShards;
 
     public DiskFault Fault { get; private set; }
+
+    public Inspection Inspection { get; } = new();
 
     private (double PerSecond, double Milliseconds, int InFlight) Work =>
         Fault switch
@@ -41,17 +42,25 @@ internal sealed class Device
     public void SetFault(DiskFault fault, DateTimeOffset now)
     {
         CountTo(now);
-        (Fault, _badShards) = (fault, fault == DiskFault.None ? 0 : _badShards);
+        Fault = fault;
+        if (fault is DiskFault.Corrupt or DiskFault.None)
+        {
+            Inspection.Finish(fault == DiskFault.Corrupt ? 5000 : 0);
+        }
     }
 
-    public void Restart() => (_countedAt, _operations, _milliseconds, _badShards) = (null, 0, 0, 0);
+    public void Restart()
+    {
+        (_countedAt, _operations, _milliseconds) = (null, 0, 0);
+        Inspection.Reset();
+    }
 
     public void WriteMetrics(StringBuilder text, string diskLabels, string host, DateTimeOffset now)
     {
         const string Pool = "blobstore_blobnode_iopool";
         CountTo(now);
         var invariant = CultureInfo.InvariantCulture;
-        text.Append(invariant, $"blobstore_blobnode_data_inspect{{{diskLabels}}} {_badShards:0}\n");
+
         foreach (var pool in (string[])["read", "write"])
         {
             var inFlight = pool == "write" ? Work.InFlight : 0;
@@ -71,6 +80,5 @@ internal sealed class Device
         _countedAt = now;
         _operations += seconds * Work.PerSecond;
         _milliseconds += seconds * Work.PerSecond * Work.Milliseconds;
-        _badShards += Fault == DiskFault.Corrupt ? seconds : 0;
     }
 }

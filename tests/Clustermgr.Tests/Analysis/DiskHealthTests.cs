@@ -86,7 +86,7 @@ public sealed class DiskHealthTests
     [InlineData("no progress in three samples", "Writes at risk: disk 1 is hung: /data/1 on 10.1.0.0:8889")]
     [InlineData("slow", "No client impact yet: disk 1 is slow: /data/1 on 10.1.0.0:8889")]
     [InlineData("all disks of a host slow", "No client impact yet: all disks of 10.1.0.0:8889 are slow")]
-    [InlineData("bad shards", "Degraded: disk 2 corrupts data: /data/2 on 10.1.0.0:8889")]
+    [InlineData("bad shards", "Degraded: disk 2 has 10 bad shards: /data/2 on 10.1.0.0:8889")]
     public void UnhealthyDiskRaisesOneIncidentThatNamesTheDiskOrItsHost(string situation, string title) =>
         Assert.Equal([title], Analyze(situation).Incidents.Select(incident => incident.Title));
 
@@ -111,6 +111,25 @@ public sealed class DiskHealthTests
             "Writes at risk: disk 1 is hung: …/1 on 10.1.0.0:8889",
             Analyze("no progress in three samples", "/home/service/cubefs/blobstore/disks").Incidents[0].Title
         );
+
+    [Theory]
+    [InlineData("/mnt/No. 2", "/mnt/No. 2/1")]
+    [InlineData("/mnt/the second shelf of the old enclosure", "…/1")]
+    public void TitleKeepsAPathWithSpacesOrShortensIt(string directory, string shown)
+    {
+        var analysis = Analyze("no progress in three samples", directory);
+
+        Assert.Equal(
+            $"Writes at risk: disk 1 is hung: {shown} on 10.1.0.0:8889",
+            analysis.GetTitle(analysis.FindHolding(ConditionKind.DiskHung).Single())
+        );
+    }
+
+    [Theory]
+    [InlineData(7, 5L)]
+    [InlineData(8, null)]
+    public void BadShardsAreForgottenAWeekAfterTheirLastReport(int days, long? shards) =>
+        Assert.Equal(shards, DiskDamage.Add(new(5, [], Start), new(), Start.AddDays(days))?.BadShards);
 
     private static ClusterAnalysis Analyze(string situation, string directory = "/data")
     {

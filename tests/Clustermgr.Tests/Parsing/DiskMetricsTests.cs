@@ -36,9 +36,9 @@ public sealed class DiskMetricsTests
     {
         var (first, second) = (await ParseAsync(Read("slow-1")), await ParseAsync(Read("slow-2")));
 
-        var means = second!.Select(disk =>
+        var means = second.Select(disk =>
         {
-            var (now, before) = (disk.Value.Pools[1], first![disk.Key].Pools[1]);
+            var (now, before) = (disk.Value.Pools[1], first[disk.Key].Pools[1]);
             return (now.Milliseconds - before.Milliseconds) / Math.Max(1, now.Completed - before.Completed);
         });
 
@@ -53,7 +53,7 @@ public sealed class DiskMetricsTests
             """blobstore_blobnode_iopool_count{disk_id="7",op_stage="dequeue",pool_type="write"} 1""" + "\n"
         );
 
-        Assert.Equal(new(1, 0, 0), counters![7].Pools[1]);
+        Assert.Equal(new(1, 0, 0), counters[7].Pools[1]);
     }
 
     [Theory]
@@ -64,13 +64,24 @@ public sealed class DiskMetricsTests
     [InlineData("""blobstore_blobnode_data_inspect{disk_id="7""")]
     [InlineData("<html>")]
     public async Task LinesOfAnotherClusterAndMalformedLinesAreSkipped(string line) =>
-        Assert.Empty((await ParseAsync(line + "\n"))!);
+        Assert.Empty(await ParseAsync(line + "\n"));
 
-    [Theory]
-    [InlineData(1, 40_000)]
-    [InlineData(170_000, 100)]
-    public async Task AResponseWithTooLongALineOrTooManyBytesIsRejected(int lines, int length) =>
-        Assert.Null(await ParseAsync(string.Concat(Enumerable.Repeat(new string('#', length) + "\n", lines))));
+    [Fact]
+    public Task AResponseWithTooLongALineIsRejected() =>
+        Assert.ThrowsAsync<InvalidDataException>(() => ParseAsync(new string('#', 40_000)));
+
+    [Fact]
+    public async Task AResponseOfOver256MiBIsRejected()
+    {
+        var lines = new byte[(256 << 20) + 1];
+        for (var end = 0; end < lines.Length; end += 16_000)
+        {
+            lines[end] = (byte)'\n';
+        }
+        using var body = new MemoryStream(lines);
+
+        await Assert.ThrowsAsync<InvalidDataException>(() => DiskMetricsParser.ParseAsync(body, clusterId: 1, Ct));
+    }
 
     [Fact]
     public async Task ProbeClientRequestsGzipAndDecompressesIt()
@@ -94,7 +105,7 @@ public sealed class DiskMetricsTests
             TimeProvider.System
         );
 
-        var counters = await client.ReadDiskCountersAsync(new(server.Url!), 1, Ct);
+        var (counters, _) = await client.ReadDiskCountersAsync(new(server.Url!), 1, isRetry: false, Ct);
 
         Assert.Equal(186, counters![1].BadShards);
     }
@@ -102,7 +113,7 @@ public sealed class DiskMetricsTests
     private static string Read(string name) =>
         File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Recordings", "disk-faults", $"{name}.prom"));
 
-    private static async Task<Dictionary<ulong, DiskCounters>?> ParseAsync(string text)
+    private static async Task<Dictionary<ulong, DiskCounters>> ParseAsync(string text)
     {
         using var body = new MemoryStream(Encoding.UTF8.GetBytes(text));
         return await DiskMetricsParser.ParseAsync(body, clusterId: 1, Ct);

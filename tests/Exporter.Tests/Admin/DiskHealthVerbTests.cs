@@ -86,6 +86,43 @@ public sealed class DiskHealthVerbTests : IDisposable
         Assert.Equal((ExitCodes.Findings, 0), (exit, _cli.Cluster.WritesReceived));
     }
 
+    [Theory]
+    [InlineData("disk list")]
+    [InlineData("disk show 5")]
+    [InlineData("disk broken 5 --force --dry-run")]
+    [InlineData("disk drop 30 --dry-run")]
+    public void ACommandThatNeedsNoProofDoesNotWaitForAHungDisk(string command)
+    {
+        _cli.Break("io 5 hung");
+        var began = _cli.Cluster.Age;
+
+        var (_, output, error) = _cli.Run(command);
+
+        Assert.InRange((_cli.Cluster.Age - began).TotalSeconds, 0, 5);
+        Assert.Contains("suspect", output + error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("disk show", false, "would lose data")]
+    [InlineData("disk show", true, "would lose data")]
+    [InlineData("disk broken --force --yes", false, "lost for good")]
+    [InlineData("disk broken --force --yes", true, "lost for good")]
+    public void CorruptDisksCountAsLostWhenAnotherDiskIsRemoved(string command, bool onlyExporterKnows, string warning)
+    {
+        var disks = _cli.Cluster.GetDisksOfVolume(1);
+        _cli.Break(string.Join("; ", disks.Take(6).Select(disk => $"inspect {disk} bad 50000")));
+        Watch(onlyExporterKnows);
+        if (onlyExporterKnows)
+        {
+            _cli.Break(string.Join("; ", disks.Take(6).Select(disk => $"inspect {disk} reset")));
+        }
+
+        var (_, output, error) = _cli.Run($"{command} {disks[6]}");
+
+        Assert.Contains(warning, output + error, StringComparison.Ordinal);
+        Assert.Equal(0, _cli.Cluster.WritesReceived);
+    }
+
     private void Watch(bool hasExporter)
     {
         if (hasExporter)

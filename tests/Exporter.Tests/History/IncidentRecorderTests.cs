@@ -148,4 +148,15 @@ public sealed class IncidentRecorderTests : IDisposable
         Assert.Equal(["z0", "z1"], incident.Subjects);
         Assert.Contains(incident.Events, entry => entry.Text.EndsWith("and 1 more", StringComparison.Ordinal));
     }
+
+    [Fact]
+    public void AHungDiskThatIsMarkedBrokenContinuesAsARepair()
+    {
+        _recorded.Run(120, "io 5 hung");
+        _recorded.Run(200, "disk 5 repairing");
+
+        var text = IncidentMarkdown.Format(_recorded.Incidents[0]);
+        Assert.Matches("Continues as .*disk 5 is being repaired", text);
+        Assert.DoesNotContain("Recovered", text, StringComparison.Ordinal);
+    }
 }

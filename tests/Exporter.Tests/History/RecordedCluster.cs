@@ -12,6 +12,7 @@ internal sealed class RecordedCluster : IDisposable
     private readonly SimulatedCluster _cluster;
     private StorageDirectory _storage;
     private HistoryFiles _files;
+    private FaultFile _faults;
 
     public RecordedCluster(bool schedulersRun = false)
     {
@@ -57,6 +58,7 @@ internal sealed class RecordedCluster : IDisposable
     public async Task RestartAsync(int seconds, string meanwhile = "")
     {
         await _files.DisposeAsync();
+        await _faults.DisposeAsync();
         _storage.Dispose();
         var stopped = Polled.Registry.StopAsync();
         Run(0, meanwhile);
@@ -72,7 +74,7 @@ internal sealed class RecordedCluster : IDisposable
         _state.Dispose();
     }
 
-    [System.Diagnostics.CodeAnalysis.MemberNotNull(nameof(Polled), nameof(_storage), nameof(_files))]
+    [System.Diagnostics.CodeAnalysis.MemberNotNull(nameof(Polled), nameof(_storage), nameof(_files), nameof(_faults))]
     private void Start()
     {
         var canary = new CanaryConfig { Access = [new(_cluster.GetAccessServices()[0])] };
@@ -83,6 +85,8 @@ internal sealed class RecordedCluster : IDisposable
         _storage = new(_state.Path, Polled.Log.Logger);
         _files = new(_storage, Polled.Registry.Incidents, _clock, Polled.Log.Logger);
         _files.Start();
+        _faults = new(_storage, Polled.Registry, _clock);
+        _faults.Start();
         Polled.Start();
     }
 }

@@ -16,7 +16,7 @@ public sealed class DiskFaultTests : SimulatedPolling
 
         Assert.True(Analysis.Holds(ConditionKind.DiskBroken));
         Assert.Equal(
-            "Degraded: disk 5 failed, is repaired: /data/disk1 on 10.1.0.2:8889",
+            "Degraded: failed disk 5 was repaired: /data/disk1 on 10.1.0.2:8889",
             Assert.Single(Analysis.Incidents).Title
         );
         Polled.Run(90);

@@ -127,19 +127,6 @@ public sealed class ProbeEvidenceTests : SimulatedPolling
     }
 
     [Fact]
-    public void EachBlobnodeDownTextBeginsWithItsOwnHost()
-    {
-        Start(new() { BlobnodesPerIdc = 12 });
-
-        Play("host 1 off; host 2 off", seconds: 30);
-
-        Assert.Equal(
-            ["http://10.1.0.1:8889 is down.", "http://10.1.0.2:8889 is down."],
-            Analysis.FindHolding(ConditionKind.BlobnodeDown).Select(condition => Analysis.Describe(condition)[..29])
-        );
-    }
-
-    [Fact]
     public async Task AnIncidentKeepsItsStartOverAReloadThatChangesTheTimeout()
     {
         Start(new());

@@ -14,8 +14,8 @@ public abstract class SimulatedPolling : IDisposable
 
     public void Dispose()
     {
-        Network.Dispose();
-        Cluster.Dispose();
+        Network?.Dispose();
+        Cluster?.Dispose();
         GC.SuppressFinalize(this);
     }
 

@@ -94,13 +94,13 @@ public sealed class SparedSwitchTests : IDisposable
         _cluster.SetSwitch("balance", "Enable");
         var polled = Polled();
         polled.Run(123);
-        Assert.Contains("task=\"balance\",disk_id=\"\",text=\"The value of balance is stored, ", polled.Page, default);
+        Assert.Contains("task=\"balance\",disk_id=\"\",title=\"The value of balance is stored, ", polled.Page, default);
 
         _cluster.Kill(_cluster.Followers[0]);
         _cluster.Kill(_cluster.Followers[0]);
         polled.Run(600);
 
-        var told = Regex.Match(polled.Page, "task=\"balance\",disk_id=\"\",text=\"(.*)\"} 1\n").Groups[1].Value;
+        var told = Regex.Match(polled.Page, "task=\"balance\",disk_id=\"\",title=\"(.*)\"} 1\n").Groups[1].Value;
         Assert.StartsWith("The value of balance is stored, but only the exact value true enables it", told, default);
         Assert.Matches(@" Last confirmed at \d\d:\d\d UTC\.$", told);
     }

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using ClustermgrExporter.Tests.Cli;
 
 namespace ClustermgrExporter.Tests.Web;
 
@@ -56,5 +57,27 @@ public sealed class ProcessTargetsTests
             await site.TextAsync("/sd?role=access", HttpStatusCode.BadRequest),
             StringComparison.Ordinal
         );
+    }
+
+    [Fact]
+    public async Task AnUnknownClusterIsAnErrorAndHoldsBackTheOthersOnlyForAWhile()
+    {
+        var clock = new ManualClock();
+        using var cluster = new SimulatedCluster(new(), clock);
+        await using var site = await StatusSite.StartAsync(
+            new PollingFixture(transport: _ => new SimulatorHandler([cluster], clock), clock: clock)
+            {
+                Config = new() { Clusters = [StatusCliFixture.Config(cluster), PollingFixture.Cluster("dead", "abc")] },
+            }
+        );
+        await site.TextAsync("/sd?role=blobnode", HttpStatusCode.ServiceUnavailable);
+        var known = await site.TextAsync("/sd?role=blobnode&cluster=prod-z0");
+
+        SimulatorCommands.Execute(cluster, "kill all");
+        site.Polled.Run(20 * 60);
+
+        Assert.Contains("rack0", known, StringComparison.Ordinal);
+        Assert.Equal(known, await site.TextAsync("/sd?role=blobnode"));
+        await site.TextAsync("/sd?role=blobnode&cluster=dead", HttpStatusCode.ServiceUnavailable);
     }
 }

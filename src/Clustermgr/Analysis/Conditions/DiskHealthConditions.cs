@@ -9,7 +9,7 @@ internal static class DiskHealthConditions
     /// <summary>DiskBroken resolves once a repair has made progress for this long.</summary>
     private static readonly TimeSpan RepairProvenAfter = TimeSpan.FromMinutes(15);
 
-    /// <summary>DiskHung is unknown for this long after startup, so a firing alert does not resolve too
+    /// <summary>DiskHung is unknown for up to this long after startup, so a firing alert does not resolve too
     /// early.</summary>
     private static readonly TimeSpan MeasuredWithin = TimeSpan.FromMinutes(4);
 
@@ -18,7 +18,10 @@ internal static class DiskHealthConditions
         var (snapshot, health) = (analysis.Snapshot, analysis.Health);
         var isMeasured =
             !snapshot.Settings.MeasuresDisks
-            || (snapshot.HostChunks is not null && snapshot.At - snapshot.DiskIo.BeganAt >= MeasuredWithin);
+            || (
+                snapshot.LastHostChunks is not null
+                && (snapshot.At - snapshot.DiskIo.BeganAt >= MeasuredWithin || !health.MayHaveMissedHang)
+            );
         var unrepaired = snapshot
             .Disks.Disks.Where(disk => disk.State is DiskState.Broken or DiskState.Repairing)
             .Select(record => record.Disk)
@@ -26,22 +29,27 @@ internal static class DiskHealthConditions
             .ToList();
         var wasHung = FindRecentFailures(snapshot).Where(disk => IsBriefHang(analysis, disk)).ToList();
         var hung = health.Get(DiskHealth.Hung).ToList();
+        var suspect = health.Get(DiskHealth.Suspect).ToList();
         return
         [
             FindBroken(analysis),
             ConditionKind.DiskRepairing.Decide(unrepaired.Count > 0, () => Describe(unrepaired, "is not repaired yet")),
             ConditionKind.DiskHung.Decide(
-                hung.Count + wasHung.Count > 0,
+                hung.Count + suspect.Count + wasHung.Count > 0,
                 isMeasured,
                 () =>
                     [
                         .. Describe(hung, "is hung"),
+                        .. Describe(suspect, "is suspect, and may be hung"),
                         .. Describe(wasHung.Select(record => record.Disk), "was hung, and is marked broken"),
                     ]
             ),
             .. ConditionKind.DiskCorrupt.DecideEach(
-                isKnown: true,
-                health.Get(DiskHealth.Corrupt).Take(Thresholds.MaxDiskRows).Select(disk => About(disk, "corrupts data"))
+                isKnown: !snapshot.Settings.MeasuresDisks || snapshot.LastHostChunks is not null,
+                health
+                    .Get(DiskHealth.Corrupt)
+                    .Take(Thresholds.MaxDiskRows)
+                    .Select(disk => About(disk, DescribeDamage(health.GetDamage(disk)!)))
             ),
             .. ConditionKind.DiskSlow.DecideEach(
                 isKnown: true,
@@ -64,6 +72,12 @@ internal static class DiskHealthConditions
             disk.State is DiskState.Broken or DiskState.Repairing
             || snapshot.At - snapshot.Disks.FailedAt.GetValueOrDefault(disk.Disk.Id) < MinDuration
         );
+
+    /// <summary>Rounds a large number down, because it grows with every sample and becomes a label value.</summary>
+    private static string DescribeDamage(DiskDamage damage) =>
+        DiskHealthRules.IsWidespread(damage)
+            ? $"has at least {damage.BadShards - (damage.BadShards % (long)Math.Pow(10, Math.Floor(Math.Log10(damage.BadShards))))} bad shards"
+            : $"has {Pluralizer.Count(damage.BadShards, "bad shard")}";
 
     private static Finding About(DiskReading disk, string predicate) =>
         new(new(Host: disk.Host, Idc: disk.Idc, Disk: $"{disk.Id}"), Describe([disk], predicate));

@@ -112,7 +112,7 @@ public class DiskAnalysis : HostAnalysis
             .Select(url => Snapshot.HostChunks?.Hosts.GetValueOrDefault(url))
             .Sum(host =>
                 host?.Idc == idc.Idc
-                    ? host.Listed.Count(disk => !disk.IsReadonly && !Snapshot.Disks.HasLeftService(host.Host, disk.Id))
+                    ? host.Listed.Count(disk => !disk.IsReadonly && !Snapshot.Disks.HasLeftService(disk.Id))
                     : 0
             );
         return Math.Min(idc.Available ?? 0, lost + disks);

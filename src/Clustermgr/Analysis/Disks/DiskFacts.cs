@@ -31,11 +31,13 @@ public static class DiskFacts
 
     public static IEnumerable<(string Type, string Idc, long Disks)> GetBroken(DiskAnalysis analysis) =>
         Idcs(analysis.Figures)
-            .Select(row => (row.Type, row.Idc.Idc, Disks: CountBroken(analysis.Snapshot, row.Type, row.Idc) ?? 0))
+            .Select(row =>
+                (row.Type, row.Idc.Idc, Disks: Count(analysis.Snapshot, row.Type, row.Idc, DiskState.Broken) ?? 0)
+            )
             .Where(row => row.Disks > 0);
 
     public static long? CountBroken(DiskAnalysis analysis) =>
-        Sum(analysis, (type, idc) => CountBroken(analysis.Snapshot, type, idc));
+        Sum(analysis, (type, idc) => Count(analysis.Snapshot, type, idc, DiskState.Broken));
 
     /// <summary>Bytes of user data that the blobnodes can hold; null if the leader or code modes are unknown.</summary>
     public static long? GetCapacity(DiskAnalysis analysis) =>
@@ -81,13 +83,13 @@ public static class DiskFacts
     }
 
     /// <summary>Prefers the disk list, which is current; the leader's statistics lag by up to five minutes.</summary>
-    private static long? CountBroken(ClusterSnapshot snapshot, string type, IdcReading idc)
+    /// <param name="state">Broken or repairing.</param>
+    internal static long? Count(ClusterSnapshot snapshot, string type, IdcReading idc, DiskState state)
     {
         var listed = snapshot.Disks.All.Where(disk => disk.Disk.Idc == idc.Idc).ToList();
-        var isListed =
-            snapshot.Disks.ReadAt is not null && snapshot.Disks.IsWhole(DiskState.Broken) && listed.Count > 0;
-        return type == ServiceRecord.Blobnode && isListed
-            ? listed.Count(disk => disk.State == DiskState.Broken)
-            : idc.Broken;
+        var isListed = snapshot.Disks.ReadAt is not null && snapshot.Disks.IsWhole(state) && listed.Count > 0;
+        return type == ServiceRecord.Blobnode && isListed ? listed.Count(disk => disk.State == state)
+            : state == DiskState.Broken ? idc.Broken
+            : idc.Repairing;
     }
 }

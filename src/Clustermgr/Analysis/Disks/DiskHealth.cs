@@ -6,6 +6,9 @@ public enum DiskHealth
     /// <summary>The blobnode or clustermgr reports the disk as broken, in repair or repaired.</summary>
     Failed,
     Hung,
+
+    /// <summary>The disk made no progress during a one-off check, which is too short to call it hung.</summary>
+    Suspect,
     Corrupt,
     Slow,
     Ok,
@@ -23,6 +26,9 @@ public sealed record DiskMeasurement(
     long? BadShards = null
 )
 {
+    /// <summary>The volumes of the bad shards; null or empty if they are not known.</summary>
+    public ImmutableHashSet<uint>? DamagedVolumes { get; init; }
+
     /// <summary>Formats the disk's latency and its peers' median as "300 ms (8 ms)"; null without a latency.</summary>
     public string? FormatLatencies() =>
         LatencySeconds is null ? null : $"{Format(LatencySeconds)} ({Format(PeerLatencySeconds)})";
@@ -39,7 +45,10 @@ public static class DiskHealthRules
     /// margin.</summary>
     public static readonly TimeSpan SlowAfter = TimeSpan.FromMinutes(2);
 
-    private const int HungSamples = 3;
+    internal const int HungSamples = 3;
+
+    /// <summary>A bad sector spoils a few shards. With this many, a repair cannot rely on the disk.</summary>
+    private const int WidespreadBadShards = 1000;
     private const double SlowFactor = 5;
     private const double SlowFloorMilliseconds = 100;
 
@@ -48,19 +57,23 @@ public static class DiskHealthRules
 
     internal static bool IsStalled(DiskIo io) => io.Stalls.Any(stall => stall.Samples >= HungSamples);
 
-    internal static bool IsSuspect(DiskIo io) => IsHung(io) || io.BadShards > 0 || IsAboveFloor(io);
+    internal static bool IsWidespread(DiskDamage? damage) => damage?.BadShards >= WidespreadBadShards;
+
+    internal static bool MayBeUnhealthy(DiskIo io) => IsStalled(io) || io.Damage is not null || IsAboveFloor(io);
 
     /// <param name="peers">The medians of similar disks; null skips the check for a slow disk.</param>
-    internal static DiskHealth Decide(DiskIo? io, IoWindow? peers) =>
+    internal static DiskHealth Decide(DiskIo? io, IoWindow? peers, bool isFinal = false) =>
         io switch
         {
             null => DiskHealth.Unmeasured,
             _ when IsHung(io) => DiskHealth.Hung,
-            { BadShards: > 0 } => DiskHealth.Corrupt,
+            _ when isFinal && IsStalled(io) => DiskHealth.Suspect,
+            _ when IsWidespread(io.Damage) => DiskHealth.Corrupt,
             { Last: { } last, Previous: { } previous }
                 when peers is { } median && IsAboveFloor(io) && Exceeds(last, median) && Exceeds(previous, median) =>
                 DiskHealth.Slow,
-            { Last: not null } => DiskHealth.Ok,
+            { Damage: not null } => DiskHealth.Corrupt,
+            { Last: not null, ReadFailure: null } => DiskHealth.Ok,
             _ => DiskHealth.Unmeasured,
         };
 

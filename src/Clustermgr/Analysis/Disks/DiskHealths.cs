@@ -18,11 +18,11 @@ public sealed class DiskHealths
         var reported =
             from host in snapshot.Hosts.Suspects
             from disk in host.Probes.FailedDisks
-            where !snapshot.Disks.HasLeftService(host.Url, disk.Id)
+            where !snapshot.Disks.HasLeftService(disk.Id)
             select new UnhealthyDisk(new(disk.Id, host.Url, disk.Path, host.Idc, "", false), DiskHealth.Failed);
         var measured = (
-            from entry in FindMeasured(DiskHealthRules.IsSuspect)
-            let health = DiskHealthRules.Decide(entry.Io, FindPeers(entry.Disk))
+            from entry in FindMeasured(DiskHealthRules.MayBeUnhealthy)
+            let health = DiskHealthRules.Decide(entry.Io, FindPeers(entry.Disk), snapshot.DiskIo.IsFinal)
             where health < DiskHealth.Ok
             let disk = new DiskReading(entry.Disk.Id, entry.Host.Host, entry.Disk.Path, entry.Host.Idc, "", false)
             select new UnhealthyDisk(disk with { Readonly = entry.Disk.IsReadonly }, health)
@@ -44,6 +44,13 @@ public sealed class DiskHealths
     /// <summary>Whether no disk is hung yet, but one has completed no operation in several samples.</summary>
     public bool IsHangPending => !Get(DiskHealth.Hung).Any() && FindMeasured(DiskHealthRules.IsStalled).Any();
 
+    /// <summary>Whether a disk may have been hung since before the exporter started.</summary>
+    public bool MayHaveMissedHang =>
+        _snapshot.Hosts.All.IsEmpty
+        || _snapshot.Hosts.All.Any(host => host.IsBlobnode && !_snapshot.DiskIo.ByHost.ContainsKey(host.Url))
+        || FindMeasured(io => !DiskHealthRules.IsHung(io) && io.Stalls.Any(stall => stall.Since == io.FirstReadAt))
+            .Any();
+
     private Dictionary<int, IoWindow> Medians =>
         field ??= FindMeasured(io => io.Last is not null)
             .GroupBy(entry => GetSizeClass(entry.Disk), entry => entry.Io.Last!.Value)
@@ -59,19 +66,39 @@ public sealed class DiskHealths
     public IEnumerable<DiskReading> Get(DiskHealth health) =>
         Unhealthy.Where(disk => disk.Health == health).Select(disk => disk.Disk);
 
+    public DiskDamage? GetDamage(DiskReading disk) => _snapshot.DiskIo.Find(disk.Host, disk.Id)?.Damage;
+
+    /// <summary>Says since when and why a disk is unmeasured; null while its counters can be read.</summary>
+    public Message? DescribeGap(DiskReading disk) =>
+        _snapshot.DiskIo.Find(disk.Host, disk.Id) is { ReadFailure: { } failure, ReadAt: var at }
+            ? Messages.UnmeasuredSince(
+                disk.Id,
+                _snapshot.ToWallClock(at).ToString("MM-dd HH:mm", CultureInfo.InvariantCulture),
+                failure
+            )
+            : null;
+
     public DiskMeasurement Measure(DiskReading disk) =>
         Measure(disk.Host, new(disk.Id, disk.Path, 0, 0) { Size = disk.Size ?? 0 });
 
     /// <summary>The health of a disk that clustermgr lists as normal.</summary>
     public DiskMeasurement Measure(string host, DiskChunks disk)
     {
-        var io = _snapshot.DiskIo.ByHost.GetValueOrDefault(host, []).FirstOrDefault(io => io.Id == disk.Id);
-        var health = _snapshot.Disks.HasLeftService(host, disk.Id)
+        var io = _snapshot.DiskIo.Find(host, disk.Id);
+        var health = _snapshot.Disks.HasLeftService(disk.Id)
             ? DiskHealth.Failed
             : Unhealthy.FirstOrDefault(other => other.Disk.Id == disk.Id)?.Health ?? DiskHealthRules.Decide(io, null);
-        var last = health is DiskHealth.Failed or DiskHealth.Hung ? null : io?.Last;
+        var last = health is DiskHealth.Failed or DiskHealth.Hung || io?.ReadFailure is not null ? null : io?.Last;
         var peers = last is null ? null : FindPeers(disk);
-        return new(health, last?.Milliseconds / 1000, peers?.Milliseconds / 1000, io?.BadShards);
+        return new(
+            health,
+            last?.Milliseconds / 1000,
+            peers?.Milliseconds / 1000,
+            io is null ? null : io.Damage?.BadShards ?? 0
+        )
+        {
+            DamagedVolumes = io?.Damage?.Volumes,
+        };
     }
 
     /// <summary>Counts the disks in service that have this health. Null until the disk list has been read.</summary>
@@ -112,7 +139,7 @@ public sealed class DiskHealths
             .Count(entry => Unhealthy.IsDefault || !Unhealthy.Any(disk => disk.Disk.Id == entry.Disk.Id));
 
     private int CountInService(string host) =>
-        _snapshot.HostChunks!.GetDisks(host).Count(disk => !_snapshot.Disks.HasLeftService(host, disk.Id));
+        _snapshot.HostChunks!.GetDisks(host).Count(disk => !_snapshot.Disks.HasLeftService(disk.Id));
 
     /// <summary>Skips disks that have left service: a blobnode keeps exporting the metrics of a repaired disk,
     /// including its hung operation.</summary>
@@ -124,9 +151,9 @@ public sealed class DiskHealths
             {
                 if (
                     isWanted(io)
-                    && _snapshot.HostChunks?.Hosts.GetValueOrDefault(url) is { } host
+                    && _snapshot.LastHostChunks?.Hosts.GetValueOrDefault(url) is { } host
                     && host.Listed.FirstOrDefault(disk => disk.Id == io.Id) is { Path: not null } disk
-                    && !_snapshot.Disks.HasLeftService(url, io.Id)
+                    && !_snapshot.Disks.HasLeftService(io.Id)
                 )
                 {
                     yield return (host, disk, io);

@@ -19,7 +19,7 @@ public sealed class DiskMap
 {
     private readonly Dictionary<string, UnitState> _hosts = [];
     private readonly Dictionary<ulong, UnitState> _disks = [];
-    private readonly Dictionary<ulong, string> _unavailable = [];
+    private readonly Dictionary<ulong, UnavailableDisk> _unavailable = [];
     private readonly ImmutableHashSet<ulong> _readOnly;
     private readonly HashSet<ulong> _unloaded;
 
@@ -49,17 +49,25 @@ public sealed class DiskMap
             {
                 AddLost(disk.Id, disk.Idc);
             }
-            else if (health == DiskHealth.Corrupt)
+            else if (analysis.Health.GetDamage(disk) is { } damage && DiskHealthRules.IsWidespread(damage))
             {
-                // Clients still use a corrupt disk, but a repair cannot rely on any of its shards.
-                _unavailable[disk.Id] = disk.Idc;
+                // Clients still write to a corrupt disk, but a repair cannot rely on its shards.
+                _unavailable.TryAdd(disk.Id, new(disk.Idc, damage.Volumes));
+            }
+            if (health == DiskHealth.Suspect)
+            {
+                _disks.TryAdd(disk.Id, UnitState.Doubtful);
             }
         }
 
-        foreach (var (disk, state, _) in snapshot.Disks.All)
+        foreach (var (disk, state, since) in snapshot.Disks.All)
         {
             _disks.TryAdd(disk.Id, state == DiskState.Dropping ? UnitState.ReadOnly : UnitState.Lost);
-            if (state is DiskState.Broken or DiskState.Repairing)
+            var hasUnitsLeftBehind =
+                state != DiskState.Dropping
+                && snapshot.Disks.Progress.GetValueOrDefault(disk.Id) is { Left: > 0 } units
+                && units.ReadAt >= since;
+            if (state is DiskState.Broken or DiskState.Repairing || hasUnitsLeftBehind)
             {
                 AddLost(disk.Id, disk.Idc);
             }
@@ -71,17 +79,22 @@ public sealed class DiskMap
 
         UnknownReason = FindDoubt(analysis);
 
-        void AddLost(ulong disk, string idc) => (_disks[disk], _unavailable[disk]) = (UnitState.Lost, idc);
+        void AddLost(ulong disk, string idc) => (_disks[disk], _unavailable[disk]) = (UnitState.Lost, new(idc, []));
     }
 
-    /// <summary>Maps the id of each lost or corrupt disk to its IDC. Omits repaired and dropped (empty)
-    /// disks.</summary>
-    public IReadOnlyDictionary<ulong, string> Unavailable => _unavailable;
+    /// <summary>The disks with lost units, by id. Omits repaired and dropped disks that are empty.</summary>
+    public IReadOnlyDictionary<ulong, UnavailableDisk> Unavailable => _unavailable;
 
     /// <summary>The reason why the set of unavailable disks may be incomplete; null if it is complete.</summary>
     public Message? UnknownReason { get; }
 
-    public bool AreAllWritable => _hosts.Count + _disks.Count + _readOnly.Count == 0;
+    public bool AreAllHealthy => _hosts.Count + _disks.Count + _readOnly.Count + _unavailable.Count == 0;
+
+    /// <summary>Whether a volume cannot rely on its unit on a disk. Risk, simulated removals and guards all ask
+    /// this.</summary>
+    public bool IsLost(ulong disk, ulong volume) =>
+        _unavailable.GetValueOrDefault(disk)?.Volumes is { } volumes
+        && (volumes.IsEmpty || volumes.Contains((uint)volume));
 
     public UnitState GetState(ulong disk, string host)
     {

@@ -108,7 +108,7 @@ public class HostAnalysis : MemberAnalysis
         var isAnyExpired =
             Snapshot.RecentStatistics?.Blobnodes?.Idcs.Any(idc => idc.Idc == host.Idc && idc.Expired > 0) is true;
         var lost = host.Probes.MissingDisks.RemoveAll(disk =>
-            retired.Contains(disk.Id) || !(isAnyExpired || disk.IsReadonly)
+            Snapshot.Disks.HasLeftService(disk.Id) || !(isAnyExpired || disk.IsReadonly)
         );
         var liveness = LivenessRules.Decide(
             new(host.Service, host.Probes.Verdict, IsExpired: host.ExpiredSince is not null)

@@ -62,4 +62,13 @@ internal sealed record Fault(Message What, params ImmutableArray<RemediationStep
 
     /// <summary>A further filter that excludes conditions of unrelated peers, tasks or services.</summary>
     public Func<Condition, bool> CanCause { get; init; } = _ => true;
+
+    /// <summary>Ever shorter forms of <see cref="What"/>, for a title that would be too long.</summary>
+    public ImmutableArray<Message> Shorter { get; init; } = [];
+
+    /// <summary>A sentence that qualifies the diagnosis, such as the age of its evidence.</summary>
+    public Message? Caveat { get; init; }
+
+    /// <summary>For a fault of several disks or hosts, returns the fault of one of them; otherwise null.</summary>
+    public Func<Subject, Fault?> Narrow { get; init; } = _ => null;
 }

@@ -3,10 +3,39 @@ namespace Clustermgr.Analysis.Incidents;
 internal static class DiskCauses
 {
     public static IEnumerable<Fault> FindHung(ConditionAnalysis analysis) =>
-        Find(analysis, DiskHealth.Hung, Messages.DiskHung, disk => [Step(RemediationAction.GiveUpDisk, disk)]);
+        [
+            .. Find(analysis, DiskHealth.Hung, Messages.DiskHung, disk => [Step(RemediationAction.GiveUpDisk, disk)]),
+            .. Find(
+                analysis,
+                DiskHealth.Suspect,
+                Messages.DiskSuspect,
+                disk => [Step(RemediationAction.WatchDisk, disk)]
+            ),
+        ];
 
-    public static IEnumerable<Fault> FindCorrupt(ConditionAnalysis analysis) =>
-        Find(analysis, DiskHealth.Corrupt, Messages.DiskCorrupt, Retire);
+    /// <summary>A few bad shards are no reason to drop a disk, and put no volume at risk.</summary>
+    public static IEnumerable<Fault> FindCorrupt(ConditionAnalysis analysis)
+    {
+        var disks = analysis
+            .Health.Get(DiskHealth.Corrupt)
+            .ToLookup(disk => DiskHealthRules.IsWidespread(analysis.Health.GetDamage(disk)));
+        return
+        [
+            .. Find(analysis, DiskHealth.Corrupt, Messages.DiskCorrupt, Retire, disks[true]),
+            .. Combine(analysis, [.. disks[false]], Describe, _ => [])
+                .Select(fault => fault with { CanCause = condition => condition.Subject.Disk.Length > 0 }),
+        ];
+
+        Message Describe(ulong id, Message place)
+        {
+            var shards = analysis.Health.GetDamage(disks[false].First(disk => disk.Id == id))!.BadShards;
+            return Messages.DiskHas(
+                id,
+                Message.ForCount(shards, "shard", Pluralizer.Count(shards, "bad shard")),
+                place
+            );
+        }
+    }
 
     public static IEnumerable<Fault> FindSlow(ConditionAnalysis analysis, bool slowsClients) =>
         analysis.Snapshot.CanaryTries.Any(tries => tries.Put.Latency.IsSlow || tries.Get.Latency.IsSlow) == slowsClients
@@ -25,26 +54,58 @@ internal static class DiskCauses
             .Concat(DiskHealthConditions.FindRecentFailures(analysis.Snapshot))
             .OrderBy(record => record.State)
             .ToList();
-        if (failed is not [var (first, state, _), ..])
+        if (failed.Count == 0)
         {
             return analysis.Holds(ConditionKind.DiskBroken)
                 ? [new(Messages.SomeDisksBroken, RemediationStep.Wait(Messages.WaitForRepair))]
                 : [];
         }
 
-        var place = Locate(first);
-        var (what, wait) = state switch
-        {
-            DiskState.Repairing => (Messages.DiskInRepair(first.Id, place), Messages.WaitForRepair),
-            DiskState.Repaired => (Messages.DiskRepaired(first.Id, place), null),
-            DiskState.Dropping => (Messages.DiskFailedInDrop(first.Id, place), Messages.WaitForDrop),
-            _ => (Messages.DiskBroken(first.Id, place), Messages.WaitForRepair),
-        };
-        RemediationStep[] replace = [Step(RemediationAction.FollowRepair, first)];
         return
         [
-            new(AndOthers(what, failed.Count), wait is null ? [.. replace] : [RemediationStep.Wait(wait), .. replace]),
+            DescribeFailure(analysis, failed[0], failed.Count) with
+            {
+                Narrow = subject =>
+                    failed.Find(record => $"{record.Disk.Id}" == subject.Disk) is { } own
+                        ? DescribeFailure(analysis, own, 1)
+                        : null,
+            },
         ];
+    }
+
+    /// <summary>Creates a fault whose title gives up the directories of the path, and then the path, to keep the
+    /// host.</summary>
+    public static Fault Locate(string path, string host, Func<Message, Message> describe) =>
+        new(describe(Messages.PathOnHost(path, host)))
+        {
+            Shorter =
+            [
+                describe(Messages.PathOnHost($"…/{path.TrimEnd('/').Split('/')[^1]}", host)),
+                describe(Message.Verbatim(host)),
+            ],
+        };
+
+    private static Fault DescribeFailure(DiskAnalysis analysis, DiskRecord record, int count)
+    {
+        var (disk, state, _) = record;
+        Func<ulong, Message, Message> describe = state switch
+        {
+            DiskState.Repairing => Messages.DiskInRepair,
+            DiskState.Repaired => Messages.DiskRepaired,
+            DiskState.Dropping => Messages.DiskFailedInDrop,
+            _ => Messages.DiskBroken,
+        };
+        var isOff = analysis.Snapshot.Switches.Any(entry =>
+            entry.Key == record.Task && entry.State is not (SwitchState.Enabled or SwitchState.Unknown)
+        );
+        var next = isOff
+            ? new(RemediationAction.EnableSwitch, record.Task)
+            : RemediationStep.Wait(record.IsDropping ? Messages.WaitForDrop : Messages.WaitForRepair);
+        var replace = Step(RemediationAction.FollowRepair, disk);
+        return Locate(disk.Path, GetName(disk.Host), place => AndOthers(describe(disk.Id, place), count)) with
+        {
+            Remediation = record.IsRepaired ? [replace] : [next, replace],
+        };
     }
 
     /// <summary>Returns up to two faults: for hosts whose disks all have this health, and for single disks.</summary>
@@ -52,37 +113,59 @@ internal static class DiskCauses
         ConditionAnalysis analysis,
         DiskHealth health,
         Func<ulong, Message, Message> describe,
+        Func<DiskReading, RemediationStep[]> remedy,
+        IEnumerable<DiskReading>? disks = null
+    )
+    {
+        var hosts = (disks ?? analysis.Health.Get(health))
+            .GroupBy(disk => disk.Host)
+            .ToLookup(analysis.Health.AreWholeHost);
+        var single = Combine(analysis, [.. hosts[false].SelectMany(host => host)], describe, remedy);
+        return hosts[true].Any() ? single.Prepend(OfHosts([.. hosts[true].Select(host => host.First())])) : single;
+
+        Fault OfHosts(List<DiskReading> whole) =>
+            new(
+                AndOthers(
+                    Messages.AllDisksAre(GetName(whole[0].Host), Message.ForState(LabelNames.ToLabel(health))),
+                    whole.Count
+                ),
+                new RemediationStep(RemediationAction.CheckController, [.. whole.Select(disk => GetName(disk.Host))])
+            )
+            {
+                Caveat = analysis.Health.DescribeGap(whole[0]),
+                CanCause = condition =>
+                    condition.Subject.Disk.Length == 0 || whole.Exists(disk => disk.Host == condition.Subject.Host),
+                Narrow = subject => whole.Find(disk => disk.Host == subject.Host) is { } own ? OfHosts([own]) : null,
+            };
+    }
+
+    private static IEnumerable<Fault> Combine(
+        DiskAnalysis analysis,
+        List<DiskReading> disks,
+        Func<ulong, Message, Message> describe,
         Func<DiskReading, RemediationStep[]> remedy
     )
     {
-        var hosts = analysis.Health.Get(health).GroupBy(disk => disk.Host).ToLookup(analysis.Health.AreWholeHost);
-        var (whole, single) = (
-            hosts[true].Select(host => host.Key).ToList(),
-            hosts[false].SelectMany(host => host).ToList()
-        );
-        if (whole.Count > 0)
+        if (disks is not [var first, ..])
         {
-            var what = Messages.AllDisksAre(GetName(whole[0]), Message.ForState(LabelNames.ToLabel(health)));
-            yield return new(
-                AndOthers(what, whole.Count),
-                new RemediationStep(RemediationAction.CheckController, [.. whole.Select(GetName)])
-            )
-            {
-                CanCause = condition => condition.Subject.Disk.Length == 0 || whole.Contains(condition.Subject.Host),
-            };
+            yield break;
         }
-        if (single.Count > 0)
+        var (named, byId) = (disks.Take(Finding.MaxNames).ToList(), disks.ToLookup(disk => $"{disk.Id}"));
+        yield return Locate(
+            first.Path,
+            GetName(first.Host),
+            place => AndOthers(describe(first.Id, place), disks.Count)
+        ) with
         {
-            var named = single.Take(Finding.MaxNames).ToList();
-            var check = new RemediationStep(
-                RemediationAction.CheckDevice,
-                [.. named.Select(disk => $"{GetName(disk.Host)}:{disk.Path}")]
-            );
-            yield return new(
-                AndOthers(describe(single[0].Id, Locate(single[0])), single.Count),
-                [check, .. named.Where(disk => !IsDropping(disk)).SelectMany(remedy)]
-            );
-        }
+            Remediation =
+            [
+                new(RemediationAction.CheckDevice, [.. named.Select(disk => $"{GetName(disk.Host)}:{disk.Path}")]),
+                .. named.Where(disk => !IsDropping(disk)).SelectMany(remedy),
+            ],
+            Caveat = analysis.Health.DescribeGap(first),
+            CanCause = condition => condition.Subject.Disk.Length == 0 || byId.Contains(condition.Subject.Disk),
+            Narrow = subject => Combine(analysis, [.. byId[subject.Disk]], describe, remedy).FirstOrDefault(),
+        };
 
         bool IsDropping(DiskReading disk) =>
             analysis.Snapshot.Disks.ByHost[disk.Host].Any(record => record.Disk.Id == disk.Id);
@@ -95,8 +178,6 @@ internal static class DiskCauses
             : [Step(RemediationAction.CloseDisk, disk), Step(RemediationAction.DropDisk, disk)];
 
     private static RemediationStep Step(RemediationAction action, DiskReading disk) => new(action, $"{disk.Id}");
-
-    private static Message Locate(DiskReading disk) => Messages.PathOnHost(disk.Path, GetName(disk.Host));
 
     private static string GetName(string url) => url.Split("://")[^1];
 

@@ -79,9 +79,11 @@ internal static class HostCauses
             .GroupBy(host => host.Idc, StringComparer.Ordinal)
             .SelectMany(idc => Of(analysis, [.. idc]));
 
-    public static IEnumerable<Fault> FindFailedBlobnodes(ConditionAnalysis analysis)
+    public static IEnumerable<Fault> FindFailedBlobnodes(ConditionAnalysis analysis) =>
+        OfFailedBlobnodes(analysis, [.. analysis.FindFailedBlobnodes()]);
+
+    private static IEnumerable<Fault> OfFailedBlobnodes(ConditionAnalysis analysis, List<HostState> hosts)
     {
-        var hosts = analysis.FindFailedBlobnodes().ToList();
         var gone = hosts.FindAll(host =>
             host.Liveness is not (Liveness.Hung or Liveness.Disconnected or Liveness.Starting)
         );
@@ -90,6 +92,8 @@ internal static class HostCauses
                 fault with
                 {
                     Remediation = [.. fault.Remediation, .. Step(RemediationAction.GiveUpHost, gone)],
+                    Narrow = subject =>
+                        OfFailedBlobnodes(analysis, hosts.FindAll(host => host.Url == subject.Host)).FirstOrDefault(),
                     CanCause = condition => condition.Subject.Task is "" or ServiceRecord.Blobnode,
                 }
             );
@@ -125,18 +129,19 @@ internal static class HostCauses
             .Select(idc =>
             {
                 var (host, disk) = idc.First();
-                return new Fault(
-                    Messages.DiskLost(disk.Id, disk.Path, host.Name),
-                    new RemediationStep(
-                        RemediationAction.MountDisks,
-                        [.. idc.Select(lost => $"{lost.Host.Name}:{lost.Disk.Path}")]
-                    ),
-                    new RemediationStep(RemediationAction.GiveUpDisk, [.. idc.Select(lost => $"{lost.Disk.Id}")])
-                    {
-                        IsFallback = true,
-                    }
-                )
+                return DiskCauses.Locate(disk.Path, host.Name, place => Messages.DiskLost(disk.Id, place)) with
                 {
+                    Remediation =
+                    [
+                        new RemediationStep(
+                            RemediationAction.MountDisks,
+                            [.. idc.Select(lost => $"{lost.Host.Name}:{lost.Disk.Path}")]
+                        ),
+                        new RemediationStep(RemediationAction.GiveUpDisk, [.. idc.Select(lost => $"{lost.Disk.Id}")])
+                        {
+                            IsFallback = true,
+                        },
+                    ],
                     Idcs = [idc.Key],
                     CanCause = condition => condition.Subject.Task is "" or ServiceRecord.Blobnode,
                 };

@@ -62,10 +62,14 @@ public sealed record Incident(
     /// <summary>A second, simultaneous fault, whose steps are included in the remediation; null if none.</summary>
     internal Message? Also { get; init; }
 
-    /// <summary>A sentence on how close volumes are to data loss; null unless hosts or disks have failed.</summary>
+    /// <summary>How close volumes are to data loss, after any caveat; null unless hosts or disks have
+    /// failed.</summary>
     public Message? Risk { get; init; }
 
     public Func<Condition, bool> Explains { get; init; } = _ => false;
+
+    /// <summary>For an incident of several disks or hosts, returns that of one of them; otherwise null.</summary>
+    internal Func<Subject, Incident?> Narrow { get; init; } = _ => null;
 
     /// <summary>Whether clients are affected now or soon, or data is at risk.</summary>
     public bool IsUrgent => Impact <= Impact.ClientsSoon;
@@ -98,12 +102,11 @@ public sealed record Incident(
 
     /// <summary>Builds an alert description: title, risk, remediation and actions to avoid, followed by as many details
     /// as fit. Details that repeat the title are left out.</summary>
-    public string Describe(IEnumerable<Message> details, Message? first = null)
+    public string Describe(IEnumerable<Message> details)
     {
         Message[] never = Never is null ? [] : [Message.Verbatim($"Do not {Never}.")];
         Message?[] lead =
         [
-            first,
             Message.Verbatim($"{Title}."),
             Also is null ? Risk : Message.Verbatim($"Also, {Also}."),
             .. Instructions.Where(step => !step.CanWait).Select(step => step.Sentence),
@@ -113,7 +116,7 @@ public sealed record Incident(
 
         bool IsNew(Message detail) =>
             $"{detail}".TrimEnd('.') is var text
-            && !text.Contains(What, StringComparison.Ordinal)
+            && !text.Replace("http://", "", StringComparison.Ordinal).Contains(What, StringComparison.OrdinalIgnoreCase)
             && !What.Contains(text.Replace("http://", "", StringComparison.Ordinal), StringComparison.Ordinal);
     }
 

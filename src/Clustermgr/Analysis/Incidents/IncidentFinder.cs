@@ -84,7 +84,7 @@ internal static partial class IncidentFinder
             cause.Name,
             fault.Members.IsEmpty ? fault.Idcs : fault.Members,
             impact,
-            CreateHeadline(impactText, fault.What),
+            CreateHeadline(impactText, fault.What, fault.Shorter),
             fault.Remediation,
             cause.Never,
             cause.FixedWhen,
@@ -94,7 +94,13 @@ internal static partial class IncidentFinder
             Fault = fault.What,
             IsRecovery = cause.IsRecovery,
             IsProbed = cause.IsProbed,
-            Risk = cause.StatesRisk ? analysis.RiskText : null,
+            Risk = (fault.Caveat, cause.StatesRisk ? analysis.RiskText : null) switch
+            {
+                ({ } caveat, { } risk) => Messages.Sentences(caveat, risk),
+                var (caveat, risk) => caveat ?? risk,
+            },
+            Narrow = subject =>
+                fault.Narrow(subject) is { } own ? Create(analysis, cause, own, explained, clients) : null,
             Explains = condition => cause.IsExplained(fault, condition),
         };
     }
@@ -174,8 +180,18 @@ internal static partial class IncidentFinder
         return (felt.Count > 0 ? felt : explained).Select(analysis.GetBegin).DefaultIfEmpty(analysis.Snapshot.At).Min();
     }
 
-    private static Message CreateHeadline(Message impact, Message cause) =>
-        Messages.Headline(impact, cause).WithEnglish(Cut($"{cause}", $"{impact}: "));
+    private static Message CreateHeadline(Message impact, Message cause, params ImmutableArray<Message> shorter)
+    {
+        var titles = shorter.Insert(0, cause).Select(form => $"{impact}: {form}").ToList();
+
+        // The shortest form ends with a host name, whose beginning is better than nothing.
+        return Messages
+            .Headline(impact, cause)
+            .WithEnglish(
+                titles.Find(title => title.Length <= Incident.MaxTitle)
+                    ?? (shorter.IsEmpty ? Cut($"{cause}", $"{impact}: ") : $"{titles[^1][..(Incident.MaxTitle - 1)]}…")
+            );
+    }
 
     /// <summary>Shortens the clauses, at a clause boundary if possible, so that start + clauses + end fits a
     /// title.</summary>
@@ -183,8 +199,7 @@ internal static partial class IncidentFinder
     {
         // Reserve a minimum length for the clauses, even if start and end contain long host or IDC names.
         var most = Math.Max(Incident.MaxTitle - start.Length - end.Length, Incident.MaxTitle / 4);
-        // A title about a disk ends with its host, which matters more than the directories of its path.
-        clauses = clauses.Length > most ? Directories().Replace(clauses, "…") : clauses;
+
         if (clauses.Length > most)
         {
             var clause = ClauseEnd().Matches(clauses[..most]).LastOrDefault()?.Index ?? 0;
@@ -201,7 +216,4 @@ internal static partial class IncidentFinder
     /// <summary>Requires a space after the punctuation, so that the colon in a URL does not match.</summary>
     [GeneratedRegex("[,:;] ")]
     private static partial Regex ClauseEnd();
-
-    [GeneratedRegex(@"(?<= )/\S+(?=/\S)")]
-    private static partial Regex Directories();
 }

@@ -100,7 +100,7 @@ internal static class LeadingIncident
             .All.Where(cause => cause.Name == first.Cause)
             .SelectMany(cause => cause.Explains)
             .ToHashSet();
-        return new(first with { Explains = CreateFilter(kinds) }, analysis.Snapshot.At);
+        return new(first with { Explains = CreateFilter(kinds), Narrow = static _ => null }, analysis.Snapshot.At);
     }
 
     private static Func<Condition, bool> CreateFilter(HashSet<ConditionKind> kinds) =>

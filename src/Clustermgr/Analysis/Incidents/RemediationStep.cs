@@ -76,6 +76,9 @@ public enum RemediationAction
     /// <summary>Make a disk read-only.</summary>
     CloseDisk,
     DropDisk,
+
+    /// <summary>Watch a suspect disk until it works or counts as hung.</summary>
+    WatchDisk,
 }
 
 /// <param name="Targets">The members, hosts, disks or IDCs to act on; empty if unknown. For
@@ -159,6 +162,7 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
             RemediationAction.CheckController => Messages.CheckController(Names),
             RemediationAction.CloseDisk => Messages.CloseDisk(Names),
             RemediationAction.DropDisk => Messages.DropDisk(Names),
+            RemediationAction.WatchDisk => Messages.WatchDisk(Names),
             RemediationAction.FindCause => Messages.FindCause(Names),
         };
 #pragma warning restore CS8524

@@ -20,7 +20,7 @@ public class VolumeAnalysis : DiskAnalysis
             var state = DiskMap.GetState(unit.DiskId, unit.Host);
             explained += state == UnitState.Writable ? 0 : 1;
             state = isRemoved?.Invoke(unit) is true ? UnitState.Lost : state;
-            lost = state >= lostFrom ? lost.Add(position) : lost;
+            lost = state >= lostFrom || DiskMap.IsLost(unit.DiskId, volume.Id) ? lost.Add(position) : lost;
             unwritable = state == UnitState.Writable ? unwritable : unwritable.Add(position);
         }
 

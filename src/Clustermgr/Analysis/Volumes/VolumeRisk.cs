@@ -11,11 +11,11 @@ public sealed record VolumeLoss(CodeMode Mode, int Lost, long Volumes, int BestL
     public bool IsWorstCase => BestLeft > Left;
 }
 
-/// <param name="Disks">The IDC of each unavailable disk, by disk id.</param>
+/// <param name="Disks">The unavailable disks, by disk id.</param>
 /// <param name="Losses">The groups of damaged volumes, worst first.</param>
 /// <param name="UnknownReason">The reason why the real risk may be higher; null if the risk is known.</param>
 public sealed record VolumeRisk(
-    IReadOnlyDictionary<ulong, string> Disks,
+    IReadOnlyDictionary<ulong, UnavailableDisk> Disks,
     ImmutableArray<VolumeLoss> Losses,
     Message? UnknownReason
 )

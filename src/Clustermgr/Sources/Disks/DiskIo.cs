@@ -8,7 +8,7 @@ public readonly record struct IoWindow(double Milliseconds, double PerSecond);
 /// <summary>Consecutive samples in which an IO pool had operations in flight, and completed none.</summary>
 public readonly record struct IoStall(int Pool, long Completed, DateTimeOffset Since, int Samples);
 
-public sealed record DiskIo(ulong Id, DateTimeOffset ReadAt, long BadShards)
+public sealed record DiskIo(ulong Id, DateTimeOffset ReadAt)
 {
     private const int MinOperations = 20;
 
@@ -17,10 +17,17 @@ public sealed record DiskIo(ulong Id, DateTimeOffset ReadAt, long BadShards)
     /// <summary>A disk that completes fewer than <see cref="MinOperations"/> in this time is considered idle.</summary>
     private static readonly TimeSpan MaxWindow = TimeSpan.FromMinutes(10);
 
-    public ImmutableArray<IoStall> Stalls { get; private init; } = [];
+    public ImmutableArray<IoStall> Stalls { get; init; } = [];
+
+    public DiskDamage? Damage { get; init; }
+
+    public DateTimeOffset FirstReadAt { get; } = ReadAt;
+
+    /// <summary>Why the counters could not be read after <see cref="ReadAt"/>; null while they can.</summary>
+    public string? ReadFailure { get; init; }
 
     /// <summary>The last complete window; null while the disk is idle.</summary>
-    public IoWindow? Last { get; private init; }
+    public IoWindow? Last { get; init; }
 
     public IoWindow? Previous { get; private init; }
 
@@ -34,15 +41,18 @@ public sealed record DiskIo(ulong Id, DateTimeOffset ReadAt, long BadShards)
         var (read, write, other) = (counters.Pools[0], counters.Pools[1], counters.Pools[2]);
         var timed = read.Completed + write.Completed;
         var now = new Totals(at, timed, read.Milliseconds + write.Milliseconds, timed + other.Completed);
+        var damage = DiskDamage.Add(before?.Damage, counters, at);
         if (before is null || now.All < before.Latest.All || now.Milliseconds < before.Latest.Milliseconds)
         {
-            before = new(id, at, 0) { WindowStart = now };
+            before = new(id, at);
         }
+        before = before.WindowStart == default ? before with { WindowStart = now } : before;
 
         var next = before with
         {
             ReadAt = at,
-            BadShards = counters.BadShards,
+            ReadFailure = null,
+            Damage = damage,
             Stalls = [.. counters.Pools.Index().Where(IsBusy).Select(before.ExtendStall(at))],
             Latest = now,
         };
@@ -77,20 +87,28 @@ public sealed record DiskIoRecords(ImmutableDictionary<string, ImmutableArray<Di
 {
     public static readonly DiskIoRecords None = new([], null);
 
-    /// <summary>Adds a sample of a host's disks, or removes the host if the counters are null.</summary>
-    public DiskIoRecords Add(string host, Dictionary<ulong, DiskCounters>? counters, DateTimeOffset at)
-    {
-        var known = ByHost.GetValueOrDefault(host, []);
-        return new(
-            counters is null
-                ? ByHost.Remove(host)
-                : ByHost.SetItem(
-                    host,
-                    [.. counters.Select(disk => DiskIo.Add(Find(disk.Key), disk.Key, disk.Value, at))]
-                ),
-            BeganAt ?? at
-        );
+    /// <summary>Whether sampling has stopped, so that a stall will be neither confirmed nor cleared.</summary>
+    public bool IsFinal { get; init; }
 
-        DiskIo? Find(ulong id) => known.FirstOrDefault(disk => disk.Id == id);
+    public DiskIo? Find(string host, ulong disk) =>
+        ByHost.GetValueOrDefault(host, []).FirstOrDefault(io => io.Id == disk);
+
+    /// <summary>Adds a sample of a host's disks. After a restart, a disk has no series until it is used.</summary>
+    public DiskIoRecords Add(string host, Dictionary<ulong, DiskCounters> counters, DateTimeOffset at)
+    {
+        var damaged = ByHost.GetValueOrDefault(host, []).Where(io => io.Damage is not null).Select(io => io.Id);
+        var disks = counters
+            .Keys.Union(damaged)
+            .Select(id => DiskIo.Add(Find(host, id), id, counters.GetValueOrDefault(id) ?? new(), at));
+        return new(ByHost.SetItem(host, [.. disks]), BeganAt ?? at);
     }
+
+    /// <summary>Adds what another process has measured, unless the disk is known already.</summary>
+    public DiskIoRecords Adopt(string host, DiskIo disk) =>
+        Find(host, disk.Id) is null
+            ? this with
+            {
+                ByHost = ByHost.SetItem(host, ByHost.GetValueOrDefault(host, []).Add(disk)),
+            }
+            : this;
 }

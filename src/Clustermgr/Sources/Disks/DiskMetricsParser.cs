@@ -15,21 +15,39 @@ public sealed class DiskCounters
 
     /// <summary>Corrupt shards found in the current round of data inspection. A shard may be counted twice.</summary>
     public long BadShards { get; set; }
+
+    /// <summary>The volumes of the bad shards, which only CubeFS v3.4 and v3.5 report.</summary>
+    public HashSet<uint> DamagedVolumes { get; } = [];
+
+    /// <summary>Whether the current round of data inspection is known to have covered the whole disk.</summary>
+    public bool IsInspected { get; set; }
 }
 
 /// <summary>Streams a blobnode's /metrics, and keeps the three families that show the health of its disks.</summary>
 public static class DiskMetricsParser
 {
-    /// <summary>The metrics of one disk take about 6 KB.</summary>
-    private const int MaxBytes = 16 << 20;
+    /// <summary>The metrics of one disk take about 6 KB, and up to v3.5.3 each bad shard adds 250 bytes.</summary>
+    private const int MaxBytes = 256 << 20;
 
     private const int MaxLineBytes = 32 << 10;
 
     private const int MaxDisks = 1024;
+    private const int MaxVolumesPerDisk = 8192;
+
+    /// <summary>The errors that prove damage. Up to v3.5.3 the inspection reports every failed read, also that of a
+    /// shard which a client has just deleted.</summary>
+    private static readonly byte[][] DamageErrors =
+    [
+        [.. "mismatched checksum"u8],
+        [.. "checksum mismatch"u8],
+        [.. "shard header"u8],
+        [.. "shard footer"u8],
+    ];
 
     /// <param name="clusterId">Series of another cluster are skipped; null to accept all.</param>
-    /// <returns>The counters by disk id; null if the response is too large.</returns>
-    public static async Task<Dictionary<ulong, DiskCounters>?> ParseAsync(
+    /// <returns>The counters by disk id.</returns>
+    /// <exception cref="InvalidDataException">The response is too large.</exception>
+    public static async Task<Dictionary<ulong, DiskCounters>> ParseAsync(
         Stream body,
         ulong? clusterId,
         CancellationToken ct
@@ -43,7 +61,7 @@ public static class DiskMetricsParser
             unparsed = ParseLines(buffer.Span[..(unparsed + read)], clusterId, disks);
             if ((total += read) > MaxBytes || unparsed == buffer.Length || disks.Count > MaxDisks)
             {
-                return null;
+                throw new InvalidDataException("the response is too large");
             }
         }
 
@@ -83,7 +101,7 @@ public static class DiskMetricsParser
         var disk = disks.TryGetValue(id, out var known) ? known : disks[id] = new();
         if (isInspection)
         {
-            disk.BadShards += (long)value;
+            AddBadShards(disk, line, (long)value);
             return;
         }
 
@@ -101,6 +119,25 @@ public static class DiskMetricsParser
             (false, _, true) => pool with { Milliseconds = pool.Milliseconds + value },
             _ => pool,
         };
+    }
+
+    private static void AddBadShards(DiskCounters disk, ReadOnlySpan<byte> line, long shards)
+    {
+        var error = FindLabel(line, "error=\""u8);
+        var isDamage = error.IsEmpty;
+        foreach (var known in DamageErrors)
+        {
+            isDamage |= error.IndexOf(known) >= 0;
+        }
+        if (!isDamage || shards == 0)
+        {
+            return;
+        }
+        disk.BadShards += shards;
+        if (ulong.TryParse(FindLabel(line, "vuid=\""u8), out var vuid) && disk.DamagedVolumes.Count < MaxVolumesPerDisk)
+        {
+            disk.DamagedVolumes.Add((uint)(vuid >> 32));
+        }
     }
 
     private static ReadOnlySpan<byte> FindLabel(ReadOnlySpan<byte> line, ReadOnlySpan<byte> opening)

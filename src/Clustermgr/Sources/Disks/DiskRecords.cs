@@ -54,8 +54,9 @@ public sealed record DiskRecords
 
     /// <summary>Whether a disk is broken, repairing, repaired or dropped. The list of normal disks may still contain
     /// such a disk for five minutes.</summary>
-    public bool HasLeftService(string host, ulong disk) =>
-        ByHost[host].Any(record => record.Disk.Id == disk && !record.IsDropping);
+    public bool HasLeftService(ulong disk) =>
+        !FirstSeen.IsEmpty
+        && DiskStates.Listed.Any(state => state != DiskState.Dropping && FirstSeen.ContainsKey((disk, state)));
 
     public bool IsWhole(DiskState kind) => Lists.GetValueOrDefault(kind) is { Truncated: false };
 

@@ -15,6 +15,7 @@ public static class DiskUpdates
         {
             At = hosts.At,
             HostChunks = hosts,
+            LastHostChunks = hosts,
             Disks = (
                 before.Disks.Truncated ? before.Disks.WithLists(before.Disks.Lists, hosts.At, hosts) : before.Disks
             ).WithReplaced(hosts),

@@ -36,9 +36,9 @@ public sealed record ProbeHistory
         if (result.Outcome == ProbeOutcome.Answers)
         {
             var missing = expected.RemoveAll(disk => result.Disks?.Any(loaded => loaded.Id == disk.Id) is not false);
-            var failed = expected.RemoveAll(disk =>
-                result.Disks?.Any(loaded => loaded.Id == disk.Id && loaded.IsBroken) is not true
-            );
+            var failed = result.Disks is null
+                ? FailedDisks
+                : expected.RemoveAll(disk => !result.Disks.Any(loaded => loaded.Id == disk.Id && loaded.IsBroken));
             return new()
             {
                 Last = result.Outcome,

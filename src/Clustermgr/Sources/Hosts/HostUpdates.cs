@@ -52,7 +52,7 @@ public static class HostUpdates
         DateTimeOffset at
     )
     {
-        var expected = snapshot.HostChunks?.GetDisks(host.Url) ?? [];
+        var expected = snapshot.LastHostChunks?.GetDisks(host.Url) ?? [];
         var isForeign =
             result.Disks is [_, ..] loaded
             && (

@@ -49,7 +49,9 @@ public sealed class ProbeClient(
     /// <summary>A blobnode's /stat takes about 420 bytes per disk.</summary>
     private const int MaxBodyBytes = 1 << 20;
 
-    private const int BrokenStatus = 2;
+    /// <summary>The other statuses are 1 (normal), 4 (repaired) and 5 (dropped).</summary>
+    private const int BrokenStatus = 2,
+        RepairingStatus = 3;
 
     /// <param name="listsDisks">True to request a blobnode's /stat with a token, which is valid for that path only.
     /// False to request /, which needs no token.</param>
@@ -121,32 +123,67 @@ public sealed class ProbeClient(
         }
     }
 
-    /// <summary>Reads a blobnode's /metrics, which needs no token. Returns null if the request fails.</summary>
-    public async Task<Dictionary<ulong, DiskCounters>?> ReadDiskCountersAsync(
+    /// <summary>Reads a blobnode's /metrics, which needs no token.</summary>
+    /// <param name="isRetry">Allows four times the timeout, because the response may be very large.</param>
+    public async Task<(Dictionary<ulong, DiskCounters>? Counters, string? Failure)> ReadDiskCountersAsync(
         Uri url,
         ulong? clusterId,
+        bool isRetry,
         CancellationToken ct
     )
     {
         try
         {
-            return await Deadline.RunAsync(ReadAsync, timeout, time, ct);
+            return (await Deadline.RunAsync(ReadAsync, timeout * (isRetry ? 4 : 1), time, ct), null);
         }
         catch (Exception e) when (HttpApi.IsFailure(e) || e is InvalidDataException)
         {
             ct.ThrowIfCancellationRequested();
-            return null;
+            return (
+                null,
+                e switch
+                {
+                    HttpRequestException { StatusCode: { } status } => $"/metrics answers HTTP {(int)status}",
+                    InvalidDataException => "/metrics is too large or invalid",
+                    TimeoutException => "/metrics times out",
+                    _ => "/metrics cannot be reached",
+                }
+            );
         }
 
-        async Task<Dictionary<ulong, DiskCounters>?> ReadAsync(CancellationToken stop)
+        async Task<Dictionary<ulong, DiskCounters>> ReadAsync(CancellationToken stop)
         {
             using var response = await HttpApi.Create<IProbeReads>(transport, url).GetMetricsAsync(stop);
-            var raw = await response.EnsureSuccessStatusCode().Content.ReadAsStreamAsync(stop);
+            if (
+                response.EnsureSuccessStatusCode().Content.Headers
+                is { ContentLength: 0 }
+                    or { ContentType.MediaType: "text/html" }
+            )
+            {
+                throw new InvalidDataException("the response has no metrics");
+            }
+            var raw = await response.Content.ReadAsStreamAsync(stop);
             await using var body = response.Content.Headers.ContentEncoding.Contains("gzip")
                 ? new GZipStream(raw, CompressionMode.Decompress)
                 : raw;
             return await DiskMetricsParser.ParseAsync(body, clusterId, stop);
         }
+    }
+
+    /// <summary>Lists the disks whose inspection has finished. Only CubeFS master reports that.</summary>
+    public async Task<List<ulong>> ListInspectedDisksAsync(Uri url, CancellationToken ct)
+    {
+        var options = new ClientOptions(url, cluster.Secret?.Reveal(), timeout, MaxBodyBytes);
+        var format = new ResponseFormat<List<ulong>>("no progress", body => JsonBody.Read(body, ReadFinished));
+        var api = HttpApi.Create<IProbeReads>(transport, options, time);
+        return (await new ApiCaller(options, time).AskAsync(format, api.GetInspectionAsync, ct)).Value ?? [];
+
+        static List<ulong> ReadFinished(JsonElement stat) =>
+            [
+                .. from disk in stat.GetProperty("progress").EnumerateObject()
+                where disk.Value.GetInt32() == 100
+                select ulong.TryParse(disk.Name, out var id) ? id : 0,
+            ];
     }
 
     private static ProbeResult FailedLocally(string reason) => new(ProbeOutcome.LocalFailure) { LocalReason = reason };
@@ -172,7 +209,7 @@ public sealed class ProbeClient(
     private static LoadedDisk ReadDisk(JsonElement row) =>
         new(
             row.GetProperty("disk_id").GetUInt64(),
-            row.TryGetProperty("status", out var status) && status.GetInt32() >= BrokenStatus,
+            row.TryGetProperty("status", out var status) && status.GetInt32() is BrokenStatus or RepairingStatus,
             row.TryGetProperty("host", out var host) ? host.GetString() : null,
             row.TryGetProperty("cluster_id", out var id) ? id.GetUInt64() : null
         );
@@ -186,6 +223,9 @@ public interface IProbeReads
     [Get("/metrics")]
     [Headers("Accept-Encoding: gzip")]
     Task<HttpResponseMessage> GetMetricsAsync(CancellationToken ct);
+
+    [Get("/inspect/stat")]
+    Task<HttpResponseMessage> GetInspectionAsync(CancellationToken ct);
 
     [Get("/{path}")]
     Task<HttpResponseMessage> GetAsync(

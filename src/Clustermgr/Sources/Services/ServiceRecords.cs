@@ -10,8 +10,10 @@ public sealed record ServiceRecords
     /// <summary>When the registered services were last listed, even if that list is stale; null if never.</summary>
     public DateTimeOffset? ListedAt { get; init; }
 
-    /// <summary>Whether the last list of registered services was empty.</summary>
-    public bool IsNoneRegistered { get; init; }
+    /// <summary>The services in the last list of registered instances; null before the first.</summary>
+    public IReadOnlySet<string>? Registered { get; init; }
+
+    public bool IsNoneRegistered => Registered is { Count: 0 };
 
     /// <summary>The number of rows dropped and strings truncated in the list of registered instances.</summary>
     public int ListCuts { get; init; }

@@ -12,7 +12,7 @@ public static class ServiceUpdates
             {
                 ListCuts = list.Cuts + Math.Max(0, registered.Count - Thresholds.MaxServices),
                 ListedAt = before.At,
-                IsNoneRegistered = registered.Count == 0,
+                Registered = registered,
             },
             ClusterId = list.Instances.FirstOrDefault()?.ClusterId ?? before.ClusterId,
             // Keep proxies that have unregistered: clients need them, so their absence is still an outage.

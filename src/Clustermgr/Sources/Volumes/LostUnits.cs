@@ -5,7 +5,7 @@ namespace Clustermgr.Sources.Volumes;
 /// <param name="Counts">The number of volumes by damage. The code mode may be <see cref="CodeMode.Unread"/>.</param>
 /// <param name="UnlistedIdcs">IDCs with too many unavailable disks to read their unit lists.</param>
 public sealed record LostUnits(
-    ImmutableHashSet<ulong> Disks,
+    ImmutableDictionary<ulong, UnavailableDisk> Disks,
     ImmutableDictionary<VolumeDamage, long> Counts,
     ImmutableArray<string> UnlistedIdcs
 )
@@ -13,6 +13,6 @@ public sealed record LostUnits(
     public static readonly LostUnits None = new([], [], []);
 
     /// <summary>Whether the units were counted for exactly these disks.</summary>
-    public bool Covers(IReadOnlyDictionary<ulong, string> disks) =>
-        disks.Count == Disks.Count && disks.Keys.All(Disks.Contains);
+    public bool Covers(IReadOnlyDictionary<ulong, UnavailableDisk> disks) =>
+        disks.Count == Disks.Count && disks.All(Disks.Contains);
 }

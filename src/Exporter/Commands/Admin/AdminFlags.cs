@@ -2,6 +2,8 @@ namespace ClustermgrExporter.Commands.Admin;
 
 internal sealed class WriteFlags
 {
+    public const string Force = "--force";
+
     private readonly Option<bool> _yes = Flag.Switch("--yes", "Send without confirmation; required without a terminal");
 
     private readonly Option<bool> _dryRun = Flag.Switch(
@@ -9,7 +11,7 @@ internal sealed class WriteFlags
         "Check everything, print the request, and send nothing"
     );
 
-    private readonly Option<bool> _force = Flag.Switch("--force", "Override the safety checks that allow it");
+    private readonly Option<bool> _force = Flag.Switch(Force, "Override the safety checks that allow it");
 
     private readonly Option<string> _wait = Flag.Text(
         "--wait=DURATION",

@@ -43,6 +43,7 @@ internal sealed class DiskListFlags
         "silent",
         "failed",
         "hung",
+        "suspect",
         "corrupt",
         "slow",
         "unmeasured",

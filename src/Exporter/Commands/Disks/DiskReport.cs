@@ -89,6 +89,7 @@ internal sealed record DiskReport(
             var next = listed switch
             {
                 { Measured.Health: DiskHealth.Hung or DiskHealth.Failed } => "; mark it broken first",
+                { Measured.Health: DiskHealth.Suspect } => "; disk list --state=hung watches it for 30 s",
                 { IsExpired: true } => "; its heartbeat has expired: start its host",
                 _ => impact.IsHarmful ? "" : "; drop it first",
             };
@@ -109,6 +110,7 @@ internal sealed record DiskReport(
             { BadShards: > 0 and var shards } => $"{Disk.Health}: {Pluralizer.Count(shards, "bad shard")}",
             { LatencySeconds: not null } =>
                 $"{Disk.Health}: {own} for each operation; the median of its peers is {peers}",
+            { Health: "suspect" } => "suspect: it completed no operation in 2 s",
             { Health: "unmeasured" } => "unmeasured: the disk is idle, or no running exporter measures it",
             _ => Disk.Health,
         };

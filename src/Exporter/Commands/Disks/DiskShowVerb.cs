@@ -46,7 +46,7 @@ internal static class DiskShowVerb
         CancellationToken ct
     )
     {
-        if (await DiskVerb.ReadAsync(session, view, ScanShare.Urgent, needsLatency: false, ct) is not { } inventory)
+        if (await DiskVerb.ReadAsync(session, view, states: null, ct) is not { } inventory)
         {
             return ExitCodes.CannotTell;
         }

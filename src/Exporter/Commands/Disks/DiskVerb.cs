@@ -38,8 +38,7 @@ internal static class DiskVerb
                 var options = flags.Read(values);
                 return async (session, view, json, ct) =>
                 {
-                    var needsLatency = options.States.Contains("slow");
-                    if (await ReadAsync(session, view, ScanShare.Interactive, needsLatency, ct) is not { } inventory)
+                    if (await ReadAsync(session, view, options.States, ct) is not { } inventory)
                     {
                         return ExitCodes.CannotTell;
                     }
@@ -54,18 +53,18 @@ internal static class DiskVerb
 
     /// <summary>Lists all disks, with their health from a running exporter or else measured directly. Prints an error
     /// and returns null if the disks cannot be listed.</summary>
-    /// <param name="needsLatency">True to measure latency too, which takes minutes.</param>
+    /// <param name="states">The states that a listing selects: hung and slow take time to measure. Null for a
+    /// simulated removal, which is urgent, and needs its own measurements.</param>
     public static async Task<DiskInventory?> ReadAsync(
         AdminSession session,
         ClusterView view,
-        double share,
-        bool needsLatency,
+        IEnumerable<string>? states,
         CancellationToken ct
     )
     {
         var linesPrinted = 0;
         var inventory = await view.Collector.NormalDisks.ListDisksAsync(
-            share,
+            states is null ? ScanShare.Urgent : ScanShare.Interactive,
             listed =>
             {
                 if (listed / DisksPerLine > linesPrinted)
@@ -87,14 +86,29 @@ internal static class DiskVerb
         {
             session.WriteError($"{view.Cluster.Name}: not all broken, repaired or dropped disks could be listed");
         }
-        if (await view.QueryExporterAsync(view.Cluster, ct) is { Disks: { } known })
+        var exporter = await view.QueryExporterAsync(view.Cluster, ct);
+        view.Collector.State.AdoptDamage(exporter);
+        if (exporter?.Disks is null || states is null)
         {
-            return inventory.WithHealth(disk => known.GetValueOrDefault($"{disk.Id}"));
+            await MeasureAsync(session, view, states ?? [], ct);
         }
+        return inventory.WithHealth(
+            exporter?.Disks is { } known ? disk => known.GetValueOrDefault($"{disk.Id}") : view.Analysis.Health.Measure
+        );
+    }
+
+    private static async Task MeasureAsync(
+        AdminSession session,
+        ClusterView view,
+        IEnumerable<string> states,
+        CancellationToken ct
+    )
+    {
         if (view.Collector is not { Probes: { } probes, DiskIo: { } io })
         {
-            return inventory;
+            return;
         }
+        var needsLatency = states.Contains("slow");
         if (needsLatency)
         {
             session.WriteError(
@@ -102,7 +116,11 @@ internal static class DiskVerb
             );
         }
         await probes.SweepAsync(ct);
-        await io.MeasureAsync(needsLatency ? DiskHealthRules.SlowAfter : TimeSpan.Zero, session.WriteError, ct);
-        return inventory.WithHealth(view.Analysis.Health.Measure);
+        await io.MeasureAsync(
+            needsLatency ? DiskHealthRules.SlowAfter : TimeSpan.Zero,
+            _ => states.Contains("hung"),
+            session.WriteError,
+            ct
+        );
     }
 }

@@ -89,6 +89,7 @@ internal static class DiskWriteVerbs
                 var order = new DiskChangeRequest(change, id is null ? null : DiskVerb.ReadId(values, id), address)
                 {
                     IsOfShardnode = isBroken && values.Word(nodeType) is { } type ? type == "shardnode" : null,
+                    IsForced = values.Parse.GetValue<bool>(WriteFlags.Force),
                     LostVolumes = isBroken ? ReadVolumes(values, lost) : [],
                 };
                 var planner = new DiskPlanner(order, verb => AdminCommand.Call(values.Parse, verb), printProgress);

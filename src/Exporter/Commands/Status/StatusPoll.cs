@@ -103,7 +103,11 @@ internal sealed class StatusPoll(
         }
         if (collector.DiskIo is { } io)
         {
-            await RunGuardedAsync(stop => io.MeasureAsync(TimeSpan.Zero, Progress, stop), ct, ct);
+            if (!SimulatedRemoval.IsEmpty)
+            {
+                collector.State.AdoptDamage(await view.QueryExporterAsync(view.Cluster, ct));
+            }
+            await RunGuardedAsync(stop => io.MeasureAsync(TimeSpan.Zero, _ => false, Progress, stop), ct, ct);
             await RunGuardedAsync(collector.LostUnits.CollectAsync, ct, ct);
         }
         collector.State.Apply(SnapshotUpdates.EndOneOffCheck);

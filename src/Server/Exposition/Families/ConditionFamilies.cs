@@ -28,7 +28,7 @@ internal static class ConditionFamilies
             // clustermgr_condition.
             new Family(
                 "clustermgr_condition_info",
-                $"cluster {Labels} text",
+                $"cluster {Labels} title text",
                 "Description of a condition that holds.",
                 "Absent while no condition holds. If a condition becomes unknown, its last text stays, with the time of confirmation.",
                 MetricType.Gauge
@@ -38,7 +38,10 @@ internal static class ConditionFamilies
                 var analysis = scraped.Whole;
                 foreach (var condition in analysis.Holding.Where(condition => !condition.Sentences.IsEmpty))
                 {
-                    lines.Add(true, [.. GetLabels(condition), analysis.Describe(condition)]);
+                    lines.Add(
+                        true,
+                        [.. GetLabels(condition), analysis.GetTitle(condition), analysis.Describe(condition)]
+                    );
                 }
                 foreach (
                     var (condition, _, at) in analysis.NoLongerKnown.Where(past => !past.Condition.Sentences.IsEmpty)
@@ -47,7 +50,10 @@ internal static class ConditionFamilies
                     var time = analysis.Snapshot.ToWallClock(at).ToString("HH:mm", CultureInfo.InvariantCulture);
                     var note = $" Last confirmed at {time} UTC.";
                     var text = Incident.Join(condition.Sentences, Incident.MaxDescription - note.Length) + note;
-                    lines.Add(true, [.. GetLabels(condition), text]);
+                    lines.Add(
+                        true,
+                        [.. GetLabels(condition), Incident.Shorten($"{condition.Sentences[0]}".TrimEnd('.')), text]
+                    );
                 }
             }
         ),

@@ -134,7 +134,7 @@ internal static class ClusterChanges
         var began = now.Unhealthy.ExceptBy(old.Unhealthy.Select(GetKey), GetKey);
         var ended = old
             .Unhealthy.ExceptBy(now.Unhealthy.Select(GetKey), GetKey)
-            .Where(disk => !snapshot.Disks.HasLeftService(disk.Disk.Host, disk.Disk.Id));
+            .Where(disk => !snapshot.Disks.HasLeftService(disk.Disk.Id));
         return ended
             .Select(disk => DiskLeaves(disk.Disk, GetState(disk)))
             .Concat(began.Select(disk => DiskEnters(disk.Disk, GetState(disk), isBad: true)))

@@ -116,16 +116,19 @@ internal sealed class OpenIncident(IncidentRecord record)
         }
     }
 
-    public IncidentRecord Finish() =>
-        Record with
+    public IncidentRecord Finish()
+    {
+        var end = Record
+            .WriteFailures.Concat(Record.ReadFailures)
+            .Select(range => range.To)
+            .Append((_present.IsEmpty ? null : OutageEndedAt) ?? Record.End)
+            .Max();
+        if (_present is [var milder, ..])
         {
-            Ongoing = false,
-            End = Record
-                .WriteFailures.Concat(Record.ReadFailures)
-                .Select(range => range.To)
-                .Append((_present.IsEmpty ? null : OutageEndedAt) ?? Record.End)
-                .Max(),
-        };
+            Add(end, $"Continues as \"{milder.Title}\"");
+        }
+        return Record with { Ongoing = false, End = end };
+    }
 
     public void AddAlert(string name, DateTimeOffset at)
     {

@@ -45,7 +45,8 @@ internal sealed record DiskHealthDocument(
     string Health,
     double? LatencySeconds,
     double? PeerLatencySeconds,
-    long? BadShards
+    long? BadShards,
+    uint[]? DamagedVolumes = null
 )
 {
     /// <returns>The health of each disk; null until the disks have been listed and measured.</returns>
@@ -60,7 +61,8 @@ internal sealed record DiskHealthDocument(
                 LabelNames.ToLabel(measured.Health),
                 measured.LatencySeconds,
                 measured.PeerLatencySeconds,
-                measured.BadShards
+                measured.BadShards,
+                measured.DamagedVolumes?.Order().ToArray() ?? []
             )
             : null;
 }

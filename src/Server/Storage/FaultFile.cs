@@ -1,0 +1,97 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+
+namespace ClustermgrExporter.Storage;
+
+/// <summary>Restores <see cref="SavedFaults"/> at startup, and saves them within five seconds of a change.</summary>
+internal sealed class FaultFile(StorageDirectory storage, ClusterRegistry registry, TimeProvider time)
+    : IAsyncDisposable
+{
+    private const int Version = 1;
+    private const int MaxBytes = 32 << 20;
+    private const string Name = "faults.json";
+    private static readonly TimeSpan SaveInterval = TimeSpan.FromSeconds(5);
+
+    /// <summary>A hung disk must not block the shutdown.</summary>
+    private static readonly TimeSpan FinalWriteTimeout = TimeSpan.FromSeconds(2);
+
+    private readonly Lock _writing = new();
+    private byte[] _saved = [];
+    private ITimer? _timer;
+
+    /// <summary>Must run before the registry starts its pollers. An unreadable file is never written.</summary>
+    public void Start()
+    {
+        if (storage.Read(Name, MaxBytes) is { } text)
+        {
+            registry.Restored = text.Length == 0 ? [] : Parse(text);
+            _timer = time.CreateTimer(_ => Save(), null, SaveInterval, SaveInterval);
+        }
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        if (_timer is not null)
+        {
+            await Task.WhenAny(SaveAtEndAsync(_timer), Task.Delay(FinalWriteTimeout));
+        }
+    }
+
+    private async Task SaveAtEndAsync(ITimer timer)
+    {
+        await Task.Yield();
+        await timer.DisposeAsync();
+        Save();
+    }
+
+    private ImmutableArray<SavedFaults> Parse(byte[] text)
+    {
+        try
+        {
+            return JsonSerializer.Deserialize(text, FaultJson.Default.FaultDocument) is { Version: Version } file
+                ? file.Clusters
+                : throw new JsonException($"its version is not {Version}");
+        }
+        catch (JsonException e)
+        {
+            storage.SetAside(Name, e.Message.TrimEnd('.'));
+            return [];
+        }
+    }
+
+    private void Save()
+    {
+        // Before the pollers have started, the file is the only copy.
+        if (!registry.Clusters.Any() || !storage.TryLock() || !_writing.TryEnter())
+        {
+            return;
+        }
+        try
+        {
+            var clusters = registry.Clusters.Select(poller => SavedFaults.From(poller.Publication.Analysis));
+            var text = JsonSerializer.SerializeToUtf8Bytes(
+                new(Version, [.. clusters.OfType<SavedFaults>()]),
+                FaultJson.Default.FaultDocument
+            );
+            if (!text.SequenceEqual(_saved) && storage.TryWrite(Name, text))
+            {
+                _saved = text;
+            }
+        }
+        finally
+        {
+            _writing.Exit();
+        }
+    }
+}
+
+internal sealed record FaultDocument(int Version, ImmutableArray<SavedFaults> Clusters);
+
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    RespectNullableAnnotations = true,
+    RespectRequiredConstructorParameters = true
+)]
+[JsonSerializable(typeof(FaultDocument))]
+internal sealed partial class FaultJson : JsonSerializerContext;

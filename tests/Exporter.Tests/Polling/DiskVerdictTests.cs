@@ -1,0 +1,217 @@
+namespace ClustermgrExporter.Tests.Polling;
+
+/// <summary>Which evidence blames a disk, and which clears it.</summary>
+public sealed class DiskVerdictTests : SimulatedPolling
+{
+    public static TheoryData<ServerVersion> Versions => [ServerVersion.V35, ServerVersion.Master];
+
+    [Theory]
+    [MemberData(nameof(Versions))]
+    public void ShardsDeletedDuringAnInspectionBlameNoDisk(ServerVersion version)
+    {
+        Start(new() { Version = version });
+
+        Play(ForSixDisksOfAVolume("deleted 2000"), seconds: 70);
+
+        Assert.Empty(Analysis.Incidents);
+    }
+
+    [Theory]
+    [InlineData(ServerVersion.V35, 1, "has 1 bad shard", null)]
+    [InlineData(ServerVersion.Master, 999, "has 999 bad shards", null)]
+    [InlineData(ServerVersion.V35, 1000, "corrupts data", 0)]
+    [InlineData(ServerVersion.Master, 1000, "corrupts data", 0)]
+    public void OnlyWidespreadDamageCountsAgainstParity(ServerVersion version, int shards, string words, int? left)
+    {
+        Start(new() { Version = version });
+
+        Play(ForSixDisksOfAVolume($"bad {shards}"), seconds: 70);
+
+        Assert.Equal(left, Risk.Worst?.Left);
+        Assert.Contains(words, Describe(ConditionKind.DiskCorrupt), StringComparison.Ordinal);
+        Assert.Equal(
+            left is not null,
+            Describe(ConditionKind.DiskCorrupt).Contains("Drop disk", StringComparison.Ordinal)
+        );
+    }
+
+    [Fact]
+    public void DamageThatNamesItsUnitAffectsOnlyThatVolume()
+    {
+        Start(new() { Version = ServerVersion.V35 });
+        var disk = Cluster.GetDisksOfVolume(1)[0];
+
+        Play($"inspect {disk} bad 2000 1", seconds: 70);
+        Assert.Equal((5, 1), (Risk.Worst?.Left, Risk.Worst?.Volumes));
+
+        Play($"inspect {disk} bad 3000", seconds: 70);
+        Assert.InRange(Risk.Worst!.Volumes, 10, 100);
+    }
+
+    [Theory]
+    [MemberData(nameof(Versions))]
+    public void AFinishedDropIsNoFailure(ServerVersion version)
+    {
+        Start(new() { Version = version });
+        Play("disk 5 dropping", seconds: 35);
+
+        for (var second = 0; second < 90; second++)
+        {
+            Play("disk 5 dropped", seconds: 1);
+            Assert.False(Analysis.Holds(ConditionKind.DiskBroken));
+        }
+    }
+
+    [Theory]
+    [InlineData(ServerVersion.V35, "process 2 nometrics", "HTTP 500")]
+    [InlineData(ServerVersion.Master, "process 2 nometrics", "HTTP 500")]
+    [InlineData(ServerVersion.Master, "firewall reject", "its blobnode does not respond")]
+    public void OnlyAMeasurementClearsAHungDisk(ServerVersion version, string obstacle, string reason)
+    {
+        Start(new() { Version = version });
+        Play("io 5 hung", seconds: 90);
+
+        Play(obstacle, seconds: 600);
+        Assert.Matches($@"unmeasured since .*\d\d:\d\d UTC: .*{reason}", Describe(ConditionKind.DiskHung));
+
+        Play("io 5 none; process 2 none; firewall off", seconds: 70);
+        Assert.Equal(ConditionState.No, Analysis.GetState(ConditionKind.DiskHung.No));
+    }
+
+    [Fact]
+    public void AHungDiskIsFoundInMetricsOfOver16MiB()
+    {
+        Start(new() { Version = ServerVersion.V35 });
+
+        Play("inspect 4 deleted 150000; io 5 hung", seconds: 70);
+
+        Assert.True(Analysis.Holds(ConditionKind.DiskHung));
+    }
+
+    [Theory]
+    [InlineData(ServerVersion.V35, "host 2 off", "host 2 on")]
+    [InlineData(ServerVersion.Master, "host 2 off", "host 2 on")]
+    [InlineData(ServerVersion.Master, "inspect 5 reset", "inspect 5 reset")]
+    [InlineData(ServerVersion.Master, "kill 1", "kill 2")]
+    public void CorruptionOutlastsItsCounterAndTheDiskList(ServerVersion version, string first, string second)
+    {
+        Start(new() { Version = version });
+        Play("io 5 corrupt", seconds: 40);
+
+        Play(first, seconds: 60);
+        Play(second, seconds: 1000);
+
+        Assert.Contains("disk 5 corrupts data", Describe(ConditionKind.DiskCorrupt), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("inspect 5 bad 0")]
+    [InlineData("disk 5 dropped")]
+    public void CorruptionEndsWithACleanInspectionOrWithTheDisk(string command)
+    {
+        Start(new());
+        Play("io 5 corrupt", seconds: 40);
+
+        Play(command, seconds: 70);
+
+        Assert.False(Analysis.Holds(ConditionKind.DiskCorrupt));
+    }
+
+    [Fact]
+    public void AHungDiskThatIsMarkedBrokenIsBeingRepairedAndHasNotRecovered()
+    {
+        Start(new());
+        Play("io 5 hung", seconds: 100);
+
+        Play("disk 5 repairing", seconds: 30);
+
+        Assert.Equal(ConditionState.No, Analysis.GetState(ConditionKind.DiskHung.No));
+        Assert.Contains("disk 5 is being repaired", Analysis.Incidents[0].Title, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("io 7 corrupt; io 14 corrupt", "Drop disk 14", "disk 7")]
+    [InlineData("io 7 slow; io 14 slow", "Drop disk 14", "disk 7")]
+    [InlineData("host 1 off; host 6 off", "Start blobnode 10.1.1.1", "10.1.0.1")]
+    public void EachTicketSpeaksOfItsOwnSubject(string commands, string own, string other)
+    {
+        Start(new());
+        Play(commands, seconds: 200);
+
+        var text = Analysis.Describe(Analysis.Holding.Last(condition => condition.Subject.Host.Length > 0));
+
+        Assert.Contains(own, text, StringComparison.Ordinal);
+        Assert.DoesNotContain(other, text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("disk_repair", "io 5 failing")]
+    [InlineData("disk_repair", "disk 5 repairing")]
+    [InlineData("disk_drop", "disk 5 dropping; io 5 failing")]
+    public void AFailedDiskIsNotWaitedForWhileItsTaskIsOff(string task, string commands)
+    {
+        Start(new(), prepare: cluster => cluster.SetSwitch(task, "false"));
+
+        Play(commands, seconds: 30);
+
+        Assert.Equal(
+            new RemediationStep(RemediationAction.EnableSwitch, task).ToString(),
+            $"{Analysis.Incidents[0].Remediation[0]}"
+        );
+    }
+
+    [Theory]
+    [MemberData(nameof(Versions))]
+    public void GuardsPredictTheRiskThatIsReportedAfterwards(ServerVersion version)
+    {
+        string[] faults =
+        [
+            "inspect # bad 1500",
+            "inspect # bad 1500 1",
+            "inspect # bad 3",
+            "io # hung",
+            "disk # broken",
+            "disk # repaired",
+            "disk # dropping",
+            "io # slow",
+        ];
+        for (var seed = 0; seed < 8; seed++)
+        {
+            var random = new Random(seed);
+            using var site = new DiskVerdictTests();
+            site.Start(new() { Version = version, Seed = (ulong)seed });
+            var disks = site.Cluster.GetDisksOfVolume(1).OrderBy(_ => random.Next()).Take(random.Next(3, 11)).ToList();
+            site.Play(
+                string.Join(
+                    ';',
+                    disks
+                        .Skip(1)
+                        .Select(disk =>
+                            faults[random.Next(faults.Length)].Replace("#", $"{disk}", StringComparison.Ordinal)
+                        )
+                ),
+                seconds: 100
+            );
+            var predicted = Enumerable
+                .Range(1, 100)
+                .Select(id => new VolumeRow((ulong)id, CodeMode: 2, 0)
+                {
+                    Units = [.. site.Cluster.GetDisksOfVolume((uint)id).Select(disk => new VolumeUnit(disk, ""))],
+                })
+                .CountBy(volume => site.Analysis.Evaluate(volume, unit => unit.DiskId == disks[0]).Lost)
+                .Where(count => count.Key > 0)
+                .Select(count => (seed, count.Key, (long)count.Value))
+                .Order()
+                .ToList();
+
+            site.Play($"disk {disks[0]} broken", seconds: 70);
+
+            Assert.Equal(predicted, site.Risk.Losses.Select(loss => (seed, loss.Lost, loss.Volumes)).Order());
+        }
+    }
+
+    private string ForSixDisksOfAVolume(string result) =>
+        string.Join(';', Cluster.GetDisksOfVolume(1).Take(6).Select(disk => $"inspect {disk} {result}"));
+
+    private string Describe(ConditionKind kind) => Analysis.Describe(Analysis.FindHolding(kind).First());
+}
