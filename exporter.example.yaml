@@ -89,6 +89,12 @@ max_body_bytes: 8MiB
 # Values of the severity label that page the on-call engineer.
 #page_severities: [page, critical]
 
+# When a fault pages. docs/alerting.md lists the delays.
+#paging:
+#  delays: { no_quorum_margin: 10m }
+#  hold_down: 1m
+#  expired_percent: 10
+
 # Base URLs for the status page's links to each cluster's dashboard, series and alerts.
 #links:
 #  grafana: https://grafana.example.com

@@ -1,4 +1,5 @@
-# An Alertmanager for the alerts of clustermgr.rules.yaml: pages at once, tickets in groups, one notification per cause.
+# An Alertmanager for the classic rules, clustermgr.rules.yaml: pages at once, tickets in groups, one notification per
+# cause. The compact rules need none of this.
 # Complete: it runs unchanged, and posts to webhooks on this machine until you replace the receivers at the end.
 #
 #   amtool check-config alertmanager.example.yaml
@@ -47,25 +48,26 @@ route:
           group_interval: 1m
           repeat_interval: 1h
 
-        # A group is one incident in PagerDuty or Opsgenie: an open page never swallows an outage, or data at risk.
-        # Only DiskHung shares its scope, and so its group, with an Outage that the disk causes within ten minutes.
+        # A group is one incident in PagerDuty or Opsgenie, and the label page gives each kind of cause its own. DiskHung
+        # shares its group with an Outage that the disk causes within ten minutes.
         # If your rules have another severity for pages than page or critical, add it wherever this file has those.
         - matchers:
-            - alertname =~ "Clustermgr(Outage|DiskHung)"
+            - alertname =~ "Clustermgr(Outage|DiskHung|DiskBroken|VolumeAtRisk)"
             - severity =~ "page|critical"
           receiver: clustermgr-pages
-          group_by: [cluster, exported_cluster, scope, rehearsal]
+          group_by: [cluster, exported_cluster, page, scope, rehearsal]
           group_wait: 3s
           group_interval: 10s
           repeat_interval: 1h
 
-        # Each of these is a single alert, so its group has nothing to wait for.
+        # Outage pages for these at once, but does not inhibit them: a silenced Outage would, too. So a quorum that stays
+        # lost pages a second time. If you drop Outage or make it a ticket, delete this route.
         - matchers:
-            - alertname =~ "Clustermgr(VolumeAtRisk|DiskBroken)"
+            - alertname =~ "Clustermgr(ClusterBlind|QuorumLost|NoLeader)"
             - severity =~ "page|critical"
           receiver: clustermgr-pages
-          group_wait: 3s
-          group_interval: 10s
+          group_wait: 4m
+          group_interval: 4m
           repeat_interval: 1h
 
         - matchers:
@@ -96,12 +98,30 @@ time_intervals:
 # never silences a real page. If a scrape lacks honor_labels, exported_cluster distinguishes the clusters.
 # Nothing inhibits Outage, nor ClusterUnwatched, ExporterAbsent, StaleData and Watchdog, which report missing visibility.
 inhibit_rules:
-  # Outage is the one page of an outage, and has the text of its worst symptom. Without it, the symptoms page.
+  # Each cause of these symptoms has its own Outage. Without one, the symptoms page.
   - source_matchers:
       - alertname = "ClustermgrOutage"
       - severity =~ "page|critical"
     target_matchers:
-      - alertname =~ "Clustermgr(ClusterBlind|QuorumLost|NoLeader|MemberHangs|ClientsCannotWrite|ClientsCannotRead|ProxiesDown|SchedulerLeaderDown|NoQuorumMargin|MemberStillDown|LeaderFlapping|NoAllocatableVolumes)"
+      - alertname =~ "Clustermgr(MemberHangs|ClientsCannotWrite|ClientsCannotRead|ProxiesDown|NoAllocatableVolumes)"
+    equal: [cluster, exported_cluster, rehearsal]
+
+  # The page is about these members already.
+  - source_matchers:
+      - alertname = "ClustermgrOutage"
+      - severity =~ "page|critical"
+      - page =~ "quorum_down|member_fault"
+    target_matchers:
+      - alertname =~ "Clustermgr(NoQuorumMargin|MemberStillDown|LeaderFlapping)"
+    equal: [cluster, exported_cluster, rehearsal]
+
+  # The page is about these hosts, or about what makes clustermgr report no space.
+  - source_matchers:
+      - alertname = "ClustermgrOutage"
+      - severity =~ "page|critical"
+      - page =~ "quorum_down|member_fault|hosts_down|out_of_space"
+    target_matchers:
+      - alertname =~ "Clustermgr(ExpiredSurge|WritableSpaceCritical)"
     equal: [cluster, exported_cluster, rehearsal]
 
   # Clients work again, and the member that has just paged as the cause of their outage is still down.
@@ -116,7 +136,7 @@ inhibit_rules:
       - alertname = "ClustermgrClusterBlind"
     target_matchers:
       - alertname =~ "Clustermgr.+"
-      - alertname !~ "Clustermgr(Outage|ClusterBlind|ClusterUnwatched|ExporterAbsent|StaleData|Watchdog)"
+      - alertname !~ "Clustermgr(Outage|ClusterBlind|DiskHung|DiskBroken|ClusterUnwatched|ExporterAbsent|StaleData|Watchdog)"
     equal: [cluster, exported_cluster, rehearsal]
 
   # No quorum: there is no leader and no margin, peers do not answer, and eventually every disk in every IDC expires.
@@ -124,14 +144,14 @@ inhibit_rules:
   - source_matchers:
       - alertname = "ClustermgrQuorumLost"
     target_matchers:
-      - alertname =~ "Clustermgr(NoLeader|ClientsCannotWrite|LeaderFlapping|NoQuorumMargin|PeerLagging|PeerNotReplicating|PeerSnapshot|LearnerStuck|ExpiredSurge|DisksSilent|BrokenInTwoIdcs)"
+      - alertname =~ "Clustermgr(NoLeader|ClientsCannotWrite|LeaderFlapping|NoQuorumMargin|PeerLagging|PeerNotReplicating|PeerSnapshot|LearnerStuck|DisksSilent)"
     equal: [cluster, exported_cluster, rehearsal]
 
   # A member is hung, and blocks heartbeats, until no client can write.
   - source_matchers:
       - alertname = "ClustermgrMemberHangs"
     target_matchers:
-      - alertname =~ "Clustermgr(ClientsCannotWrite|MemberDown|PeerNotReplicating|NoQuorumMargin|ExpiredSurge|DisksSilent|BrokenInTwoIdcs|NoAllocatableVolumes|NoSpareHost)"
+      - alertname =~ "Clustermgr(ClientsCannotWrite|MemberDown|PeerNotReplicating|NoQuorumMargin|DisksSilent|NoAllocatableVolumes|NoSpareHost)"
     equal: [cluster, exported_cluster, rehearsal]
 
   # No leader: elections are expected, and lag is only known from the last leader.
@@ -145,14 +165,7 @@ inhibit_rules:
   - source_matchers:
       - alertname = "ClustermgrClientsCannotWrite"
     target_matchers:
-      - alertname =~ "Clustermgr(ExpiredSurge|DisksSilent|NoAllocatableVolumes|WritableSpaceCritical|WritableSpaceRunway|MemberIsolated|NoSpareHost|ConnectionsBlocked)"
-    equal: [cluster, exported_cluster, rehearsal]
-
-  # Reads fail already, and the alert names the proxies.
-  - source_matchers:
-      - alertname = "ClustermgrClientsCannotRead"
-    target_matchers:
-      - alertname = "ClustermgrProxiesDown"
+      - alertname =~ "Clustermgr(DisksSilent|NoAllocatableVolumes|WritableSpaceRunway|MemberIsolated|NoSpareHost|ConnectionsBlocked)"
     equal: [cluster, exported_cluster, rehearsal]
 
   # The page names the same disks.
@@ -175,15 +188,7 @@ inhibit_rules:
       - severity =~ "page|critical"
     target_matchers:
       - alertname = "ClustermgrDiskHung"
-    equal: [cluster, exported_cluster, rehearsal, scope]
-
-  # The open page about a failed disk says why its repair is blocked.
-  - source_matchers:
-      - alertname = "ClustermgrDiskBroken"
-      - severity =~ "page|critical"
-    target_matchers:
-      - alertname =~ "Clustermgr(RepairOffWithBrokenDisks|RepairHasNoTarget)"
-    equal: [cluster, exported_cluster, rehearsal]
+    equal: [cluster, exported_cluster, rehearsal, scope, subject]
 
   # The reason of the stall is known.
   - source_matchers:

@@ -297,7 +297,11 @@ internal static class PageMessages
 
     public static Message AsOf(object time) => Of($"As of {time}.");
 
-    public static Message Paged(object time) => Of($"· paged {time}");
+    public static Message PageOpened(string title) => Of($"page opened: {title}");
+
+    public static Message PageResolved(string title) => Of($"page resolved: {title}");
+
+    public static Message Paged(object name, object time) => Of($"· page {name} open since {time}");
 
     public static Message RecoveredAt(object time, object title) =>
         Of($"Recovered at {time}: {title}. The alert resolves within minutes.");

@@ -102,6 +102,13 @@ public static class ServiceActions
             { Name: ProcessActions.BlobnodeService } => request.Path switch
             {
                 "/stat" => state.ListLoadedDisks(service),
+                var path when path.StartsWith("/shard/stat/", StringComparison.Ordinal) => int.TryParse(
+                    path.Split('/')[^1],
+                    out var shard
+                )
+                && shard >= Inspection.FirstDeleted
+                    ? SimulatedAnswer.Error(651, "bid not found")
+                    : SimulatedAnswer.Json(200, "{}"),
                 "/inspect/stat" when state.Options.Version == ServerVersion.Master => state.ListInspections(service),
                 "/metrics" when service.Fault == ProcessFault.NoMetrics => SimulatedAnswer.Empty(500),
                 "/metrics" when state.Options.Version >= ServerVersion.V35 => state.ListMetrics(service),

@@ -69,10 +69,7 @@ public sealed class NightTests
             "Outage",
             TimeSpan.FromMinutes(4),
             RestartedProgram.Alertmanager
-        )
-        {
-            Symptom = "ClientsCannotWrite",
-        },
+        ),
         new(
             "an IDC dies",
             cluster => KillHosts(cluster, cluster.GetBlobnodes("z1")),
@@ -109,10 +106,7 @@ public sealed class NightTests
             "Outage",
             TimeSpan.FromMinutes(3.5),
             RestartedProgram.Alertmanager
-        )
-        {
-            Symptom = "ProxiesDown",
-        },
+        ),
         new(
             "the disks are full",
             cluster =>
@@ -246,11 +240,7 @@ public sealed class NightTests
         public IEnumerable<string> FindFaults(DateTimeOffset fixedAt)
         {
             var heard = Received;
-            var repeated = heard.Find(notification => notification.FiringAlerts.SequenceEqual([incident.Symptom]));
-            if (repeated?.At > _page?.At)
-            {
-                heard.Remove(repeated!);
-            }
+
             string[] faults =
             [
                 .. incident.Page is not null && _page is null ? new[] { $"no page within {incident.Limit}" } : [],
@@ -360,10 +350,6 @@ public sealed class NightTests
     {
         /// <summary>The minimum time before the fault is fixed.</summary>
         public TimeSpan Lasts { get; init; }
-
-        /// <summary>The inhibited alert that a restarted Alertmanager may notify once: it notifies a resent
-        /// alert at once, without waiting for the Outage that inhibits it.</summary>
-        public string Symptom { get; init; } = "";
 
         /// <summary>Whether the page may go out before the exporter has read the cause. The first texts of two setups
         /// may then differ, and only the last ones are compared.</summary>

@@ -36,7 +36,7 @@ persistence:
 # Changes to the alert rules, named like the flags of `clustermgr-exporter rules`. They apply to the PrometheusRule and
 # to the exporter, so that the status page shows the same alerts as Prometheus.
 rules:
-  set: {} # for example { DiskBroken: { for: 15m }, WritableSpaceRunway: { days: 60 } }
+  set: {} # for example { NoQuorumMargin: { for: 15m }, WritableSpaceRunway: { days: 60 } }
   drop: [] # for example [TaskSwitchOff]
   severity: {} # for example { page: critical, ticket: warning }
   runbookUrl: ""

@@ -1,6 +1,6 @@
 namespace Clustermgr.Analysis;
 
-/// <summary>The complete analysis of a cluster, whose last stage finds the incidents. The analysis is a pure function
+/// <summary>The complete analysis of a cluster, whose last stages find incidents and pages. The analysis is a pure function
 /// of the snapshot and the memory; docs/architecture.md describes the stages.</summary>
 public sealed class ClusterAnalysis : ConditionAnalysis
 {
@@ -14,6 +14,12 @@ public sealed class ClusterAnalysis : ConditionAnalysis
     /// <summary>The incidents as displayed, with the first title stabilized by <see cref="LeadingIncident"/>.</summary>
     public ImmutableArray<Incident> Incidents =>
         field.IsDefault ? field = LeadingIncident.AddSecondFault(LeadingIncident.Hold(this, FoundIncidents)) : field;
+
+    public PageList Paging
+    {
+        get => field ??= new Pager(this, Memory.Paging).Decide(FoundIncidents);
+        private init;
+    }
 
     /// <summary>The analysis that /metrics exposes. A sidecar exposes only its own member, and the alerting rules
     /// combine all sidecars, because in a network partition each sidecar sees the other side as down.</summary>
@@ -38,6 +44,7 @@ public sealed class ClusterAnalysis : ConditionAnalysis
                 Memory = Memory with { Conditions = [], Leading = null },
                 MemberFault = MemberFault,
                 Hosts = Hosts,
+                Paging = Paging,
                 SafeToRestart = Snapshot.MayBePartitioned ? default : [SafeToRestart[index]],
                 _whole = Snapshot.MayBePartitioned ? null : this,
             };
@@ -61,7 +68,7 @@ public sealed class ClusterAnalysis : ConditionAnalysis
         FindOwnIncident(condition)?.Describe(condition.Sentences) ?? Incident.Join(condition.Sentences);
 
     public string GetTitle(Condition condition) =>
-        FindOwnIncident(condition)?.Title ?? Incident.Shorten($"{condition.Sentences[0]}".TrimEnd('.'));
+        FindOwnIncident(condition)?.Title ?? Incident.Shorten(condition.Title);
 
     /// <summary>The incident of a condition with a known cause, reduced to the condition's disk or host.</summary>
     public Incident? FindOwnIncident(Condition condition) =>

@@ -21,6 +21,8 @@ public sealed record ClusterMemory
     /// <summary>Since when the members' responses show that clients are rejected, or are about to be.</summary>
     public DateTimeOffset? RejectingSince { get; init; }
 
+    public PageList Paging { get; init; } = PageList.None;
+
     public PastIncident? Leading { get; init; }
 
     /// <summary>The conditions that were true in the last round, or have been unknown since they were true.</summary>
@@ -36,6 +38,8 @@ internal sealed class ClusterTracker(ClusterMemory memory)
     private DateTimeOffset _roundBegan;
     private ClusterMemory _memory = memory;
 
+    public Func<bool> IsExporterPartitioned { get; set; } = () => false;
+
     public ClusterAnalysis Advance(ClusterAnalysis last, ClusterSnapshot next)
     {
         if ((next.At - _roundBegan).Duration() >= Round)
@@ -45,7 +49,13 @@ internal sealed class ClusterTracker(ClusterMemory memory)
             _memory = Remember(last);
         }
 
-        return new() { Snapshot = next, Memory = _memory };
+        var isPartitioned = next.AreAllMembersDown && IsExporterPartitioned();
+        return new()
+        {
+            Snapshot = next,
+            Memory = isPartitioned ? _memory with { Leading = null } : _memory,
+            IsExporterPartitioned = isPartitioned,
+        };
     }
 
     private static ClusterMemory Remember(ClusterAnalysis last) =>
@@ -57,6 +67,7 @@ internal sealed class ClusterTracker(ClusterMemory memory)
             ExpiredDisks = last.FindUnexplainedExpiry(),
             HungDisks = last.FindHungDisks(),
             Leading = LeadingIncident.Remember(last),
+            Paging = last.Paging,
             RejectingSince = last.RejectingSince,
             Conditions = last.Conditions.IsEmpty
                 ? last.Memory.Conditions

@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+
 namespace Clustermgr.Collection;
 
 public sealed class DiskIoCollector(
@@ -14,6 +16,9 @@ public sealed class DiskIoCollector(
     private static readonly TimeSpan OneOffInterval = TimeSpan.FromSeconds(1);
 
     private readonly Dictionary<string, (DateTimeOffset At, int Failures)> _attempts = [];
+
+    /// <summary>Whether each reported shard had been deleted, by disk id.</summary>
+    private readonly ConcurrentDictionary<ulong, Dictionary<ShardId, bool>> _deleted = [];
 
     private DiskIoRecords Records => state.Snapshot.DiskIo;
 
@@ -138,7 +143,34 @@ public sealed class DiskIoCollector(
                 counters.GetValueOrDefault(disk)?.IsInspected = true;
             }
         }
+        foreach (var (id, disk) in counters?.Where(disk => disk.Value.NamedShards.Count > 0) ?? [])
+        {
+            await SubtractDeletedAsync(new(host), id, disk, ct);
+        }
         return (counters, failure, at);
+    }
+
+    /// <summary>Up to v3.5.3, a shard that is deleted while the inspection reads it appears with a wrong checksum. So
+    /// each shard is looked up once, and counts only when it is known to exist. Such races are too rare to explain more
+    /// shards than are named.</summary>
+    private async Task SubtractDeletedAsync(Uri host, ulong id, DiskCounters disk, CancellationToken ct)
+    {
+        if (disk.BadShards > disk.NamedShards.Count)
+        {
+            return;
+        }
+        var deleted = _deleted[id] = (_deleted.GetValueOrDefault(id) ?? [])
+            .Where(known => disk.NamedShards.Contains(known.Key))
+            .ToDictionary();
+        foreach (var shard in disk.NamedShards.Except(deleted.Keys).ToList())
+        {
+            if (await client.IsShardDeletedAsync(host, id, shard, ct) is not { } isDeleted)
+            {
+                break;
+            }
+            deleted[shard] = isDeleted;
+        }
+        disk.BadShards = deleted.Count(shard => !shard.Value);
     }
 
     /// <summary>Drops the samples of a host that cannot be read, except the evidence against faulty disks: only a new

@@ -2,6 +2,8 @@ namespace Clustermgr.Configuration;
 
 public record PollSettings
 {
+    public PagingSettings Paging { get; init; } = PagingSettings.Default;
+
     public TimeSpan PollInterval { get; init; } = TimeSpan.FromSeconds(5);
 
     /// <summary>The deadline for a whole request: connect, headers and body.</summary>

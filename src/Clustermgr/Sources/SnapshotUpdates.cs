@@ -143,6 +143,7 @@ public static class SnapshotUpdates
     {
         var ended = before with
         {
+            Disks = before.Disks.WithOldRepairs(),
             Inactive = before.Inactive.ToImmutableDictionary(
                 run => run.Key,
                 run => run.Value with { Before = run.Value.Before ?? false }

@@ -87,6 +87,8 @@ internal sealed record AlertRules
 
     public ImmutableArray<Rule> All { get; }
 
+    public bool IsCompact { get; init; }
+
     public ImmutableArray<string> PageSeverities { get; init; } = ["page"];
 
     /// <summary>Why built-in alerts of the rules file had to be skipped; empty if none were skipped.</summary>

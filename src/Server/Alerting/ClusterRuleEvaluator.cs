@@ -18,6 +18,7 @@ internal sealed class ClusterRuleEvaluator(
         "cluster",
         "condition",
         "exported_cluster",
+        "page",
         "scope",
         "severity",
     ];
@@ -232,6 +233,7 @@ internal sealed class ClusterRuleEvaluator(
     private string GetSubject(Dictionary<string, string> labels) =>
         labels switch
         {
+            _ when labels.TryGetValue("subject", out var subject) => subject,
             _ when labels.TryGetValue("peer", out var peer) => _memberNames.GetValueOrDefault(
                 peer,
                 $"node {peer} ({labels.GetValueOrDefault("host")})"

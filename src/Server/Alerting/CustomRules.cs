@@ -58,6 +58,8 @@ internal static partial class CustomRules
                 skipped[node.Line] = (name, e.Message);
             }
         }
+        var tickets = read.Find(entry => entry.Rule.Name == CompactRules.TicketAlert).Rule;
+        read.RemoveAll(entry => CompactRules.NotEvaluated.Contains(entry.Rule.Name));
         var shipped = FindShipped(read.ConvertAll(entry => entry.Rule), skipped.Values.Select(entry => entry.Name));
         var empty = SkipUnknown(read, skipped, shipped);
         foreach (var (line, (name, reason)) in skipped)
@@ -74,8 +76,10 @@ internal static partial class CustomRules
             );
         }
 
-        var rules = new AlertRules(read.Select(entry => entry.Rule))
+        var own = read.ConvertAll(entry => entry.Rule);
+        var rules = new AlertRules(tickets is null ? own : CompactRules.AddTickets(own, tickets.Severity))
         {
+            IsCompact = tickets is not null,
             Failure = skipped
                 .Values.Where(entry => shipped.Contains(entry.Name))
                 .Select(entry => $"{entry.Name} cannot be evaluated: {entry.Reason}")
@@ -193,7 +197,7 @@ internal static partial class CustomRules
                     + "if it should page, add it to page_severities"
             );
         }
-        if (!rules.All.Any(DirectRules.IsWatchdog))
+        if (!rules.IsCompact && !rules.All.Any(DirectRules.IsWatchdog))
         {
             problems.Warning(
                 0,

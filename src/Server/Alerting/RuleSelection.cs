@@ -33,7 +33,7 @@ internal sealed class RuleSelection
             return this;
         }
         var next = new RuleSelection(config);
-        return HasWatchdog && !next.HasWatchdog
+        return HasWatchdog && !next.HasWatchdog && (All.IsCompact || !next.All.IsCompact)
             ? throw new InvalidDataException(
                 $"{config.Rules?.Path} ends without ClustermgrWatchdog, the last rule, "
                     + "and may be truncated; restart the "

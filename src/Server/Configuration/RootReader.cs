@@ -35,6 +35,7 @@ internal static class RootReader
                 ?? config.StaleAfter,
             MaxBodyBytes = top.Parse<int?>("max_body_bytes", ByteSizeText.Parse) ?? config.MaxBodyBytes,
             DnsServers = top.ParseEach("dns_servers", ParseDnsServer),
+            Paging = PagingReader.Read(top),
             Links = ReadLinks(top),
             Rules = top.Parse(
                 "rules_file",

@@ -74,6 +74,16 @@ internal class ClusterSummary(ClusterPage page, int maxFindings, string runbooks
     public IEnumerable<IncidentDocument> Incidents =>
         Analysis.Incidents.Select(incident => new IncidentDocument(incident, Analysis));
 
+    public IEnumerable<OpenPageDocument> OpenPages =>
+        Analysis.Paging.Open.Select(open => new OpenPageDocument(
+            LabelNames.ToLabel(open.Key.Kind),
+            open.Key.Subject,
+            open.Title,
+            open.Advice,
+            JsonText.FormatTime(Analysis.Snapshot.ToWallClock(open.Since)),
+            !open.IsUnknown
+        ));
+
     public IEnumerable<FindingDocument> Findings =>
         page
             .Alerts.Take(maxFindings)
@@ -224,3 +234,12 @@ internal class ClusterDetail(ClusterPage page, string runbooks) : ClusterSummary
     public HostChunksDocument? HostChunks =>
         Snapshot.HostChunks is { Median: { } median } chunks ? new(Snapshot, chunks, median) : null;
 }
+
+internal sealed record OpenPageDocument(
+    string Page,
+    string Subject,
+    string Title,
+    string Advice,
+    string Since,
+    bool Confirmed
+);

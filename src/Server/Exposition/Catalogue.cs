@@ -20,5 +20,9 @@ internal static class Catalogue
         .. QuorumFamilies.All,
         .. CanaryFamilies.All,
         .. ConditionFamilies.All,
+        .. PageFamilies.All,
     ];
+
+    public static IEnumerable<Family> Families =>
+        Cluster.Select(entry => entry.Family).Append(PageFamilies.Tickets.Family);
 }

@@ -1,3 +1,5 @@
+using ClustermgrExporter.Exposition.Families;
+
 namespace ClustermgrExporter.Exposition;
 
 /// <summary>The body of a /metrics response. Samples of all clusters are grouped by metric family, as the exposition
@@ -11,11 +13,18 @@ internal sealed class MetricsBody(ImmutableArray<ClusterPage> clusters, Exporter
         var scraped = clusters.Select(cluster => cluster with { Analysis = cluster.Analysis.Scraped }).ToList();
         foreach (var family in Catalogue.Cluster)
         {
+            Write(family, cluster => cluster.Analysis);
+        }
+        Write(PageFamilies.Tickets, cluster => cluster.Tickets);
+        target.Write(exporterLines.GetText(format));
+
+        void Write<T>(FamilyRenderer<T> family, Func<ClusterPage, T> select)
+        {
             var headed = false;
-            foreach (var (analysis, fault) in scraped)
+            foreach (var cluster in scraped)
             {
-                lines.Cluster = analysis.Snapshot.Cluster;
-                var written = lines.Render(family, analysis, fault);
+                lines.Cluster = cluster.Snapshot.Cluster;
+                var written = lines.Render(family, select(cluster), cluster.Fault);
                 if (!headed && !written.IsEmpty)
                 {
                     target.Write(family.Family.Header(format));
@@ -24,7 +33,6 @@ internal sealed class MetricsBody(ImmutableArray<ClusterPage> clusters, Exporter
                 target.Write(written);
             }
         }
-        target.Write(exporterLines.GetText(format));
     }
 }
 

@@ -9,6 +9,8 @@ internal sealed record ClusterPage(ClusterAnalysis Analysis, RenderFault? Fault 
     /// <summary>The result of the last evaluation of the alert rules; null before the first.</summary>
     public AlertList? Evaluated { get; init; }
 
+    public ImmutableArray<Ticket> Tickets { get; init; } = [];
+
     public ClusterSnapshot Snapshot => Analysis.Snapshot;
 
     public ImmutableArray<Incident> Incidents => Analysis.Incidents;

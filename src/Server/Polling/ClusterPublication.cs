@@ -11,19 +11,17 @@ internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory h
     /// <summary>The alerts of the last rule evaluation, not counting previews.</summary>
     private AlertList? _evaluated;
 
+    private PageList _paged = start.Memory.Paging;
+
     /// <summary>Takes over the alerts from before a configuration reload, so that they are not logged as new.</summary>
     public ClusterPublication? Previous
     {
         init
         {
             _evaluated = value?._evaluated;
-            _page = _page with { Evaluated = value?.Page.Evaluated };
+            _page = _page with { Evaluated = value?.Page.Evaluated, Tickets = value?.Page.Tickets ?? [] };
         }
     }
-
-    /// <summary>Returns whether most clusters became unreachable together, which suggests a local network
-    /// fault.</summary>
-    public Func<bool> IsExporterPartitioned { private get; init; } = () => false;
 
     public ClusterPage Page => _page;
 
@@ -43,18 +41,7 @@ internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory h
         }
         lock (_publishing)
         {
-            var isPartitioned = after.Snapshot.AreAllMembersDown && IsExporterPartitioned();
-            _page = _page with
-            {
-                Analysis = isPartitioned
-                    ? new()
-                    {
-                        Snapshot = after.Snapshot,
-                        Memory = after.Memory with { Leading = null },
-                        IsExporterPartitioned = true,
-                    }
-                    : after,
-            };
+            _page = _page with { Analysis = after };
             Record(found);
         }
         _hasChanged |= found.Count > 0 || before.Snapshot.PolledOnce != after.Snapshot.PolledOnce;
@@ -74,6 +61,8 @@ internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory h
             {
                 Record(AlertChanges.Between(_evaluated, alerts));
                 _evaluated = alerts;
+                Record(AlertChanges.Between(_paged, _paged = _page.Analysis.Paging));
+                _page = _page with { Tickets = Ticket.From(alerts, _page.Tickets, Snapshot.At) };
                 History.Incidents.Record(_page.Analysis, alerts.Alerts, History);
             }
             _page = _page with { Evaluated = alerts };

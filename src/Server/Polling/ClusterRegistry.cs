@@ -212,9 +212,9 @@ internal sealed class ClusterRegistry(
         var publication = new ClusterPublication(start, history, new ChangeLog(log, cluster.Name, _collectors.Clock))
         {
             Previous = continues ? before!.Publication : null,
-            IsExporterPartitioned = () => IsPartitioned,
         };
         var collector = _collectors.CreateCollector(cluster, config, connections.Members, start, publication.Publish);
+        collector.State.UsePartitionCheck(() => IsPartitioned);
         var poller = new ClusterPoller(cluster, config, collector, publication, _scheduler, time);
         var stop = new CancellationTokenSource();
         var canaries =

@@ -70,7 +70,7 @@ internal sealed class FaultFile(StorageDirectory storage, ClusterRegistry regist
         {
             var clusters = registry.Clusters.Select(poller => SavedFaults.From(poller.Publication.Analysis));
             var text = JsonSerializer.SerializeToUtf8Bytes(
-                new(Version, [.. clusters.OfType<SavedFaults>()]),
+                new(Version, [.. clusters]),
                 FaultJson.Default.FaultDocument
             );
             if (!text.SequenceEqual(_saved) && storage.TryWrite(Name, text))
@@ -90,6 +90,7 @@ internal sealed record FaultDocument(int Version, ImmutableArray<SavedFaults> Cl
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    UseStringEnumConverter = true,
     RespectNullableAnnotations = true,
     RespectRequiredConstructorParameters = true
 )]

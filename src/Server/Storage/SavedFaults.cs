@@ -1,10 +1,18 @@
 namespace ClustermgrExporter.Storage;
 
 /// <summary>The faults of a cluster that a new process could not find again. Times are wall-clock times.</summary>
-internal sealed record SavedFaults(string Cluster, ImmutableArray<SavedDisk> Disks)
+/// <param name="FailedAt">When each failed disk was first seen; null if the disks were never listed.</param>
+/// <param name="Hangs">How long each disk was hung before it was marked broken.</param>
+internal sealed record SavedFaults(
+    string Cluster,
+    ImmutableArray<SavedDisk> Disks,
+    ImmutableDictionary<ulong, DateTimeOffset?>? FailedAt,
+    ImmutableDictionary<ulong, TimeSpan> Hangs,
+    ImmutableArray<Page> Pages,
+    ImmutableArray<PageTimer> Timers
+)
 {
-    /// <returns>Null if there is nothing to save.</returns>
-    public static SavedFaults? From(ClusterAnalysis analysis)
+    public static SavedFaults From(ClusterAnalysis analysis)
     {
         var snapshot = analysis.Snapshot;
         ImmutableArray<SavedDisk> disks =
@@ -20,15 +28,37 @@ internal sealed record SavedFaults(string Cluster, ImmutableArray<SavedDisk> Dis
                 io.Damage
             ).Shift(snapshot.WallClockOffset),
         ];
-        return disks.IsEmpty ? null : new(snapshot.Cluster, disks);
+        var memory = analysis.Memory;
+        return new(
+            snapshot.Cluster,
+            disks,
+            snapshot.Disks.KnowsAllFailures
+                ? snapshot.Disks.FailedAt.ToImmutableDictionary(
+                    disk => disk.Key,
+                    disk => snapshot.ToWallClock(disk.Value)
+                )
+                : null,
+            memory.HungDisks.ToImmutableDictionary(hang => hang.Key, hang => hang.Value.LastSeen - hang.Value.Began),
+            [.. memory.Paging.Open.Select(page => page with { Since = snapshot.ToWallClock(page.Since) })],
+            memory.Paging.Timers
+        );
     }
 
     /// <summary>Adds the faults to the first analysis of a process, whose two clocks still agree.</summary>
     public ClusterAnalysis Restore(ClusterAnalysis start) =>
         new()
         {
+            Memory = new()
+            {
+                Paging = new(Pages, Timers),
+                HungDisks = Hangs.ToImmutableDictionary(
+                    hang => hang.Key,
+                    hang => (start.Snapshot.At - hang.Value, start.Snapshot.At)
+                ),
+            },
             Snapshot = start.Snapshot with
             {
+                Disks = FailedAt is null ? DiskRecords.None : DiskRecords.Restore(FailedAt),
                 DiskIo = Disks
                     .Where(_ => start.Snapshot.Settings.MeasuresDisks)
                     .Aggregate(

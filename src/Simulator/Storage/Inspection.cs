@@ -9,6 +9,9 @@ internal sealed class Inspection
     /// <summary>Shards that a client deleted between their listing and their inspection.</summary>
     public int Deleted { get; set; }
 
+    /// <summary>The id of the first deleted shard. Damaged shards have lower ids.</summary>
+    public const int FirstDeleted = 10_000_000;
+
     public int ProgressPercent { get; private set; }
 
     /// <param name="volume">The volume of all damaged shards; null to spread them over the disk's units.</param>
@@ -31,10 +34,13 @@ internal sealed class Inspection
         {
             affected ??= _volume is { } only ? [only] : [.. volumes.DefaultIfEmpty()];
             var vuid = ((ulong)affected[shard % affected.Length] << 32) + 1;
-            var error = shard < _damaged ? "crc32block: mismatched checksum" : "file does not exist";
+            var id = shard < _damaged ? shard : FirstDeleted + shard;
+
+            // A deletion during the read itself punches a hole into the data.
+            var error = shard <= _damaged ? "crc32block: mismatched checksum" : "file does not exist";
             text.Append(
                 CultureInfo.InvariantCulture,
-                $"{Name}{{bid=\"{shard}\",{diskLabels},error=\"{error}\",vuid=\"{vuid}\"}} 1\n"
+                $"{Name}{{bid=\"{id}\",{diskLabels},error=\"{error}\",vuid=\"{vuid}\"}} 1\n"
             );
         }
     }

@@ -15,6 +15,7 @@ public sealed class LayeringTests
         "Clustermgr.Analysis.Clients",
         "Clustermgr.Analysis.Conditions",
         "Clustermgr.Analysis.Incidents",
+        "Clustermgr.Analysis.Paging",
     ];
 
     [Fact]

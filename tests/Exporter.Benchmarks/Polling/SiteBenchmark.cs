@@ -26,13 +26,15 @@ internal static class SiteBenchmark
                     (string?[])
                         [
                             Path.GetFullPath("alerts/clustermgr.rules.yaml"),
-                            .. clusters == 300 ? [null] : Array.Empty<string?>(),
+                            .. clusters == 300
+                                ? [Path.GetFullPath("alerts/clustermgr-compact.rules.yaml"), null]
+                                : Array.Empty<string?>(),
                         ]
                 ).Select(rules => PrometheusCost.MeasureAsync([exporter.Metrics], Interval, rules, ct))
             );
-            if (cores is [var withRules, var without])
+            if (cores is [var classic, var compact, var without])
             {
-                Report.Line($"with the rules it takes {withRules / without:0.0} times as much as without");
+                Report.Line($"against no rules: classic {classic / without:0.00}, compact {compact / without:0.00}");
             }
 
             var after = exporter.Sample();

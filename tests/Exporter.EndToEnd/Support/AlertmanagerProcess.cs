@@ -3,6 +3,8 @@ namespace ClustermgrExporter.EndToEnd.Support;
 /// <summary>A real Alertmanager process, not clustered, with its own data directory and port.</summary>
 internal sealed partial class AlertmanagerProcess : IAsyncDisposable
 {
+    private const string StartDelay = "--dispatch.start-delay";
+
     public const string Program = "prometheus-alertmanager";
 
     private readonly TempFolder _folder;
@@ -59,6 +61,9 @@ internal sealed partial class AlertmanagerProcess : IAsyncDisposable
                 $"--storage.path={Path.Combine(folder.Path, "data")}",
                 $"--web.listen-address=127.0.0.1:{port}",
                 "--cluster.listen-address=",
+                .. Directory.Exists(Path.Combine(folder.Path, "data")) && await HasStartDelayAsync(ct)
+                    ? [$"{StartDelay}=80s"]
+                    : Array.Empty<string>(),
             ]
         );
         try
@@ -120,4 +125,11 @@ internal sealed partial class AlertmanagerProcess : IAsyncDisposable
 
     [GeneratedRegex(@"msg=""Listening on"" address=(\S+)")]
     private static partial Regex Listening();
+
+    /// <summary>Whether this version can wait for all alerts after a restart, as inhibitions need.</summary>
+    public static async Task<bool> HasStartDelayAsync(CancellationToken ct) =>
+        (await ClustermgrExporter.Tests.Support.ExternalTool.RunAsync(Program, ["--help"], null, ct)).Output.Contains(
+            StartDelay,
+            StringComparison.Ordinal
+        );
 }

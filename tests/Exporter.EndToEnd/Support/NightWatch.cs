@@ -94,6 +94,11 @@ internal sealed class NightWatch : IAsyncDisposable
             case RestartedProgram.Prometheus when Chain is not null:
                 await Chain.Prometheus.RestartAsync(ct);
                 break;
+            case RestartedProgram.Alertmanager when !await AlertmanagerProcess.HasStartDelayAsync(ct):
+                TestContext.Current.SendDiagnosticMessage(
+                    "Alertmanager is not restarted: that needs version 0.30 or later"
+                );
+                break;
             case RestartedProgram.Alertmanager:
                 await Alertmanager.RestartAsync(ct);
                 break;

@@ -12,6 +12,10 @@ internal static class AlertFiles
 
     public static IReadOnlyList<string> AlertNames => [.. Alerts.Select(alert => alert.Text("alert"))];
 
+    /// <summary>The pages that only the compact rules have, in file order.</summary>
+    public static IEnumerable<string> CompactPages =>
+        Matrix.Compact.All.Where(rule => rule.Severity == "critical").Select(rule => rule.Name).Except(AlertNames);
+
     /// <summary>The metric names that an expression may use: exported metrics and recording rules, except those in the
     /// optional compatibility group.</summary>
     public static IReadOnlySet<string> SeriesNames =>

@@ -7,6 +7,14 @@ internal sealed partial record Firing(string Alert, string Severity, string Labe
 {
     public string Cluster => ClusterLabel().Match(Labels).Value;
 
+    public string GetLabel(string name) =>
+        name switch
+        {
+            "alertname" => AlertTimeline.Prefix + Alert,
+            "severity" => Severity,
+            _ => $",{Labels}".Split($",{name}=\"") is [_, var rest] ? rest.Split('"')[0] : "",
+        };
+
     [GeneratedRegex(@"(?<=^|,)cluster=""[^""]*""")]
     private static partial Regex ClusterLabel();
 }
@@ -23,7 +31,7 @@ internal sealed partial record AlertTimeline(ImmutableArray<Firing> Firings, Tim
     public IReadOnlyList<string> Alerts =>
         [.. Firings.Select(firing => firing.Alert).Distinct().Order(StringComparer.Ordinal)];
 
-    public IEnumerable<Firing> Pages => Firings.Where(firing => firing.Severity == "page");
+    public IEnumerable<Firing> Pages => Firings.Where(firing => firing.Severity is "page" or "critical");
 
     /// <summary>Parses promtool's output. The test file expects no alerts, so promtool prints every firing alert as a
     /// mismatch.</summary>

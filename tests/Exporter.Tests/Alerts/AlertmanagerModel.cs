@@ -8,13 +8,22 @@ internal sealed record SentPage(string Alert, string Labels, int From, int? To, 
 {
     public const string Ticket = "severity=\"ticket\"";
 
-    /// <summary>The label scope; empty if the alert has none.</summary>
-    public string Scope { get; } = Regex.Match(Labels, @"scope=""(\w+)").Groups[1].Value;
+    /// <summary>The alert's name and all its labels.</summary>
+    public string Identity { get; } = $"{Alert}{{{Labels}}}";
+
+    public string GetLabel(string name) =>
+        new Firing(
+            Alert,
+            Labels.Contains(Ticket, StringComparison.Ordinal) ? "ticket" : "page",
+            Labels,
+            default,
+            default
+        ).GetLabel(name);
 }
 
 /// <summary>Computes the notifications of an Alertmanager. PagerSequenceTests of the end-to-end tests compares the
 /// result with a real one.</summary>
-internal sealed class AlertmanagerModel(AlertmanagerRouting routing, Func<SentPage, string> getGroup)
+internal sealed class AlertmanagerModel(AlertmanagerRouting routing)
 {
     /// <summary>Prometheus repeats a resolved alert at this interval, for 15 minutes.</summary>
     private const int RepeatsEvery = 70;
@@ -22,30 +31,36 @@ internal sealed class AlertmanagerModel(AlertmanagerRouting routing, Func<SentPa
     /// <summary>An empty group keeps its flush timer until Alertmanager deletes it, up to this much later.</summary>
     private const int DeletedAfter = 30;
 
-    public static AlertmanagerModel Shipped { get; } =
-        new(AlertmanagerRouting.LoadShipped(), page => page.Scope.Length > 0 ? page.Scope : page.Alert);
+    public static AlertmanagerModel Shipped { get; } = new(AlertmanagerRouting.LoadShipped());
+
+    public static AlertmanagerModel Stock { get; } = new(AlertmanagerRouting.Stock);
 
     /// <summary>The example of version 1.3.0, which has one group for all pages of a cluster.</summary>
     public static AlertmanagerModel Released { get; } =
-        new(
-            AlertmanagerRouting.Parse(AlertFiles.Text("tests/Exporter.Tests/Released/alertmanager-3eb57619.yaml")),
-            _ => ""
-        );
+        new(AlertmanagerRouting.Parse(AlertFiles.Text("tests/Exporter.Tests/Released/alertmanager-3eb57619.yaml")));
 
-    public IEnumerable<(int At, bool IsFiring, string Title)> Notify(IReadOnlyList<SentPage> pages, int seconds) =>
+    public IEnumerable<(int At, bool IsFiring, string Title, List<SentPage> Firing)> Notify(
+        IReadOnlyList<SentPage> pages,
+        int seconds
+    ) =>
         pages
             .Where(page => !page.Labels.Contains(SentPage.Ticket, StringComparison.Ordinal))
-            .GroupBy(getGroup)
+            .GroupBy(page =>
+                (
+                    routing.GetRoute(page.GetLabel),
+                    string.Join(',', routing.GetRoute(page.GetLabel).GroupBy.Select(page.GetLabel))
+                )
+            )
             .SelectMany(group => NotifyGroup([.. group], pages, seconds))
             .OrderBy(notification => notification.At);
 
-    private IEnumerable<(int At, bool IsFiring, string Title)> NotifyGroup(
+    private IEnumerable<(int At, bool IsFiring, string Title, List<SentPage> Firing)> NotifyGroup(
         List<SentPage> own,
         IReadOnlyList<SentPage> all,
         int seconds
     )
     {
-        var route = routing.GetRoute(AlertTimeline.Prefix + own[0].Alert, isPage: true);
+        var route = routing.GetRoute(own[0].GetLabel);
         var (held, firing, resolved) = (
             new Dictionary<string, SentPage>(),
             new HashSet<string>(),
@@ -55,14 +70,16 @@ internal sealed class AlertmanagerModel(AlertmanagerRouting routing, Func<SentPa
         for (var now = 0; now <= seconds; now++)
         {
             foreach (
-                var page in own.Where(page => page.From <= now).GroupBy(page => page.Labels).Select(same => same.Last())
+                var page in own.Where(page => page.From <= now)
+                    .GroupBy(page => page.Identity)
+                    .Select(same => same.Last())
             )
             {
                 if (page.From == now || (now - page.To is >= 0 and <= 900 and var over && over % RepeatsEvery == 0))
                 {
                     var exists = held.Count > 0 || now - emptyAt < DeletedAfter;
                     flushAt = exists ? flushAt : now + (page.From == now ? route.Wait.TotalSeconds : 0);
-                    held[page.Labels] = page;
+                    held[page.Identity] = page;
                 }
             }
             if (now < flushAt)
@@ -74,8 +91,8 @@ internal sealed class AlertmanagerModel(AlertmanagerRouting routing, Func<SentPa
             emptyAt = held.Count > 0 ? now : emptyAt;
             var shown = held.Values.Where(page => !IsInhibited(page, all, now)).ToLookup(page => IsFiring(page, now));
             var (fires, ends) = (
-                shown[true].Select(page => page.Labels).ToHashSet(),
-                shown[false].Select(page => page.Labels).ToHashSet()
+                shown[true].Select(page => page.Identity).ToHashSet(),
+                shown[false].Select(page => page.Identity).ToHashSet()
             );
             if (
                 fires.Count > 0
@@ -87,7 +104,8 @@ internal sealed class AlertmanagerModel(AlertmanagerRouting routing, Func<SentPa
                 yield return (
                     now,
                     fires.Count > 0,
-                    fires.Count > 0 ? shown[true].First().FirstTitle : shown[false].First().LastTitle
+                    fires.Count > 0 ? shown[true].First().FirstTitle : shown[false].First().LastTitle,
+                    [.. shown[true]]
                 );
             }
             held = held.Where(entry => IsFiring(entry.Value, now)).ToDictionary();
@@ -100,11 +118,6 @@ internal sealed class AlertmanagerModel(AlertmanagerRouting routing, Func<SentPa
     /// source.</summary>
     private bool IsInhibited(SentPage page, IReadOnlyList<SentPage> all, int now) =>
         all.Any(source =>
-            IsFiring(source, now)
-            && source.From < now
-            && (page.Scope.Length == 0 || source.Scope.Length == 0 || page.Scope == source.Scope)
-            && routing.Inhibitions.Any(rule =>
-                rule.Applies(AlertTimeline.Prefix + source.Alert, AlertTimeline.Prefix + page.Alert)
-            )
+            IsFiring(source, now) && source.From < now && routing.Inhibits(source.GetLabel, page.GetLabel)
         );
 }

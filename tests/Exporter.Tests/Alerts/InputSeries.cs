@@ -144,10 +144,10 @@ internal sealed class InputSeries(TimeSpan interval)
         return
         [
             .. timeline
-                .Firings.Where(firing => firing.Severity == "page" || firing.Alert == "MemberStillDown")
+                .Firings.Where(firing => firing.Severity is "page" or "critical" || firing.Alert == "MemberStillDown")
                 .Select(page => new SentPage(
                     page.Alert,
-                    page.Severity == "page" ? page.Labels : $"{page.Labels},{SentPage.Ticket}",
+                    page.Severity != "ticket" ? page.Labels : $"{page.Labels},{SentPage.Ticket}",
                     (int)page.From.TotalSeconds,
                     page.To < (Scrapes - 1) * interval ? (int)(page.To + interval).TotalSeconds : null,
                     titles[(page.Alert, page.Labels, page.From.TotalSeconds)],

@@ -21,6 +21,9 @@ internal static class Matrix
             Alerts.Rules.File
         );
 
+    public static AlertRules Compact { get; } =
+        AlertRules.Parse(AlertFiles.Text("alerts/clustermgr-compact.rules.yaml"), "compact");
+
     /// <summary>Returns the scraped series of the incident together with those of the healthy cluster.</summary>
     public static InputSeries Input(AlertIncident incident) => Alone(incident).Beside(Well(incident));
 

@@ -4,7 +4,7 @@ namespace ClustermgrExporter.Tests.Alerts;
 /// timelines.txt.</summary>
 public sealed class MatrixTests
 {
-    private static readonly ImmutableArray<Inhibition> Inhibitions = AlertmanagerRouting.LoadShipped().Inhibitions;
+    private static readonly AlertmanagerRouting Routing = AlertmanagerRouting.LoadShipped();
 
     public static TheoryData<string> Names => Incidents.Names;
 
@@ -56,7 +56,7 @@ public sealed class MatrixTests
     public void TimelinesFileHasNoEntriesForDeletedIncidents()
     {
         var gone = TimelineFile
-            .Names.Except(Incidents.All.Select(incident => incident.Name))
+            .Names.Except(Incidents.All.SelectMany(incident => (string[])[incident.Name, $"{incident.Name}-compact"]))
             .Except(RecordedIncidents.Names.Select(name => $"recording-{name}"))
             .ToList();
         if (GoldenFile.IsUpdated)
@@ -75,12 +75,7 @@ public sealed class MatrixTests
         {
             var causes = timeline
                 .Firings.Where(cause =>
-                    Inhibitions.Any(rule =>
-                        rule.Applies(AlertTimeline.Prefix + cause.Alert, AlertTimeline.Prefix + page.Alert)
-                    )
-                    && cause.Cluster == page.Cluster
-                    && cause.From <= page.From
-                    && page.From <= cause.To
+                    Routing.Inhibits(cause.GetLabel, page.GetLabel) && cause.From <= page.From && page.From <= cause.To
                 )
                 .ToList();
             var kept = Matrix.Rules.All.First(rule => rule.Name == AlertTimeline.Prefix + page.Alert).KeepFiringFor;

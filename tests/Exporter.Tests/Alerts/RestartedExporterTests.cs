@@ -40,8 +40,6 @@ public sealed class RestartedExporterTests
     public static TheoryData<string> Watched =>
         Incidents.SelectSample(incident =>
             incident is { Watching: ExporterPlacement.Central, Also: null, Raises.Length: > 0 }
-            // Disks that are marked broken within 30 s after a restart have not been seen hung, and page again.
-            && incident.Name != "hung-disks-in-two-idcs-are-marked-broken"
         );
 
     public static TheoryData<string> Direct =>
@@ -97,18 +95,16 @@ public sealed class RestartedExporterTests
             incident.Tell(run);
             foreach (var at in restarts)
             {
-                run.At($"{at.TotalSeconds}", () => run.Watchers.ForEach(watcher => watcher.Restart()));
+                run.At($"{at.TotalSeconds}", () => run.Watchers.ForEach(watcher => watcher.Restart(hasStorage: true)));
             }
         }
     }
 
     /// <summary>Returns restart times halfway through each alert's pending and firing periods. Skips times before
-    /// ClientsCannotRead fires, because a canary that restarts while writes fail has no blob to read. Skips the moment
-    /// at which a disk fails, because a repair that began before the exporter starts no page.</summary>
+    /// ClientsCannotRead fires, because a canary that restarts while writes fail has no blob to read.</summary>
     private static IEnumerable<TimeSpan> GetRestarts(AlertIncident incident, AlertTimeline alerts) =>
         alerts
-            .Firings.Where(firing => firing.Alert is not ("Outage" or "MemberStillDown"))
-            .SelectMany(firing =>
+            .Firings.SelectMany(firing =>
                 (TimeSpan[])
                     [
                         firing.From - (Rules.Shipped.All.First(rule => rule.Name == firing.Alert).For / 2),
@@ -121,10 +117,7 @@ public sealed class RestartedExporterTests
                 at > TimeSpan.Zero
                 && !Matrix
                     .Timeline(incident)
-                    .Firings.Any(firing =>
-                        (firing.Alert == "ClientsCannotRead" && firing.From >= at)
-                        || (firing.Alert == "DiskBroken" && firing.From == at)
-                    )
+                    .Firings.Any(firing => (firing.Alert == "ClientsCannotRead" && firing.From >= at))
             )
             .Distinct();
 
@@ -160,8 +153,7 @@ public sealed class RestartedExporterTests
                 && whole.Firings.All(firing =>
                     restarted.Firings.Any(other =>
                         other.Alert == firing.Alert
-                        // An outage that begins during the restart has no known cause yet, and gets the wider scope.
-                        && (other.Labels == firing.Labels || firing.Alert == "Outage")
+                        && other.Labels == firing.Labels
                         && other.From <= firing.From + (4 * whole.Step)
                         // A restarted exporter does not prolong the page of a repair that is over.
                         && other.To >= firing.To - (firing.Alert == "DiskBroken" ? 2 * whole.Step : whole.Step)

@@ -12,7 +12,7 @@ public sealed partial class RunbookTests
 
     [Fact]
     public void RunbookEntriesMatchTheAlertsInNameAndOrder() =>
-        Assert.Equal(AlertFiles.AlertNames, Entries().Select(entry => entry.Title));
+        Assert.Equal([.. AlertFiles.CompactPages, .. AlertFiles.AlertNames], Entries().Select(entry => entry.Title));
 
     /// <summary>An operator who was paged needs the impact in at most 50 words, followed directly by the
     /// steps.</summary>
@@ -36,7 +36,7 @@ public sealed partial class RunbookTests
         );
 
     [Fact]
-    public void RunbooksStayWithinTheirSizeLimit() => Assert.InRange(AlertFiles.Text(Runbooks).Length, 20_000, 58_000);
+    public void RunbooksStayWithinTheirSizeLimit() => Assert.InRange(AlertFiles.Text(Runbooks).Length, 20_000, 66_000);
 
     /// <summary>A code block has at most one write, so that pasting it cannot make two changes.</summary>
     [Fact]

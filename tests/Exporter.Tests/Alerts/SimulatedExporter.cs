@@ -55,11 +55,13 @@ internal sealed class SimulatedExporter
     /// <summary>The exporter's shard of the clusters, or null if it is not sharded.</summary>
     public ClusterShare? Share { get; set; }
 
-    /// <summary>Restarts the exporter, which loses all in-memory state.</summary>
-    public void Restart()
+    /// <summary>Restarts the exporter. Without storage, it loses all state.</summary>
+    public void Restart(bool hasStorage = false)
     {
+        var saved = new FaultDocument(1, hasStorage && Analysis is { } last ? [SavedFaults.From(last)] : []);
+        var json = System.Text.Json.JsonSerializer.Serialize(saved, FaultJson.Default.FaultDocument);
         Stop();
-        _running = Start();
+        _running = Start(System.Text.Json.JsonSerializer.Deserialize(json, FaultJson.Default.FaultDocument)!.Clusters);
     }
 
     public void Stop()
@@ -164,7 +166,7 @@ internal sealed class SimulatedExporter
         : series[^1] == '}' ? $"{series[..^1]},instance=\"{_instance}\"}}"
         : $"{series}{{instance=\"{_instance}\"}}";
 
-    private (ClusterRegistry, PeerDiscovery) Start()
+    private (ClusterRegistry, PeerDiscovery) Start(params ImmutableArray<SavedFaults> saved)
     {
         var log = new LoggerConfiguration().CreateLogger();
         var registry = new ClusterRegistry(
@@ -180,7 +182,10 @@ internal sealed class SimulatedExporter
             _clock,
             log,
             canaryTransport: _ => _cleanup.Wrap(_members())
-        );
+        )
+        {
+            Restored = saved,
+        };
         PeerDiscovery? peers = null;
         peers = new(
             registry,

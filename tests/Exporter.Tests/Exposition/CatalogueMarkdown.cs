@@ -28,7 +28,7 @@ internal static class CatalogueMarkdown
 
             """
         );
-        Section(to, "Of each cluster", Catalogue.Cluster.Select(entry => entry.Family));
+        Section(to, "Of each cluster", Catalogue.Families);
         Section(to, "Of the exporter", exporterSeries);
     }
 

@@ -4,8 +4,7 @@ public sealed class CatalogueTests
 {
     private const int LongestHelp = 120;
 
-    private static IEnumerable<Family> All =>
-        Catalogue.Cluster.Select(entry => entry.Family).Concat(ExporterSeries.All);
+    private static IEnumerable<Family> All => Catalogue.Families.Concat(ExporterSeries.All);
 
     [Fact]
     public void MetricNamesAreUnique() => Assert.Distinct(All.Select(family => family.Name));

@@ -17,7 +17,7 @@ dashboards: { enabled: true }
 rules:
   severity: { page: critical, ticket: warning }
   set:
-    DiskBroken: { for: 15m }
+    NoQuorumMargin: { for: 15m }
     WritableSpaceRunway: { days: 60 }
   drop: [TaskSwitchOff]
   dashboardUrl: https://grafana.example.com

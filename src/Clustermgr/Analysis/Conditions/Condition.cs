@@ -34,6 +34,8 @@ public sealed record Condition(ConditionKind Kind, Subject Subject, ConditionSta
 
     public string Text => string.Join(' ', Sentences);
 
+    public string Title => Sentences is [var first, ..] ? $"{first}".TrimEnd('.') : Kind.Name.Replace('_', ' ');
+
     public bool Holds => State == ConditionState.Yes;
 
     public bool IsSameAs(Condition other) => Kind == other.Kind && Subject == other.Subject;

@@ -7,7 +7,7 @@ internal static class DiskHealthConditions
     private static readonly TimeSpan MinDuration = TimeSpan.FromMinutes(1.5);
 
     /// <summary>DiskBroken resolves once a repair has made progress for this long.</summary>
-    private static readonly TimeSpan RepairProvenAfter = TimeSpan.FromMinutes(15);
+    public static readonly TimeSpan RepairProvenAfter = TimeSpan.FromMinutes(15);
 
     /// <summary>DiskHung is unknown for up to this long after startup, so a firing alert does not resolve too
     /// early.</summary>
@@ -89,24 +89,25 @@ internal static class DiskHealthConditions
         analysis.Memory.HungDisks.TryGetValue(disk.Disk.Id, out var hang)
         && analysis.Snapshot.At - hang.Began < MinDuration / 3;
 
-    /// <summary>A disk that has already paged as hung does not page again as broken. A repair that began before this
-    /// exporter started may have paged long ago, so the condition is unknown: a firing alert stays, but no new alert
-    /// fires.</summary>
+    /// <summary>A disk that has already paged as hung does not page again as broken. A repair that began long before
+    /// this exporter started may have been proven since, so the condition is unknown.</summary>
     private static Condition FindBroken(DiskAnalysis analysis)
     {
         var (snapshot, disks) = (analysis.Snapshot, analysis.Snapshot.Disks);
         var recent = FindRecentFailures(snapshot).ToList();
-        var open = recent.FindAll(disk => !WasHung(disk.Disk) && !IsRepairProven(disk));
-        var reported = analysis.Health.Get(DiskHealth.Failed).Where(disk => !WasHung(disk)).ToList();
-        var witnessed = open.FindAll(disk => disks.FailedAt.GetValueOrDefault(disk.Disk.Id) is not null);
+        var open = FindUnprovenFailures(analysis);
+        var witnessed = open.FindAll(disk =>
+            disk.State == DiskState.Broken
+            || disks.FailedAt.GetValueOrDefault(disk.Disk.Id) >= snapshot.BeganAt - RepairProvenAfter
+        );
         var broken = DiskFacts.GetBroken(analysis).ToList();
-        var waitingHung = recent.Count(disk => disk.State == DiskState.Broken && WasHung(disk.Disk));
+        var waitingHung = recent.Count(disk => disk.State == DiskState.Broken && WasHung(analysis, disk));
         return ConditionKind.DiskBroken.Decide(
-            reported.Count + witnessed.Count > 0 || broken.Sum(row => (double)row.Disks) > waitingHung,
+            witnessed.Count > 0 || broken.Sum(row => (double)row.Disks) > waitingHung,
             isKnown: analysis.Figures is not null && disks.ReadAt is not null && open.Count == 0,
             () =>
                 [
-                    .. Describe(reported.Concat(witnessed.Select(record => record.Disk)), "has failed"),
+                    .. Describe(witnessed.Select(record => record.Disk), "has failed"),
                     .. broken.Select(row =>
                         $"Waiting for repair: {Pluralizer.Count(row.Disks, $"{row.Type} disk")} in {row.Idc}."
                     ),
@@ -118,12 +119,24 @@ internal static class DiskHealthConditions
                     .. Describe(snapshot.BrokenShardnodeDisks, "of the shardnodes has failed"),
                 ]
         );
-
-        bool WasHung(DiskReading disk) => analysis.Memory.HungDisks.ContainsKey(disk.Id);
-
-        bool IsRepairProven(DiskRecord disk) =>
-            disk.State == DiskState.Repairing
-            && disks.Progress.GetValueOrDefault(disk.Disk.Id) is { Done: > 0 } progress
-            && progress.AdvancedAt - disk.Since >= RepairProvenAfter;
     }
+
+    /// <summary>The failed disks that have not paged as hung, and whose repair is not yet known to work.</summary>
+    public static List<DiskRecord> FindUnprovenFailures(DiskAnalysis analysis) =>
+        [
+            .. from disk in analysis
+                .Health.Get(DiskHealth.Failed)
+                .Select(disk => new DiskRecord(disk, DiskState.Broken, default))
+                .Concat(FindRecentFailures(analysis.Snapshot))
+            let progress = analysis.Snapshot.Disks.Progress.GetValueOrDefault(disk.Disk.Id)
+            let isProven = disk.State == DiskState.Repairing
+                && progress?.Done > 0
+                && progress.AdvancedAt - disk.Since >= RepairProvenAfter
+            where !isProven && !WasHung(analysis, disk)
+            select disk,
+        ];
+
+    private static bool WasHung(DiskAnalysis analysis, DiskRecord disk) =>
+        analysis.Memory.HungDisks.TryGetValue(disk.Disk.Id, out var hang)
+        && hang.LastSeen - hang.Began >= analysis.Snapshot.Settings.Paging.GetDelay(PageTrigger.DiskHung);
 }

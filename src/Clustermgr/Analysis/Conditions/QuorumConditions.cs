@@ -5,7 +5,7 @@ namespace Clustermgr.Analysis.Conditions;
 internal static class QuorumConditions
 {
     /// <summary>A newly elected leader may not respond for 10 s.</summary>
-    private static readonly TimeSpan NewLeaderRespondsWithin = TimeSpan.FromSeconds(12);
+    public static readonly TimeSpan NewLeaderRespondsWithin = TimeSpan.FromSeconds(12);
 
     public static IEnumerable<Condition> Find(ClientAnalysis analysis)
     {

@@ -31,6 +31,12 @@ internal sealed record Cause(
 
     public required Message FixedWhen { get; init; }
 
+    /// <summary>The page that the cause's symptoms take; null if they page as if they had no cause.</summary>
+    public PageKind? Page { get; init; }
+
+    /// <summary>Whether a single proxy, access service or member fails clients, while the cluster works.</summary>
+    public bool IsLocal { get; init; }
+
     public bool IsRecovery { get; init; }
 
     /// <summary>Whether direct probes detect this cause, independently of the clustermgr members.</summary>
@@ -59,6 +65,8 @@ internal sealed record Fault(Message What, params ImmutableArray<RemediationStep
 
     /// <summary>The affected IDCs. The fault explains no conditions of other IDCs. Empty means all.</summary>
     public ImmutableArray<string> Idcs { get; init; } = [];
+
+    public ImmutableArray<HostState> Hosts { get; init; } = [];
 
     /// <summary>A further filter that excludes conditions of unrelated peers, tasks or services.</summary>
     public Func<Condition, bool> CanCause { get; init; } = _ => true;

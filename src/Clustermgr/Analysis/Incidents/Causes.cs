@@ -55,12 +55,14 @@ internal static class Causes
             [ClusterBlind, .. OfClients, .. OfRaft, .. OfHosts, ServiceOffline]
         )
         {
+            Page = PageKind.MonitoringBlind,
             Impact = Impact.None,
             ImpactText = Messages.TheExporterIsBlind,
             FixedWhen = Messages.FixedClustersAnswer,
         },
         new("cluster_silent", MemberCauses.FindRejectedSecret, [ClusterBlind, MemberAuthRefused])
         {
+            Page = PageKind.MonitoringBlind,
             Impact = Impact.None,
             ImpactText = Messages.OnlyMonitoringIsAffected,
             FixedWhen = Messages.FixedMembersAnswer,
@@ -71,6 +73,7 @@ internal static class Causes
             [ClusterBlind, MemberAuthRefused, QuorumLost, .. OfClients, .. OfRaft, .. OfHosts, ServiceOffline]
         )
         {
+            Page = PageKind.QuorumDown,
             Impact = Impact.ClientsSoon,
             ImpactText = Messages.WritesMayBeAtRisk,
             Obstacles = [WriteObstacle.NoQuorum, WriteObstacle.Canary],
@@ -79,11 +82,13 @@ internal static class Causes
         },
         new("member_slow", MemberCauses.FindSlow, [SlowProcess, NoLeader, MemberDown])
         {
+            Page = PageKind.MemberFault,
             Impact = Impact.LessRedundancy,
             FixedWhen = Messages.FixedFast,
         },
         new("member_slow", MemberCauses.FindStuck, [NoLeader, MemberDown, .. OfClients, .. OfFigures])
         {
+            Page = PageKind.MemberFault,
             Impact = Impact.ClientsSoon,
             Obstacles = [WriteObstacle.Hangs, WriteObstacle.Canary],
             Never = Messages.NeverTouchHealthyBlobnodes,
@@ -91,6 +96,7 @@ internal static class Causes
         },
         new("election", MemberCauses.FindElection, OfRaft)
         {
+            Page = PageKind.QuorumDown,
             Impact = Impact.None,
             Obstacles = [WriteObstacle.NoQuorum],
             Never = Messages.NeverRestartMember,
@@ -112,6 +118,7 @@ internal static class Causes
             ]
         )
         {
+            Page = PageKind.QuorumDown,
             Impact = Impact.ClientsSoon,
             Obstacles = [WriteObstacle.NoQuorum, WriteObstacle.CutOff, WriteObstacle.Canary],
             Never = Messages.NeverRestartServices,
@@ -119,6 +126,7 @@ internal static class Causes
         },
         new("member_hangs", MemberCauses.FindHung, [MemberHangs, HeartbeatsWait, .. OfClients, .. OfRaft, .. OfFigures])
         {
+            Page = PageKind.MemberFault,
             Impact = Impact.ClientsSoon,
             Obstacles = [WriteObstacle.Hangs, WriteObstacle.Canary],
             Never = Messages.NeverTouchHealthyBlobnodes,
@@ -130,6 +138,7 @@ internal static class Causes
             [HeartbeatsWait, .. OfClients, .. OfRaft, .. OfFigures]
         )
         {
+            Page = PageKind.MemberFault,
             Impact = Impact.LessRedundancy,
             Obstacles = [WriteObstacle.Vanished, WriteObstacle.Canary],
             Never = Messages.NeverTouchWaitingBlobnodes,
@@ -137,6 +146,8 @@ internal static class Causes
         },
         new("member_cut_off", MemberCauses.FindPartitioned, [.. OfClients, .. OfRaft, .. OfFigures])
         {
+            Page = PageKind.MemberFault,
+            IsLocal = true,
             Impact = Impact.ClientsSoon,
             Obstacles = [WriteObstacle.CutOff, WriteObstacle.Canary],
             Never = Messages.NeverRestartMemberOrBlobnode,
@@ -144,12 +155,16 @@ internal static class Causes
         },
         new("member_removed", MemberCauses.FindRemoved, [VoterMismatch, .. OfClients, .. OfRaft])
         {
+            Page = PageKind.MemberFault,
+            IsLocal = true,
             Impact = Impact.ClientsSoon,
             Obstacles = [WriteObstacle.Removed, WriteObstacle.Canary],
             FixedWhen = Messages.FixedMemberStopped,
         },
         new("member_read_only", MemberCauses.FindReadOnly, [ReadOnlyMember, .. OfClients])
         {
+            Page = PageKind.MemberFault,
+            IsLocal = true,
             Impact = Impact.None,
             Obstacles = [WriteObstacle.ReadOnly],
             FixedWhen = Messages.FixedNoneReadOnly,
@@ -167,6 +182,7 @@ internal static class Causes
             [ProxiesDown, SchedulerLeaderDown, .. OfClients, .. OfHosts, ServiceOffline]
         )
         {
+            Page = PageKind.HostsDown,
             Impact = Impact.LessRedundancy,
             Obstacles =
             [
@@ -186,6 +202,8 @@ internal static class Causes
             [ProxiesDown, ServiceOffline, ConnectionsBlocked, .. OfClients]
         )
         {
+            Page = PageKind.SomeClientsFail,
+            IsLocal = true,
             Impact = Impact.SomeClients,
             Obstacles = [WriteObstacle.Proxies, WriteObstacle.Canary],
             FixedWhen = Messages.FixedProxyAnswers,
@@ -199,6 +217,8 @@ internal static class Causes
         },
         new("access_fails", StorageCauses.FindUnresponsiveAccess, [AccessUnresponsive, .. OfClients])
         {
+            Page = PageKind.SomeClientsFail,
+            IsLocal = true,
             Impact = Impact.SomeClients,
             IsProbed = true,
             Obstacles = [WriteObstacle.Canary],
@@ -206,12 +226,14 @@ internal static class Causes
         },
         new("connections_blocked", HostCauses.FindBlockedHosts, [ConnectionsBlocked, .. OfClients])
         {
+            Page = PageKind.HostsDown,
             Impact = Impact.LessRedundancy,
             Obstacles = [WriteObstacle.Canary],
             FixedWhen = Messages.FixedCanary,
         },
         new("hosts_down", HostCauses.FindFailedBlobnodes, [.. OfClients, .. OfHosts])
         {
+            Page = PageKind.HostsDown,
             Impact = Impact.LessRedundancy,
             Obstacles = [WriteObstacle.Hosts, WriteObstacle.Volumes, WriteObstacle.CodeModes, WriteObstacle.Canary],
             Never = Messages.NeverSetBrokenEarly,
@@ -220,6 +242,7 @@ internal static class Causes
         },
         new("disk_lost", HostCauses.FindLostDisks, [.. OfClients, .. OfHosts])
         {
+            Page = PageKind.HostsDown,
             Impact = Impact.LessRedundancy,
             Obstacles = [WriteObstacle.Hosts, WriteObstacle.Volumes],
             Never = Messages.NeverRestartWithDeadDisk,
@@ -231,6 +254,7 @@ internal static class Causes
             [DiskHung, NoAllocatableVolumes, VolumeAtRisk, VolumeOneLossLeft, .. OfClients]
         )
         {
+            Page = PageKind.DiskHung,
             Impact = Impact.ClientsSoon,
             Obstacles = [WriteObstacle.Volumes, WriteObstacle.NoVolume, WriteObstacle.CodeModes, WriteObstacle.Canary],
             Never = Messages.NeverRestartWithDeadDisk,
@@ -243,6 +267,7 @@ internal static class Causes
             [NoSpareDisk, NoAllocatableVolumes, RepairStalled, RepairReserveLow, .. OfClients, .. OfRepair]
         )
         {
+            Page = PageKind.OutOfSpace,
             Impact = Impact.ClientsSoon,
             Obstacles = [WriteObstacle.Hosts, WriteObstacle.Volumes, WriteObstacle.CodeModes, WriteObstacle.Canary],
             Never = Messages.NeverPullBrokenDisk,
@@ -267,6 +292,7 @@ internal static class Causes
             ]
         )
         {
+            Page = PageKind.OutOfSpace,
             Impact = Impact.ClientsSoon,
             Obstacles =
             [
@@ -284,6 +310,7 @@ internal static class Causes
             [SlowProcess, .. OfClients]
         )
         {
+            Page = PageKind.HostsDown,
             Impact = Impact.LessRedundancy,
             Obstacles = [WriteObstacle.Canary],
             FixedWhen = Messages.FixedFast,
@@ -350,6 +377,7 @@ internal static class Causes
         },
         new("disks_broken", DiskCauses.FindFailed, [DiskHung, .. OfRepair])
         {
+            Page = PageKind.DiskBroken,
             Impact = Impact.LessRedundancy,
             Never = Messages.NeverPullBeforeRepaired,
             FixedWhen = Messages.FixedDisksRepaired,
@@ -377,12 +405,14 @@ internal static class Causes
         },
         new("member_vanished", analysis => MemberCauses.FindUnreachable(analysis, blocksHeartbeats: false), OfRaft)
         {
+            Page = PageKind.MemberFault,
             Impact = Impact.LessRedundancy,
             Never = Messages.NeverRestartAnotherMember,
             FixedWhen = Messages.FixedMemberFollows,
         },
         new("member_down", MemberCauses.FindDown, OfRaft)
         {
+            Page = PageKind.MemberFault,
             Impact = Impact.LessRedundancy,
             Never = Messages.NeverRestartAnotherMember,
             FixedWhen = Messages.FixedMemberFollows,

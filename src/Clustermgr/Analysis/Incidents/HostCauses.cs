@@ -40,6 +40,7 @@ internal static class HostCauses
             )
             {
                 Idcs = dead,
+                Hosts = [.. hosts.Where(host => host.IsBlobnode)],
                 CanCause = condition =>
                     condition.Kind != ConditionKind.SchedulerLeaderDown
                     || analysis.FindLeadingSchedulers().All(scheduler => dead.Contains(scheduler.Idc)),
@@ -143,6 +144,7 @@ internal static class HostCauses
                         },
                     ],
                     Idcs = [idc.Key],
+                    Hosts = [.. idc.Select(lost => lost.Host).Distinct()],
                     CanCause = condition => condition.Subject.Task is "" or ServiceRecord.Blobnode,
                 };
             });
@@ -209,6 +211,7 @@ internal static class HostCauses
             [
                 new(Describe(hosts), Revive(analysis, hosts))
                 {
+                    Hosts = [.. hosts],
                     Idcs = [.. hosts.Select(host => host.Idc).Distinct(StringComparer.Ordinal)],
                 },
             ];

@@ -56,6 +56,15 @@ public sealed record Incident(
 
     internal bool IsProbed { get; init; }
 
+    internal PageKind? Page { get; init; }
+
+    internal bool IsLocal { get; init; }
+
+    /// <summary>Whether this is the cause that failing clients are attributed to.</summary>
+    internal bool IsFelt { get; init; }
+
+    internal ImmutableArray<HostState> Hosts { get; init; } = [];
+
     /// <summary>Whether the title and impact were carried over from an earlier round of polls.</summary>
     internal bool IsHeld { get; init; }
 
@@ -102,12 +111,17 @@ public sealed record Incident(
 
     /// <summary>Builds an alert description: title, risk, remediation and actions to avoid, followed by as many details
     /// as fit. Details that repeat the title are left out.</summary>
-    public string Describe(IEnumerable<Message> details)
+    public string Describe(IEnumerable<Message> details) => Describe(Message.Verbatim($"{Title}."), details);
+
+    /// <summary>The description without the title.</summary>
+    public string Advise(IEnumerable<Message> details) => Describe(null, details).TrimStart();
+
+    private string Describe(Message? title, IEnumerable<Message> details)
     {
         Message[] never = Never is null ? [] : [Message.Verbatim($"Do not {Never}.")];
         Message?[] lead =
         [
-            Message.Verbatim($"{Title}."),
+            title,
             Also is null ? Risk : Message.Verbatim($"Also, {Also}."),
             .. Instructions.Where(step => !step.CanWait).Select(step => step.Sentence),
         ];

@@ -29,7 +29,14 @@ internal static partial class IncidentFinder
             {
                 var explained = left.FindAll(condition => cause.IsExplained(fault, condition));
                 var isFelt = IsFelt(writes, cause) || IsFelt(reads, cause);
-                if (explained.TrueForAll(condition => condition.Kind.Role == ConditionRole.Auxiliary) && !isFelt)
+
+                // Without a leader, no condition counts the disks of a dead IDC. Probes still prove it.
+                var isProven = cause.IsProbed && !fault.Hosts.IsEmpty && !analysis.Snapshot.AreAllMembersDown;
+                if (
+                    explained.TrueForAll(condition => condition.Kind.Role == ConditionRole.Auxiliary)
+                    && !isFelt
+                    && !isProven
+                )
                 {
                     continue;
                 }
@@ -55,6 +62,34 @@ internal static partial class IncidentFinder
             found.Add(CreateOfClients(analysis, writes, reads));
         }
         return [.. found.OrderBy(incident => incident.Impact)];
+    }
+
+    /// <summary>The incident of one hung or failed disk. If a larger incident covers the disk, such as a blocked
+    /// repair, its remediation applies.</summary>
+    public static Incident? FindOfDisk(ConditionAnalysis analysis, Incident? larger, PageKind page, DiskReading disk)
+    {
+        var subject = new Subject(Host: disk.Host, Disk: $"{disk.Id}");
+        var cause = Causes.All.First(cause => cause.Page == page);
+        if (larger?.Page == page && larger.Narrow(subject) is { } narrowed)
+        {
+            return narrowed;
+        }
+        if (cause.Find(analysis).Select(fault => fault.Narrow(subject)).OfType<Fault>().FirstOrDefault() is not { } own)
+        {
+            return larger;
+        }
+        var incident = Create(analysis, cause, own, [], default);
+        return
+            larger is { Fault: not null }
+            && larger.Page != page
+            && (larger.Subjects.IsEmpty || larger.Subjects.Contains(disk.Idc))
+            ? incident with
+            {
+                Cause = larger.Cause,
+                Also = larger.Fault,
+                Remediation = larger.Remediation,
+            }
+            : incident;
     }
 
     private static bool IsFelt(ClientAnswer? answer, Cause cause) =>
@@ -88,12 +123,18 @@ internal static partial class IncidentFinder
             fault.Remediation,
             cause.Never,
             cause.FixedWhen,
-            GetBegin(analysis, explained)
+            explained.Count == 0 && !fault.Hosts.IsEmpty
+                ? fault.Hosts.Max(host => host.ExpiredSince ?? host.Probes.Since)
+                : GetBegin(analysis, explained)
         )
         {
             Fault = fault.What,
             IsRecovery = cause.IsRecovery,
             IsProbed = cause.IsProbed,
+            Page = cause.Page,
+            IsLocal = cause.IsLocal,
+            IsFelt = clients != default,
+            Hosts = fault.Hosts,
             Risk = (fault.Caveat, cause.StatesRisk ? analysis.RiskText : null) switch
             {
                 ({ } caveat, { } risk) => Messages.Sentences(caveat, risk),
@@ -151,6 +192,7 @@ internal static partial class IncidentFinder
         )
         {
             Fault = why,
+            IsFelt = true,
             Explains = condition => condition.Kind.Role == ConditionRole.ClientImpact,
         };
     }

@@ -49,7 +49,10 @@ internal static class MemberCauses
             RemediationAction.ConnectMember,
             Names(analysis.Members.Where(member => member.Record.Up))
         );
-        if (analysis.Holds(ConditionKind.QuorumLost) || (analysis.Holds(ConditionKind.NoLeader) && !CanElect(analysis)))
+        if (
+            analysis.Holds(ConditionKind.QuorumLost)
+            || (analysis.Holds(ConditionKind.NoLeader) && !MayHaveMajority(analysis))
+        )
         {
             return [missing.IsEmpty ? new(Messages.ReadsReachNoQuorum, connect) : new(DescribeLoss(analysis), missing)];
         }
@@ -183,11 +186,22 @@ internal static class MemberCauses
 
     private static bool CanElect(MemberAnalysis analysis) => analysis.MembersUp * 2 > analysis.Members.Length;
 
+    /// <summary>Counts a member that has only just timed out as present: a new leader pauses like that.</summary>
+    private static bool MayHaveMajority(MemberAnalysis analysis) =>
+        analysis.Snapshot.Members.Count(member =>
+            member.Up
+            || (
+                member is { Outcome: Outcome.Timeout, NodeId: not null }
+                && analysis.Snapshot.At - member.Since < QuorumConditions.NewLeaderRespondsWithin
+            )
+        ) * 2
+        > analysis.Members.Length;
+
     private static bool Leads(MemberAnalysis analysis, MemberHealth member) =>
         member.Record.NodeId == analysis.ReportedLeader;
 
     private static bool IsElecting(ConditionAnalysis analysis) =>
-        CanElect(analysis)
+        MayHaveMajority(analysis)
         && analysis.Snapshot.At - analysis.GetBegin(ConditionKind.NoLeader.No) < ElectionLasts
         // If the member considers all disks expired, it has had no leader for minutes: too long for an election.
         && !(IsAlone(analysis) && analysis.WritesByMember[0]?.Obstacle == WriteObstacle.CutOff);

@@ -7,6 +7,8 @@ namespace Clustermgr.Sources.Disks;
 /// <param name="Milliseconds">The service time of the completed operations.</param>
 public readonly record struct PoolCounters(long Started, long Completed, double Milliseconds);
 
+public readonly record struct ShardId(ulong Vuid, ulong Bid);
+
 public sealed class DiskCounters
 {
     /// <summary>The read pool, the write pool, and the sum of the rest: CubeFS master adds pools for background work
@@ -18,6 +20,9 @@ public sealed class DiskCounters
 
     /// <summary>The volumes of the bad shards, which only CubeFS v3.4 and v3.5 report.</summary>
     public HashSet<uint> DamagedVolumes { get; } = [];
+
+    /// <summary>The first few bad shards, if the blobnode names them.</summary>
+    public List<ShardId> NamedShards { get; } = [];
 
     /// <summary>Whether the current round of data inspection is known to have covered the whole disk.</summary>
     public bool IsInspected { get; set; }
@@ -33,6 +38,7 @@ public static class DiskMetricsParser
 
     private const int MaxDisks = 1024;
     private const int MaxVolumesPerDisk = 8192;
+    private const int MaxNamedShards = 32;
 
     /// <summary>The errors that prove damage. Up to v3.5.3 the inspection reports every failed read, also that of a
     /// shard which a client has just deleted.</summary>
@@ -137,6 +143,10 @@ public static class DiskMetricsParser
         if (ulong.TryParse(FindLabel(line, "vuid=\""u8), out var vuid) && disk.DamagedVolumes.Count < MaxVolumesPerDisk)
         {
             disk.DamagedVolumes.Add((uint)(vuid >> 32));
+        }
+        if (disk.NamedShards.Count < MaxNamedShards && ulong.TryParse(FindLabel(line, "bid=\""u8), out var bid))
+        {
+            disk.NamedShards.Add(new(vuid, bid));
         }
     }
 

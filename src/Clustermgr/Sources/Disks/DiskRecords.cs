@@ -19,7 +19,7 @@ public sealed record DiskRecords
     public ILookup<string, DiskRecord> ByHost { get; private init; } =
         Array.Empty<DiskRecord>().ToLookup(record => record.Disk.Host);
 
-    /// <summary>When each disk was seen to fail, by ID; null if its repair began before the exporter started.</summary>
+    /// <summary>When each disk was seen to fail, by ID; null if it was repaired before the exporter started.</summary>
     public ImmutableDictionary<ulong, DateTimeOffset?> FailedAt { get; private init; } = [];
 
     /// <summary>The states whose lists were read completely at least once.</summary>
@@ -49,6 +49,23 @@ public sealed record DiskRecords
     /// missing data does not look like a healthy cluster.</summary>
     public DateTimeOffset? ReadAt =>
         Has(DiskState.Broken) && Has(DiskState.Repairing) ? Lists.Values.Max(list => list.ReadAt) : null;
+
+    /// <summary>Whether <see cref="FailedAt"/> has every disk that has failed so far.</summary>
+    public bool KnowsAllFailures => OnceWhole.Contains(DiskState.Repairing) && OnceWhole.Contains(DiskState.Repaired);
+
+    /// <summary>Starts from the failures that an earlier process knew, so that any other one is new.</summary>
+    public static DiskRecords Restore(ImmutableDictionary<ulong, DateTimeOffset?> failedAt) =>
+        new() { FailedAt = failedAt, OnceWhole = [.. DiskStates.Listed] };
+
+    /// <summary>Counts the running repairs as old: a one-off check has not seen them begin.</summary>
+    internal DiskRecords WithOldRepairs() =>
+        this with
+        {
+            FailedAt = FailedAt.SetItems(
+                All.Where(disk => disk.State == DiskState.Repairing)
+                    .Select(disk => KeyValuePair.Create(disk.Disk.Id, (DateTimeOffset?)DateTimeOffset.MinValue))
+            ),
+        };
 
     public bool Has(DiskState kind) => Lists.ContainsKey(kind);
 
@@ -116,7 +133,7 @@ public sealed record DiskRecords
             FailedAt = known.AddRange(
                 from disk in failed
                 where !known.ContainsKey(disk.Disk.Id)
-                let isNew = disk.State == DiskState.Broken || OnceWhole.Contains(disk.State)
+                let isNew = disk.State != DiskState.Repaired || OnceWhole.Contains(disk.State)
                 select KeyValuePair.Create(disk.Disk.Id, isNew ? at : (DateTimeOffset?)null)
             ),
             OnceWhole = OnceWhole.Union(next.Lists.Keys.Where(next.IsWhole)),

@@ -186,6 +186,38 @@ public sealed class ProbeClient(
             ];
     }
 
+    /// <returns>Null if the blobnode does not say.</returns>
+    public async Task<bool?> IsShardDeletedAsync(Uri url, ulong disk, ShardId shard, CancellationToken ct)
+    {
+        const int UnitNotFound = 621,
+            ShardNotFound = 651;
+        var api = HttpApi.Create<IProbeReads>(
+            transport,
+            new ClientOptions(url, cluster.Secret?.Reveal(), timeout, MaxBodyBytes),
+            time
+        );
+        try
+        {
+            using var response = await Deadline.RunAsync(
+                stop => api.GetShardAsync(disk, shard.Vuid, shard.Bid, stop),
+                timeout,
+                time,
+                ct
+            );
+            return (int)response.StatusCode switch
+            {
+                UnitNotFound or ShardNotFound => true,
+                < 500 => false,
+                _ => null,
+            };
+        }
+        catch (Exception e) when (HttpApi.IsFailure(e))
+        {
+            ct.ThrowIfCancellationRequested();
+            return null;
+        }
+    }
+
     private static ProbeResult FailedLocally(string reason) => new(ProbeOutcome.LocalFailure) { LocalReason = reason };
 
     private static async Task<ProbeResult> ReadDisksAsync(HttpContent content, CancellationToken ct)
@@ -226,6 +258,9 @@ public interface IProbeReads
 
     [Get("/inspect/stat")]
     Task<HttpResponseMessage> GetInspectionAsync(CancellationToken ct);
+
+    [Get("/shard/stat/diskid/{disk}/vuid/{vuid}/bid/{bid}")]
+    Task<HttpResponseMessage> GetShardAsync(ulong disk, ulong vuid, ulong bid, CancellationToken ct);
 
     [Get("/{path}")]
     Task<HttpResponseMessage> GetAsync(

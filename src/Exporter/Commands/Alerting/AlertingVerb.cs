@@ -119,8 +119,8 @@ internal static class AlertingVerb
             var timing = AlertmanagerRouting.LoadShipped();
             session.Out.WriteLine(
                 $"{Name} fires until {alert.EndsAt:HH:mm:ss} UTC. Your receiver is notified after the group_wait of "
-                    + $"its route: {DurationText.Format(timing.Pages[^1].Wait)} for pages and "
-                    + $"{DurationText.Format(timing.Tickets.Wait)} for tickets in alertmanager.example.yaml."
+                    + $"its route: {DurationText.Format(timing.GetRoute(label => label == "severity" ? "page" : "").Wait)} for pages and "
+                    + $"{DurationText.Format(timing.Routes[^1].Wait)} for tickets in alertmanager.example.yaml."
             );
         }
         return missed == 0 ? ExitCodes.Done : ExitCodes.Failed;

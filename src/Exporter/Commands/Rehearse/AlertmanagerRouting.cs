@@ -1,71 +1,76 @@
+using System.Text.RegularExpressions;
+
 namespace ClustermgrExporter.Commands.Rehearse;
 
-/// <summary>An Alertmanager route with its group_wait and group_interval. Each alert is assumed to form its own
-/// group.</summary>
-internal sealed record AlertRoute(ImmutableArray<string> Matchers, TimeSpan Wait, TimeSpan Interval);
+/// <summary>Returns the value of an alert's label; empty if the alert lacks it.</summary>
+internal delegate string AlertLabels(string name);
 
-/// <summary>The routes and inhibition rules of alerts/alertmanager.example.yaml, used to predict
-/// notifications.</summary>
-internal sealed record AlertmanagerRouting(
-    ImmutableArray<AlertRoute> Pages,
-    AlertRoute Tickets,
-    ImmutableArray<Inhibition> Inhibitions
-)
+internal sealed record AlertRoute(
+    ImmutableArray<string> Matchers,
+    ImmutableArray<string> GroupBy,
+    TimeSpan Wait,
+    TimeSpan Interval
+);
+
+/// <summary>The routes and inhibition rules of an Alertmanager, used to predict notifications.</summary>
+/// <param name="Routes">The first route that matches applies. The last one matches every alert.</param>
+internal sealed record AlertmanagerRouting(ImmutableArray<AlertRoute> Routes, ImmutableArray<Inhibition> Inhibitions)
 {
-    private const string IsPage = "severity =~ \"page|critical\"";
-
     private const string File = "alertmanager.example.yaml";
+
+    /// <summary>An Alertmanager with the default delays, which knows nothing of our alerts.</summary>
+    public static readonly AlertmanagerRouting Stock = new(
+        [new([], ["alertname", "cluster"], TimeSpan.FromSeconds(30), TimeSpan.FromMinutes(5))],
+        []
+    );
 
     public static AlertmanagerRouting LoadShipped() => Parse(Assets.ReadText(File, typeof(AlertmanagerRouting)));
 
     public static AlertmanagerRouting Parse(string text)
     {
         var file = TrustedYaml.Parse(text, File);
-        var ours = file.Get("route")
-            .Get("routes")
-            .Items.First(route =>
-                Matchers(route.Get("matchers"))
-                    .Any(match => match.Contains(DirectRules.Prefix, StringComparison.Ordinal))
-            );
-        var pages = ours.Get("routes").Items.Where(route => Matchers(route.Get("matchers")).Contains(IsPage));
-        return new AlertmanagerRouting(
-            [.. pages.Select(ParseRoute)],
-            ParseRoute(ours),
+        var ours = file.Get("route").Get("routes").Items[0];
+        return new(
+            [.. ours.Get("routes").Items.Select(ParseRoute), ParseRoute(ours) with { Matchers = [] }],
             [
                 .. file.Get("inhibit_rules")
                     .Items.Select(rule => new Inhibition(
-                        Matchers(rule.Get("source_matchers")).Remove(IsPage),
-                        Matchers(rule.Get("target_matchers"))
+                        GetTexts(rule.Get("source_matchers")),
+                        GetTexts(rule.Get("target_matchers")),
+                        GetTexts(rule.Get("equal"))
                     )),
             ]
         );
+
+        AlertRoute ParseRoute(YamlNode route) =>
+            new(
+                GetTexts(route.Get("matchers")),
+                GetTexts(route.Find("group_by") ?? ours.Get("group_by")),
+                route.Get("group_wait").ToDuration(),
+                route.Get("group_interval").ToDuration()
+            );
     }
 
-    public AlertRoute GetRoute(string alert, bool isPage) =>
-        isPage ? Pages.First(route => route.Matchers.All(matcher => Inhibition.Matches(matcher, alert))) : Tickets;
+    public AlertRoute GetRoute(AlertLabels alert) => Routes.First(route => Matches(route.Matchers, alert));
 
-    private static ImmutableArray<string> Matchers(YamlNode list) => [.. list.Items.Select(item => item.Text)];
-
-    private static AlertRoute ParseRoute(YamlNode route) =>
-        new(
-            Matchers(route.Get("matchers")).Remove(IsPage),
-            route.Get("group_wait").ToDuration(),
-            route.Get("group_interval").ToDuration()
+    public bool Inhibits(AlertLabels source, AlertLabels target) =>
+        Inhibitions.Any(rule =>
+            Matches(rule.Source, source)
+            && Matches(rule.Target, target)
+            && rule.Equal.All(label => source(label) == target(label))
         );
+
+    private static ImmutableArray<string> GetTexts(YamlNode list) => [.. list.Items.Select(item => item.Text)];
+
+    /// <summary>Supports only the operators in the example file: =, =~ and !~.</summary>
+    private static bool Matches(ImmutableArray<string> matchers, AlertLabels alert) =>
+        matchers
+            .Select(matcher => matcher.Split(' ', 3))
+            .All(parts => Regex.IsMatch(alert(parts[0]), $"^(?:{parts[2].Trim('"')})$") == (parts[1] != "!~"));
 }
 
-/// <summary>An Alertmanager inhibition rule: a firing source alert suppresses notifications for the target
-/// alerts.</summary>
-internal sealed record Inhibition(ImmutableArray<string> Source, ImmutableArray<string> Target)
-{
-    public bool Applies(string source, string target) =>
-        Source.All(matcher => Matches(matcher, source)) && Target.All(matcher => Matches(matcher, target));
-
-    /// <summary>Evaluates a matcher on alertname. Supports only the operators in the example file: =, =~ and
-    /// !~.</summary>
-    public static bool Matches(string matcher, string alert)
-    {
-        var parts = matcher.Split(' ', 3);
-        return Regex.IsMatch(alert, $"^(?:{parts[2].Trim('"')})$") == (parts[1] != "!~");
-    }
-}
+internal sealed record Inhibition(
+    ImmutableArray<string> Source,
+    ImmutableArray<string> Target,
+    ImmutableArray<string> Equal
+);

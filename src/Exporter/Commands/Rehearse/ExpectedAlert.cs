@@ -6,7 +6,7 @@ namespace ClustermgrExporter.Commands.Rehearse;
 internal sealed record ExpectedAlert(Rule Rule, TimeSpan FiresAt, TimeSpan NotifiedAt, string? InhibitedBy)
 {
     public static ImmutableArray<ExpectedAlert> FromFirings(
-        IEnumerable<(Rule Rule, TimeSpan At)> fired,
+        IEnumerable<(Rule Rule, AlertMessage Message, TimeSpan At)> fired,
         AlertmanagerRouting routes,
         Func<Rule, bool> isPage
     )
@@ -20,13 +20,19 @@ internal sealed record ExpectedAlert(Rule Rule, TimeSpan FiresAt, TimeSpan Notif
         [
             .. first.Select(alert =>
             {
-                var notifiedAt = alert.At + routes.GetRoute(alert.Rule.Name, isPage(alert.Rule)).Wait;
+                var notifiedAt = alert.At + routes.GetRoute(GetLabels(alert.Rule, alert.Message)).Wait;
                 var inhibitor = first.Find(other =>
                     other.At <= notifiedAt
-                    && routes.Inhibitions.Any(rule => rule.Applies(other.Rule.Name, alert.Rule.Name))
+                    && routes.Inhibits(GetLabels(other.Rule, other.Message), GetLabels(alert.Rule, alert.Message))
                 );
                 return new ExpectedAlert(alert.Rule, alert.At, notifiedAt, inhibitor.Rule?.ShortName);
             }),
         ];
+
+        AlertLabels GetLabels(Rule rule, AlertMessage message) =>
+            name =>
+                name == "severity" && isPage(rule)
+                    ? "page"
+                    : message.Labels.FirstOrDefault(label => label.Key == name).Value ?? "";
     }
 }

@@ -50,7 +50,7 @@ internal static class RehearsalText
             )
             .Add(
                 "",
-                "  The receiver's times are by alerts/alertmanager.example.yaml; your routes may differ. Ctrl-C exits.",
+                "  The receiver's times assume the routes that the manual describes; yours may differ. Ctrl-C exits.",
                 ""
             )
             .ToString();

@@ -71,7 +71,7 @@ internal static class RehearseVerb
             var simulator = SimulationFlags.CreateOptions(_scenario);
             var horizon = plan.Duration > MinHorizon ? plan.Duration.Value : MinHorizon;
             var fired = await Forecast.PredictAsync(_scenario, simulator, plan.Cluster, site, horizon);
-            var routes = AlertmanagerRouting.LoadShipped();
+            var routes = site.Rules.IsCompact ? AlertmanagerRouting.Stock : AlertmanagerRouting.LoadShipped();
             var predicted = Expected(_ => true);
             var duration = plan.Duration ?? GetDefaultDuration(predicted);
             var expected = Expected(at => at < duration);
@@ -91,11 +91,7 @@ internal static class RehearseVerb
                 : await SendAsync(simulated, config, GetExporterPage(options.Server), duration, expected, ct);
 
             ImmutableArray<ExpectedAlert> Expected(Func<TimeSpan, bool> within) =>
-                ExpectedAlert.FromFirings(
-                    fired.Where(alert => within(alert.At)).Select(alert => (alert.Rule, alert.At)),
-                    routes,
-                    site.IsPage
-                );
+                ExpectedAlert.FromFirings(fired.Where(alert => within(alert.At)), routes, site.IsPage);
         }
 
         /// <summary>Returns a duration that covers all pages or, if there are none, all tickets and scenario

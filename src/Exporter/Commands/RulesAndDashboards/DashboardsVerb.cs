@@ -131,7 +131,7 @@ internal static partial class DashboardsVerb
                         @object[key] = key switch
                         {
                             "expr" or "query" or "definition" => Query(text, options),
-                            "options" => options.Rename(text),
+                            "options" when text is ['/', .. var names, '/'] => $"/{RenameAll(names, options)}/",
                             _ => text,
                         };
                         continue;
@@ -161,14 +161,15 @@ internal static partial class DashboardsVerb
         }
     }
 
+    private static string RenameAll(string alternatives, ShippedOptions options) =>
+        string.Join('|', alternatives.Split('|').Select(options.RenameShipped).Distinct());
+
     private static string Query(string query, ShippedOptions options)
     {
         query = Severities()
             .Replace(
                 query,
-                severity =>
-                    severity.Groups["before"].Value
-                    + string.Join('|', severity.Groups["values"].Value.Split('|').Select(options.Rename))
+                severity => severity.Groups["before"].Value + RenameAll(severity.Groups["values"].Value, options)
             );
         return options.Selector?.AddTo(query) ?? query;
     }

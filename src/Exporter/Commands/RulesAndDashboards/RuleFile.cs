@@ -12,7 +12,8 @@ internal sealed partial class RuleFile(ImmutableList<RuleBlock> blocks)
 
     /// <summary>Splits the text into blocks. Each rule or group header starts a block, which includes the comments
     /// directly above it.</summary>
-    public static RuleFile Parse(string text) => new([.. BlockStart().Split(text).Select(RuleBlock.From)]);
+    public static RuleFile Parse(string text, bool isCompact = false) =>
+        new([.. BlockStart().Split(text).Select(RuleBlock.From)]) { IsCompact = isCompact };
 
     // Matches before the first of the comment lines above a rule or group header, or before the header itself.
     [GeneratedRegex(@"(?m)^(?<!^(?:  )?#.*\n)(?=(?:(?:  )?#.*\n)*(?:  - alert:|  - record:|- name:))")]
@@ -22,12 +23,13 @@ internal sealed partial class RuleFile(ImmutableList<RuleBlock> blocks)
     public string? Find(string alert) =>
         Alerts.FirstOrDefault(known => alert == known || alert == DirectRules.Prefix + known);
 
-    /// <summary>Returns the alert's <c>for</c> duration; null if the rule has none.</summary>
-    public TimeSpan? GetFor(string alert) => _blocks.Find(block => block.Alert == alert)!.For;
+    public bool IsCompact { get; init; }
+
+    public RuleBlock Get(string alert) => _blocks.Find(block => block.Alert == alert)!;
 
     public void Drop(string alert)
     {
-        var gone = _blocks.Find(block => block.Alert == alert)!;
+        var gone = Get(alert);
         _blocks = _blocks.Remove(gone);
         foreach (var (alias, definition) in gone.Shared)
         {

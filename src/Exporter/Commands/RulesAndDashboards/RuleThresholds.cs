@@ -45,7 +45,7 @@ internal static class RuleThresholds
         new("LeaderFlapping", "share", "bool[10m]) > ", "\n", 0.05, 0.9, "share of ten minutes"),
         new("BrokenInTwoIdcs", "idcs", ":count >= ", "\n", 2, 10, "IDCs", Whole: true),
         new("ExpiredSurge", "share", ">= ", "\n", 0.01, 1, "share of the disks of an IDC"),
-        new("WritableSpaceCritical", "share", "writable:ratio < ", "\n", 0.001, 0.5, "share of the space"),
+        new("WritableSpaceCritical", "share", " < ", "\n", 0.001, 0.5, "share of the space"),
         new("WritableSpaceCritical", "days", "< ", " * 86400", 0.1, 30, "days until it is full"),
         new("RepairStalled", "seconds", ") > ", "\n", 60, 604_800, "seconds without a unit moved"),
         new("DropStalled", "seconds", ") > ", "\n", 60, 604_800, "seconds without a unit moved"),

@@ -13,6 +13,16 @@ internal static class RulesVerb
             "A rules file for Prometheus, or a PrometheusRule for its operator (default: prometheus). "
                 + "Example: --format=operator"
         );
+        var profile = Flag.Word(
+            "--profile=NAME",
+            "compact works with any Alertmanager; classic needs the example's routes (default: classic). Example: "
+                + "--profile=compact",
+            ["classic", "compact"]
+        );
+        var watchdog = Flag.Switch(
+            "--watchdog",
+            "Add an alert that always fires to the compact rules, for a dead man's switch"
+        );
         var runbooks = Flag.Text(
             "--runbook-url=URL",
             "Your runbooks (default: the exporter's). The alert is the fragment (#clustermgrnoleader), or replaces "
@@ -26,7 +36,7 @@ internal static class RulesVerb
         var sets = Flag.Texts(
             "--set=ALERT.KEY=VALUE",
             "Change for, keep_firing_for, severity or a threshold of an alert; may be repeated. Example: "
-                + "--set=DiskBroken.for=15m"
+                + "--set=NoQuorumMargin.for=15m"
         );
         var drops = Flag.Texts(
             "--drop=ALERT[,ALERT]",
@@ -53,16 +63,23 @@ internal static class RulesVerb
                     RuleThresholds.All.Select(threshold => $"{threshold.Alert}.{threshold.Name} ({threshold.Bounds})")
                 )
                 + ".\n\nExit code: 0 printed or written, 1 the file cannot be written, 2 a flag is invalid.",
-            [.. flags.All, runbooks, dashboards, sets, drops, output],
+            [profile, watchdog, .. flags.All, runbooks, dashboards, sets, drops, output],
             (values, session) =>
             {
                 var parse = values.Parse;
                 var options = flags.Read(values);
                 var (runbookUrl, dashboardUrl) = (Url(values, runbooks), Url(values, dashboards));
                 var rules = RuleFile.Parse(DirectRules.ReadShippedText());
+                if (values.IsGiven(profile) && values.Word(profile) == "compact")
+                {
+                    rules = RuleFile.Parse(
+                        CompactRules.ReadText() + (parse.GetValue(watchdog) ? $"\n{rules.Get("Watchdog").Text}" : ""),
+                        isCompact: true
+                    );
+                }
                 // Rename severities before applying --set, so that a severity from --set is not renamed twice.
                 rules.Change(block =>
-                    block.WithSeverity(options.Rename(block.Severity)).WithPageSeverity(options.Rename("page"))
+                    block.WithSeverity(options.RenameShipped(block.Severity)).WithPageSeverity(options.Rename("page"))
                 );
                 foreach (var set in parse.GetValue(sets) ?? [])
                 {
@@ -146,7 +163,7 @@ internal static class RulesVerb
     {
         if (set.Split('=', 2) is not [var target, var value] || target.Split('.', 2) is not [var name, var key])
         {
-            values.Errors.Add($"--set {Quoted.From(set)} is not an ALERT.KEY=VALUE; write DiskBroken.for=15m");
+            values.Errors.Add($"--set {Quoted.From(set)} is not an ALERT.KEY=VALUE; write NoQuorumMargin.for=15m");
             return;
         }
         if (FindAlert(rules, name, "--set", values) is not { } alert)
@@ -162,7 +179,12 @@ internal static class RulesVerb
                     values.Errors.Add($"{origin}: it must be a duration from 0s to 30d; write {alert}.{key}=15m");
                     return;
                 }
-                if (key == "for" && rules.GetFor(alert) is { } shipped && duration < shipped)
+                if (key == "for" && FindDelayError(rules, alert, duration) is { } reason)
+                {
+                    values.Errors.Add($"{origin}: {reason}");
+                    return;
+                }
+                if (key == "for" && rules.Get(alert).For is { } shipped && duration < shipped)
                 {
                     values.Warnings.Add(
                         $"{origin}: shipped with {DurationText.Format(shipped)}, so that nothing normal fires it; "
@@ -211,6 +233,13 @@ internal static class RulesVerb
                 ?? throw new InvalidOperationException($"{alert} has no {key} in its expression")
         );
     }
+
+    private static string? FindDelayError(RuleFile rules, string alert, TimeSpan delay) =>
+        rules.IsCompact && Enum.TryParse<PageKind>(alert, out _)
+            ? "the exporter decides when this pages; set paging.delays in its configuration"
+        : alert == "CommitWentBack" && delay >= TimeSpan.FromHours(1)
+            ? "the alert compares with the last hour, and would never fire; choose less than 1h"
+        : null;
 
     private static string? FindAlert(RuleFile rules, string name, string flag, FlagValues values)
     {

@@ -2,7 +2,7 @@ namespace ClustermgrExporter.Commands.RulesAndDashboards;
 
 internal sealed partial class ShippedFlags(string[] formats, string formatHelp)
 {
-    private static readonly string[] KnownSeverities = ["page", "ticket", "none"];
+    private static readonly string[] KnownSeverities = ["page", "ticket", "none", "critical", "warning"];
 
     private readonly Option<string> _format = Flag.Text($"--format={string.Join('|', formats)}", formatHelp);
 
@@ -78,7 +78,7 @@ internal sealed partial class ShippedFlags(string[] formats, string formatHelp)
             }
             else
             {
-                severities[old] = @new;
+                severities[ShippedOptions.GetClassic(old)] = @new;
             }
         }
         return severities.ToImmutable();
@@ -128,4 +128,15 @@ internal sealed record ShippedOptions(
 )
 {
     public string Rename(string severity) => Severities.GetValueOrDefault(severity, severity);
+
+    /// <summary>Renames a severity of either shipped rules file.</summary>
+    public string RenameShipped(string severity) => Severities.GetValueOrDefault(GetClassic(severity), severity);
+
+    public static string GetClassic(string severity) =>
+        severity switch
+        {
+            "critical" => "page",
+            "warning" => "ticket",
+            _ => severity,
+        };
 }

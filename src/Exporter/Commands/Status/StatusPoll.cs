@@ -111,7 +111,11 @@ internal sealed class StatusPoll(
             await RunGuardedAsync(collector.LostUnits.CollectAsync, ct, ct);
         }
         collector.State.Apply(SnapshotUpdates.EndOneOffCheck);
-        var analysis = collector.State.Analysis;
+        var analysis = new ClusterAnalysis
+        {
+            Snapshot = collector.State.Snapshot,
+            Memory = collector.State.Analysis.Memory with { Paging = PageList.None },
+        };
         string?[] doubts =
         [
             ForeignMembers.DescribeDoubt(analysis.Snapshot),

@@ -50,10 +50,7 @@ internal static class ConditionFamilies
                     var time = analysis.Snapshot.ToWallClock(at).ToString("HH:mm", CultureInfo.InvariantCulture);
                     var note = $" Last confirmed at {time} UTC.";
                     var text = Incident.Join(condition.Sentences, Incident.MaxDescription - note.Length) + note;
-                    lines.Add(
-                        true,
-                        [.. GetLabels(condition), Incident.Shorten($"{condition.Sentences[0]}".TrimEnd('.')), text]
-                    );
+                    lines.Add(true, [.. GetLabels(condition), Incident.Shorten(condition.Title), text]);
                 }
             }
         ),

@@ -25,6 +25,19 @@ internal static class AlertChanges
         }
     }
 
+    public static IEnumerable<ClusterChange> Between(PageList before, PageList after) =>
+        [
+            .. after
+                .Open.ExceptBy(before.Open.Select(page => page.Key), page => page.Key)
+                .Select(page => Create(page, isBad: true, PageMessages.PageOpened(page.Title))),
+            .. before
+                .Open.ExceptBy(after.Open.Select(page => page.Key), page => page.Key)
+                .Select(page => Create(page, isBad: false, PageMessages.PageResolved(page.Title))),
+        ];
+
+    private static ClusterChange Create(Page page, bool isBad, Message text) =>
+        new(ClusterChange.Alert, $"{page.Key.Kind}", isBad, text) { Part = page.Key.Subject };
+
     /// <summary>Alerts that are logged only once they fire, because their cause is already logged as an event or
     /// because every election makes them pending. All other alerts are logged as soon as they are pending.</summary>
     private static readonly FrozenSet<string> LoggedWhenFiring = FrozenSet.Create(

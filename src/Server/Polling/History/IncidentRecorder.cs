@@ -90,6 +90,10 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
             _open.ForEach(open => open.Update([.. present[open]], now));
             var current = _open.MaxBy(open => (open.IsUrgent, open.ChangedAt))!;
             current.AddFailures(GetRecent(_writes), GetRecent(_reads));
+            foreach (var page in analysis.Paging.Open)
+            {
+                (Find(page.Cause) ?? current).AddAlert($"{page.Key.Kind}", analysis.Snapshot.ToWallClock(page.Since));
+            }
             foreach (var alert in alerts.Where(alert => alert.FiredAt is not null))
             {
                 (Find(analysis.FindIncident(alert.FindCondition(analysis))?.Cause) ?? current).AddAlert(

@@ -62,10 +62,7 @@ internal static class IncidentView
             {Markup.FromHtml($"<{title}>")}{StateIcon.GetIcon(level)}<span>{incident.Headline}</span>{Markup.FromHtml(
                 $"</{title}>"
             )}
-            <p class="since quiet">{TimeText.For(page.Snapshot.ToWallClock(incident.Since))}{DescribePage(
-                page,
-                explained
-            )}</p>{(incident.Risk is null ? null : Markup.From($"<p class=\"risk\">{incident.Risk}</p>"))}
+            <p class="since quiet">{TimeText.For(page.Snapshot.ToWallClock(incident.Since))}{DescribePage(page, incident, explained)}</p>{(incident.Risk is null ? null : Markup.From($"<p class=\"risk\">{incident.Risk}</p>"))}
             {(incident.Remediation.IsEmpty ? null : RenderRemediation(page, incident))}
             {(explained.IsEmpty ? null : RenderExplained(page, explained))}
             </section>
@@ -109,11 +106,13 @@ internal static class IncidentView
             """
         );
 
-    /// <summary>Renders when the incident paged or will page: " · paged 15:18", " · will page in 4 min".</summary>
-    private static Markup? DescribePage(ClusterPage page, ImmutableArray<Alert> explained)
+    /// <summary>Renders the incident's open page, or when it will page. Delivery is not known here.</summary>
+    private static Markup? DescribePage(ClusterPage page, Incident incident, ImmutableArray<Alert> explained)
     {
         var pages = explained.Where(alert => alert.Severity == Severity.Page).ToList();
-        return pages.Min(page => page.FiredAt) is { } fired ? Markup.From($" {PageMessages.Paged(TimeText.At(fired))}")
+        return page.Analysis.Paging.Open.FirstOrDefault(open => open.Cause == incident.Cause)
+                is { Key.Kind: var name, Since: var since }
+                ? Markup.From($" {PageMessages.Paged($"{name}", TimeText.At(page.Snapshot.ToWallClock(since)))}")
             : pages.MinBy(page => page.FiresAt) is { FiresAt: { } fires } next
             // Omit the countdown if writes fail: ClientsCannotWrite will page sooner, and is never pending.
             && !page.Analysis.Holds(ConditionKind.ClientsCannotWrite)

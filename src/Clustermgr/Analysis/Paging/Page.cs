@@ -1,0 +1,44 @@
+namespace Clustermgr.Analysis.Paging;
+
+/// <summary>How far an outage reaches. The names are the values of the label scope.</summary>
+public enum OutageScope
+{
+    Cluster,
+    Local,
+    Disk,
+}
+
+/// <summary>A reason to wake somebody, from the end of its delay until recovery has been seen.</summary>
+/// <param name="Advice">The risk, the remediation and the details, without the title.</param>
+/// <param name="Conditions">The names of the conditions that must be known before the page can resolve.</param>
+/// <param name="Felt">The worst client impact soon after the page began, which its responder knows about.</param>
+public sealed record Page(
+    PageKey Key,
+    DateTimeOffset Since,
+    TimeSpan HoldDown,
+    string Title,
+    string Advice,
+    ImmutableArray<string> Conditions,
+    Impact Felt
+)
+{
+    /// <summary>Null unless clients fail, or soon will.</summary>
+    public OutageScope? Scope { get; init; }
+
+    /// <summary>The cause of the incident that the page belongs to; null if none is known.</summary>
+    public string? Cause { get; init; }
+
+    /// <summary>Whether neither the fault nor its end can be seen.</summary>
+    [System.Text.Json.Serialization.JsonIgnore]
+    public bool IsUnknown { get; init; }
+
+    [System.Text.Json.Serialization.JsonIgnore]
+    public IEnumerable<RemediationStep> Remediation
+    {
+        get => field ?? [];
+        init;
+    }
+
+    /// <summary>Since when the fault has been gone; null while it lasts.</summary>
+    internal DateTimeOffset? ClearSince { get; init; }
+}

@@ -1,0 +1,87 @@
+namespace Clustermgr.Analysis.Paging;
+
+/// <summary>Whether the absence of a fault was seen, or the exporter merely cannot tell.</summary>
+internal sealed class PageEvidence(ConditionAnalysis analysis)
+{
+    /// <summary>A new process needs this long to probe the hosts, and to hear from its canaries.</summary>
+    private static readonly TimeSpan WarmUp = TimeSpan.FromMinutes(1);
+
+    private static readonly ConditionKind[] OfClients =
+    [
+        ConditionKind.ClientsCannotWrite,
+        ConditionKind.CanaryCannotWrite,
+        ConditionKind.ClientsCannotRead,
+    ];
+
+    private readonly HashSet<ConditionKind> _unknown =
+    [
+        .. analysis
+            .Conditions.Where(condition => condition.State == ConditionState.Unknown)
+            .Select(condition => condition.Kind),
+    ];
+
+    /// <summary>The IDCs whose proxies may be blocked for clients, or only for this exporter.</summary>
+    private readonly List<PageKey> _blocked =
+    [
+        .. analysis
+            .Hosts.Get(Liveness.NotAccepting)
+            .Where(host => host.Service == ServiceRecord.Proxy)
+            .Select(proxy => PageKey.ForProxies(proxy.Idc)),
+    ];
+
+    /// <summary>The proxies and access services that work for this exporter.</summary>
+    public HashSet<PageKey> Working { get; } =
+    [
+        .. analysis
+            .Conditions.Where(condition =>
+                condition.Kind == ConditionKind.ProxiesDown
+                && condition is { State: ConditionState.No, Subject.Idc.Length: > 0 }
+            )
+            .Select(condition => PageKey.ForProxies(condition.Subject.Idc)),
+        .. from access in analysis.Snapshot.CanaryTries.GroupBy(tries => tries.Access)
+        where access.All(tries => tries is { Put: { IsInDoubt: false, Last: not null }, Get.IsInDoubt: false })
+        from kind in (PageKind[])[PageKind.AllClientsFail, PageKind.SomeClientsFail]
+        select new PageKey(kind, access.Key),
+    ];
+
+    public bool CanSee(Page page) =>
+        CanSee(page.Key.Kind)
+        && !_unknown.Any(kind => page.Conditions.Contains(kind.Name))
+        && (Working.Contains(page.Key) || !_blocked.Contains(page.Key));
+
+    /// <summary>Whether any page of this kind would be found, including one that an earlier process sent.</summary>
+    public bool CanRuleOut(PageKind kind) =>
+        CanSee(kind)
+        && kind switch
+        {
+            PageKind.QuorumDown or PageKind.MonitoringBlind => true,
+            _ when analysis.Snapshot.At - analysis.Snapshot.BeganAt < WarmUp => false,
+            PageKind.DataAtRisk => AreKnown(ConditionKind.VolumeAtRisk),
+            PageKind.DiskHung or PageKind.DiskBroken => true,
+            PageKind.RepairBlocked => !analysis.Holds(ConditionKind.DiskRepairing)
+                || AreKnown(
+                    ConditionKind.RepairOffWithBrokenDisks,
+                    ConditionKind.RepairHasNoTarget,
+                    ConditionKind.SchedulerLeaderDown
+                ),
+            PageKind.SomeClientsFail => AreKnown([ConditionKind.ProxiesDown, .. OfClients])
+                && _blocked.TrueForAll(Working.Contains),
+            _ => AreKnown(OfClients),
+        };
+
+    public bool CanSee(PageKind kind) =>
+        analysis.CanDecide
+        && !analysis.Snapshot.AreAllMembersDown
+        && kind switch
+        {
+            PageKind.MonitoringBlind or PageKind.AllClientsFail or PageKind.SomeClientsFail => true,
+            PageKind.QuorumDown => AreKnown(ConditionKind.QuorumLost, ConditionKind.NoLeader),
+            PageKind.DiskHung => AreKnown(ConditionKind.DiskHung),
+            PageKind.DiskBroken or PageKind.RepairBlocked => analysis.Snapshot.Disks.ReadAt is not null,
+            PageKind.HostsDown => !analysis.IsLeaderless
+                && AreKnown(ConditionKind.BlobnodeDown, ConditionKind.DisksSilent),
+            _ => !analysis.IsLeaderless,
+        };
+
+    private bool AreKnown(params ConditionKind[] kinds) => !_unknown.Overlaps(kinds);
+}

@@ -1,0 +1,22 @@
+namespace Clustermgr.Analysis.Paging;
+
+/// <summary>How long a fault has lasted, up to its delay.</summary>
+/// <param name="Away">How long the fault has been interrupted.</param>
+public sealed record PageTimer(PageKey Key, PageTrigger Trigger, TimeSpan Held, TimeSpan Away);
+
+/// <summary>The last stage of the analysis: who is woken. Each list is computed from the previous one.</summary>
+public sealed record PageList(ImmutableArray<Page> Open, ImmutableArray<PageTimer> Timers)
+{
+    public static readonly PageList None = new([], []);
+
+    /// <summary>The subjects that are seen to be healthy, which overrules other exporters. An empty subject says
+    /// that no other page of its kind is needed.</summary>
+    public ImmutableArray<PageKey> Clear { get; init; } = [];
+
+    /// <summary>The pages that have resolved recently, kept to recognize a fault that comes and goes.</summary>
+    internal ImmutableArray<Page> Resolved { get; init; } = [];
+
+    internal DateTimeOffset? At { get; init; }
+
+    internal bool IsOpen(PageKey key) => Open.Any(page => page.Key == key);
+}

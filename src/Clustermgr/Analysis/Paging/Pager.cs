@@ -1,0 +1,200 @@
+namespace Clustermgr.Analysis.Paging;
+
+/// <summary>Opens a page when its fault has lasted, and resolves it when the fault has stayed away.</summary>
+internal sealed class Pager(ConditionAnalysis analysis, PageList before)
+{
+    /// <summary>An impact that appears this soon after a page is part of it: somebody is still looking.</summary>
+    public static readonly TimeSpan ResponseTime = TimeSpan.FromMinutes(10);
+
+    /// <summary>Further subjects of a kind share one page, which bounds the number of series.</summary>
+    private const int MaxSubjects = 20;
+
+    /// <summary>A fault that returns within this time is flapping.</summary>
+    private static readonly TimeSpan FlapWindow = TimeSpan.FromMinutes(5);
+
+    private static readonly PageKey[] Kinds = [.. Enum.GetValues<PageKind>().Select(kind => new PageKey(kind))];
+
+    private readonly DateTimeOffset _now = analysis.Snapshot.At;
+    private readonly PagingSettings _settings = analysis.Snapshot.Settings.Paging;
+    private readonly PageEvidence _evidence = new(analysis);
+
+    public PageList Decide(ImmutableArray<Incident> incidents)
+    {
+        var candidates = analysis.Holding.Any() ? Limit(new PageFinder(analysis, incidents, before).Find()) : [];
+        var timers = Advance(candidates);
+        var present = candidates.ToLookup(candidate => candidate.Key);
+        var areClientsRecovering = candidates.Exists(candidate => candidate.IsAftermath);
+        List<Page> pages =
+        [
+            .. before.Open.Select(page =>
+                present.Contains(page.Key)
+                    ? Update(page, present[page.Key], areClientsRecovering)
+                    : Release(page, areClientsRecovering)
+            ),
+            .. from same in present
+            where !before.IsOpen(same.Key) && same.Any(IsDue)
+            select Update(Open(same.Key), [.. same.OrderByDescending(IsDue)], areClientsRecovering),
+        ];
+
+        // Pages of one kind resolve together. Otherwise the first to go would notify about the others again.
+        var over = pages
+            .Where(page => page.ClearSince is not null)
+            .GroupBy(page => page.Key.Kind)
+            .Where(same => same.All(page => _now - page.ClearSince >= page.HoldDown))
+            .SelectMany(same => same)
+            .ToList();
+        pages.RemoveAll(over.Contains);
+        var resolved = before
+            .Resolved.RemoveAll(page => _now - page.ClearSince > page.HoldDown + FlapWindow)
+            .AddRange(over);
+        var pending = present.Select(same => same.Key).Except(pages.Select(page => page.Key)).ToList();
+        return new([.. pages.OrderBy(page => page.Key.Kind)], timers)
+        {
+            At = _now,
+            Resolved = resolved,
+            Clear =
+            [
+                .. Kinds
+                    .Where(all => _evidence.CanRuleOut(all.Kind) && !pending.Exists(key => key.Kind == all.Kind))
+                    .Concat(resolved.Where(_evidence.CanSee).Select(page => page.Key))
+                    .Concat(_evidence.Working)
+                    .Except(pending.Concat(pages.Select(page => page.Key))),
+            ],
+        };
+
+        bool IsDue(PageCandidate candidate) =>
+            timers.Any(timer =>
+                (timer.Key, timer.Trigger) == (candidate.Key, candidate.Trigger) && timer.Held >= GetDelay(candidate)
+            );
+    }
+
+    /// <summary>How long a fault may pause without starting its delay again.</summary>
+    private static TimeSpan GetTolerance(PageTrigger trigger) =>
+        TimeSpan.FromSeconds(
+            trigger switch
+            {
+                PageTrigger.ClusterBlind
+                or PageTrigger.QuorumLost
+                or PageTrigger.NoLeader
+                or PageTrigger.MemberHangs
+                or PageTrigger.LeaderDisagreement => 0,
+                PageTrigger.LeaderFlapping => 150,
+                _ => 60,
+            }
+        );
+
+    private TimeSpan GetDelay(PageCandidate candidate) =>
+        Max(candidate.MinDelay, _settings.GetDelay(candidate.Trigger));
+
+    private static TimeSpan Max(TimeSpan first, TimeSpan second) => first > second ? first : second;
+
+    private List<PageCandidate> Limit(IEnumerable<PageCandidate> candidates) =>
+        [
+            .. from kind in candidates.GroupBy(candidate => candidate.Key.Kind)
+            let others = new PageKey(kind.Key, "others")
+            let named = before
+                .Open.Select(page => page.Key)
+                .Where(key => key.Kind == kind.Key && key != others)
+                .Union(kind.Select(candidate => candidate.Key))
+                .Take(MaxSubjects)
+                .ToHashSet()
+            from candidate in kind
+            select named.Contains(candidate.Key) ? candidate : candidate with { Key = others },
+        ];
+
+    /// <summary>Counts the time since the previous list. A timer rests while its fault cannot be seen.</summary>
+    private ImmutableArray<PageTimer> Advance(List<PageCandidate> candidates)
+    {
+        var elapsed = Max(_now - before.At ?? default, default);
+        var present = candidates.ToLookup(candidate => (candidate.Key, candidate.Trigger));
+        return
+        [
+            .. from same in present
+            let held = before.Timers.FirstOrDefault(timer => (timer.Key, timer.Trigger) == same.Key)?.Held
+            select new PageTimer(
+                same.Key.Key,
+                same.Key.Trigger,
+                (held < same.Min(GetDelay) && !before.IsOpen(same.Key.Key) ? held + elapsed : held) ?? default,
+                default
+            ),
+            .. from timer in before.Timers
+            where !present.Contains((timer.Key, timer.Trigger))
+            let away = timer.Away + (_evidence.CanSee(timer.Key.Kind) ? elapsed : default)
+            where away <= GetTolerance(timer.Trigger)
+            select timer with
+            {
+                Away = away,
+            },
+        ];
+    }
+
+    /// <summary>A fault that has come back must stay away for longer than it did the last time.</summary>
+    private Page Open(PageKey key)
+    {
+        var away = _now - before.Resolved.LastOrDefault(page => page.Key == key)?.ClearSince;
+        return new(
+            key,
+            _now,
+            Max(_settings.HoldDown, away <= FlapWindow ? away.Value * 1.25 : default),
+            "",
+            "",
+            [],
+            Impact.None
+        );
+    }
+
+    private Page Update(Page page, IEnumerable<PageCandidate> candidates, bool areClientsRecovering)
+    {
+        var (_, _, condition, found) = candidates.First();
+        var incident = found?.Fault is null ? null : found;
+        return page with
+        {
+            Title = incident?.Title ?? Incident.Shorten(condition.Title),
+            Advice = incident?.Advise(condition.Sentences) ?? Incident.Join(condition.Sentences.Skip(1)),
+            Cause = found?.Cause,
+            Remediation = incident?.Remediation ?? [],
+            Conditions =
+            [
+                .. candidates
+                    .Select(candidate => candidate.Condition.Kind.Name)
+                    .Union(
+                        candidates.Any(candidate => candidate.Felt < Impact.None)
+                            ? [ConditionKind.ClientsCannotWrite.Name]
+                            : []
+                    ),
+            ],
+            Felt =
+                _now - page.Since < ResponseTime
+                    ? candidates.Select(candidate => candidate.Felt).Append(page.Felt).Min()
+                    : page.Felt,
+            Scope =
+                candidates.Min(candidate => candidate.Scope)
+                ?? (areClientsRecovering || analysis.Writes?.Obstacle is not null ? page.Scope : null),
+            IsUnknown = false,
+            ClearSince = null,
+        };
+    }
+
+    /// <summary>Updates a page whose fault is not found any more.</summary>
+    private Page Release(Page page, bool areClientsRecovering)
+    {
+        if (!_evidence.CanSee(page))
+        {
+            return page with { IsUnknown = true, ClearSince = null };
+        }
+        var isWaiting = areClientsRecovering && page.Scope is not null;
+        var isInRepair = analysis
+            .Snapshot.Disks.ByHost[page.Key.Host]
+            .Any(disk => disk.IsUnderWay && $"{disk.Disk.Id}" == page.Key.Disk);
+        return page with
+        {
+            Advice =
+                isWaiting ? "The fault is no longer seen, but clients have not recovered yet."
+                : isInRepair ? "The disk is being repaired. Do not pull it before it is empty."
+                : "This needs no immediate action any more. The page resolves unless the fault returns.",
+            Remediation = [],
+            IsUnknown = false,
+            ClearSince = isWaiting ? null : page.ClearSince ?? _now,
+        };
+    }
+}

@@ -1,0 +1,265 @@
+namespace Clustermgr.Analysis.Paging;
+
+/// <summary>Finds the pages about disks, hosts, repairs and data. Each disk and host has its own, unless a whole host,
+/// rack or IDC has failed.</summary>
+internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<Incident> incidents, PageList before)
+{
+    public bool MayHostsFailClients =>
+        analysis.Holds(ConditionKind.RiskHigh)
+        || analysis.Hosts.Unhealthy.Count(host =>
+            host.IsBlobnode && (host.Liveness.IsUnavailable || host.Liveness == Liveness.NotAccepting)
+        ) > 1;
+
+    private ClusterSnapshot Snapshot => analysis.Snapshot;
+
+    public IEnumerable<PageCandidate> Find() =>
+        [
+            .. Find(ConditionKind.VolumeAtRisk, PageTrigger.VolumeAtRisk, PageKind.DataAtRisk, _ => "volumes"),
+            .. Find(ConditionKind.DiskHung, PageTrigger.DiskHung, PageKind.DiskHung, _ => "")
+                .SelectMany(SplitByHungDisk),
+            .. FindBrokenDisks(),
+            .. FindLostDisksAtRisk(),
+            .. FindBlockedRepairs(),
+        ];
+
+    public IEnumerable<PageCandidate> SplitByHungDisk(PageCandidate candidate) =>
+        SplitByDisk(
+            candidate with
+            {
+                Key = new(PageKind.DiskHung),
+            },
+            [.. analysis.Health.Get(DiskHealth.Hung), .. analysis.Health.Get(DiskHealth.Suspect)]
+        );
+
+    public IEnumerable<PageCandidate> SplitByHost(PageCandidate candidate)
+    {
+        var (incident, idc) = (candidate.Incident!, candidate.Condition.Subject.Idc);
+        var failed = incident.Hosts.Where(host => idc.Length == 0 || host.Idc == idc).ToList();
+        var urls = failed.Select(host => host.Url).ToHashSet();
+        var working = analysis
+            .Hosts.Get(ServiceRecord.Blobnode)
+            .Where(host => host.Liveness != Liveness.Retired && !urls.Contains(host.Url))
+            .SelectMany(GetPlaces)
+            .ToHashSet();
+        var counts = failed.SelectMany(GetPlaces).CountBy(place => place).ToDictionary();
+        return failed
+            .Select(host =>
+                Choose(
+                    new(PageKind.HostsDown, host.Name, host.Url),
+                    GetPlaces(host),
+                    place => counts[place] > 1 && !working.Contains(place)
+                )
+            )
+            .Distinct()
+            .Select(key => candidate with { Key = key, Incident = incident.Narrow(new(Host: key.Host)) ?? incident });
+
+        PageKey[] GetPlaces(HostState host) =>
+            [
+                new(PageKind.HostsDown, host.Idc),
+                new(
+                    PageKind.HostsDown,
+                    $"{host.Idc}/{Snapshot.LastHostChunks?.Hosts.GetValueOrDefault(host.Url)?.Rack}"
+                ),
+            ];
+    }
+
+    /// <summary>Prefers a page that is open, so that a partial recovery opens no new one.</summary>
+    private PageKey Choose(PageKey own, PageKey[] groups, Func<PageKey, bool> isWhole) =>
+        groups.Prepend(own).FirstOrDefault(before.IsOpen) ?? groups.FirstOrDefault(isWhole) ?? own;
+
+    private IEnumerable<PageCandidate> SplitByDisk(PageCandidate candidate, List<DiskReading> disks) =>
+        from host in disks.GroupBy(disk => disk.Host)
+        let kind = candidate.Key.Kind
+        let isWhole = host.Count() > 1
+            && Snapshot
+                .LastHostChunks?.GetDisks(host.Key)
+                .All(listed => Snapshot.Disks.HasLeftService(listed.Id) || host.Any(disk => disk.Id == listed.Id))
+                is true
+        from same in host.GroupBy(disk =>
+            Choose(
+                new(kind, $"disk {disk.Id}", host.Key, $"{disk.Id}"),
+                [new(kind, $"disks of {host.Key.Split("://")[^1]}", host.Key)],
+                _ => isWhole
+            )
+        )
+        select candidate with
+        {
+            Key = same.Key,
+            Condition = candidate.Condition with
+            {
+                Sentences =
+                    same.Count() > 1 ? [Message.Verbatim($"{same.Count()} disks of this host are affected.")] : [],
+            },
+            Incident = IncidentFinder.FindOfDisk(analysis, candidate.Incident, kind, same.First()),
+        };
+
+    private IEnumerable<PageCandidate> FindBrokenDisks()
+    {
+        var failure = new PageCandidate(
+            new(PageKind.DiskBroken),
+            PageTrigger.DiskBroken,
+            ConditionKind.DiskRepairing.No,
+            incidents.FirstOrDefault(incident => incident.Explains(ConditionKind.DiskBroken.No))
+        );
+        var failed = DiskHealthConditions.FindUnprovenFailures(analysis);
+
+        // An earlier process has paged for these, and may have seen their repair make progress.
+        var old = failed.FindAll(disk =>
+            disk.State == DiskState.Repairing
+            && Snapshot.BeganAt - Snapshot.Disks.FailedAt.GetValueOrDefault(disk.Disk.Id)
+                > DiskHealthConditions.RepairProvenAfter
+        );
+
+        // Disks that are only counted wait for the list that names them, except in a one-off check.
+        var listedWithin = before.At is null ? default : Snapshot.Settings.DiskInterval * 1.5;
+        return
+        [
+            .. SplitByDisk(failure, [.. failed.Except(old).Select(record => record.Disk)]),
+            .. SplitByDisk(failure with { MinDelay = PageCandidate.Never }, [.. old.Select(record => record.Disk)]),
+            .. from disk in Snapshot.BrokenShardnodeDisks
+            select Unlisted(
+                new(PageKind.DiskBroken, $"shardnode disk {disk.Id}", disk.Host),
+                $"Shardnode disk {disk.Id} has failed: {disk.Path} on {disk.Host}."
+            ),
+            .. from row in DiskFacts.GetBroken(analysis)
+            where
+                row.Type == ServiceRecord.Blobnode
+                    ? Snapshot.LinearizableReadUp is true
+                        && !Snapshot.Disks.All.Any(record => record.Disk.Idc == row.Idc)
+                    : Snapshot.BrokenShardnodeDisks.IsEmpty
+            select Unlisted(
+                new(PageKind.DiskBroken, $"{row.Type} disks"),
+                $"{Pluralizer.Count(row.Disks, $"{row.Type} disk", "is")} broken in {row.Idc}."
+            ) with
+            {
+                MinDelay = listedWithin,
+            },
+        ];
+
+        PageCandidate Unlisted(PageKey key, string title) =>
+            new(
+                key,
+                PageTrigger.DiskBroken,
+                ConditionKind.DiskRepairing.Yes(
+                    title,
+                    "Check that the repair begins, and do not pull a disk before it has ended."
+                ),
+                null
+            );
+    }
+
+    /// <summary>Expired and broken disks page by their number, unless the risk is known to be low.</summary>
+    private IEnumerable<PageCandidate> FindLostDisksAtRisk()
+    {
+        var isRisky = analysis.Holds(ConditionKind.RiskHigh);
+        var expired = Find(
+                ConditionKind.DisksSilent,
+                PageTrigger.ExpiredSurge,
+                PageKind.HostsDown,
+                subject => subject.Task == ServiceRecord.Blobnode ? subject.Idc : $"{subject.Task}s of {subject.Idc}"
+            )
+            .ToList();
+        var broken = Snapshot
+            .Disks.Disks.Where(disk =>
+                disk.State == DiskState.Broken && !analysis.Memory.HungDisks.ContainsKey(disk.Disk.Id)
+            )
+            .Select(disk => disk.Disk.Idc)
+            .ToList();
+        var areSeveralIdcs =
+            expired
+                .Select(found => found.Condition.Subject)
+                .Where(subject => subject.Task == ServiceRecord.Blobnode)
+                .Select(subject => subject.Idc)
+                .Union(broken)
+                .Count() > 1;
+        return
+        [
+            .. from found in expired
+            let subject = found.Condition.Subject
+            where
+                subject.Task == ServiceRecord.Blobnode
+                    ? isRisky && (areSeveralIdcs || IsSurge(subject))
+                    : IsSurge(subject)
+            where found.Incident?.Page is null or PageKind.HostsDown
+            from candidate in found.Incident?.Page is null ? [found] : SplitByHost(found)
+            select candidate with
+            {
+                Scope = OutageScope.Cluster,
+            },
+            .. isRisky && broken.Distinct().Count() > 1
+                ? Find(
+                    ConditionKind.DiskBroken,
+                    PageTrigger.BrokenInTwoIdcs,
+                    PageKind.DataAtRisk,
+                    _ => "disks of several IDCs"
+                )
+                : [],
+        ];
+
+        bool IsSurge(Subject subject) =>
+            DiskFacts
+                .Idcs(analysis.Figures)
+                .Any(row =>
+                    (row.Type, row.Idc.Idc) == (subject.Task, subject.Idc)
+                    && 100.0 * analysis.CountExpired(row.Type, row.Idc)
+                        >= (double)Snapshot.Settings.Paging.ExpiredPercent
+                            * (row.Idc.Total - (row.Idc.Repaired ?? 0) - (row.Idc.Dropped ?? 0))
+                );
+    }
+
+    private IEnumerable<PageCandidate> FindBlockedRepairs()
+    {
+        var isWaiting = analysis.Holds(ConditionKind.DiskRepairing) || analysis.Holds(ConditionKind.DiskBroken);
+
+        // A repair that moves units has a target, whatever the count of hosts suggests.
+        var isMoving = ProgressFacts
+            .GetDisksInProgress(analysis)
+            .Any(disk =>
+                disk is { Task: TaskReading.DiskRepair, Done: > 0 } && !ProgressFacts.IsStalled(analysis, disk)
+            );
+        return
+        [
+            .. Find(
+                ConditionKind.RepairOffWithBrokenDisks,
+                PageTrigger.RepairOffWithBrokenDisks,
+                PageKind.RepairBlocked,
+                subject => subject.Task
+            ),
+            .. Find(
+                ConditionKind.RepairHasNoTarget,
+                PageTrigger.RepairHasNoTarget,
+                PageKind.RepairBlocked,
+                subject => subject.Idc
+            ),
+            .. Find(
+                    ConditionKind.RepairLacksHost,
+                    PageTrigger.RepairHasNoTarget,
+                    PageKind.RepairBlocked,
+                    subject => subject.Idc
+                )
+                .Where(_ => !isMoving),
+            .. Find(
+                    ConditionKind.SchedulerLeaderDown,
+                    PageTrigger.SchedulerLeaderDown,
+                    PageKind.RepairBlocked,
+                    _ => ServiceRecord.Scheduler
+                )
+                .Where(_ => isWaiting),
+        ];
+    }
+
+    private IEnumerable<PageCandidate> Find(
+        ConditionKind kind,
+        PageTrigger trigger,
+        PageKind page,
+        Func<Subject, string> name
+    ) =>
+        analysis
+            .FindHolding(kind)
+            .Select(condition => new PageCandidate(
+                new(page, name(condition.Subject)),
+                trigger,
+                condition,
+                incidents.FirstOrDefault(incident => incident.Explains(condition))
+            ));
+}

@@ -1,0 +1,27 @@
+namespace Clustermgr.Configuration;
+
+/// <summary>A reason to page, with its own delay. The names are the keys of paging.delays.</summary>
+public enum PageTrigger
+{
+    ClusterBlind,
+    QuorumLost,
+    NoLeader,
+    LeaderFlapping,
+    MemberHangs,
+    NoQuorumMargin,
+    ApplyStalled,
+    TwoLeadersInOneTerm,
+    LeaderDisagreement,
+    CanaryFails,
+    ClientsCannotWrite,
+    ProxiesDown,
+    NoAllocatableVolumes,
+    ExpiredSurge,
+    BrokenInTwoIdcs,
+    VolumeAtRisk,
+    DiskBroken,
+    DiskHung,
+    SchedulerLeaderDown,
+    RepairOffWithBrokenDisks,
+    RepairHasNoTarget,
+}

@@ -1,0 +1,44 @@
+namespace Clustermgr.Configuration;
+
+/// <summary>The delays and thresholds of pages. docs/alerting.md explains the defaults.</summary>
+public sealed record PagingSettings
+{
+    public static readonly PagingSettings Default = new();
+
+    /// <summary>The delays that the configuration changes.</summary>
+    public ImmutableSortedDictionary<PageTrigger, TimeSpan> Delays { get; init; } =
+        ImmutableSortedDictionary<PageTrigger, TimeSpan>.Empty;
+
+    /// <summary>How long a fault must stay away before its page resolves.</summary>
+    public TimeSpan HoldDown { get; init; } = TimeSpan.FromMinutes(1);
+
+    /// <summary>The expired disks of an IDC that page, if data or writes are at risk.</summary>
+    public int ExpiredPercent { get; init; } = 10;
+
+    public TimeSpan GetDelay(PageTrigger trigger) =>
+        Delays.TryGetValue(trigger, out var delay)
+            ? delay
+            : TimeSpan.FromSeconds(
+                trigger switch
+                {
+                    PageTrigger.QuorumLost => 10,
+                    PageTrigger.MemberHangs => 15,
+                    PageTrigger.NoLeader => 45,
+                    PageTrigger.ClusterBlind or PageTrigger.LeaderDisagreement or PageTrigger.ProxiesDown => 60,
+                    PageTrigger.ClientsCannotWrite => 75,
+                    PageTrigger.SchedulerLeaderDown or PageTrigger.LeaderFlapping => 120,
+                    PageTrigger.ApplyStalled or PageTrigger.NoAllocatableVolumes or PageTrigger.VolumeAtRisk => 300,
+                    PageTrigger.ExpiredSurge => 420,
+                    PageTrigger.NoQuorumMargin or PageTrigger.BrokenInTwoIdcs => 600,
+                    PageTrigger.RepairOffWithBrokenDisks or PageTrigger.RepairHasNoTarget => 900,
+                    _ => 0,
+                }
+            );
+
+    public bool Equals(PagingSettings? other) =>
+        other is not null
+        && (HoldDown, ExpiredPercent) == (other.HoldDown, other.ExpiredPercent)
+        && Delays.SequenceEqual(other.Delays);
+
+    public override int GetHashCode() => HashCode.Combine(HoldDown, ExpiredPercent);
+}

@@ -1,0 +1,31 @@
+using ClustermgrExporter.Web;
+
+namespace ClustermgrExporter.Alerting;
+
+/// <summary>The rules that only deliver the exporter's pages and tickets.</summary>
+internal static class CompactRules
+{
+    public const string File = "clustermgr-compact.rules.yaml";
+    public const string TicketAlert = "ClustermgrTicket";
+
+    /// <summary>Rules that only Prometheus needs.</summary>
+    public static readonly ImmutableArray<string> NotEvaluated = [TicketAlert, "cluster:clustermgr_watched:bool"];
+
+    public static string ReadText() => Assets.ReadText(File);
+
+    /// <summary>The compact rules deliver tickets, but do not decide them. So an exporter that evaluates them also
+    /// needs the built-in ticket rules.</summary>
+    public static IEnumerable<Rule> AddTickets(List<Rule> compact, string severity) =>
+        compact.Concat(
+            from rule in DirectRules.LoadShipped().All
+            where !compact.Exists(own => own.Name == rule.Name)
+            where
+                !rule.IsAlert
+                || Ticket.IsDelivered(rule.ShortName, DirectRules.LoadShipped().GetSeverity(rule.Severity))
+                    && !DirectRules.IsWatchdog(rule)
+            select rule with
+            {
+                Labels = [.. rule.Labels.Select(label => label.Key == "severity" ? new(label.Key, severity) : label)],
+            }
+        );
+}

@@ -1,0 +1,88 @@
+using static ClustermgrExporter.Exposition.Families.FamilyFactory;
+
+namespace ClustermgrExporter.Exposition.Families;
+
+internal static class PageFamilies
+{
+    private const string Labels = "page subject host disk_id";
+
+    public static readonly ImmutableArray<FamilyRenderer<ClusterAnalysis>> All =
+    [
+        Lines(
+            "clustermgr_page",
+            Labels,
+            "1 to wake somebody, 0 once recovery was seen.",
+            "Absent while the exporter cannot tell, or a delay is running. 0 with an empty subject: no other subject of "
+                + "this page is faulty. At most 21 subjects of a page are 1.",
+            (lines, analysis) =>
+            {
+                foreach (var page in analysis.Paging.Open.Where(page => !page.IsUnknown))
+                {
+                    lines.Add(true, GetLabels(page.Key));
+                }
+                foreach (var key in analysis.Paging.Clear)
+                {
+                    lines.Add(false, GetLabels(key));
+                }
+            }
+        ),
+        new(
+            new Family(
+                "clustermgr_page_info",
+                $"cluster {Labels} scope title advice command",
+                "The texts of an open page.",
+                "scope is cluster, local or disk while clients fail or soon will, and otherwise empty. Absent while no page is open.",
+                MetricType.Gauge
+            ),
+            (lines, analysis) =>
+            {
+                foreach (var page in analysis.Paging.Open)
+                {
+                    lines.Add(
+                        true,
+                        [
+                            .. GetLabels(page.Key),
+                            page.Scope is { } scope ? LabelNames.ToLabel(scope) : "",
+                            page.Title,
+                            page.IsUnknown
+                                ? Incident.Shorten($"This cannot be confirmed at the moment. {page.Advice}")
+                                : page.Advice,
+                            page
+                                .Remediation.Select(step => CommandText.GetVerb(step, analysis))
+                                .OfType<string>()
+                                .FirstOrDefault("status"),
+                        ]
+                    );
+                }
+            }
+        ),
+    ];
+
+    /// <summary>Tickets come from the exporter's own evaluation of the rules, not from the analysis.</summary>
+    public static readonly FamilyRenderer<ImmutableArray<Ticket>> Tickets = new(
+        new(
+            "clustermgr_ticket",
+            "cluster ticket subject host disk_id title advice",
+            "1 for a ticket that is firing in this exporter, 0 for one that is pending.",
+            "ticket is the name of its alert and runbook. The texts are empty while it is pending, and refreshed every 5 minutes. Absent otherwise."
+        ),
+        (lines, tickets) =>
+        {
+            foreach (var ticket in tickets)
+            {
+                var alert = ticket.Alert;
+                lines.Add(
+                    ticket.IsFiring,
+                    alert.Name,
+                    alert.Subject,
+                    alert.Labels.GetValueOrDefault("host", ""),
+                    alert.Labels.GetValueOrDefault("disk_id", ""),
+                    ticket.IsFiring ? Incident.Shorten(alert.Summary) : "",
+                    ticket.IsFiring ? Incident.Shorten(alert.Sentence) : ""
+                );
+            }
+        }
+    );
+
+    private static string[] GetLabels(PageKey key) => [LabelNames.ToLabel(key.Kind), key.Subject, key.Host, key.Disk];
+}

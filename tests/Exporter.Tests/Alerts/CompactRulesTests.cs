@@ -1,0 +1,146 @@
+namespace ClustermgrExporter.Tests.Alerts;
+
+/// <summary>What the compact rules deliver.</summary>
+public sealed class CompactRulesTests
+{
+    private const string Flapping =
+        "2:00 service PROXY off z0; 3:30 service PROXY on z0; 7:00 service PROXY off z0; 8:30 service PROXY on z0; "
+        + "12:00 service PROXY off z0; 13:30 service PROXY on z0; 17:00 service PROXY off z0; 18:30 service PROXY on z0";
+
+    public static TheoryData<string> Names => Incidents.Names;
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public void AnIncidentRaisesTheRecordedAlerts(string name)
+    {
+        var timeline = Matrix.Alone(Incidents.Named(name)).Evaluate(Matrix.Compact);
+
+        Assert.Equal("", timeline.Errors);
+        TimelineFile.AssertMatches($"{name}-compact", timeline);
+    }
+
+    [Theory]
+    [InlineData("2:00 kill 2; 2:30 start 2; 3:30 kill 3; 4:00 start 3; 5:00 kill 1; 5:30 start 1", "canary slow")]
+    [InlineData("2:00 kill 1; 9:00 start 1", "canary")]
+    [InlineData("2:00 host 1 off; 9:00 host 1 on", "canary")]
+    [InlineData("2:00 service SCHEDULER off; 9:00 service SCHEDULER on", "canary jobs=2")]
+    [InlineData("2:00 service PROXY off z1; 2:30 service PROXY on z1", "canary")]
+    public void RoutineWorkPagesNobody(string steps, string settings) =>
+        Assert.Empty(Play(12, steps, settings).Evaluate(Matrix.Compact).Pages);
+
+    [Fact]
+    public void AReplicaThatLosesItsOwnPathToTheAccessServicePagesNobody()
+    {
+        var input = Play(10, "3:00 exporter 1 blind 10.4.0.1:9500; 7:00 exporter 1 blind nothing", "canary twice");
+
+        Assert.Empty(input.Evaluate(Matrix.Compact).Pages);
+        Assert.Empty(input.Evaluate(Matrix.Rules).Pages);
+    }
+
+    [Fact]
+    public void AFaultThatComesAndGoesOpensTwoIncidents()
+    {
+        var input = Play(30, Flapping, "canary");
+
+        Assert.Equal([true, true], input.GetSentPages(Matrix.Compact).Select(page => page.To is not null));
+        Assert.Equal(
+            2,
+            AlertmanagerModel.Shipped.Notify(input.GetSentPages(Matrix.Rules), 1800).Count(sent => sent.IsFiring)
+        );
+    }
+
+    [Theory]
+    [InlineData("kill 2 3", "QuorumDown", "")]
+    [InlineData("kill 2 3", "QuorumDown", "twice")]
+    [InlineData("kill 2 3", "QuorumDown", "beside")]
+    [InlineData("hang 3", "MemberFault", "beside")]
+    [InlineData("host z1 off", "HostsDown", "canary")]
+    [InlineData("host z1 off", "HostsDown", "canary beside")]
+    [InlineData("process PROXY blocked z1", "SomeClientsFail", "")]
+    [InlineData("io 5 hung", "DiskHung", "twice")]
+    [InlineData("io 5 failing", "DiskBroken", "step=60")]
+    [InlineData("hang 3", "MemberFault", "step=10")]
+    public void OneFaultIsOnePageThroughRestarts(string fault, string page, string settings)
+    {
+        var input = Play(16, $"2:00 {fault}; 6:00 exporter 1 restart; 8:00 exporters restart", settings);
+
+        var sent = Assert.Single(input.GetSentPages(Matrix.Compact));
+        Assert.Equal((page, null), (sent.Alert, sent.To));
+        Assert.DoesNotContain(
+            input.GetSentPages(Matrix.Rules),
+            classic => classic is { Alert: "Outage" or "ProxiesDown" or "DiskHung" or "DiskBroken", To: not null }
+        );
+    }
+
+    [Theory]
+    [InlineData("disk 5 repairing", false)]
+    [InlineData("disk 5 repaired", true)]
+    public void ADiskThatFailsDuringARestartPages(string fault, bool hasStorage)
+    {
+        var input = Play(5, $"2:01 {fault}", "", run => run.At("2:01", () => run.Watchers[0].Restart(hasStorage)));
+
+        Assert.All(
+            [Matrix.Compact, Matrix.Rules],
+            rules => Assert.Equal("5", Assert.Single(input.Evaluate(rules).Pages).GetLabel("disk_id"))
+        );
+    }
+
+    [Fact]
+    public void AProvenRepairDoesNotPageAgainAfterARestartWithStorage() =>
+        Assert.Single(
+            Play(
+                    26,
+                    "2:00 io 5 failing",
+                    "jobs=120",
+                    run => run.At("23:00", () => run.Watchers[0].Restart(hasStorage: true))
+                )
+                .Evaluate(Matrix.Compact)
+                .Pages
+        );
+
+    [Theory]
+    [InlineData(3, 1, 1)]
+    [InlineData(30, 3, 21)]
+    public void AllDisksOfAHostAreOnePageAndPagesAreBounded(int disks, int stride, int pages)
+    {
+        var steps = Enumerable.Range(0, disks).Select(disk => $"2:00 disk {1 + (disk * stride)} repairing");
+
+        var timeline = Play(4, string.Join("; ", steps), "hosts=12").Evaluate(Matrix.Compact);
+
+        Assert.Equal(pages, timeline.Pages.Count(page => page.Alert == "DiskBroken"));
+    }
+
+    [Fact]
+    public void ADelayOfTheClassicDiskBrokenDoesNotTurnItOff()
+    {
+        var rules = new AlertRules(
+            Matrix.Rules.All.Select(rule =>
+                rule.ShortName == "DiskBroken" ? rule with { For = TimeSpan.FromMinutes(25) } : rule
+            )
+        );
+
+        Assert.Equal(
+            "DiskBroken",
+            Assert.Single(Play(30, "2:00 io 5 failing", "jobs=120").Evaluate(rules).Pages).Alert
+        );
+    }
+
+    [Fact]
+    public void OneTimeoutOfTheLeaderBesideADeadMemberIsNoLostQuorum()
+    {
+        var causes = new HashSet<string>();
+        IncidentRun.Play(
+            IncidentTable.Create(["pause", "3:00", "", "1:00 kill 3; 2:00 hang 1; 2:09 resume 1", "step=1"]),
+            watch: (_, analysis) => causes.UnionWith(analysis.Incidents.Select(incident => incident.Cause))
+        );
+
+        Assert.Contains("member_down", causes);
+        Assert.DoesNotContain("quorum_lost", causes);
+    }
+
+    private static InputSeries Play(int minutes, string steps, string settings, Action<IncidentRun>? more = null)
+    {
+        var incident = IncidentTable.Create(["incident", $"{minutes}:00", "", steps, settings]);
+        return IncidentRun.Play(incident with { Tell = incident.Tell + more }, incident.Watching);
+    }
+}
