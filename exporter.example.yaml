@@ -94,6 +94,7 @@ max_body_bytes: 8MiB
 #  delays: { no_quorum_margin: 10m }
 #  hold_down: 1m
 #  expired_percent: 10
+#  failing_percent: 5
 
 # Base URLs for the status page's links to each cluster's dashboard, series and alerts.
 #links:
@@ -126,6 +127,8 @@ clusters:
 #  - http://scheduler-1.example.com:9800
   # The schedulers' secret, if they run with auth.enable_auth.
 #  scheduler_auth: { secret_file: secrets/scheduler }
+  # Each access service, or a dns+ name for all: their counters show the errors of real clients. This only reads.
+#  access: [http://10.4.0.1:9500, http://10.4.1.1:9500]
   # The canary writes a small blob through the access services and reads it back. This is the most reliable test that
   # clients can write and read.
 #  canary:

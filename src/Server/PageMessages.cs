@@ -297,6 +297,13 @@ internal static class PageMessages
 
     public static Message AsOf(object time) => Of($"As of {time}.");
 
+    public static Message FailedRequests => Of($"Failed requests");
+
+    public static Message NoRequests => Of($"no requests");
+
+    public static Message RequestRates(string writes, string reads) =>
+        Of($"{writes} writes and {reads} reads a second");
+
     public static Message PageOpened(string title) => Of($"page opened: {title}");
 
     public static Message PageResolved(string title) => Of($"page resolved: {title}");

@@ -19,6 +19,12 @@ public enum ProcessFault
 
     /// <summary>The process works, but its /metrics answers 500.</summary>
     NoMetrics,
+
+    /// <summary>The access service responds, but reaches no blobnode.</summary>
+    Stranded,
+
+    /// <summary>The blobnode refuses half of its shard requests.</summary>
+    Overloaded,
 }
 
 public enum Firewall
@@ -94,7 +100,7 @@ public static class ProcessActions
     /// <summary>Builds a blobnode's response to GET /metrics. A repaired disk keeps its series.</summary>
     internal static SimulatedAnswer ListMetrics(this SimulationState state, SimulatedService blobnode)
     {
-        var text = new StringBuilder();
+        var text = new StringBuilder(state.Access.Traffic.ListShardMetrics(blobnode, state.GetMountedDisks(blobnode)));
         foreach (var disk in state.GetMountedDisks(blobnode))
         {
             var labels = $"cluster_id=\"{state.Options.ClusterId}\",disk_id=\"{disk.Id}\"";

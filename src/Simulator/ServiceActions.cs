@@ -96,7 +96,7 @@ public static class ServiceActions
         service switch
         {
             _ when state.Drops(service) => null,
-            _ when state.Refuses(service) => SimulatedAnswer.Refused,
+            _ when state.Refuses(service) => Refuse(state, service),
             { Fault: ProcessFault.Hung } => null,
             _ when request.Path == "/" => new(200, "text/plain", "usage:\n\t/\n\t/metrics\n"u8.ToArray()),
             { Name: ProcessActions.BlobnodeService } => request.Path switch
@@ -119,4 +119,13 @@ public static class ServiceActions
             _ when state.Options.SchedulersRun => new SchedulerAnswers(state).Create(service, request),
             _ => SimulatedAnswer.Refused,
         };
+
+    private static SimulatedAnswer Refuse(SimulationState state, SimulatedService service)
+    {
+        if (!service.Online)
+        {
+            state.Access.Traffic.Restart(service.Host);
+        }
+        return SimulatedAnswer.Refused;
+    }
 }

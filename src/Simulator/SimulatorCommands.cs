@@ -38,12 +38,16 @@ public static class SimulatorCommands
         ("clock MEMBER SECONDS          set its clock ahead, or behind", Clock),
         ("disk ID STATUS                normal, readonly, broken, repairing, repaired, dropping or dropped", Disk),
         ("mount ID on|off               its blobnode keeps running without the disk", Mount),
-        ("io ID FAULT                   the device is failing, hung, slow, corrupt, busy, idle or none", ChangeDevice),
+        (
+            "io ID FAULT                   failing, hung, slow, corrupt, damaged, stuck, busy, idle or none",
+            ChangeDevice
+        ),
         ("inspect ID RESULT             bad COUNT [VOLUME], deleted COUNT, or reset (a new round begins)", Inspect),
         ("volume UNITS STATUS           the same for disks with units of one volume", ChangeVolume),
         ("host N|IDC on|off             the Nth blobnode, or all of an IDC", Host),
         (
-            "process N|NAME FAULT [IDC]    hung, blocked, slow, starting, nometrics or none: blobnode N, or a service",
+            "process N|NAME FAULT [IDC]    hung, blocked, slow, starting, nometrics, stranded, overloaded or none: "
+                + "blobnode N, or a service",
             ChangeProcess
         ),
         ("firewall drop|reject|off      between the exporter and blobnodes, proxies and schedulers", ChangeFirewall),
@@ -54,14 +58,15 @@ public static class SimulatorCommands
         ("switch KEY VALUE|-            store a task switch; - makes it unset", Switch),
         ("service NAME on|off [IDC]     SCHEDULER, PROXY, ACCESS, WORKER, BLOBNODE or SHARDNODE", Service),
         (
-            "access TRAIT on|off           shared (with another cluster), old (cannot allocate), nokafka, gated "
-                + "or stale",
+            "access TRAIT on|off           shared (with another cluster), old (cannot allocate), nokafka, gated, "
+                + "stale, balanced, careless or erratic",
             Access
         ),
         (
             "largemode on|empty|off        a second code mode, for blobs above 128 KiB; empty: without volumes",
             ChangeLargeMode
         ),
+        ("traffic N                     clients write and read N blobs a second through each access service", Traffic),
         ("fill GIB                      write GIB GiB per second; negative frees space", Fill),
         ("scenario NAME                 play a scenario, starting now", Play),
     ];
@@ -368,6 +373,12 @@ public static class SimulatorCommands
     {
         cluster.SetLargeMode(Parse<LargeMode>(args[0]));
         return $"done: {args[0]}";
+    }
+
+    private static string Traffic(SimulatedCluster cluster, string[] args)
+    {
+        cluster.Update(() => cluster.State.Access.Traffic.PerSecond = Number(args[0], 0, 100_000, "requests"));
+        return $"done: {args[0]} a second";
     }
 
     private static string Fill(SimulatedCluster cluster, string[] args)

@@ -87,7 +87,7 @@ networkPolicy:
     - 8899 # blobnodes, in CubeFS's stock configuration and in cubefs-helm
     - 8889 # blobnodes, in CubeFS's documentation
     - 9600 # proxies
-    - 9500 # access services, for a canary
+    - 9500 # access services
     - 9093 # Alertmanager
   extraIngress: []
   extraEgress: []

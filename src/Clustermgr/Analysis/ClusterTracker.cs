@@ -23,6 +23,8 @@ public sealed record ClusterMemory
 
     public PageList Paging { get; init; } = PageList.None;
 
+    public (int? Writes, int? Reads) FailedPercent { get; init; }
+
     public PastIncident? Leading { get; init; }
 
     /// <summary>The conditions that were true in the last round, or have been unknown since they were true.</summary>
@@ -67,6 +69,7 @@ internal sealed class ClusterTracker(ClusterMemory memory)
             ExpiredDisks = last.FindUnexplainedExpiry(),
             HungDisks = last.FindHungDisks(),
             Leading = LeadingIncident.Remember(last),
+            FailedPercent = (last.Writes?.FailedPercent, last.Reads?.FailedPercent),
             Paging = last.Paging,
             RejectingSince = last.RejectingSince,
             Conditions = last.Conditions.IsEmpty

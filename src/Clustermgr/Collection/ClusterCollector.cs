@@ -43,6 +43,9 @@ public sealed class ClusterCollector(
     /// <summary>Null if reading of disk I/O counters is disabled.</summary>
     public DiskIoCollector? DiskIo { get; init; }
 
+    /// <summary>Null if the cluster has no access service to read.</summary>
+    public AccessCollector? Access { get; init; }
+
     internal SteadyClock Clock => clock;
 
     public async Task CollectStatAsync(int member, CancellationToken ct)

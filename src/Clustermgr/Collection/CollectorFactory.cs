@@ -34,6 +34,7 @@ public sealed class CollectorFactory(TimeProvider time, RequestObserver? request
             Clock.Now
         ) with
         {
+            Access = AccessRecords.Create(cluster),
             Canaries = [.. (cluster.Canary?.Access ?? []).Select(access => new CanaryRecord(access.Name))],
         };
         var known = before?.Snapshot.CarryOverTo(start, isSameCluster);
@@ -48,7 +49,8 @@ public sealed class CollectorFactory(TimeProvider time, RequestObserver? request
         ExporterConfig config,
         HttpMessageHandler transport,
         ClusterAnalysis? initial = null,
-        AnalysisObserver? analysisObserver = null
+        AnalysisObserver? analysisObserver = null,
+        HttpMessageHandler? canaryTransport = null
     )
     {
         var state = new ClusterState(initial ?? CreateAnalysis(cluster, config, null, out _), Clock, analysisObserver);
@@ -65,6 +67,16 @@ public sealed class CollectorFactory(TimeProvider time, RequestObserver? request
                     }
                     : null,
             Probes = probes,
+            Access =
+                cluster.Access.IsEmpty && canaryTransport is null
+                    ? null
+                    : new(
+                        probeClient,
+                        canaryTransport is null ? null : new(canaryTransport, cluster, config.Timeout, time),
+                        _probeBudget,
+                        state,
+                        Clock
+                    ),
             DiskIo = config.MeasuresDisks ? new(config, probeClient, _probeBudget, state, Clock) : null,
         };
 

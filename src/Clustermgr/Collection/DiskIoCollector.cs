@@ -28,10 +28,11 @@ public sealed class DiskIoCollector(
         select host.Url;
 
     /// <summary>Reads the blobnodes that are due. A busy disk has operations in flight in most samples, so a host is
-    /// read early only after a second sample without progress, or while canary writes fail.</summary>
+    /// read early only after a second sample without progress, or while clients fail.</summary>
     public async Task<bool> CollectAsync(CancellationToken ct)
     {
-        var areWritesFailing = state.Snapshot.CanaryTries.Any(tries => tries.Put.IsInDoubt);
+        var areWritesFailing =
+            state.Snapshot.CanaryTries.Any(tries => tries.Put.IsInDoubt) || state.Snapshot.Access.IsAnyFailing;
         // Metrics are read at half the rate that the budget allows for probes.
         var interval = 2 * budget.GetInterval((areWritesFailing ? config.PollInterval : config.DiskHealthInterval) / 2);
         var due = clock.Now - interval + (config.PollInterval / 2);
@@ -126,7 +127,7 @@ public sealed class DiskIoCollector(
         }
     }
 
-    private async Task<(Dictionary<ulong, DiskCounters>? Counters, string? Failure, DateTimeOffset At)> SampleAsync(
+    private async Task<(BlobnodeCounters? Counters, string? Failure, DateTimeOffset At)> SampleAsync(
         string host,
         CancellationToken ct
     )
@@ -135,15 +136,16 @@ public sealed class DiskIoCollector(
         var (counters, failure) = await client.ReadDiskCountersAsync(new(host), state.Snapshot.ClusterId, isRetry, ct);
         var at = clock.Now;
         if (
-            counters?.Any(disk => disk.Value.BadShards == 0 && Records.Find(host, disk.Key)?.Damage is not null) is true
+            counters?.Disks.Any(disk => disk.Value.BadShards == 0 && Records.Find(host, disk.Key)?.Damage is not null)
+            is true
         )
         {
             foreach (var disk in await client.ListInspectedDisksAsync(new(host), ct))
             {
-                counters.GetValueOrDefault(disk)?.IsInspected = true;
+                counters.Disks.GetValueOrDefault(disk)?.IsInspected = true;
             }
         }
-        foreach (var (id, disk) in counters?.Where(disk => disk.Value.NamedShards.Count > 0) ?? [])
+        foreach (var (id, disk) in counters?.Disks.Where(disk => disk.Value.NamedShards.Count > 0) ?? [])
         {
             await SubtractDeletedAsync(new(host), id, disk, ct);
         }
@@ -178,6 +180,7 @@ public sealed class DiskIoCollector(
     private DiskIoRecords KeepVerdicts(DiskIoRecords records, string host, string failure)
     {
         var known = records.ByHost.GetValueOrDefault(host, []);
+        records = records with { Shards = records.Shards.Remove(host) };
         if (known.All(io => io.ReadFailure == failure))
         {
             return records;

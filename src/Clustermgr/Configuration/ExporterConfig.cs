@@ -135,6 +135,13 @@ public sealed record ClusterConfig
 
     public CanaryConfig? Canary { get; init; }
 
+    /// <summary>The access services whose counters are read, including those found in DNS.</summary>
+    public ImmutableArray<Uri> Access { get; init; } = [];
+
+    public ImmutableArray<MemberSource> AccessSources { get; init; } = [];
+
+    public IEnumerable<MemberSource> DnsNames => Sources.Concat(AccessSources);
+
     /// <summary>Whether the operator expects each task to be enabled, by switch key.</summary>
     public ImmutableSortedDictionary<string, bool> Tasks { get; init; } = ImmutableSortedDictionary<string, bool>.Empty;
 
@@ -177,6 +184,8 @@ public sealed record ClusterConfig
         && Proxy == other.Proxy
         && (Canary?.Matches(other.Canary) ?? other.Canary is null)
         && Schedulers.SequenceEqual(other.Schedulers)
+        && Access.SequenceEqual(other.Access)
+        && AccessSources.SequenceEqual(other.AccessSources)
         && Sources.SequenceEqual(other.Sources)
         && Sidecar == other.Sidecar
         && Beside == other.Beside

@@ -15,6 +15,9 @@ public sealed record PagingSettings
     /// <summary>The expired disks of an IDC that page, if data or writes are at risk.</summary>
     public int ExpiredPercent { get; init; } = 10;
 
+    /// <summary>The failed writes or reads of an access service that page.</summary>
+    public int FailingPercent { get; init; } = 5;
+
     public TimeSpan GetDelay(PageTrigger trigger) =>
         Delays.TryGetValue(trigger, out var delay)
             ? delay
@@ -23,7 +26,8 @@ public sealed record PagingSettings
                 {
                     PageTrigger.QuorumLost => 10,
                     PageTrigger.MemberHangs => 15,
-                    PageTrigger.NoLeader => 45,
+                    PageTrigger.MemberIsolated => 30,
+                    PageTrigger.NoLeader or PageTrigger.RequestsFail or PageTrigger.AccessDown => 45,
                     PageTrigger.ClusterBlind or PageTrigger.LeaderDisagreement or PageTrigger.ProxiesDown => 60,
                     PageTrigger.ClientsCannotWrite => 75,
                     PageTrigger.SchedulerLeaderDown or PageTrigger.LeaderFlapping => 120,
@@ -37,8 +41,8 @@ public sealed record PagingSettings
 
     public bool Equals(PagingSettings? other) =>
         other is not null
-        && (HoldDown, ExpiredPercent) == (other.HoldDown, other.ExpiredPercent)
+        && (HoldDown, ExpiredPercent, FailingPercent) == (other.HoldDown, other.ExpiredPercent, other.FailingPercent)
         && Delays.SequenceEqual(other.Delays);
 
-    public override int GetHashCode() => HashCode.Combine(HoldDown, ExpiredPercent);
+    public override int GetHashCode() => HashCode.Combine(HoldDown, ExpiredPercent, FailingPercent);
 }

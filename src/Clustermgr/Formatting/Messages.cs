@@ -374,7 +374,39 @@ public static class Messages
     public static Message FixedHeartbeats => Of($"the blobnodes send heartbeats; writes resume within 6 minutes");
     public static Message FixedProxyAnswers => Of($"a proxy in that IDC responds");
     public static Message FixedDeletions => Of($"deletions work");
-    public static Message FixedCanary => Of($"four writes and reads in a row work");
+    public static Message FixedShards => Of($"the blobnode fails no more shard requests than its peers");
+
+    public static Message HostFailsShards(string host) => Of($"blobnode {host} fails shard requests");
+
+    public static Message DiskFailsRequests(ulong disk, Message place) => Of($"disk {disk} fails writes: {place}");
+
+    public static Message FindDisk(Message hosts) =>
+        Of($"On {hosts}, search the kernel log and the blobnode's log for errors: they name the disk.");
+
+    public static Message AccessFailsAlone(string access) => Of($"only access service {access} fails");
+
+    public static Message ConnectAccess(Message names) =>
+        Of($"Restore connectivity from access service {names} to the blobnodes, or take it out of the load balancer.");
+
+    public static Message WritesFail(int percent) => Of($"{percent}% of writes fail");
+
+    public static Message ReadsFail(int percent) => Of($"{percent}% of reads fail");
+
+    public static Message AllThrough(Message impact, string access) => Of($"{impact}, all through {access}");
+
+    public static Message RequestsNotMeasured =>
+        Of($"client errors are not measured: list the access services under access in the configuration");
+
+    public static Message AccessIsBalanced(string access) =>
+        Of($"{access} is a load balancer, whose counters jump between processes: list each access service");
+
+    public static Message AccessIsShared(string access) =>
+        Of($"{access} serves several clusters, and does not count them separately: use a canary");
+
+    public static Message AccessOfOtherCluster(string access) => Of($"{access} does not serve this cluster");
+
+    public static Message AccessNotMeasuredYet(string access) => Of($"{access} has not been measured yet");
+
     public static Message FixedDisksRepaired => Of($"the disks are repaired");
     public static Message FixedDiskWorksOrBroken => Of($"the disk works again, or is marked broken");
     public static Message FixedDiskDropped => Of($"the disk is dropped, or works normally again");

@@ -69,6 +69,8 @@ public sealed record ClusterSnapshot
             .Where(canary => canary.InconclusiveReason.Length == 0)
             .SelectMany(canary => canary.Tries.IsEmpty ? [new(canary.Access, null)] : canary.Tries);
 
+    public AccessRecords Access { get; init; } = AccessRecords.None;
+
     public HostRecords Hosts { get; init; } = HostRecords.None;
 
     /// <summary>Null while the volume counts in /stat are enough to know that clients can allocate volumes.</summary>

@@ -121,6 +121,7 @@ public static class SnapshotUpdates
             ],
             Scheduler = settings.SchedulerInterval > TimeSpan.Zero ? before.Scheduler : SchedulerRecord.None,
             Hosts = before.Hosts.Select(host => settings.Probes ? host : host with { Probes = ProbeHistory.None }),
+            Access = before.Access.CarryOverTo(initial.Access),
             DiskIo = settings.MeasuresDisks ? before.DiskIo : DiskIoRecords.None,
             VolumeScan = settings.VolumeScanInterval > TimeSpan.Zero ? before.VolumeScan : null,
             // The new collector has no cached unit lists, so force a recount.

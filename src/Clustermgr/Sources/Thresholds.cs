@@ -64,6 +64,9 @@ public static class Thresholds
     /// longer.</summary>
     public static readonly TimeSpan StalledAfter = TimeSpan.FromMinutes(10);
 
+    /// <summary>The request rates of an access service outlast two failed reads.</summary>
+    public static readonly TimeSpan RequestsStaleAfter = TimeSpan.FromSeconds(35);
+
     public const int MaxHosts = 100_000;
 
     /// <summary>Maximum number of jobs shown for a disk whose repair or drop is stalled.</summary>

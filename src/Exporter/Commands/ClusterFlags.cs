@@ -86,7 +86,7 @@ internal sealed class ClusterFlags(bool mustBeNamed = false, bool takesSeveral =
         CancellationToken ct
     )
     {
-        if (loaded.Config is not { } config || config.Clusters.All(cluster => cluster.Sources.IsEmpty))
+        if (loaded.Config is not { } config || config.Clusters.All(cluster => !cluster.DnsNames.Any()))
         {
             return loaded.Config;
         }

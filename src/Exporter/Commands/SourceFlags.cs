@@ -65,6 +65,14 @@ internal sealed class SourceFlags
             "clustermgr.internal"
         ),
         ("tls.insecure_skip_verify", Flag.Switch("--clustermgr.tls.insecure-skip-verify", "Accept any certificate")),
+        (
+            "access",
+            Flag.Text(
+                "--clustermgr.access=URLS",
+                "The access services, separated by commas, whose counters show the errors of clients. Example: "
+                    + "--clustermgr.access=dns+http://access.blobstore:9500"
+            )
+        ),
     ];
 
     // This flag exists only to be rejected. As an unknown flag, it would be echoed in the error with the secret.

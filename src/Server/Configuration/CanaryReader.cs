@@ -44,7 +44,7 @@ internal static class CanaryReader
         };
     }
 
-    private static CanaryAddress? ParseAddress(string text, out string error)
+    public static CanaryAddress? ParseAddress(string text, out string error)
     {
         var url = WebUrl.ParsePlain(text);
         error =

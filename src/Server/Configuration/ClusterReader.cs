@@ -15,6 +15,7 @@ internal sealed class ClusterReader(ConfigContext context, NameRegistry usedName
         var labels = LabelsReader.Read(section);
         var secret = AuthReader.Read(section, context);
         var tls = TlsReader.Read(section, context);
+        var (access, accessSources) = AccessReader.Read(section);
         var cluster = new ClusterConfig
         {
             Name = name ?? "",
@@ -29,6 +30,8 @@ internal sealed class ClusterReader(ConfigContext context, NameRegistry usedName
             Proxy = LoginReader.ReadProxy(section, context, tls),
             Schedulers = section.ParseEach("schedulers", ParseScheduler),
             SchedulerSecret = AuthReader.Read(section, context, "scheduler_auth"),
+            Access = access,
+            AccessSources = accessSources,
             Canary = CanaryReader.Read(section, context),
             CommandFlags = context.CommandFlags?.Invoke(name ?? "") ?? "",
         };

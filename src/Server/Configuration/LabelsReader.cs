@@ -45,8 +45,11 @@ internal static class LabelsReader
     [
         "condition",
         "leader_node",
+        "page",
         "raft_role",
         "raft_term",
+        "scope",
+        "subject",
         "text",
     ];
 

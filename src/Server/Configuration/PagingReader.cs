@@ -22,6 +22,9 @@ internal static class PagingReader
             ExpiredPercent =
                 paging.Number("expired_percent", 1, 100, "must be a percentage from 1 to 100, such as 10")
                 ?? settings.ExpiredPercent,
+            FailingPercent =
+                paging.Number("failing_percent", 1, 100, "must be a percentage from 1 to 100, such as 5")
+                ?? settings.FailingPercent,
             Delays = delays is null ? settings.Delays : settings.Delays.AddRange(ReadDelays(delays)),
         };
         if (settings.HoldDown < MinHoldDown)

@@ -45,6 +45,16 @@ internal sealed record UrlSource(ImmutableArray<FlagValue> Urls, string MachineN
             ("name", CreateText(Settings.GetValueOrDefault("cluster")) ?? CreateText(DefaultCluster)),
             isSidecar ? ("beside", members.First()) : ("members", CreateList(members)),
             ("discover_peers", CreateText(Settings.GetValueOrDefault("discover_peers"))),
+            (
+                "access",
+                Settings.GetValueOrDefault("access") is { } access
+                    ? CreateList(
+                        access
+                            .Text.Split(',', StringSplitOptions.TrimEntries)
+                            .Select(url => CreateText(access with { Text = url })!)
+                    )
+                    : null
+            ),
             ("auth", CreateSection("auth.")),
             ("tls", CreateSection("tls."))
         );
@@ -92,7 +102,9 @@ internal sealed record UrlSource(ImmutableArray<FlagValue> Urls, string MachineN
             Urls.Select(url => $"--clustermgr.url={ShellText.Quote(url.Text)}")
                 .Concat(
                     Settings
-                        .Where(setting => setting.Key is not ("poll_interval" or "timeout" or "discover_peers"))
+                        .Where(setting =>
+                            setting.Key is not ("poll_interval" or "timeout" or "discover_peers" or "access")
+                        )
                         .Select(setting =>
                             $"--clustermgr.{setting.Key.Replace('_', '-')}={ShellText.Quote(setting.Value.Text)}"
                         )

@@ -100,7 +100,7 @@ internal sealed class MemberDiscovery(ResolveMembers resolve, Func<Task> onChang
     public Task StopAsync() => _stop.CancelAsync();
 
     private static HashSet<MemberSource> Sources(ExporterConfig config) =>
-        [.. config.Clusters.SelectMany(cluster => cluster.Sources)];
+        [.. config.Clusters.SelectMany(cluster => cluster.DnsNames)];
 
     private bool IsNew(MemberSource source, ExporterConfig config) =>
         !_names.TryGetValue(source, out var name) || !name.Servers.SequenceEqual(config.DnsServers);

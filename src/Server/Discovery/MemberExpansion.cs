@@ -32,7 +32,7 @@ internal static class MemberExpansion
             Clusters =
             [
                 .. config.Clusters.Select(cluster =>
-                    cluster.Sources.IsEmpty ? cluster : Expand(cluster, known, owners, conflicts)
+                    ExpandAccess(cluster.Sources.IsEmpty ? cluster : Expand(cluster, known, owners, conflicts), known)
                 ),
             ],
         };
@@ -47,7 +47,7 @@ internal static class MemberExpansion
         CancellationToken ct
     )
     {
-        var sources = config.Clusters.SelectMany(cluster => cluster.Sources).Distinct().ToList();
+        var sources = config.Clusters.SelectMany(cluster => cluster.DnsNames).Distinct().ToList();
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(ct);
         deadline.CancelAfter(MemberDiscovery.ResolveTimeout);
         var answers = await Task.WhenAll(sources.Select(AnswerAsync));
@@ -111,6 +111,24 @@ internal static class MemberExpansion
         }
         return cluster with { Members = members.ToImmutable(), Resolved = true, Tls = GetTls(cluster) };
     }
+
+    /// <summary>A name that does not resolve gets its placeholder, so that it is reported as unmeasured.</summary>
+    private static ClusterConfig ExpandAccess(ClusterConfig cluster, Func<MemberSource, DnsAnswer> known) =>
+        cluster.AccessSources.IsEmpty
+            ? cluster
+            : cluster with
+            {
+                Access =
+                [
+                    .. cluster.Access.Union(
+                        cluster
+                            .AccessSources.SelectMany(source =>
+                                known(source).Members.DefaultIfEmpty(source.Placeholder)
+                            )
+                            .Select(found => found.Url)
+                    ),
+                ],
+            };
 
     /// <summary>Makes a member name unique, because two members with the same name would share their series.</summary>
     private static string GetUniqueName(string name, string other, IEnumerable<MemberConfig> members)

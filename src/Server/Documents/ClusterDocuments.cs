@@ -74,6 +74,8 @@ internal class ClusterSummary(ClusterPage page, int maxFindings, string runbooks
     public IEnumerable<IncidentDocument> Incidents =>
         Analysis.Incidents.Select(incident => new IncidentDocument(incident, Analysis));
 
+    public RequestsDocument Requests => new(Analysis.Requests);
+
     public IEnumerable<OpenPageDocument> OpenPages =>
         Analysis.Paging.Open.Select(open => new OpenPageDocument(
             LabelNames.ToLabel(open.Key.Kind),

@@ -23,6 +23,12 @@ internal static partial class IncidentMarkdown
             ("Client writes failed", Describe(incident.WriteFailures)),
             ("Client reads failed", Describe(incident.ReadFailures)),
             (
+                "Failed requests",
+                incident.FailedRequests is var (writes, reads)
+                    ? $"{Pluralizer.Count(writes, "write")} and {Pluralizer.Count(reads, "read")}, counted by running access services"
+                    : "not measured"
+            ),
+            (
                 "Alerts",
                 incident.Alerts.IsEmpty ? "none" : string.Join(", ", incident.Alerts.Select(alert => alert.Name))
             ),

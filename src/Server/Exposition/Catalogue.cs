@@ -19,6 +19,7 @@ internal static class Catalogue
         .. ServiceFamilies.All,
         .. QuorumFamilies.All,
         .. CanaryFamilies.All,
+        .. AccessFamilies.All,
         .. ConditionFamilies.All,
         .. PageFamilies.All,
     ];

@@ -213,7 +213,14 @@ internal sealed class ClusterRegistry(
         {
             Previous = continues ? before!.Publication : null,
         };
-        var collector = _collectors.CreateCollector(cluster, config, connections.Members, start, publication.Publish);
+        var collector = _collectors.CreateCollector(
+            cluster,
+            config,
+            connections.Members,
+            start,
+            publication.Publish,
+            connections.Canary
+        );
         collector.State.UsePartitionCheck(() => IsPartitioned);
         var poller = new ClusterPoller(cluster, config, collector, publication, _scheduler, time);
         var stop = new CancellationTokenSource();

@@ -70,6 +70,10 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
         {
             yield return new(config.PollInterval, io.CollectAsync, (_, _) => true);
         }
+        if (cluster.Access is { } access)
+        {
+            yield return new(AccessCollector.Interval, access.CollectAsync, (_, _) => false);
+        }
         yield return new(StockInterval, cluster.Volumes.CollectStockAsync, When(IsStockDue));
         if (config.VolumeScanInterval > TimeSpan.Zero)
         {
@@ -102,6 +106,7 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
             ],
             [
                 ct => cluster.Schedulers?.CollectAsync(ct) ?? Task.CompletedTask,
+                ct => cluster.Access?.MeasureAsync(ct) ?? Task.CompletedTask,
                 ct => cluster.Probes?.SweepAsync(ct) ?? Task.CompletedTask,
                 cluster.Volumes.CollectStockAsync,
             ],

@@ -56,12 +56,21 @@ internal sealed class ServiceDiscovery(ClusterRegistry registry, ServerOptions o
     /// <summary>/sd?role=: one target per CubeFS process of that role. Processes that are down stay listed.</summary>
     private Task ServeRoleAsync(HttpContext context, string role)
     {
-        if (role is not ("clustermgr" or ServiceRecord.Blobnode or ServiceRecord.Proxy or ServiceRecord.Scheduler))
+        if (
+            role
+            is not (
+                "clustermgr"
+                or "access"
+                or ServiceRecord.Blobnode
+                or ServiceRecord.Proxy
+                or ServiceRecord.Scheduler
+            )
+        )
         {
             return PlainText.WriteAsync(
                 context,
                 StatusCodes.Status400BadRequest,
-                "role is clustermgr, blobnode, proxy or scheduler, as in /sd?role=blobnode\n"
+                "role is clustermgr, blobnode, proxy, scheduler or access, as in /sd?role=blobnode\n"
             );
         }
         var name = $"{context.Request.Query["cluster"]}";
@@ -96,7 +105,7 @@ internal sealed class ServiceDiscovery(ClusterRegistry registry, ServerOptions o
     }
 
     private static bool IsListed(ClusterSnapshot snapshot, string role) =>
-        role == "clustermgr"
+        role is "clustermgr" or "access"
         || snapshot.Services.Registered?.Contains(role) is false
         || (
             snapshot.Hosts.ListedAt.ContainsKey(role)
@@ -111,6 +120,12 @@ internal sealed class ServiceDiscovery(ClusterRegistry registry, ServerOptions o
     private static IEnumerable<SdTarget> FindProcesses(ClusterPoller poller, string role)
     {
         var analysis = poller.Publication.Analysis;
+        if (role == "access")
+        {
+            return analysis
+                .Snapshot.Access.All.Except(analysis.Requests.Get(AccessState.LoadBalancer))
+                .Select(access => CreateTarget(access.Url, "", ""));
+        }
         if (role == "clustermgr")
         {
             return poller

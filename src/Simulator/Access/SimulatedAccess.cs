@@ -20,6 +20,15 @@ public enum AccessTraits
     /// <summary>The access services and proxies were started before the code mode for large blobs was
     /// enabled.</summary>
     Stale = 16,
+
+    /// <summary>Each address is a load balancer in front of two processes.</summary>
+    Balanced = 32,
+
+    /// <summary>Clients send invalid requests, cancel downloads, and read deleted blobs.</summary>
+    Careless = 64,
+
+    /// <summary>A third of the writes fail for no visible reason; with Shared, in the other cluster.</summary>
+    Erratic = 128,
 }
 
 /// <summary>Simulates the access services, through which clients write and read blobs, including failures observed on
@@ -51,6 +60,8 @@ internal sealed class SimulatedAccess(SimulationState state)
 
     public AccessTraits Traits { get; set; }
 
+    public ClientTraffic Traffic => field ??= new(state);
+
     public int BlobCount => _blobs.Values.Count(blob => blob.Data is not null);
 
     private ulong OtherCluster => state.Options.ClusterId + 1;
@@ -59,11 +70,13 @@ internal sealed class SimulatedAccess(SimulationState state)
         (request.Method, request.Path) switch
         {
             (_, not ("/put" or "/get" or "/delete")) when Traits.HasFlag(AccessTraits.Gated) => Refused,
+            (_, "/put" or "/putat") when service.Fault == ProcessFault.Stranded => Unexpected,
             ("POST", "/alloc") when !Traits.HasFlag(AccessTraits.Old) => Allocate(service, request),
             ("PUT", "/putat") when !Traits.HasFlag(AccessTraits.Old) => PutAt(request),
             ("PUT", "/put") => Put(service, request),
             ("POST", "/get") => Get(service, request),
             ("POST", "/delete") => Delete(request),
+            ("GET", "/metrics") => ListMetrics(service),
             ("GET", "/access/status") => CreateStatus(),
             _ => SimulatedAnswer.UnknownPath,
         };
@@ -148,6 +161,24 @@ internal sealed class SimulatedAccess(SimulationState state)
             ),
         };
         return (_blobs[id] = new(id, location.ToJsonString(), volume), null);
+    }
+
+    private SimulatedAnswer ListMetrics(SimulatedService service)
+    {
+        var volumes = Traffic.PerSecond > 0 ? state.Volumes.All : [];
+        var isCutOff = service.Fault == ProcessFault.Stranded || FindDeadProxy(service) is not null;
+        var writes =
+            isCutOff || !HasSpace() ? 1
+            : Traits.HasFlag(AccessTraits.Erratic) ? 1 / 3.0
+            : GetShare(volume => !volume.IsWritable);
+        return Traffic.ListAccessMetrics(
+            service.Host,
+            writes,
+            isCutOff ? 1 : GetShare(volume => !volume.CanRead(1 << 20)),
+            Traits
+        );
+
+        double GetShare(Func<Volume, bool> fails) => volumes.Count(fails) / Math.Max(1.0, volumes.Count);
     }
 
     private SimulatedAnswer PutAt(SimulatedRequest request) =>

@@ -16,6 +16,12 @@ public enum DiskFault
     /// <summary>Not a fault: the disk has ten times the usual load.</summary>
     Busy,
     Idle,
+
+    /// <summary>The file system fails every write, with an error that CubeFS does not count as a broken disk.</summary>
+    Damaged,
+
+    /// <summary>The metadata hangs: writes are refused before they reach an IO pool.</summary>
+    Stuck,
 }
 
 /// <summary>The I/O counters of one disk, as its blobnode exposes them in /metrics.</summary>
@@ -35,7 +41,7 @@ internal sealed class Device
             DiskFault.Hung => (0, 0, 1),
             DiskFault.Slow => (3, 300, 1),
             DiskFault.Busy => (100, 150, 2),
-            DiskFault.Failing or DiskFault.Idle => (0, 0, 0),
+            DiskFault.Failing or DiskFault.Idle or DiskFault.Stuck => (0, 0, 0),
             _ => (10, 8, 0),
         };
 

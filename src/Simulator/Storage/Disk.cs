@@ -32,7 +32,7 @@ internal sealed class Disk(uint id, uint nodeId, Blobnode host, string path, lon
         Status != SimulatedDiskStatus.Broken
         && Host is { SilentSince: null, IsBlocked: false }
         && UnmountedAt is null
-        && Device.Fault != DiskFault.Hung;
+        && Device.Fault is not (DiskFault.Hung or DiskFault.Damaged or DiskFault.Stuck);
 
     /// <summary>When the disk was unmounted; null while mounted. An unmounted disk stays normal, but its heartbeat
     /// expires.</summary>

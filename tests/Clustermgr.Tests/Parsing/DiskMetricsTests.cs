@@ -107,7 +107,7 @@ public sealed class DiskMetricsTests
 
         var (counters, _) = await client.ReadDiskCountersAsync(new(server.Url!), 1, isRetry: false, Ct);
 
-        Assert.Equal(186, counters![1].BadShards);
+        Assert.Equal(186, counters!.Disks[1].BadShards);
     }
 
     private static string Read(string name) =>
@@ -116,7 +116,7 @@ public sealed class DiskMetricsTests
     private static async Task<Dictionary<ulong, DiskCounters>> ParseAsync(string text)
     {
         using var body = new MemoryStream(Encoding.UTF8.GetBytes(text));
-        return await DiskMetricsParser.ParseAsync(body, clusterId: 1, Ct);
+        return (await DiskMetricsParser.ParseAsync(body, clusterId: 1, Ct)).Disks;
     }
 
     private static async Task<ImmutableArray<DiskIo>> AddSamplesAsync(params string[] names)

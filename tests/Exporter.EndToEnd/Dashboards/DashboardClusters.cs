@@ -282,6 +282,7 @@ public sealed class DashboardClusters : IAsyncLifetime
         Sim(TwoIdcs).KillBlobnode(Sim(TwoIdcs).Blobnodes[0]);
         Sim(TwoIdcs).KillBlobnode(Sim(TwoIdcs).Blobnodes[1]);
         Sim(TwoIdcs).SetDisk(20, SimulatedDiskStatus.Broken);
+        SimulatorCommands.Execute(Sim(Healthy), "traffic 10");
         Sim(Ineffective).SetDiskFault(9, DiskFault.Corrupt);
         Sim(Filling).SetFillRate(FillBytesPerSecond);
         Sim(Ineffective).SetSwitch("balance", "Enable");

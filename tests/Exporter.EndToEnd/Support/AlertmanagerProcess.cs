@@ -128,7 +128,7 @@ internal sealed partial class AlertmanagerProcess : IAsyncDisposable
 
     /// <summary>Whether this version can wait for all alerts after a restart, as inhibitions need.</summary>
     public static async Task<bool> HasStartDelayAsync(CancellationToken ct) =>
-        (await ClustermgrExporter.Tests.Support.ExternalTool.RunAsync(Program, ["--help"], null, ct)).Output.Contains(
+        (await ExternalTool.RunAsync(Program, ["--help"], null, ct)).Output.Contains(
             StartDelay,
             StringComparison.Ordinal
         );

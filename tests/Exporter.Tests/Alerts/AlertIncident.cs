@@ -76,6 +76,9 @@ internal sealed record AlertIncident(string Name, string Lasts, string[] Raises,
     /// <summary>The interval between volume scans. Zero disables them.</summary>
     public TimeSpan VolumeScan { get; init; }
 
+    /// <summary>Whether the exporters read the counters of the three access services.</summary>
+    public bool Access { get; init; }
+
     /// <summary>Whether a canary writes through the access service of z0.</summary>
     public bool Canary { get; init; }
 

@@ -23,6 +23,7 @@ public sealed partial class CatalogTests
                 ConditionKind.VolumeAtRisk,
                 ConditionKind.VolumeOneLossLeft,
                 ConditionKind.UnitsLeftBehind,
+                ConditionKind.BrokenInTwoIdcs,
                 ConditionKind.AnotherDiskBroken,
             ]
         ),
@@ -30,6 +31,7 @@ public sealed partial class CatalogTests
             "It needs its own remediation, also during another incident.",
             [
                 ConditionKind.TwoVoters,
+                ConditionKind.SchedulerLeaderDown,
                 ConditionKind.ApplyStalled,
                 ConditionKind.ReadOnlyMember,
                 ConditionKind.TransferStuck,
@@ -38,6 +40,7 @@ public sealed partial class CatalogTests
                 ConditionKind.DropStalled,
                 ConditionKind.SlowProcess,
                 ConditionKind.DiskSlow,
+                ConditionKind.ShardRequestsFail,
                 ConditionKind.DiskCorrupt,
                 ConditionKind.VolumesStuckUnlocking,
             ]

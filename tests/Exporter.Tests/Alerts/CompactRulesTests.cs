@@ -138,7 +138,37 @@ public sealed class CompactRulesTests
         Assert.DoesNotContain("quorum_lost", causes);
     }
 
-    private static InputSeries Play(int minutes, string steps, string settings, Action<IncidentRun>? more = null)
+    [Fact]
+    public void ATicketOfTheExporterIsDeliveredWithItsName()
+    {
+        var clock = new ManualClock();
+        using var cluster = new SimulatedCluster(new() { FirstLeader = 1 }, clock);
+        var polled = new PollingFixture(transport: _ => new SimulatorHandler([cluster], clock), clock: clock)
+        {
+            Config = new() { Clusters = [Cli.StatusCliFixture.Config(cluster, "prod")] },
+        };
+        SimulatorCommands.Execute(cluster, "kill 3");
+        polled.Start().Run(seconds: 120);
+        var publication = polled.Registry.Clusters.Single().Publication;
+        publication.Publish(ClusterRuleEvaluator.EvaluateOnce(Matrix.Rules, publication.Analysis), isPreview: false);
+        polled.Run(seconds: 15);
+        var input = new InputSeries(TimeSpan.FromSeconds(30));
+
+        input.Add(
+            polled
+                .Page.Split('\n')
+                .Where(line => line.StartsWith("clustermgr_", StringComparison.Ordinal))
+                .ToDictionary(line => line[..line.LastIndexOf(' ')], line => line.Split(' ')[^1])
+        );
+
+        var ticket = Assert.Single(
+            input.Evaluate(Matrix.Compact).Firings,
+            alert => alert.GetLabel("ticket") == "MemberDown"
+        );
+        Assert.Equal(("Ticket", "10.0.0.3:9998"), (ticket.Alert, ticket.GetLabel("subject")));
+    }
+
+    internal static InputSeries Play(int minutes, string steps, string settings, Action<IncidentRun>? more = null)
     {
         var incident = IncidentTable.Create(["incident", $"{minutes}:00", "", steps, settings]);
         return IncidentRun.Play(incident with { Tell = incident.Tell + more }, incident.Watching);

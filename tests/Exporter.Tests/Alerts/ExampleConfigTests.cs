@@ -158,7 +158,7 @@ public sealed partial class ExampleConfigTests
 
         Assert.Equal(["cluster", "exported_cluster", "alertname", "rehearsal"], ours.Words("group_by"));
         Assert.Equal(
-            ["cluster", "exported_cluster", "scope", "rehearsal"],
+            ["cluster", "exported_cluster", "page", "scope", "rehearsal"],
             routes.Single(route => route.Key.Contains("Outage", StringComparison.Ordinal)).Value.Words("group_by")
         );
         Assert.Equal(
@@ -186,31 +186,22 @@ public sealed partial class ExampleConfigTests
                 )
         );
 
-    /// <summary>A site may turn these into tickets. The pages that they would inhibit must then be sent.</summary>
-    [Theory]
-    [InlineData("ClustermgrOutage")]
-    [InlineData("ClustermgrDiskBroken")]
-    public void AlertThatReplacesOtherPagesInhibitsOnlyAsAPage(string alert)
+    /// <summary>A site may turn Outage into a ticket. The pages that it would inhibit must then be sent.</summary>
+    [Fact]
+    public void OutageInhibitsOnlyAsAPage()
     {
-        var rules = Inhibitions().FindAll(rule => Matches(rule, "source_matchers", alert));
+        var rules = Inhibitions().FindAll(rule => Matches(rule, "source_matchers", "ClustermgrOutage"));
 
         Assert.NotEmpty(rules);
         Assert.All(rules, rule => Assert.Contains("severity =~ \"page|critical\"", rule.Words("source_matchers")));
     }
 
     [Theory]
-    [InlineData(
-        "ClustermgrClusterBlind",
-        "ClustermgrNoLeader ClustermgrDiskBroken ClustermgrMemberDown ClustermgrSchemaDrift"
-    )]
-    [InlineData(
-        "ClustermgrQuorumLost",
-        "ClustermgrNoLeader ClustermgrNoQuorumMargin ClustermgrPeerNotReplicating ClustermgrExpiredSurge"
-    )]
+    [InlineData("ClustermgrClusterBlind", "ClustermgrNoLeader ClustermgrMemberDown ClustermgrSchemaDrift")]
+    [InlineData("ClustermgrQuorumLost", "ClustermgrNoLeader ClustermgrNoQuorumMargin ClustermgrPeerNotReplicating")]
     [InlineData("ClustermgrNoLeader", "ClustermgrTermChurn ClustermgrPeerLagging")]
     [InlineData("ClustermgrRepairOffWithBrokenDisks", "ClustermgrRepairStalled")]
     [InlineData("ClustermgrRepairHasNoTarget", "ClustermgrRepairStalled")]
-    [InlineData("ClustermgrDiskBroken", "ClustermgrRepairOffWithBrokenDisks ClustermgrRepairHasNoTarget")]
     public void ACauseInhibitsItsConsequences(string cause, string consequences) =>
         Assert.All(
             consequences.Split(' '),
@@ -240,7 +231,7 @@ public sealed partial class ExampleConfigTests
 
     private static bool Matches(YamlMappingNode rule, string side, string alert) =>
         rule.Words(side)
-            .Where(matcher => !matcher.StartsWith("severity", StringComparison.Ordinal))
+            .Where(matcher => matcher.StartsWith("alertname", StringComparison.Ordinal))
             .All(matcher =>
             {
                 var parts = Matcher().Match(matcher);

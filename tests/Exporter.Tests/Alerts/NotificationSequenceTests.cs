@@ -11,16 +11,20 @@ public sealed class NotificationSequenceTests
         ["a-proxy-dies-and-then-the-quorum-is-lost"] = (2, 2),
         ["a-proxy-dies-and-then-another-idc"] = (2, 2),
         ["a-proxy-dies-and-then-a-disk-hangs"] = (2, 2),
-        ["the-quorum-is-lost-and-then-a-proxy-dies"] = (1, 1),
+        ["the-quorum-is-lost-and-then-a-proxy-dies"] = (2, 2),
         ["an-idc-dies-and-then-a-follower"] = (1, 1),
-        ["the-leader-loses-power-and-a-blobnode-dies"] = (1, 1),
+        ["the-leader-loses-power-and-a-blobnode-dies"] = (2, 2),
         ["a-proxy-hangs-soon-after-a-lost-quorum"] = (2, 2),
         ["a-member-dies-soon-after-another-one-hung"] = (2, 2),
-        ["a-disk-breaks-and-repair-is-off"] = (1, 1),
+        ["a-disk-breaks-and-repair-is-off"] = (2, 2),
         ["two-disks-hang-and-writes-fail"] = (1, 1),
         ["writes-fail-soon-after-a-disk-paged-as-hung"] = (2, 1),
-        ["writes-fail-long-after-a-disk-paged-as-hung"] = (2, 2),
+        ["writes-fail-long-after-a-disk-paged-as-hung"] = (3, 2),
         ["hung-disks-in-two-idcs-are-marked-broken"] = (1, 1),
+        ["a-repair-lacks-a-host"] = (2, 2),
+        // Duplicates: an inhibition of these would hide them behind an unrelated or a silenced page, too.
+        ["both-followers-killed"] = (2, 2),
+        ["an-idc-with-the-leading-scheduler-dies-for-three-minutes"] = (2, 2),
     };
 
     private static readonly string[] SingleFaults =
@@ -28,17 +32,14 @@ public sealed class NotificationSequenceTests
         "a-client-has-no-proxy",
         "a-proxy-hangs",
         "a-blobnode-hangs",
-        "both-followers-killed",
         "a-leader-hangs",
         "scenario-member-isolated",
         "the-machine-of-a-member-vanishes-and-clients-cannot-write",
         "a-partitioned-member-is-stopped",
         "the-access-service-is-dead",
         "an-access-service-is-hung-for-two-minutes",
-        "an-idc-with-the-leading-scheduler-dies-for-three-minutes",
         "a-disk-is-hung-and-then-marked-broken",
         "a-disk-returns-io-errors-and-its-repair-takes-long",
-        "a-repair-lacks-a-host",
     ];
 
     public static TheoryData<string> Names =>
@@ -69,11 +70,12 @@ public sealed class NotificationSequenceTests
         {
             Assert.Equal(1, firing);
         }
-        // With the configuration of an earlier release, Outage adds a notification only for a wider second outage.
-        if (name != "a-proxy-dies-and-then-another-idc")
-        {
-            Assert.Equal(NotifyAsReleased(pages.FindAll(page => page.Alert != "Outage")), NotifyAsReleased(pages));
-        }
+        // With the configuration of an earlier release, Outage opens no further incident.
+        Assert.InRange(
+            CountOpened(pages),
+            Math.Min(firing, 1),
+            CountOpened(pages.FindAll(page => page.Alert != "Outage"))
+        );
         if (pages.Count > 0)
         {
             string[] lines =
@@ -93,10 +95,11 @@ public sealed class NotificationSequenceTests
             );
         }
 
-        IEnumerable<(int, bool)> NotifyAsReleased(List<SentPage> sent) =>
-            AlertmanagerModel
-                .Released.Notify(sent, seconds)
-                .Select(notification => (notification.At, notification.IsFiring));
+        int CountOpened(List<SentPage> sent)
+        {
+            var states = AlertmanagerModel.Released.Notify(sent, seconds).Select(sent => sent.IsFiring).ToList();
+            return states.Prepend(false).Zip(states).Count(change => change is (false, true));
+        }
     }
 
     /// <summary>The group of a symptom outlives an outage, and keeps flushing at its own interval.</summary>

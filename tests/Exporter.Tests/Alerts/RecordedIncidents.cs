@@ -16,9 +16,15 @@ internal static class RecordedIncidents
     public static string[] Raises(string recording) =>
         recording switch
         {
-            "disks-and-switches" => ["DiskBroken"],
-            "quorum-lost" => ["Outage", "QuorumLost"],
-            "disks-expired" => ["ClientsCannotWrite", "Outage"],
+            // In all of these, a disk is being repaired.
+            "disks-and-switches"
+            or "follower-hung"
+            or "healthy"
+            or "leader-hung"
+            or "leader-killed"
+            or "leadership-transfer" => ["DiskBroken"],
+            "quorum-lost" => ["DiskBroken", "Outage", "QuorumLost"],
+            "disks-expired" => ["ClientsCannotWrite", "DiskBroken", "Outage"],
             _ => [],
         };
 

@@ -66,8 +66,10 @@ public sealed partial class RunbookTests
         Assert.Equal(
             AlertFiles
                 .Alerts.Where(alert => alert.Map("labels").Text("severity") == "page")
-                .Select(alert => alert.Text("alert")),
-            chinese.Select(entry => entry.Title)
+                .Select(alert => alert.Text("alert"))
+                .Concat(AlertFiles.CompactPages)
+                .Order(),
+            chinese.Select(entry => entry.Title).Order()
         );
         Assert.All(
             chinese,
@@ -258,7 +260,14 @@ public sealed partial class RunbookTests
         var text = AlertFiles.Text(document);
 
         Assert.Empty(Series().Matches(text).Select(match => match.Value).Distinct().Except(AlertFiles.SeriesNames));
-        Assert.Empty(Alert().Matches(text).Select(match => match.Value).Distinct().Except(AlertFiles.AlertNames));
+        Assert.Empty(
+            Alert()
+                .Matches(text)
+                .Select(match => match.Value)
+                .Distinct()
+                .Except(AlertFiles.AlertNames)
+                .Except(Matrix.Compact.All.Select(rule => rule.Name))
+        );
     }
 
     [Fact]

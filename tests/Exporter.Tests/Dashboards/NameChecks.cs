@@ -29,10 +29,13 @@ internal static partial class NameChecks
                         "alertname",
                         "alertstate",
                         "severity",
+                        "ticket",
                     ]
                 )
             )
-        );
+        )
+        // Both profiles of the rules record this series, so it shows that one is loaded.
+        .Add("clustermgr:url", ["job", "instance", "url"]);
 
     public static IEnumerable<string> Problems(Dashboard dashboard) =>
         [

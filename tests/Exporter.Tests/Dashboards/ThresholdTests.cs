@@ -93,8 +93,8 @@ public sealed class ThresholdTests
         ("fleet", "With broken disks", "red", "> 0"),
         ("fleet", "Repair off with broken disks", "red", "== -1"),
         ("fleet", "Nearly full", "red", "< 0.05"),
-        ("fleet", "Clusters/pages", "red", "severity=\"page\""),
-        ("fleet", "Clusters/tickets", "yellow", "severity=\"ticket\""),
+        ("fleet", "Clusters/pages", "red", "severity=~\"page|critical\""),
+        ("fleet", "Clusters/tickets", "yellow", "severity=~\"ticket|warning\""),
         ("exporter", "Members without an answer", "yellow", "== 0"),
         ("exporter", "Invalid configuration", "yellow", "== 0"),
     ];

@@ -60,6 +60,31 @@ public sealed class MemberDiscoveryTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task AnAccessServiceThatDnsNoLongerListsIsDropped()
+    {
+        var config = new ExporterConfig
+        {
+            Clusters =
+            [
+                PollingFixture.Cluster("prod", "abc") with
+                {
+                    AccessSources = [MemberSource.Parse("dns+http://a:9998", out _)!],
+                },
+            ],
+        };
+        _dns["a"] = Answer("a", 1, 2);
+        Assert.Equal(["10.0.0.1", "10.0.0.2"], await ListAsync());
+
+        _dns["a"] = Answer("a", 2);
+        await Wait.UntilAsync(() => _applied == 1, () => Advance(30));
+
+        Assert.Equal(["10.0.0.2"], await ListAsync());
+
+        async Task<IEnumerable<string>> ListAsync() =>
+            (await _discovery.ExpandAsync(config)).Clusters[0].Access.Select(url => url.Host);
+    }
+
+    [Fact]
     public async Task FailedLookupKeepsTheLastMembersAndIsLoggedOnce()
     {
         _dns["cm"] = Answer("cm", 1, 2);

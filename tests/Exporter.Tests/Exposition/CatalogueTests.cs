@@ -52,6 +52,10 @@ public sealed class CatalogueTests
                         or "clustermgr_condition_command_info"
                         or "clustermgr_condition_impact"
                         or "clustermgr_incident"
+                        or "clustermgr_page"
+                        or "clustermgr_page_info"
+                        or "clustermgr_client_requests_total"
+                        or "clustermgr_access_state_info"
                         or "clustermgr_worst_volume_units_left"
                     )
             )

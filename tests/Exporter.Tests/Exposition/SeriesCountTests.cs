@@ -5,10 +5,10 @@ namespace ClustermgrExporter.Tests.Exposition;
 /// <summary>Limits the number of series that one cluster adds to Prometheus.</summary>
 public sealed class SeriesCountTests
 {
-    private const int Most = 315;
+    private const int Most = 330;
 
     [Fact]
-    public void AHealthyClusterOfThreeHasAtMost315Series()
+    public void AHealthyClusterOfThreeHasAtMost330Series()
     {
         var clock = new ManualClock();
         using var simulated = new SimulatedCluster(new SimulatorOptions(), clock);

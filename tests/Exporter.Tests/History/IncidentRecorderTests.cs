@@ -159,4 +159,14 @@ public sealed class IncidentRecorderTests : IDisposable
         Assert.Matches("Continues as .*disk 5 is being repaired", text);
         Assert.DoesNotContain("Recovered", text, StringComparison.Ordinal);
     }
+
+    [Fact]
+    public void AnIncidentCountsItsFailedRequestsFromTheFirstOne()
+    {
+        _recorded.Run(60, "traffic 10");
+        _recorded.Run(120, "process ACCESS stranded");
+        _recorded.Run(300, "process ACCESS none");
+
+        Assert.Equal(new(1200, 1200), Assert.Single(_recorded.Incidents).FailedRequests);
+    }
 }

@@ -39,11 +39,11 @@ public sealed class DiskFaultTests : SimulatedPolling
     }
 
     [Fact]
-    public void DiskBrokenIsUnknownForARepairThatBeganBeforeStartup()
+    public void ARepairThatNoEarlierProcessRecordedCountsAsANewFailure()
     {
         Start(new(), prepare: cluster => cluster.SetDisk(5, SimulatedDiskStatus.Repairing));
 
-        Assert.Equal(ConditionState.Unknown, Analysis.GetState(ConditionKind.DiskBroken.No));
+        Assert.Equal(ConditionState.Yes, Analysis.GetState(ConditionKind.DiskBroken.No));
     }
 
     [Fact]

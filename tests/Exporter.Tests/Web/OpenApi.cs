@@ -106,7 +106,9 @@ internal sealed class OpenApi
     private void CheckObject(YamlMappingNode schema, JsonElement value, string owner, string where, List<string> wrong)
     {
         var properties = Keys(At(schema, "properties")).ToList();
-        if (!properties.Order().SequenceEqual(Texts(At(schema, "required")).Order()))
+        // Stored incidents are served as they are, so they lack what was not measured.
+        var required = properties.Except(["failedRequests"]).ToList();
+        if (!required.Order().SequenceEqual(Texts(At(schema, "required")).Order()))
         {
             wrong.Add($"{where}: {owner} does not require exactly its properties");
         }
@@ -116,7 +118,7 @@ internal sealed class OpenApi
             wrong.Add($"{where} has a key twice");
         }
         wrong.AddRange(named.Except(properties).Select(key => $"{where}.{key} is not in {owner}"));
-        wrong.AddRange(properties.Except(named).Select(key => $"{where}.{key} of {owner} is missing"));
+        wrong.AddRange(required.Except(named).Select(key => $"{where}.{key} of {owner} is missing"));
         foreach (var property in value.EnumerateObject().Where(property => properties.Contains(property.Name)))
         {
             if (property.Value.ValueKind != JsonValueKind.Null)

@@ -53,8 +53,8 @@ public sealed class ProcessTargetsTests
         await using var site = await StatusSite.StartAsync("prod");
 
         Assert.StartsWith(
-            "role is clustermgr, blobnode, proxy or scheduler",
-            await site.TextAsync("/sd?role=access", HttpStatusCode.BadRequest),
+            "role is clustermgr, blobnode, proxy, scheduler or access",
+            await site.TextAsync("/sd?role=kafka", HttpStatusCode.BadRequest),
             StringComparison.Ordinal
         );
     }
@@ -79,5 +79,25 @@ public sealed class ProcessTargetsTests
         Assert.Contains("rack0", known, StringComparison.Ordinal);
         Assert.Equal(known, await site.TextAsync("/sd?role=blobnode"));
         await site.TextAsync("/sd?role=blobnode&cluster=dead", HttpStatusCode.ServiceUnavailable);
+    }
+
+    [Fact]
+    public async Task TheAccessServicesOfTheConfigurationAreTargets()
+    {
+        var clock = new ManualClock();
+        using var cluster = new SimulatedCluster(new(), clock);
+        await using var site = await StatusSite.StartAsync(
+            new PollingFixture(transport: _ => new SimulatorHandler([cluster], clock), clock: clock)
+            {
+                Config = new()
+                {
+                    Clusters = [StatusCliFixture.Config(cluster) with { Access = [new("http://10.4.0.1:9500")] }],
+                },
+            }
+        );
+
+        var target = Assert.Single(JsonNode.Parse(await site.TextAsync("/sd?role=access"))!.AsArray())!;
+
+        Assert.Equal(("10.4.0.1:9500", "access"), ($"{target["targets"]![0]}", $"{target["labels"]!["role"]}"));
     }
 }

@@ -154,7 +154,17 @@ public sealed class SelectedMetricsTests
 
     /// <summary>Labels of info series that stay allowed, because existing configurations may already use these
     /// names.</summary>
-    private static readonly string[] Tolerated = ["target_disk", "target_host", "volume", "cause", "harm", "title"];
+    private static readonly string[] Tolerated =
+    [
+        "target_disk",
+        "target_host",
+        "volume",
+        "cause",
+        "harm",
+        "title",
+        "advice",
+        "command",
+    ];
 
     /// <summary>A target label would override the series label of the same name, which the alert rules need.</summary>
     [Fact]

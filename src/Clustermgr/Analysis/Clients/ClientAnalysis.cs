@@ -13,18 +13,50 @@ public class ClientAnalysis : VolumeAnalysis
     /// <summary>Whether clients can write, based only on the members' responses, without canary results.</summary>
     public ClientAnswer? InferredWrites => field ??= Explain(ClientAnswers.FromMembers(this));
 
-    /// <summary>Whether clients can write, based on the members' responses and the canary results.</summary>
+    /// <summary>Whether clients can write, based on the members' responses, the canary and real requests.</summary>
     public ClientAnswer? Writes
     {
-        get => field ??= Explain(ClientAnswers.Write(this));
+        get =>
+            field ??= Steady(
+                Explain(Requests.AddTo(ClientAnswers.Write(this), traffic => traffic.Writes)),
+                Memory.FailedPercent.Writes
+            );
         init;
     }
 
     public ClientAnswer? Reads
     {
-        get => field ??= ClientAnswers.Read(this);
+        get =>
+            field ??= Steady(
+                Requests.AddTo(ClientAnswers.Read(this), traffic => traffic.Reads),
+                Memory.FailedPercent.Reads
+            );
         init;
     }
+
+    public ClientRequests Requests => field ??= new(Snapshot);
+
+    /// <summary>The names of the access services that do not respond.</summary>
+    public IEnumerable<string> DeadAccess =>
+        Snapshot
+            .Canaries.Where(canary => canary.IsUnresponsive)
+            .Select(canary => canary.Access)
+            .Union(Requests.Get(AccessState.Down).Select(access => access.Name));
+
+    /// <summary>The names of the access services that fail by their own fault. One also fails alone if its IDC lacks a
+    /// proxy, or if its proxy's volumes are on faulty disks; in the second case it can still read.</summary>
+    public IEnumerable<string> StrandedAccess =>
+        from access in Requests.Faulty
+        where Requests.FailsAlone(access) && !FindIdcsWithoutProxy().Any() && !DeadAccess.Contains(access.Name)
+        where
+            access.Recent.Reads.Fails(ClientRequests.NearlyAll)
+            || (
+                Hosts.Unhealthy.IsEmpty
+                && Health.Unhealthy.IsEmpty
+                && FailingShards.IsEmpty
+                && InferredWrites?.Obstacle is null
+            )
+        select access.Name;
 
     internal DateTimeOffset? RejectingSince =>
         InferredWrites?.Obstacle is null ? null : Memory.RejectingSince ?? Snapshot.At;
@@ -75,4 +107,13 @@ public class ClientAnalysis : VolumeAnalysis
                 }
                 : null;
     }
+
+    /// <summary>Keeps the previous percentage while it is within a fifth, because it becomes a label value.</summary>
+    private static ClientAnswer? Steady(ClientAnswer? answer, int? before) =>
+        answer?.FailedPercent is { } now && before is { } old && Math.Abs(now - old) * 5 <= now
+            ? answer with
+            {
+                FailedPercent = old,
+            }
+            : answer;
 }

@@ -23,6 +23,9 @@ public sealed record ClientAnswer(ClientCan Answer, WriteObstacle? Obstacle, Imm
 
     public ImmutableArray<(string Name, string Error)> Failing { get; init; } = [];
 
+    /// <summary>The share of real requests that fail; null if it is not measured.</summary>
+    public int? FailedPercent { get; init; }
+
     /// <summary>Whether the failure is persistent rather than transient; null if not known yet. For example, a member
     /// that was briefly hung rejects clients only until it has refreshed its disk statistics.</summary>
     public bool? IsLasting { get; init; } = false;

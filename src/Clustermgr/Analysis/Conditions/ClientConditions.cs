@@ -17,14 +17,34 @@ internal static class ClientConditions
         var inconclusive = snapshot.Canaries.RemoveAll(canary => canary.InconclusiveReason.Length == 0);
         var refused = snapshot.Canaries.RemoveAll(canary => canary.RefusedPath.Length == 0);
         var substituted = snapshot.CanaryTries.Where(tries => tries.Substitute is not null).ToList();
+        var unmeasured = snapshot.Access.All.RemoveAll(access =>
+            access.IsCanary
+            || (analysis.Requests.GetState(access), access.ReadFailure)
+                is not ((AccessState.LoadBalancer or AccessState.OtherCluster, _) or (AccessState.Unmeasured, not null))
+        );
         return
         [
             FindFailing(ConditionKind.CanaryCannotWrite, tries => tries.Put, analysis.Writes, "Writes"),
             FindFailing(ConditionKind.ClientsCannotRead, tries => tries.Get, analysis.Reads, "Reads"),
             // If no member responds either, the exporter's own network may be down.
             ConditionKind.AccessUnresponsive.Decide(
-                !snapshot.AreAllMembersDown && snapshot.Canaries.Any(canary => canary.IsUnresponsive),
-                () => ["An access service is not responding."]
+                !snapshot.AreAllMembersDown && analysis.DeadAccess.Concat(analysis.StrandedAccess).Any(),
+                () =>
+                    [
+                        analysis.DeadAccess.Any()
+                            ? "An access service is not responding."
+                            : "The other access services work.",
+                    ]
+            ),
+            ConditionKind.AccessNotMeasured.Decide(
+                !unmeasured.IsEmpty,
+                () =>
+                    [
+                        "The errors of some clients are not measured.",
+                        .. unmeasured
+                            .Take(Finding.MaxNames)
+                            .Select(access => $"{analysis.Requests.DescribeGap(access)}."),
+                    ]
             ),
             ConditionKind.CanaryProvesNothing.Decide(
                 !inconclusive.IsEmpty,
@@ -74,7 +94,8 @@ internal static class ClientConditions
                 ? kind.Unknown
                 : kind.Decide(
                     answer is { Failing.IsEmpty: false },
-                    isKnown: snapshot.CanaryTries.All(tries => get(tries).IsFailing is not null),
+                    isKnown: snapshot.CanaryTries.All(tries => get(tries).IsFailing is not null)
+                        && !analysis.Requests.IsUndecided,
                     () => DescribeFailing(answer!, requests)
                 );
     }

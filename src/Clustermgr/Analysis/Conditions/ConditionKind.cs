@@ -92,6 +92,8 @@ public sealed class ConditionKind
     public static readonly ConditionKind CodeModeNotLoaded = new(Scope.Cluster, Role.Informational);
     public static readonly ConditionKind DeletionsFail = new(Scope.Cluster);
     public static readonly ConditionKind AccessUnresponsive = new(Scope.Cluster) { HasAlert = false };
+    public static readonly ConditionKind AccessNotMeasured = new(Scope.Cluster, Role.Informational);
+    public static readonly ConditionKind ShardRequestsFail = new(Scope.Host);
     public static readonly ConditionKind ProxiesDown = new(Scope.Idc);
     public static readonly ConditionKind ServiceOffline = new(Scope.Service);
     public static readonly ConditionKind BlobnodeDown = new(Scope.Host);

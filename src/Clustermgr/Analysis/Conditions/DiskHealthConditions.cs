@@ -44,6 +44,15 @@ internal static class DiskHealthConditions
                         .. Describe(wasHung.Select(record => record.Disk), "was hung, and is marked broken"),
                     ]
             ),
+            .. ConditionKind.ShardRequestsFail.DecideEach(
+                isKnown: true,
+                analysis
+                    .FailingShards.Take(Thresholds.MaxServiceRows)
+                    .Select(found => new Finding(
+                        new(Host: found.Host.Url, Idc: found.Host.Idc),
+                        $"{found.Host.Url} fails far more shard requests than its peers."
+                    ))
+            ),
             .. ConditionKind.DiskCorrupt.DecideEach(
                 isKnown: !snapshot.Settings.MeasuresDisks || snapshot.LastHostChunks is not null,
                 health

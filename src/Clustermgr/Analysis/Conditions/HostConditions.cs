@@ -89,14 +89,17 @@ internal static class HostConditions
             ]
         );
 
-    /// <summary>A firewall may block only the exporter, so this counts only if canaries fail or are slow too.</summary>
+    /// <summary>A firewall may block only the exporter, so this counts only if clients fail or are slow too.</summary>
     private static Condition FindBlocked(HostAnalysis analysis)
     {
         var blocked = analysis.Hosts.Get(Liveness.NotAccepting).Where(host => host.Service != ServiceRecord.Scheduler);
         return ConditionKind.ConnectionsBlocked.Decide(
             blocked.Any()
-                && analysis.Snapshot.CanaryTries.Any(tries =>
-                    tries.Put.IsFailing is true || tries.Get.IsFailing is true || tries.Put.Latency.IsSlow
+                && (
+                    analysis.Snapshot.Access.IsAnyFailing
+                    || analysis.Snapshot.CanaryTries.Any(tries =>
+                        tries.Put.IsFailing is true || tries.Get.IsFailing is true || tries.Put.Latency.IsSlow
+                    )
                 ),
             () => ["Clients fail or are slow.", .. Describe(blocked)]
         );

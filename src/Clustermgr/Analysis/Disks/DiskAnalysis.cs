@@ -9,6 +9,9 @@ public class DiskAnalysis : HostAnalysis
 
     public DiskHealths Health => field ??= new(Snapshot);
 
+    public ImmutableArray<FailingShards> FailingShards =>
+        field.IsDefault ? field = Disks.FailingShards.Find(this) : field;
+
     /// <summary>The leader's /stat response; null without a leader.</summary>
     public StatReading? LeaderStat => field ??= AddOmittedDisks(Leader?.Reading);
 

@@ -222,14 +222,14 @@ internal static class Causes
             Impact = Impact.SomeClients,
             IsProbed = true,
             Obstacles = [WriteObstacle.Canary],
-            FixedWhen = Messages.FixedCanary,
+            FixedWhen = Messages.FixedWritesAndReads,
         },
         new("connections_blocked", HostCauses.FindBlockedHosts, [ConnectionsBlocked, .. OfClients])
         {
             Page = PageKind.HostsDown,
             Impact = Impact.LessRedundancy,
             Obstacles = [WriteObstacle.Canary],
-            FixedWhen = Messages.FixedCanary,
+            FixedWhen = Messages.FixedWritesAndReads,
         },
         new("hosts_down", HostCauses.FindFailedBlobnodes, [.. OfClients, .. OfHosts])
         {
@@ -260,6 +260,18 @@ internal static class Causes
             Never = Messages.NeverRestartWithDeadDisk,
             FixedWhen = Messages.FixedDiskWorksOrBroken,
             IsProbed = true,
+        },
+        new(
+            "shards_fail",
+            analysis => DiskCauses.FindFailingShards(analysis.FailingShards),
+            [ShardRequestsFail, .. OfClients]
+        )
+        {
+            Page = PageKind.HostsDown,
+            Impact = Impact.LessRedundancy,
+            Obstacles = [WriteObstacle.Canary],
+            Never = Messages.NeverRestartWithDeadDisk,
+            FixedWhen = Messages.FixedShards,
         },
         new(
             "too_few_disks",
@@ -326,7 +338,7 @@ internal static class Causes
         {
             Impact = Impact.SomeClients,
             Obstacles = [WriteObstacle.Canary],
-            FixedWhen = Messages.FixedCanary,
+            FixedWhen = Messages.FixedWritesAndReads,
         },
         new(
             "repair_off",

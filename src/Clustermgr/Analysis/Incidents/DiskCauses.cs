@@ -42,6 +42,35 @@ internal static class DiskCauses
             ? Find(analysis, DiskHealth.Slow, Messages.DiskSlow, Retire)
             : [];
 
+    public static IEnumerable<Fault> FindFailingShards(ImmutableArray<FailingShards> failing)
+    {
+        if (failing is not [var (host, disk), ..])
+        {
+            yield break;
+        }
+        var fault = disk is { } known
+            ? Locate(
+                known.Path,
+                host.Name,
+                place => AndOthers(Messages.DiskFailsRequests(known.Id, place), failing.Length)
+            )
+            : new(AndOthers(Messages.HostFailsShards(host.Name), failing.Length));
+        yield return fault with
+        {
+            Remediation =
+            [
+                new(RemediationAction.FindDisk, [.. failing.Select(found => found.Host.Name)]),
+                .. failing
+                    .Where(found => found.Disk is { IsReadonly: false })
+                    .Take(Finding.MaxNames)
+                    .Select(found => new RemediationStep(RemediationAction.CloseDisk, $"{found.Disk!.Value.Id}")),
+            ],
+            Hosts = [.. failing.Select(found => found.Host)],
+            Narrow = subject =>
+                FindFailingShards(failing.RemoveAll(found => found.Host.Url != subject.Host)).FirstOrDefault(),
+        };
+    }
+
     public static IEnumerable<Fault> FindFailed(ConditionAnalysis analysis)
     {
         // A disk that so far only its blobnode reports as failed will be marked broken, unless it is being dropped.

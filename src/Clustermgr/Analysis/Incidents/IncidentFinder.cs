@@ -104,6 +104,13 @@ internal static partial class IncidentFinder
     )
     {
         var (impact, impactText) = DescribeImpact(clients.Writes, clients.Reads);
+        if (
+            cause.Page is null
+            && clients.Writes is { FailedPercent: not null, Obstacle: WriteObstacle.Canary, Where: [var access] }
+        )
+        {
+            impactText = Messages.AllThrough(impactText, access);
+        }
         if (explained.Exists(condition => condition.Kind == ConditionKind.VolumeAtRisk))
         {
             (impact, impactText) = (Impact.DataAtRisk, Messages.DataAtRisk);
@@ -203,6 +210,8 @@ internal static partial class IncidentFinder
             (ClientCan.No, ClientCan.No) => (Impact.AllClients, Messages.NoClientCanWriteOrRead),
             (ClientCan.No, _) => (Impact.AllClients, Messages.NoClientCanWrite),
             (_, ClientCan.No) => (Impact.AllClients, Messages.NoClientCanRead),
+            _ when writes?.FailedPercent is { } percent => (Impact.SomeClients, Messages.WritesFail(percent)),
+            _ when reads?.FailedPercent is { } percent => (Impact.SomeClients, Messages.ReadsFail(percent)),
             (ClientCan.Sometimes, ClientCan.Sometimes) => (
                 Impact.SomeClients,
                 writes!.Obstacle == WriteObstacle.Proxies

@@ -79,6 +79,12 @@ public enum RemediationAction
 
     /// <summary>Watch a suspect disk until it works or counts as hung.</summary>
     WatchDisk,
+
+    /// <summary>Find the disk that makes a blobnode fail shard requests.</summary>
+    FindDisk,
+
+    /// <summary>Restore connectivity from an access service to the blobnodes.</summary>
+    ConnectAccess,
 }
 
 /// <param name="Targets">The members, hosts, disks or IDCs to act on; empty if unknown. For
@@ -163,6 +169,8 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
             RemediationAction.CloseDisk => Messages.CloseDisk(Names),
             RemediationAction.DropDisk => Messages.DropDisk(Names),
             RemediationAction.WatchDisk => Messages.WatchDisk(Names),
+            RemediationAction.FindDisk => Messages.FindDisk(Names),
+            RemediationAction.ConnectAccess => Messages.ConnectAccess(Names),
             RemediationAction.FindCause => Messages.FindCause(Names),
         };
 #pragma warning restore CS8524

@@ -15,14 +15,29 @@ internal static class StorageCauses
             ? [new(analysis.Writes.Reason, new RemediationStep(RemediationAction.FreeSpace))]
             : [];
 
-    public static IEnumerable<Fault> FindUnresponsiveAccess(ConditionAnalysis analysis) =>
-        analysis
-            .Snapshot.Canaries.Where(canary => canary.IsUnresponsive)
-            .Select(canary => canary.Access)
-            .ToImmutableArray()
-            is [var first, ..] dead
-            ? [new(Messages.AccessNotResponding(first), new RemediationStep(RemediationAction.RestartAccess, dead))]
-            : [];
+    public static IEnumerable<Fault> FindUnresponsiveAccess(ConditionAnalysis analysis)
+    {
+        var (dead, stranded) = (analysis.DeadAccess.ToList(), analysis.StrandedAccess.ToList());
+        return dead.Count + stranded.Count == 0 ? [] : [Create(dead, stranded)];
+
+        static Fault Create(List<string> dead, List<string> stranded) =>
+            new(
+                dead is [var first, ..] ? Messages.AccessNotResponding(first) : Messages.AccessFailsAlone(stranded[0]),
+                [
+                    .. new RemediationStep[]
+                    {
+                        new(RemediationAction.RestartAccess, [.. dead]),
+                        new(RemediationAction.ConnectAccess, [.. stranded]),
+                    }.Where(step => !step.Targets.IsEmpty),
+                ]
+            )
+            {
+                Narrow = subject =>
+                    dead.Contains(subject.Host) ? Create([subject.Host], [])
+                    : stranded.Contains(subject.Host) ? Create([], [subject.Host])
+                    : null,
+            };
+    }
 
     /// <summary>Reports canary failures that have no known cause. Suppressed right after a process has recovered,
     /// because clients take a while to use it again.</summary>
@@ -53,7 +68,7 @@ internal static class StorageCauses
                     && canary is not { Put.Last.Error: "", Get.Last.Error: "" }
                 )
                 .Select(canary => canary.Access)
-                .Distinct(StringComparer.Ordinal),
+                .Union(analysis.Requests.Faulty.Select(access => access.Name), StringComparer.Ordinal),
         ];
     }
 }

@@ -42,6 +42,11 @@ internal sealed class PageEvidence(ConditionAnalysis analysis)
         where access.All(tries => tries is { Put: { IsInDoubt: false, Last: not null }, Get.IsInDoubt: false })
         from kind in (PageKind[])[PageKind.AllClientsFail, PageKind.SomeClientsFail]
         select new PageKey(kind, access.Key),
+        .. from access in analysis.Snapshot.Access.All
+        where
+            access is { IsCanary: false, ReadFailure: null, Intervals.IsEmpty: false, FailingSince: null }
+            && access.Intervals[^1].Traffic.Writes.FailedShare is not >= ClientRequests.NearlyAll
+        select new PageKey(PageKind.SomeClientsFail, access.Name),
     ];
 
     public bool CanSee(Page page) =>

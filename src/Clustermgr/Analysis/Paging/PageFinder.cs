@@ -92,7 +92,9 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
             ?? incidents.FirstOrDefault(incident => incident.IsUrgent && incident.Explains(condition));
         var failure = new PageCandidate(
             new(areAll ? PageKind.AllClientsFail : PageKind.SomeClientsFail, "clients"),
-            measured is null ? PageTrigger.ClientsCannotWrite : PageTrigger.CanaryFails,
+            measured is not null ? PageTrigger.CanaryFails
+                : analysis.Partitioned.IsEmpty ? PageTrigger.ClientsCannotWrite
+                : PageTrigger.MemberIsolated,
             condition,
             incident
         )
@@ -191,7 +193,14 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
         {
             { Page: PageKind.HostsDown } => _storage.SplitByHost(symptom),
             { Page: PageKind.DiskHung } => _storage.SplitByHungDisk(symptom),
-            { Page: { } kind } incident => GetKeys(kind, incident).Select(key => symptom with { Key = key }),
+            { Page: { } kind } incident => GetKeys(kind, incident)
+                .Select(key =>
+                    symptom with
+                    {
+                        Key = key,
+                        Incident = incident.Narrow(new(Host: key.Subject)) ?? incident,
+                    }
+                ),
             _ => [],
         };
 
@@ -200,8 +209,8 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
         {
             PageKind.QuorumDown or PageKind.MonitoringBlind => [new(kind)],
             PageKind.SomeClientsFail when incident.Subjects.IsEmpty => analysis
-                .Snapshot.Canaries.Where(canary => canary.IsUnresponsive)
-                .Select(canary => new PageKey(kind, canary.Access)),
+                .DeadAccess.Concat(analysis.StrandedAccess)
+                .Select(access => new PageKey(kind, access)),
             PageKind.SomeClientsFail => incident.Subjects.Select(PageKey.ForProxies),
             _ => incident.Subjects.DefaultIfEmpty(incident.Cause).Select(subject => new PageKey(kind, subject)),
         };

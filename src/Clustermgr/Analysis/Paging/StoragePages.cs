@@ -6,9 +6,11 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
 {
     public bool MayHostsFailClients =>
         analysis.Holds(ConditionKind.RiskHigh)
-        || analysis.Hosts.Unhealthy.Count(host =>
-            host.IsBlobnode && (host.Liveness.IsUnavailable || host.Liveness == Liveness.NotAccepting)
-        ) > 1;
+        || analysis.FailingShards.Length
+            + analysis.Hosts.Unhealthy.Count(host =>
+                host.IsBlobnode && (host.Liveness.IsUnavailable || host.Liveness == Liveness.NotAccepting)
+            )
+            > 1;
 
     private ClusterSnapshot Snapshot => analysis.Snapshot;
 

@@ -90,6 +90,15 @@ public sealed record DiskIoRecords(ImmutableDictionary<string, ImmutableArray<Di
     /// <summary>Whether sampling has stopped, so that a stall will be neither confirmed nor cleared.</summary>
     public bool IsFinal { get; init; }
 
+    /// <summary>The shard requests of each blobnode whose counters can be read.</summary>
+    public ImmutableDictionary<string, ShardRequests> Shards { get; init; } = [];
+
+    public DiskIoRecords Add(string host, BlobnodeCounters counters, DateTimeOffset at) =>
+        Add(host, counters.Disks, at) with
+        {
+            Shards = Shards.SetItem(host, ShardRequests.Add(Shards.GetValueOrDefault(host), counters, at)),
+        };
+
     public DiskIo? Find(string host, ulong disk) =>
         ByHost.GetValueOrDefault(host, []).FirstOrDefault(io => io.Id == disk);
 

@@ -1,4 +1,4 @@
-using System.Buffers;
+using static Clustermgr.Parsing.MetricLines;
 
 namespace Clustermgr.Sources.Disks;
 
@@ -8,6 +8,9 @@ namespace Clustermgr.Sources.Disks;
 public readonly record struct PoolCounters(long Started, long Completed, double Milliseconds);
 
 public readonly record struct ShardId(ulong Vuid, ulong Bid);
+
+/// <param name="WriteErrors">Shard writes that failed on a disk, as opposed to those that were refused.</param>
+public sealed record BlobnodeCounters(Dictionary<ulong, DiskCounters> Disks, RequestCount Shards, long WriteErrors);
 
 public sealed class DiskCounters
 {
@@ -28,13 +31,11 @@ public sealed class DiskCounters
     public bool IsInspected { get; set; }
 }
 
-/// <summary>Streams a blobnode's /metrics, and keeps the three families that show the health of its disks.</summary>
+/// <summary>Streams a blobnode's /metrics, and keeps the families that show the health of its disks.</summary>
 public static class DiskMetricsParser
 {
     /// <summary>The metrics of one disk take about 6 KB, and up to v3.5.3 each bad shard adds 250 bytes.</summary>
     private const int MaxBytes = 256 << 20;
-
-    private const int MaxLineBytes = 32 << 10;
 
     private const int MaxDisks = 1024;
     private const int MaxVolumesPerDisk = 8192;
@@ -51,41 +52,36 @@ public static class DiskMetricsParser
     ];
 
     /// <param name="clusterId">Series of another cluster are skipped; null to accept all.</param>
-    /// <returns>The counters by disk id.</returns>
     /// <exception cref="InvalidDataException">The response is too large.</exception>
-    public static async Task<Dictionary<ulong, DiskCounters>> ParseAsync(
-        Stream body,
-        ulong? clusterId,
-        CancellationToken ct
-    )
+    public static async Task<BlobnodeCounters> ParseAsync(Stream body, ulong? clusterId, CancellationToken ct)
     {
         var disks = new Dictionary<ulong, DiskCounters>();
-        using var lease = MemoryPool<byte>.Shared.Rent(MaxLineBytes);
-        var (buffer, unparsed, total) = (lease.Memory, 0, 0);
-        while (await body.ReadAsync(buffer[unparsed..], ct) is > 0 and var read)
-        {
-            unparsed = ParseLines(buffer.Span[..(unparsed + read)], clusterId, disks);
-            if ((total += read) > MaxBytes || unparsed == buffer.Length || disks.Count > MaxDisks)
+        var (shards, errors) = (default(RequestCount), 0L);
+        await ReadAsync(
+            body,
+            MaxBytes,
+            line =>
             {
-                throw new InvalidDataException("the response is too large");
-            }
-        }
-
-        return disks;
+                ParseLine(line, clusterId, disks);
+                shards = AddShards(
+                    AddShards(shards, FindResponses(line, ".shard.put"u8)),
+                    FindResponses(line, ".shard.get"u8)
+                );
+                errors += FindResponses(line, ".shard.put"u8) is (500, var count) ? count : 0;
+                if (disks.Count > MaxDisks)
+                {
+                    throw new InvalidDataException("the response has too many disks");
+                }
+            },
+            ct
+        );
+        return new(disks, shards, errors);
     }
 
-    /// <returns>The length of the incomplete last line, which is moved to the start of the buffer.</returns>
-    private static int ParseLines(Span<byte> buffer, ulong? clusterId, Dictionary<ulong, DiskCounters> disks)
-    {
-        var rest = buffer;
-        for (int end; (end = rest.IndexOf((byte)'\n')) >= 0; rest = rest[(end + 1)..])
-        {
-            ParseLine(rest[..end], clusterId, disks);
-        }
-
-        rest.CopyTo(buffer);
-        return rest.Length;
-    }
+    /// <summary>Of a blobnode's own statuses, only 603 (internal error) and 604 (overload) are its fault. The others mean
+    /// a missing shard, a full or moved unit, a client that has left, or a disk that is known to be broken.</summary>
+    private static RequestCount AddShards(RequestCount shards, (int Status, long Count) responses) =>
+        responses.Status is < 600 or 603 or 604 ? shards.Add(responses) : shards;
 
     private static void ParseLine(ReadOnlySpan<byte> line, ulong? clusterId, Dictionary<ulong, DiskCounters> disks)
     {
@@ -97,8 +93,7 @@ public static class DiskMetricsParser
             || (
                 ulong.TryParse(FindLabel(line, "cluster_id=\""u8), out var cluster) && cluster != (clusterId ?? cluster)
             )
-            || !double.TryParse(line[(line.LastIndexOf((byte)'}') + 1)..], CultureInfo.InvariantCulture, out var value)
-            || value is not (>= 0 and < 1e18)
+            || FindValue(line) is not { } value
         )
         {
             return;
@@ -148,11 +143,5 @@ public static class DiskMetricsParser
         {
             disk.NamedShards.Add(new(vuid, bid));
         }
-    }
-
-    private static ReadOnlySpan<byte> FindLabel(ReadOnlySpan<byte> line, ReadOnlySpan<byte> opening)
-    {
-        var value = line.IndexOf(opening) is >= 0 and var start ? line[(start + opening.Length)..] : [];
-        return value[..Math.Max(0, value.IndexOf((byte)'"'))];
     }
 }

@@ -1,5 +1,4 @@
 using System.IO.Compression;
-using Refit;
 
 namespace Clustermgr.Sources.Hosts;
 
@@ -125,12 +124,47 @@ public sealed class ProbeClient(
 
     /// <summary>Reads a blobnode's /metrics, which needs no token.</summary>
     /// <param name="isRetry">Allows four times the timeout, because the response may be very large.</param>
-    public async Task<(Dictionary<ulong, DiskCounters>? Counters, string? Failure)> ReadDiskCountersAsync(
+    public Task<(BlobnodeCounters? Counters, string? Failure)> ReadDiskCountersAsync(
         Uri url,
         ulong? clusterId,
         bool isRetry,
         CancellationToken ct
+    ) => ReadMetricsAsync(url, (body, stop) => DiskMetricsParser.ParseAsync(body, clusterId, stop), isRetry, ct);
+
+    /// <summary>Lists the clusters of an access service; empty if it does not say, and null if it does not respond. The
+    /// rest of the response can contain secrets.</summary>
+    public async Task<List<ulong>?> ListServedClustersAsync(Uri url, CancellationToken ct)
+    {
+        var options = new ClientOptions(url, null, timeout, MaxBodyBytes);
+        var format = new ResponseFormat<List<ulong>>("no clusters", body => JsonBody.Read(body, ReadIds))
+        {
+            WhenRefused = [],
+            WhenUnknown = [],
+        };
+        return (
+            await new ApiCaller(options, time).AskAsync(
+                format,
+                HttpApi.Create<IProbeReads>(transport, url).GetAccessStatusAsync,
+                ct
+            )
+        ).Value;
+
+        static List<ulong> ReadIds(JsonElement status) =>
+            [
+                .. status
+                    .GetProperty("clusters")
+                    .EnumerateArray()
+                    .Select(served => served.GetProperty("cluster_id").GetUInt64()),
+            ];
+    }
+
+    internal async Task<(T? Counters, string? Failure)> ReadMetricsAsync<T>(
+        Uri url,
+        Func<Stream, CancellationToken, Task<T>> parse,
+        bool isRetry,
+        CancellationToken ct
     )
+        where T : class
     {
         try
         {
@@ -151,7 +185,7 @@ public sealed class ProbeClient(
             );
         }
 
-        async Task<Dictionary<ulong, DiskCounters>> ReadAsync(CancellationToken stop)
+        async Task<T> ReadAsync(CancellationToken stop)
         {
             using var response = await HttpApi.Create<IProbeReads>(transport, url).GetMetricsAsync(stop);
             if (
@@ -166,7 +200,7 @@ public sealed class ProbeClient(
             await using var body = response.Content.Headers.ContentEncoding.Contains("gzip")
                 ? new GZipStream(raw, CompressionMode.Decompress)
                 : raw;
-            return await DiskMetricsParser.ParseAsync(body, clusterId, stop);
+            return await parse(body, stop);
         }
     }
 
@@ -245,27 +279,4 @@ public sealed class ProbeClient(
             row.TryGetProperty("host", out var host) ? host.GetString() : null,
             row.TryGetProperty("cluster_id", out var id) ? id.GetUInt64() : null
         );
-}
-
-/// <summary>Each probe uses a new connection, because only connecting distinguishes a hung process from a dead
-/// host.</summary>
-[Headers("Connection: close")]
-public interface IProbeReads
-{
-    [Get("/metrics")]
-    [Headers("Accept-Encoding: gzip")]
-    Task<HttpResponseMessage> GetMetricsAsync(CancellationToken ct);
-
-    [Get("/inspect/stat")]
-    Task<HttpResponseMessage> GetInspectionAsync(CancellationToken ct);
-
-    [Get("/shard/stat/diskid/{disk}/vuid/{vuid}/bid/{bid}")]
-    Task<HttpResponseMessage> GetShardAsync(ulong disk, ulong vuid, ulong bid, CancellationToken ct);
-
-    [Get("/{path}")]
-    Task<HttpResponseMessage> GetAsync(
-        string path,
-        [Property(ClustermgrTransport.OnConnecting)] Action<bool> onConnecting,
-        CancellationToken ct
-    );
 }

@@ -28,6 +28,9 @@ internal sealed record IncidentRecord(
     int Omitted
 )
 {
+    /// <summary>Null if no access service was measured during the incident.</summary>
+    public FailedRequests? FailedRequests { get; init; }
+
     /// <summary>The translatable title. It is not stored, so after a restart only the English title is
     /// available.</summary>
     [JsonIgnore]
@@ -37,6 +40,8 @@ internal sealed record IncidentRecord(
         init;
     }
 }
+
+internal sealed record FailedRequests(long Writes, long Reads);
 
 internal sealed record TimeRange(DateTimeOffset From, DateTimeOffset To);
 

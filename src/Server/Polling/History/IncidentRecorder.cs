@@ -23,6 +23,9 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
     ];
     private DateTimeOffset? _observedAt = saved?.ObservedAt;
     private TimeRange? _gap;
+
+    /// <summary>The requests that have been added to an incident, or belong to none.</summary>
+    private Traffic _counted;
     private bool _isRestarted = saved is not null;
 
     /// <summary>The longest expected time between polls. A longer pause is recorded as a gap in observation.</summary>
@@ -80,6 +83,16 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
         {
             if (_isRestarted || _observedAt is not { } now || (_open.Count == 0 && analysis.FoundIncidents.IsEmpty))
             {
+                // Failures that are still in the window may be the beginning of an incident.
+                var (total, recent) = (analysis.Snapshot.Access.Total, analysis.Requests.Recent);
+                _counted = analysis.Snapshot.Access.IsAnyFailing
+                    ? _counted
+                    : new(
+                        Settle(_counted.Writes, total.Writes.Since(recent.Writes)),
+                        Settle(_counted.Reads, total.Reads.Since(recent.Reads)),
+                        0
+                    );
+
                 return;
             }
             var present = analysis.FoundIncidents.ToLookup(incident =>
@@ -90,6 +103,14 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
             _open.ForEach(open => open.Update([.. present[open]], now));
             var current = _open.MaxBy(open => (open.IsUrgent, open.ChangedAt))!;
             current.AddFailures(GetRecent(_writes), GetRecent(_reads));
+            if (!analysis.Requests.Measured.IsEmpty)
+            {
+                var (before, total) = (_counted, _counted = analysis.Snapshot.Access.Total);
+                current.AddFailedRequests(
+                    Math.Max(0, total.Writes.Since(before.Writes).Failed),
+                    Math.Max(0, total.Reads.Since(before.Reads).Failed)
+                );
+            }
             foreach (var page in analysis.Paging.Open)
             {
                 (Find(page.Cause) ?? current).AddAlert($"{page.Key.Kind}", analysis.Snapshot.ToWallClock(page.Since));
@@ -144,6 +165,9 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
         {
             Part = part,
         };
+
+    private static RequestCount Settle(RequestCount counted, RequestCount old) =>
+        old.Failed > counted.Failed ? old : counted;
 
     private OpenIncident? Find(string? cause) => _open.FindLast(open => open.Record.Causes.Contains(cause!));
 

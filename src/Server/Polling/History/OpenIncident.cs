@@ -144,6 +144,15 @@ internal sealed class OpenIncident(IncidentRecord record)
         Record = Record with { WriteFailures = ofWrites, ReadFailures = ofReads };
     }
 
+    public void AddFailedRequests(long writes, long reads) =>
+        Record = Record with
+        {
+            FailedRequests = new(
+                writes + (Record.FailedRequests?.Writes ?? 0),
+                reads + (Record.FailedRequests?.Reads ?? 0)
+            ),
+        };
+
     public void AddUnobserved(TimeRange range)
     {
         var ranges = Append(Record.Unobserved, range, MaxItems);

@@ -26,7 +26,7 @@ internal static class KeyFigures
             {Clients(PageMessages.ClientsCanWrite, analysis, analysis.Writes)}{(
                 analysis.Reads is { } answer ? Clients(PageMessages.ClientsCanRead, analysis, answer) : null
             )}
-            {Leader(analysis.DescribeLeader())}
+            {Requests(analysis.Requests)}{Leader(analysis.DescribeLeader())}
             {Tile(PageMessages.MembersUp, Markup.FromText(PageMessages.PartOf(up, members)), null, up < members)}
             {Margin(analysis)}
             {Tile(PageMessages.QuorumReads, quorum, null, reads == false)}
@@ -173,6 +173,17 @@ internal static class KeyFigures
         var (style, key) = (highlight ? "tile ill" : "tile", $"{label}");
         return Markup.From(
             $"""<div class="{style}" data-key="{key}"><dt>{label}</dt><dd><b>{value}</b>{detail}</dd></div>"""
+        );
+    }
+
+    private static Markup Requests(ClientRequests measured)
+    {
+        var requests = new RequestsDocument(measured);
+        return Tile(
+            PageMessages.FailedRequests,
+            Markup.From($"{requests.FormatFailures() ?? "–"}"),
+            requests.Describe(),
+            measured.Get(AccessState.Failing).Concat(measured.Get(AccessState.Down)).Any()
         );
     }
 }

@@ -20,6 +20,11 @@ internal static class SummaryRows
         {
             yield return ("reads", Describe(reads, snapshot));
         }
+        var requests = new RequestsDocument(analysis.Requests);
+        yield return (
+            "requests",
+            $"{(requests.FormatFailures() is { } share ? $"{share} fail, of " : "")}{requests.Describe()}"
+        );
         if (!isBlind)
         {
             yield return ("leader", Leader(analysis));

@@ -19,7 +19,7 @@ public sealed class RulesReadTests
             rule => rule.Severity == "page"
         );
         Assert.Equal(
-            [("QuorumLost", "1:14", null), ("NoLeader", "1:41", "QuorumLost"), ("MemberDown", "10:26", null)],
+            [("QuorumLost", "4:59", null), ("NoLeader", "5:26", "QuorumLost"), ("MemberDown", "10:26", null)],
             expected.Select(alert => (alert.Rule.ShortName, Rehearsal.Clock(alert.NotifiedAt), alert.InhibitedBy))
         );
     }

@@ -321,7 +321,7 @@ public sealed class RulesVerbTests
         "--set=IdcBottleneck.share=NaN",
         "--set \"IdcBottleneck.share=NaN\": it must be a number from 0.001 to 0.5 share of the chunks"
     )]
-    [InlineData("--set=DiskBroken", "--set \"DiskBroken\" is not an ALERT.KEY=VALUE; write DiskBroken.for=15m")]
+    [InlineData("--set=DiskBroken", "--set \"DiskBroken\" is not an ALERT.KEY=VALUE; write NoQuorumMargin.for=15m")]
     [InlineData(
         "--set=DiskBroken.severity=a b",
         "--set \"DiskBroken.severity=a b\": that is not a severity; write DiskBroken.severity=ticket"

@@ -9,7 +9,10 @@ public sealed class RunbookVerbTests
 
         Assert.Equal(ExitCodes.Done, exit);
         Assert.Equal(
-            AlertFiles.AlertNames.Select(name => name["Clustermgr".Length..]).Order(StringComparer.Ordinal),
+            AlertFiles
+                .AlertNames.Concat(AlertFiles.CompactPages)
+                .Select(name => name["Clustermgr".Length..])
+                .Order(StringComparer.Ordinal),
             names.TrimEnd('\n').Split('\n').Order(StringComparer.Ordinal)
         );
     }

@@ -1,0 +1,86 @@
+namespace Clustermgr.Collection;
+
+/// <summary>Reads the counters of the access services, and probes those whose counters cannot be read.</summary>
+/// <param name="canaryClient">Reaches the canary's addresses; null to leave them out.</param>
+public sealed class AccessCollector(
+    ProbeClient client,
+    ProbeClient? canaryClient,
+    ProbeBudget budget,
+    ClusterState state,
+    SteadyClock clock
+)
+{
+    public static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
+
+    private static readonly TimeSpan OneOffWindow = TimeSpan.FromSeconds(2);
+
+    /// <summary>The clusters of a service are listed again once in this many rounds.</summary>
+    private const int ListingRounds = 30;
+
+    private int _round;
+
+    public async Task<bool> CollectAsync(CancellationToken ct)
+    {
+        var (began, lists) = (clock.Now, _round++ % ListingRounds == 0);
+        var read = await budget.RunAsync(
+            [.. state.Snapshot.Access.All],
+            (AccessRecord access) => ReadAsync(access, lists, ct),
+            ct
+        );
+        state.Apply(before =>
+        {
+            var after = before with { At = clock.Now, Access = before.Access with { All = [.. read] } };
+            var added = new ClientRequests(after)
+                .Measured.Where(access => access.ReadAt >= began)
+                .Select(access => access.Intervals[^1].Traffic);
+            return after with { Access = after.Access with { Total = before.Access.Total.Add(Traffic.Sum(added)) } };
+        });
+        return true;
+    }
+
+    /// <summary>Takes the two samples that a rate needs, for a one-off check.</summary>
+    public async Task MeasureAsync(CancellationToken ct)
+    {
+        await CollectAsync(ct);
+        await clock.DelayAsync(OneOffWindow, ct);
+        await CollectAsync(ct);
+    }
+
+    private async Task<AccessRecord> ReadAsync(AccessRecord access, bool listsClusters, CancellationToken ct)
+    {
+        if ((access.IsCanary ? canaryClient : client) is not { } reader)
+        {
+            return access;
+        }
+        var (counters, failure) = await reader.ReadMetricsAsync(
+            access.Url,
+            AccessCounters.ParseAsync,
+            isRetry: false,
+            ct
+        );
+        if (counters is null)
+        {
+            return access with
+            {
+                ReadFailure = failure,
+                Probes = access.IsCanary
+                    ? access.Probes
+                    : access.Probes.Add(await reader.ProbeAsync(access.Url, listsDisks: false, ct), [], clock.Now),
+            };
+        }
+        var analysis = state.Analysis;
+        var mayReadsFail = analysis.Risk.Worst?.Left < 0 || analysis.FindIdcsWithoutProxy().Any();
+        return access.Add(
+            counters,
+            analysis.Snapshot.Settings.Paging.FailingPercent / 100.0,
+            mayReadsFail,
+            clock.Now
+        ) with
+        {
+            Probes = access.Probes.Add(new(ProbeOutcome.Answers), [], clock.Now),
+            Clusters =
+                (listsClusters || access.Clusters is null ? await reader.ListServedClustersAsync(access.Url, ct) : null)
+                ?? access.Clusters,
+        };
+    }
+}

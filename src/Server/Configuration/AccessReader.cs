@@ -1,0 +1,20 @@
+namespace ClustermgrExporter.Configuration;
+
+internal static class AccessReader
+{
+    /// <summary>Returns the access services given by URL, and the DNS names that resolve to more.</summary>
+    public static (ImmutableArray<Uri> Urls, ImmutableArray<MemberSource> Sources) Read(ConfigSection cluster)
+    {
+        var entries = cluster.ParseEach<object>("access", Parse);
+        if (entries.Length > AccessRecords.MaxServices)
+        {
+            cluster.Error("access", $"has {entries.Length} entries; list at most {AccessRecords.MaxServices}");
+        }
+        return ([.. entries.OfType<Uri>()], [.. entries.OfType<MemberSource>()]);
+    }
+
+    private static object? Parse(string text, out string error) =>
+        MemberSource.IsMatch(text)
+            ? MemberSource.Parse(text, out error)
+            : CanaryReader.ParseAddress(text, out error)?.Url;
+}

@@ -1,0 +1,43 @@
+using static ClustermgrExporter.Exposition.Families.FamilyFactory;
+
+namespace ClustermgrExporter.Exposition.Families;
+
+internal static class AccessFamilies
+{
+    public static readonly ImmutableArray<FamilyRenderer<ClusterAnalysis>> All =
+    [
+        Lines(
+            "clustermgr_client_requests_total",
+            "operation result",
+            "Requests of clients since the exporter started: write or read; succeeded, failed or cut_short.",
+            "/metrics of the access services, without 4xx. cut_short is a read that ended early without a sign of a "
+                + "fault, such as a canceled download. Absent while no access service is measured.",
+            (lines, analysis) =>
+            {
+                if (analysis.Requests.Measured.IsEmpty)
+                {
+                    return;
+                }
+                var (writes, reads, cutShort) = analysis.Snapshot.Access.Total;
+                lines.Add(writes.Succeeded, "write", "succeeded");
+                lines.Add(writes.Failed, "write", "failed");
+                lines.Add(reads.Succeeded, "read", "succeeded");
+                lines.Add(reads.Failed, "read", "failed");
+                lines.Add(cutShort, "read", "cut_short");
+            }
+        ),
+        Each(
+            "clustermgr_access_state_info",
+            "host state",
+            "Each access service that is not healthy, at most 64.",
+            "state is failing, down, unmeasured, load_balancer, shared or other_cluster. Absent if there is none.",
+            analysis =>
+                analysis
+                    .Snapshot.Access.All.Select(access => (access.Name, State: analysis.Requests.GetState(access)))
+                    .Where(access => access.State != AccessState.Healthy)
+                    .OrderBy(access => access.State)
+                    .Take(Thresholds.MaxServiceRows),
+            (lines, access) => lines.Add(true, access.Name, LabelNames.ToLabel(access.State))
+        ),
+    ];
+}

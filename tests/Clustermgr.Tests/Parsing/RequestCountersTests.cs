@@ -1,0 +1,49 @@
+namespace Clustermgr.Tests.Parsing;
+
+/// <summary>The recorded request counters of real processes.</summary>
+public sealed class RequestCountersTests
+{
+    private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    [Theory]
+    [InlineData("access-healthy", 0)]
+    [InlineData("access-stranded", 74)]
+    public async Task FailedReadsAreCountedDespiteTheirStatus200(string name, long failed)
+    {
+        var access = new AccessRecord(new("http://access:9500"), IsCanary: false);
+        for (var sample = 1; sample <= 2; sample++)
+        {
+            await using var body = Open($"{name}-{sample}");
+            access = access.Add(
+                await AccessCounters.ParseAsync(body, Ct),
+                0.05,
+                mayReadsFail: false,
+                DateTimeOffset.UnixEpoch.AddMinutes(sample)
+            );
+        }
+
+        Assert.Equal(
+            (failed, failed, failed == 0),
+            (access.Recent.Writes.Failed, access.Recent.Reads.Failed, access.Recent.Reads.Succeeded > 0)
+        );
+    }
+
+    [Theory]
+    [InlineData("blobnode-euclean", 168)]
+    [InlineData("blobnode-metadata-hung", 116)]
+    public async Task FailedShardRequestsLeaveOutMissingShards(string name, long failed)
+    {
+        await using Stream first = Open($"{name}-1"),
+            second = Open($"{name}-2");
+
+        var (before, after) = (
+            await DiskMetricsParser.ParseAsync(first, 1, Ct),
+            await DiskMetricsParser.ParseAsync(second, 1, Ct)
+        );
+
+        Assert.Equal(failed, after.Shards.Since(before.Shards).Failed);
+    }
+
+    private static FileStream Open(string name) =>
+        File.OpenRead(Path.Combine(AppContext.BaseDirectory, "Recordings", "request-errors", $"{name}.prom"));
+}
