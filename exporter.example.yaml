@@ -1,4 +1,11 @@
-# Example configuration of clustermgr-exporter, showing every key.
+# Most sites need only these lines. "clustermgr-exporter init ADDRESS" writes them.
+clusters:
+- name: prod-z0    # the label cluster of every series and alert
+  members: [http://10.0.0.1:9998, http://10.0.0.2:9998, http://10.0.0.3:9998]
+  # Each access service, or a dns+ name for all: their counters show the errors of real clients. This only reads.
+#  access: [http://10.4.0.1:9500, http://10.4.1.1:9500]
+
+# Everything below is optional, and shows every other key.
 #
 #   clustermgr-exporter --config.file=exporter.yaml --config.check     validates the file
 #   clustermgr-exporter --config.file=exporter.yaml                    runs the exporter
@@ -6,6 +13,64 @@
 # Optional settings are commented out with a # in the first column; remove it to use the setting. Durations are whole
 # numbers with units, such as 500ms, 5s or 1m30s, from 100ms to 1h. Relative paths are resolved from the directory of
 # this file. An unknown key is an error. All errors are reported together, each with its line number.
+
+  # In members, a DNS name expands to one member per address (dns+http://clustermgr.prod.svc:9998) or per SRV record
+  # (dns+srv+http://_clustermgr._tcp.prod.svc), and is resolved again while the exporter runs.
+  # For a sidecar, replace members with beside: http://127.0.0.1:9998. The sidecar discovers the other members,
+  # unless you set discover_peers: false.
+  # Additional labels for clustermgr_cluster_info and for the cluster's target in /sd.
+  labels:
+    region: eu
+  # An HTTP proxy for requests to this cluster. Proxy environment variables are ignored.
+#  proxy_url: http://proxy.example.com:3128
+#  proxy_auth: { username: exporter, password_file: secrets/proxy }
+  # Schedulers to poll for the progress of repairs, if the exporter cannot reach their registered addresses.
+#  schedulers:
+#  - http://scheduler-1.example.com:9800
+  # The schedulers' secret, if they run with auth.enable_auth.
+#  scheduler_auth: { secret_file: secrets/scheduler }
+  # The canary writes a small blob through the access services and reads it back. This is the most reliable test that
+  # clients can write and read.
+#  canary:
+#    access: [http://access.example.com:9500]    # the URLs that clients use, one per IDC
+#    interval: 30s
+#    size: 4KiB
+#    auth: { secret_file: secrets/access }       # the canary also accepts tls and proxy_url
+  # clustermgr's secret, if it runs with auth.enable_auth. Put the secret in a file (mode 0640, owned by the exporter's
+  # group) or in an environment variable. A secret written directly in this file is rejected.
+#  auth:
+#    secret_file: secrets/clustermgr
+  # The expected state of each background task, enabled or disabled. A task switch that differs raises an alert.
+  tasks:
+    disk_repair: enabled
+    balance: enabled
+    disk_drop: enabled
+    blob_delete: enabled
+    shard_repair: enabled
+    volume_inspect: enabled
+#    data_inspect: enabled              # from v3.4.0
+#    shard_disk_repair: enabled         # master only
+#    shard_node_blob_delete: enabled    # master only
+
+- name: prod-z1
+  # Members can have a name, which replaces host:port in the member label.
+  members:
+  - name: cm-1
+    url: https://clustermgr-1.z1.example.com:9998
+  - name: cm-2
+    url: https://clustermgr-2.z1.example.com:9998
+  - name: cm-3
+    url: https://clustermgr-3.z1.example.com:9998
+#  auth:
+#    secret_env: CLUSTERMGR_SECRET
+  # TLS settings for https members behind a TLS-terminating proxy, as in Prometheus' tls_config. Default: the system's
+  # trusted certificates.
+#  tls:
+#    ca_file: tls/ca.pem
+#    cert_file: tls/client.pem
+#    key_file: tls/client.key
+#    server_name: clustermgr.example.com
+#    insecure_skip_verify: false
 
 # How often /stat of every member is polled. Default: 5s.
 poll_interval: 5s
@@ -103,71 +168,3 @@ max_body_bytes: 8MiB
 #  alertmanager: https://alertmanager.example.com
 #  # The exporter that monitors these clusters. The status command queries it for pending and firing alerts.
 #  exporter: https://exporter.example.com
-
-clusters:
-  # The value of the cluster label on every series. The name must be unique.
-- name: prod-z0
-  # The URL of every clustermgr in the cluster, as scheme://host:port. The member label is host:port as written here.
-  # A DNS name expands to one member per address (dns+http://clustermgr.prod.svc:9998) or per SRV record
-  # (dns+srv+http://_clustermgr._tcp.prod.svc), and is resolved again while the exporter runs.
-  # For a sidecar, replace members with beside: http://127.0.0.1:9998. The sidecar discovers the other members,
-  # unless you set discover_peers: false.
-  members:
-  - http://10.0.0.1:9998
-  - http://10.0.0.2:9998
-  - http://10.0.0.3:9998
-  # Additional labels for clustermgr_cluster_info and for the cluster's target in /sd.
-  labels:
-    region: eu
-  # An HTTP proxy for requests to this cluster. Proxy environment variables are ignored.
-#  proxy_url: http://proxy.example.com:3128
-#  proxy_auth: { username: exporter, password_file: secrets/proxy }
-  # Schedulers to poll for the progress of repairs, if the exporter cannot reach their registered addresses.
-#  schedulers:
-#  - http://scheduler-1.example.com:9800
-  # The schedulers' secret, if they run with auth.enable_auth.
-#  scheduler_auth: { secret_file: secrets/scheduler }
-  # Each access service, or a dns+ name for all: their counters show the errors of real clients. This only reads.
-#  access: [http://10.4.0.1:9500, http://10.4.1.1:9500]
-  # The canary writes a small blob through the access services and reads it back. This is the most reliable test that
-  # clients can write and read.
-#  canary:
-#    access: [http://access.example.com:9500]    # the URLs that clients use, one per IDC
-#    interval: 30s
-#    size: 4KiB
-#    auth: { secret_file: secrets/access }       # the canary also accepts tls and proxy_url
-  # clustermgr's secret, if it runs with auth.enable_auth. Put the secret in a file (mode 0640, owned by the exporter's
-  # group) or in an environment variable. A secret written directly in this file is rejected.
-#  auth:
-#    secret_file: secrets/clustermgr
-  # The expected state of each background task, enabled or disabled. A task switch that differs raises an alert.
-  tasks:
-    disk_repair: enabled
-    balance: enabled
-    disk_drop: enabled
-    blob_delete: enabled
-    shard_repair: enabled
-    volume_inspect: enabled
-#    data_inspect: enabled              # from v3.4.0
-#    shard_disk_repair: enabled         # master only
-#    shard_node_blob_delete: enabled    # master only
-
-- name: prod-z1
-  # Members can have a name, which replaces host:port in the member label.
-  members:
-  - name: cm-1
-    url: https://clustermgr-1.z1.example.com:9998
-  - name: cm-2
-    url: https://clustermgr-2.z1.example.com:9998
-  - name: cm-3
-    url: https://clustermgr-3.z1.example.com:9998
-#  auth:
-#    secret_env: CLUSTERMGR_SECRET
-  # TLS settings for https members behind a TLS-terminating proxy, as in Prometheus' tls_config. Default: the system's
-  # trusted certificates.
-#  tls:
-#    ca_file: tls/ca.pem
-#    cert_file: tls/client.pem
-#    key_file: tls/client.key
-#    server_name: clustermgr.example.com
-#    insecure_skip_verify: false

@@ -31,7 +31,7 @@ if tag=$(git describe --exact-match --match 'v*' HEAD 2>/dev/null) && [ "$tag" !
 fi
 
 # Files that users copy from must name the tagged version.
-if [ -n "${tag:-}" ] && grep -rnE '(clustermgr-exporter:|newTag: |^version: |^appVersion: |clustermgr-exporter[_-])[0-9]+\.[0-9]+\.[0-9]+' deploy docs/deploy.md | grep -vF "${tag#v}" >&2; then
+if [ -n "${tag:-}" ] && grep -rnE '(clustermgr-exporter:|newTag: |^version: |^appVersion: |clustermgr-exporter[_-])[0-9]+\.[0-9]+\.[0-9]+' deploy docs/deploy*.md | grep -vF "${tag#v}" >&2; then
   echo "these name another version than $tag; change them in the commit that is tagged" >&2
   exit 1
 fi

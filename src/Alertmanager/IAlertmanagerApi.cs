@@ -10,4 +10,10 @@ internal interface IAlertmanagerApi
     /// <param name="filter">A label matcher, such as name="value".</param>
     [Get("/api/v2/alerts?active=true")]
     Task<HttpResponseMessage> GetActiveAlertsAsync(string filter, CancellationToken ct);
+
+    [Get("/api/v2/status")]
+    Task<HttpResponseMessage> GetStatusAsync(CancellationToken ct);
+
+    [Get("/api/v2/silences")]
+    Task<HttpResponseMessage> GetSilencesAsync(CancellationToken ct);
 }

@@ -308,6 +308,8 @@ internal static class PageMessages
 
     public static Message PageResolved(string title) => Of($"page resolved: {title}");
 
+    public static Message SortBy => Of($"Sort by");
+
     public static Message Paged(object name, object time) => Of($"· page {name} open since {time}");
 
     public static Message RecoveredAt(object time, object title) =>

@@ -59,4 +59,36 @@ public sealed class ShardTests
             }
         }
     }
+
+    [Fact]
+    [Trait("Run", "always")]
+    public async Task EveryShardShowsThePageAndTheRunbookOfACluster()
+    {
+        await using var clusters = new NamedClusters("prod");
+        using var folder = new TempFolder();
+        var port = await FreePorts.FindAsync(1);
+        string[] flags =
+        [
+            $"--config.file={folder.Write("exporter.yaml", clusters.Yaml)}",
+            "--total-shards=2",
+            $"--web.shard-url=http://127.0.{{shard}}.1:{port}/",
+        ];
+        await using var first = await ExporterProcess.StartAsync([.. flags, "--shard=0"], Ct, port: port);
+        await using var second = await ExporterProcess.StartAsync(
+            [.. flags, "--shard=1"],
+            Ct,
+            port: port,
+            host: "127.0.1.1"
+        );
+
+        foreach (var shard in (ExporterProcess[])[first, second])
+        {
+            Assert.Contains("<title>prod", await shard.TextAsync("/?cluster=prod", Ct), StringComparison.Ordinal);
+            Assert.Contains(
+                "--cluster=prod",
+                await shard.TextAsync("/runbooks.md?cluster=prod", Ct),
+                StringComparison.Ordinal
+            );
+        }
+    }
 }

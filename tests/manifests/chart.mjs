@@ -132,7 +132,10 @@ describe("rendered manifests", () => {
       const labels = template.metadata.labels;
       assert.equal(workloads(objects).filter((owner) => selects(owner.spec.selector.matchLabels, labels)).length, 1);
       assert.equal(scraped.filter((service) => selects(service.spec.selector, labels)).length, 1);
-      return template.spec.containers[0].args.filter((arg) => arg.includes("shard")).join(" ");
+      const url = template.spec.containers[0].args.find((arg) => arg.startsWith("--web.shard-url=")).split("=")[1];
+      const host = new URL(url.replace("{shard}", labels["clustermgr-exporter/shard"])).hostname;
+      assert.ok(selects(ofKind(objects, "Service").find((service) => service.metadata.name === host).spec.selector, labels));
+      return template.spec.containers[0].args.filter((arg) => /^--(total-)?shard/.test(arg)).join(" ");
     });
     assert.deepEqual(shards.sort(), [0, 1, 2].map((shard) => `--shard=${shard} --total-shards=3`));
   });
@@ -143,6 +146,37 @@ describe("rendered manifests", () => {
       policy.spec.egress.flatMap((rule) => rule.ports).map(({ protocol, port }) => `${protocol} ${port}`).sort());
     assert.deepEqual(fromChart, fromKustomization);
     assert.ok(fromChart.includes("TCP 8899") && fromChart.includes("TCP 8889"));
+  });
+
+  test("the usual values of a chart have their effect", () => {
+    const objects = render(example("production"), {
+      image: { registry: "mirror.example.com", repository: "exporter", tag: 20261229 },
+      serviceMonitor: { interval: "5s" },
+      livenessProbe: { tcpSocket: { port: "http" } },
+      namespaceOverride: "storage",
+      extraManifests: [{ apiVersion: "v1", kind: "Secret", metadata: { name: "{{ .Release.Name }}", namespace: "storage" } }],
+      rules: { severity: { page: "p1", ticket: "p3" } },
+    });
+    const [container] = workloads(objects)[0].spec.template.spec.containers;
+    assert.equal(container.image, "mirror.example.com/exporter:20261229");
+    assert.equal(container.livenessProbe.httpGet, undefined);
+    assert.ok(container.args.includes("--web.external-url=https://monitoring.example.com/clustermgr/"));
+    assert.equal(ofKind(objects, "Ingress")[0].spec.rules[0].http.paths[0].path, "/clustermgr");
+    assert.equal(ofKind(objects, "ServiceMonitor")[0].spec.endpoints[0].scrapeTimeout, "5s");
+    assert.equal(ofKind(objects, "Secret")[0].metadata.name, "test");
+    assert.deepEqual([...new Set(objects.map((object) => object.metadata.namespace))], ["storage"]);
+    const files = Object.assign({}, ...ofKind(objects, "ConfigMap").map((map) => map.data));
+    assert.deepEqual(JSON.parse(files["clustermgr-fleet.json"]), JSON.parse(run(exporter, ["dashboards", "fleet", "--severity=page=p1,ticket=p3"]).stdout));
+    assert.match(files["clustermgr-cluster.json"], /"text":"p1"/);
+    assert.doesNotMatch(exporterFiles(render({ config: { cluster_files: ["more/*.yaml"] } }))["exporter.yaml"], /members/);
+  });
+
+  test("a receiver can use the notification template without a file", () => {
+    const text = 'A {{ template "clustermgr.title" . }} {{ template "clustermgr.body" . }}';
+    const objects = render(example("alertmanager"), { alertmanagerConfig: { receivers: { pages: { slackConfigs: [{ text }] } } } });
+    const inlined = ofKind(objects, "AlertmanagerConfig")[0].spec.receivers[0].slackConfigs[0].text;
+    const expand = (glob, source) => run("amtool", ["template", "render", `--template.glob=${glob}`, `--template.text=${source}`]).stdout;
+    assert.equal(expand("none", inlined), expand("alerts/clustermgr.tmpl", text));
   });
 
   test("misspelled and invalid values are rejected by name", () => {
@@ -186,6 +220,11 @@ describe("rules", () => {
   );
 
   test("without changes, they equal the exporter's", () => assertSameAsCommand({}, []));
+
+  test("the compact rules equal the exporter's, and refuse a delay", () => {
+    assertSameAsCommand({ profile: "compact", watchdog: true, severity: { page: "p1" } }, ["--profile=compact", "--watchdog", "--severity=page=p1"]);
+    assertRejected({ rules: { profile: "compact", set: { DiskBroken: { for: "15m" } } } }, /config.paging.delays/);
+  });
 
   test("every threshold gives the result of rules --set, at both of its limits", () => {
     assert.notEqual(thresholds.length, 0);

@@ -2,26 +2,31 @@
 
 # No image is published: build one from the Dockerfile, and push it to your registry.
 image:
+  registry: ""
   repository: clustermgr-exporter
   tag: "" # default: the chart's appVersion
   digest: ""
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
-# The exporter's configuration file. The default is the blobstore of cubefs-helm in the namespace cubefs.
-config:
-  clusters:
-    - name: cubefs
-      members:
-        - http://clustermgr-0.clustermgr-service.cubefs.svc:9998
-        - http://clustermgr-1.clustermgr-service.cubefs.svc:9998
-        - http://clustermgr-2.clustermgr-service.cubefs.svc:9998
+# The exporter's configuration file. Without clusters and cluster_files, the chart adds the three members of
+# cubefs-helm in the namespace cubefs.
+config: {}
 
 # The name of a Secret. `config` refers to each of its keys as the file secrets/KEY.
 existingSecret: ""
 
-# The URL at which browsers reach the exporter. Without it, links in alerts contain the pod's name.
+# The URL at which browsers reach the exporter. Default: the first host of the Ingress, else the pod's name.
 externalUrl: ""
+
+ingress:
+  enabled: false
+  className: ""
+  hosts: []
+  path: /
+  tls: []
+  labels: {}
+  annotations: {}
 
 # Pods per shard. Replicas poll the same clusters; shards divide the clusters among themselves.
 replicas: 2
@@ -36,6 +41,8 @@ persistence:
 # Changes to the alert rules, named like the flags of `clustermgr-exporter rules`. They apply to the PrometheusRule and
 # to the exporter, so that the status page shows the same alerts as Prometheus.
 rules:
+  profile: classic # compact works with any Alertmanager
+  watchdog: false # adds it to the compact rules
   set: {} # for example { NoQuorumMargin: { for: 15m }, WritableSpaceRunway: { days: 60 } }
   drop: [] # for example [TaskSwitchOff]
   severity: {} # for example { page: critical, ticket: warning }
@@ -46,7 +53,7 @@ rules:
 serviceMonitor:
   enabled: false
   labels: {}
-  interval: 15s # the rules need 30s or less
+  interval: 15s
   scrapeTimeout: 10s
   honorLabels: true # otherwise target labels displace the exporter's labels cluster, endpoint and service
   scheme: http
@@ -89,6 +96,7 @@ networkPolicy:
     - 9600 # proxies
     - 9500 # access services
     - 9093 # Alertmanager
+    - 9090 # Prometheus, for the command doctor
   extraIngress: []
   extraEgress: []
 
@@ -130,6 +138,7 @@ livenessProbe: { periodSeconds: 20, timeoutSeconds: 5 }
 
 nameOverride: ""
 fullnameOverride: ""
+namespaceOverride: ""
 commonLabels: {}
 podLabels: {}
 podAnnotations: {}
@@ -137,6 +146,7 @@ extraArgs: []
 extraEnv: []
 extraVolumes: []
 extraVolumeMounts: []
+extraManifests: []
 nodeSelector: {}
 tolerations: []
 affinity: {}

@@ -30,3 +30,4 @@ spec:
         - { protocol: TCP, port: 9600 } # proxies
         - { protocol: TCP, port: 9500 } # access services, for a canary
         - { protocol: TCP, port: 9093 } # Alertmanager
+        - { protocol: TCP, port: 9090 } # Prometheus, for the command doctor

@@ -109,4 +109,6 @@ public readonly record struct Answer<T>(Outcome Outcome, T? Value, string Detail
     /// <summary><see cref="Detail"/> without the server's error text, which may contain a changing request ID. Null or
     /// empty if Detail quotes no such text.</summary>
     public string? Reason { get; init; }
+
+    public AddressHint? AddressHint { get; init; }
 }

@@ -75,7 +75,11 @@ internal static class ResponseReader
         }
         var error = ErrorBody.Parse(utf8);
         return ErrorResponse.FromRaft(200, error) is { } refusal ? new(refusal.Outcome, null, refusal.Detail)
-            : error.IsMarkup ? new(Outcome.Invalid, null, ErrorResponse.DescribeMarkupPage(200))
+            : error.IsMarkup
+                ? new(Outcome.Invalid, null, ErrorResponse.DescribeMarkupPage(200))
+                {
+                    AddressHint = AddressHint.OtherService,
+                }
             : new(Outcome.Invalid, null, error.IsJson ? $"HTTP 200 with an error: {error.Text}" : reason);
     }
 
@@ -106,7 +110,10 @@ internal static class ResponseReader
         }
         if (status == 404 && format.IsUniversal)
         {
-            return new(Outcome.HttpError, null, $"HTTP 404: {ErrorResponse.NoClustermgr}");
+            return new(Outcome.HttpError, null, $"HTTP 404: {ErrorResponse.NoClustermgr}")
+            {
+                AddressHint = AddressHint.OtherService,
+            };
         }
         var (outcome, detail) = ErrorResponse.FromStatus(status, error);
         var quotesServer = error.Text.Length > 0 || error.Status is not null;

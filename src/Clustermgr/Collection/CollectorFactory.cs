@@ -24,6 +24,10 @@ public sealed class CollectorFactory(TimeProvider time, RequestObserver? request
             Beside = cluster.Beside,
             UnfoundMembers = cluster.UnfoundMembers,
             CommandFlags = cluster.CommandFlags,
+            RunsInPods = cluster
+                .Members.Select(member => member.Url.Host)
+                .Concat(cluster.Sources.Select(source => source.Name))
+                .Any(MemberUrl.IsInKubernetes),
             Labels = cluster.Labels,
         };
         var start = ClusterSnapshot.CreateInitial(

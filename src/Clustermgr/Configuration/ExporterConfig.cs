@@ -43,7 +43,7 @@ public record PollSettings
 
 public sealed record ExporterConfig : PollSettings
 {
-    private static readonly ImmutableArray<string> DefaultPageSeverities = ["page", "critical"];
+    public static readonly ImmutableArray<string> DefaultPageSeverities = ["page", "critical"];
 
     public required ImmutableArray<ClusterConfig> Clusters { get; init; }
 

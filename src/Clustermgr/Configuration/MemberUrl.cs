@@ -60,6 +60,8 @@ public sealed record MemberUrl(Uri Url, string Label, string Address)
         return error.Length > 0 ? null : ParseAuthority(scheme, authority, path, out error);
     }
 
+    public static bool IsInKubernetes(string host) => host.Split('.').Skip(2).Contains("svc");
+
     public bool IsLoopback => ReachesThisMachine(Url);
 
     public static bool ReachesThisMachine(Uri url) =>

@@ -235,6 +235,24 @@ public static class Messages
 
     public static Message StartMember(Message names) => Of($"Start clustermgr on {names}.");
 
+    public static Message CheckPod(Message names) => Of($"Check the pod of {names}, and its node.");
+
+    public static Message ListMembers(Message names) =>
+        Of($"List every member in the exporter's configuration; it lacks {names}.");
+
+    public static Message ListOwnAddresses =>
+        Of($"List each member by its own address, with its HTTP port (9998 by default).");
+
+    public static Message CheckTheSetup => Of($"Check the setup");
+
+    public static Message MembersUnlisted => Of($"the configuration lists too few members");
+
+    public static Message ListedMembersDown => Of($"too few members are listed, and none of them answers");
+
+    public static Message IsLoadBalancer(string name) => Of($"{name} is a load balancer, not a member");
+
+    public static Message IsWrongPort(string name) => Of($"{name} is a raft port or another service");
+
     public static Message PowerMember(Message names) => Of($"Check power and network of host {names}.");
 
     public static Message ConnectMember(Message name) =>

@@ -181,6 +181,9 @@ public sealed record AnalysisSettings : PollSettings
 
     public string UnfoundMembers { get; init; } = "";
 
+    /// <summary>Whether the members have the DNS names of Kubernetes pods.</summary>
+    public bool RunsInPods { get; init; }
+
     public string CommandFlags { get; init; } = "";
 
     public ImmutableSortedDictionary<string, string> Labels { get; init; } =

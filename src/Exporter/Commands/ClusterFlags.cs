@@ -25,6 +25,15 @@ internal sealed class ClusterFlags(bool mustBeNamed = false, bool takesSeveral =
 
     public bool AreGiven(FlagValues values) => All.Any(values.IsGiven);
 
+    public bool HasSource(FlagValues all)
+    {
+        var values = new FlagValues(all.Parse, all.Environment, all.MachineName);
+        return _source.Read(values) is not null || values.Errors.Count > 0;
+    }
+
+    public ImmutableArray<string> GetNames(FlagValues values) =>
+        [.. values.Repeated(_cluster).Select(name => name.Text)];
+
     public ConfigResult LoadOne(FlagValues values)
     {
         var loaded = Load(values);
@@ -72,6 +81,8 @@ internal sealed class ClusterFlags(bool mustBeNamed = false, bool takesSeveral =
         {
             AllClusters = loaded.Config,
             Origin = source?.Origin ?? "",
+            File = source?.File,
+            Alerting = loaded.Alerting,
         };
     }
 

@@ -21,6 +21,7 @@ namespace ClustermgrExporter.Commands;
 [JsonSerializable(typeof(WriteDocument))]
 [JsonSerializable(typeof(VersionDocument))]
 [JsonSerializable(typeof(HealthDocument))]
+[JsonSerializable(typeof(Setup.DoctorDocument))]
 [JsonSerializable(typeof(AlertingTestDocument))]
 internal sealed partial class CommandJsonContext : JsonSerializerContext;
 

@@ -35,6 +35,8 @@ internal static class CommandLine
             serve,
             DemoVerb.Create(),
             SimulateVerb.Create(),
+            Setup.InitCommand.Create(),
+            Setup.DoctorCommand.Create(),
             StatusVerb.Create(),
             HistoryVerb.Create(),
             RunbookVerb.Create(),

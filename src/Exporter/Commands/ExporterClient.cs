@@ -35,6 +35,9 @@ internal sealed class ExporterClient(ExporterAddress address, TimeSpan timeout, 
     public Task<IncidentList> GetIncidentsAsync(string query, CancellationToken ct) =>
         GetAsync($"{ApiEndpoints.Incidents}?{query}", HistoryJson.Default.IncidentList, ct);
 
+    public Task<ExporterDocument> GetExporterAsync(CancellationToken ct) =>
+        GetAsync(ExporterDocument.Path, ExporterJson.Default.ExporterDocument, ct);
+
     public void Dispose() => _http.Dispose();
 
     private async Task<T> GetAsync<T>(string path, JsonTypeInfo<T> type, CancellationToken ct)
@@ -115,4 +118,5 @@ internal sealed record ApiIncident(string Harm);
 [JsonSerializable(typeof(AlertListDocument))]
 [JsonSerializable(typeof(ApiClusterList))]
 [JsonSerializable(typeof(ApiError))]
+[JsonSerializable(typeof(ExporterDocument))]
 internal sealed partial class ExporterJson : JsonSerializerContext;

@@ -3,7 +3,12 @@ using Clustermgr.Client;
 
 namespace ClustermgrExporter.Commands;
 
-internal sealed class ExporterFlags(string purpose = ExporterFlags.ForCommands)
+/// <summary>The URL, CA and login of a running exporter, or of another HTTP server.</summary>
+internal sealed class ExporterFlags(
+    string purpose = ExporterFlags.ForCommands,
+    string server = "exporter",
+    int port = 19998
+)
 {
     public const string Name = "--exporter";
 
@@ -12,16 +17,16 @@ internal sealed class ExporterFlags(string purpose = ExporterFlags.ForCommands)
         + $"(default: links.exporter of the configuration file, else {ExporterAddress.DefaultUrl})";
 
     private readonly Option<string> _url = Flag.Text(
-        $"{Name}=URL",
-        $"{purpose}. Example: {Name}={ExporterAddress.DefaultUrl}"
+        $"--{server}=URL",
+        $"{purpose}. Example: --{server}=http://127.0.0.1:{port}"
     );
 
     private readonly Option<string> _authority = Flag.Text(
-        $"{Name}.ca-file=FILE",
-        $"PEM file with its CA certificate (default: the system's). Example: {Name}.ca-file=ca.pem"
+        $"--{server}.ca-file=FILE",
+        $"PEM file with its CA certificate (default: the system's). Example: --{server}.ca-file=ca.pem"
     );
 
-    private readonly LoginFlags _login = new("exporter");
+    private readonly LoginFlags _login = new(server);
 
     public ImmutableArray<Option> All => [_url, _authority, .. _login.All];
 
@@ -43,4 +48,12 @@ internal sealed class ExporterFlags(string purpose = ExporterFlags.ForCommands)
     }
 
     public bool IsNone(FlagValues values) => values.Text(_url)?.Text == "none";
+
+    /// <summary>Repeats the given CA and login flags, for a suggested command.</summary>
+    public string FormatCredentials(FlagValues values) =>
+        string.Concat(
+            from option in All.Skip(1)
+            from given in values.Repeated(option)
+            select $" {option.Name}={ShellText.Quote(given.Text)}"
+        );
 }

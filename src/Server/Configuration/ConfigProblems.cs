@@ -25,6 +25,9 @@ internal sealed record ConfigResult(
     /// it.</summary>
     public string Origin { get; init; } = "";
 
+    /// <summary>The path of the configuration file; null if flags define the cluster.</summary>
+    public string? File { get; init; }
+
     /// <summary>Loads the same settings again, rereading secret and certificate files.</summary>
     public Func<ConfigResult>? Reload { get; init; }
 }

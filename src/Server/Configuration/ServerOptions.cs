@@ -22,6 +22,9 @@ internal sealed record ServerOptions(
     /// <summary>The URLs of other exporters, which poll other clusters.</summary>
     public ImmutableArray<Uri> PeerUrls { get; init; } = [];
 
+    /// <summary>The base URL of each shard, with {shard} for its number.</summary>
+    public string? ShardUrl { get; init; }
+
     public bool EnableLifecycle { get; init; }
 
     /// <summary>The maximum number of open connections; null to derive it from the file descriptor limit.</summary>

@@ -106,7 +106,12 @@ internal sealed record UrlSource(ImmutableArray<FlagValue> Urls, string MachineN
                             setting.Key is not ("poll_interval" or "timeout" or "discover_peers" or "access")
                         )
                         .Select(setting =>
-                            $"--clustermgr.{setting.Key.Replace('_', '-')}={ShellText.Quote(setting.Value.Text)}"
+                            $"--clustermgr.{setting.Key.Replace('_', '-')}="
+                            + ShellText.Quote(
+                                setting.Key.EndsWith("_file", StringComparison.Ordinal)
+                                    ? Path.Combine(Environment.CurrentDirectory, setting.Value.Text)
+                                    : setting.Value.Text
+                            )
                         )
                 )
         );

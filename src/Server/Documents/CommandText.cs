@@ -5,7 +5,7 @@ internal static partial class CommandText
 {
     private const string Program = "clustermgr-exporter";
 
-    private static readonly string Call = GetInvocation(Environment.GetEnvironmentVariable, Environment.MachineName);
+    public static readonly string Call = GetInvocation(Environment.GetEnvironmentVariable, Environment.MachineName);
 
     /// <summary>Returns the alert's suggested command, or the status command if the alert has none.</summary>
     public static string GetNextStep(Alert alert, ClusterSnapshot snapshot)
@@ -13,7 +13,11 @@ internal static partial class CommandText
         var cluster = $"--cluster={ShellText.Quote(snapshot.Cluster)}";
         var command = alert.Command.Length > 0 ? alert.Command : $"{Program} status {cluster}";
         var flags = snapshot.Settings.CommandFlags;
-        return AddInvocation(flags.Length > 0 ? command.Replace(cluster, flags, StringComparison.Ordinal) : command);
+        return AddInvocation(
+            !command.Contains(flags, StringComparison.Ordinal)
+                ? command.Replace(cluster, flags, StringComparison.Ordinal)
+                : command
+        );
     }
 
     /// <summary>Returns the command that performs a remediation step, or an empty string if there is none.</summary>

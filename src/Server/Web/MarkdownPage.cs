@@ -35,7 +35,7 @@ internal sealed partial class MarkdownPage(string file, string telemetryPath, Cl
             {
                 PagePaths.RunbooksFile => PageMessages.Runbooks,
                 PagePaths.OperationsFile => Message.Verbatim("Operations"),
-                "alerting.md" => PageMessages.Alerting,
+                "alerting.md" or "alerting-reference.md" => PageMessages.Alerting,
                 _ => Message.Verbatim("Metrics reference"),
             },
             Language = isChinese ? Language.Chinese : Language.English,

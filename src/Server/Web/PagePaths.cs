@@ -26,6 +26,7 @@ internal static class PagePaths
         RunbooksFile,
         OperationsFile,
         "alerting.md",
+        "alerting-reference.md",
         "metrics.md",
     ];
 
@@ -47,6 +48,7 @@ internal static class PagePaths
         Probe,
         ServiceDiscovery,
         "/alerting.md",
+        "/alerting-reference.md",
         "/metrics.md",
         "/operations.md",
     ];

@@ -31,14 +31,15 @@ internal sealed class PageRouter
         var status = new StatusPage(registry, telemetryPath, options.PeerUrls, exporterMetrics);
         var lifecycle = new LifecycleEndpoints(options, registry, reload);
         var api = new ApiEndpoints(registry, telemetryPath, exporterMetrics.Telemetry.Alerting);
-        Add(PagePaths.Status, status.ServeAsync);
+        var shards = new ShardForwarder(options.ShardUrl, () => exporterMetrics.Telemetry.Config.Share);
+        Add(PagePaths.Status, shards.Wrap(status.ServeAsync));
         foreach (var file in PagePaths.Documents)
         {
             var page = new MarkdownPage(file, telemetryPath, registry);
-            Add($"/{file}", page.ServeAsync, PagePaths.Runbooks);
+            Add($"/{file}", shards.Wrap(page.ServeAsync), PagePaths.Runbooks);
             if (file == PagePaths.RunbooksFile)
             {
-                Add(PagePaths.Runbooks, page.ServeAsync);
+                Add(PagePaths.Runbooks, shards.Wrap(page.ServeAsync));
             }
         }
         Add(PagePaths.Healthy, LifecycleEndpoints.HealthyAsync);
@@ -54,6 +55,15 @@ internal sealed class PageRouter
         Add(ApiEndpoints.Events, api.EventsAsync);
         Add(ApiEndpoints.Incidents, new IncidentEndpoint(registry, time).ServeAsync);
         Add(ApiEndpoints.Alerts, api.AlertsAsync);
+        Add(
+            ExporterDocument.Path,
+            context =>
+                ApiDocument.WriteAsync(
+                    context,
+                    ExporterDocument.Create(options, exporterMetrics.Telemetry),
+                    ApiJsonContext.Default.ExporterDocument
+                )
+        );
         // Add the metrics last, so that they replace any other page at the same path.
         Add(
             telemetryPath,

@@ -60,7 +60,7 @@ internal sealed class StatusPage(
 
     private HtmlPage CreateIncidentPage(string id)
     {
-        var incident = registry.Incidents.List().FirstOrDefault(record => record.Id == id);
+        var incident = IncidentId.Find(registry.Incidents.List(), id);
         return new(telemetryPath)
         {
             Title = incident?.Headline ?? PageMessages.NoSuchIncident,

@@ -16,6 +16,11 @@ internal sealed partial class PrometheusProcess : IAsyncDisposable
         _http = new HttpClient { BaseAddress = new($"http://127.0.0.1:{port}"), Timeout = ExporterProcess.Patience };
     }
 
+    public Uri Url => _http.BaseAddress!;
+
+    /// <summary>The directory of prometheus.yml.</summary>
+    public string Folder => _folder.Path;
+
     public ChildProcess Child { get; private set; }
 
     /// <summary>The warnings and errors in the Prometheus log.</summary>
@@ -92,7 +97,7 @@ internal sealed partial class PrometheusProcess : IAsyncDisposable
             [
                 $"--config.file={Path.Combine(folder.Path, "prometheus.yml")}",
                 "--log.level=debug",
-                // docs/alerting.md recommends this grace period.
+                // docs/alerting-reference.md recommends this grace period.
                 "--rules.alert.for-grace-period=1m",
                 $"--storage.tsdb.path={Path.Combine(folder.Path, "data")}",
                 $"--web.listen-address=127.0.0.1:{port}",

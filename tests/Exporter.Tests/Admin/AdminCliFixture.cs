@@ -66,7 +66,8 @@ internal sealed class AdminCliFixture : IDisposable
     {
         string[] args = commandLine.Split(' ', StringSplitOptions.RemoveEmptyEntries);
         if (
-            !_environment.ContainsKey("CLUSTERMGR_EXPORTER_CONFIG_FILE")
+            args is not ["init", ..]
+            && !_environment.ContainsKey("CLUSTERMGR_EXPORTER_CONFIG_FILE")
             && !args.Any(arg =>
                 arg.StartsWith("--clustermgr.url", StringComparison.Ordinal)
                 || arg.StartsWith("--config.file", StringComparison.Ordinal)

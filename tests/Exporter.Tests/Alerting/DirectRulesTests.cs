@@ -10,7 +10,7 @@ public sealed class DirectRulesTests
     [Fact]
     public void ExporterSendsEveryAlertExceptThoseDocumentedAsNotSent()
     {
-        var text = File.ReadAllText(Path.Combine(GoldenFile.GetRepositoryRoot(), "docs/alerting.md"));
+        var text = File.ReadAllText(Path.Combine(GoldenFile.GetRepositoryRoot(), "docs/alerting-reference.md"));
         var block = text[text.IndexOf("<!-- begin: not sent -->", StringComparison.Ordinal)..];
         block = block[..block.IndexOf("<!-- end -->", StringComparison.Ordinal)];
         var named = Regex

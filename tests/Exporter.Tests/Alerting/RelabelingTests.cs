@@ -7,7 +7,7 @@ public sealed class RelabelingTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    /// <summary>Includes the examples from docs/alerting.md. A rule that does not match leaves the labels
+    /// <summary>Includes the examples from docs/alerting-reference.md. A rule that does not match leaves the labels
     /// unchanged.</summary>
     [Theory]
     [InlineData(

@@ -66,5 +66,5 @@ public sealed class AlertingDocumentTests
     private static Task<(int Exit, string Output)> TestAsync(TempFolder folder) =>
         ExternalTool.RunAsync("promtool", ["test", "rules", Path.Combine(folder.Path, "my.test.yaml")], null, Ct);
 
-    private static string Text() => AlertFiles.Text("docs/alerting.md");
+    private static string Text() => AlertFiles.Text("docs/alerting.md") + AlertFiles.Text("docs/alerting-reference.md");
 }

@@ -8,7 +8,7 @@ public sealed class DependencyRulesTests
     [InlineData("5000", "10", "")]
     public void ExampleRulesFireOnlyBeyondTheirThresholds(string lag, string free, string alerts)
     {
-        var text = AlertFiles.Text("docs/alerting.md").Split("```yml\n")[1].Split("```")[0];
+        var text = AlertFiles.Text("docs/alerting-reference.md").Split("```yml\n")[1].Split("```")[0];
         var input = new InputSeries(TimeSpan.FromMinutes(1));
         for (var minute = 0; minute <= 30; minute++)
         {

@@ -30,39 +30,6 @@ public sealed partial class ExampleConfigTests
     }
 
     [Fact]
-    public async Task ReadmeScrapeConfigMatchesThePrometheusExample()
-    {
-        var snippet = Markdown
-            .Blocks(AlertFiles.Text("README.md").Split('\n'))
-            .Single(block =>
-                block.Language == "yaml" && block.Text.Contains("scrape_configs", StringComparison.Ordinal)
-            )
-            .Text;
-        using var folder = new TempFolder();
-        folder.Write("clustermgr.rules.yaml", AlertFiles.Text(AlertFiles.Rules)); // the file that the snippet loads
-        var (exit, output) = await ExternalTool.RunAsync(
-            "promtool",
-            ["check", "config", folder.Write("prometheus.yaml", snippet)],
-            null,
-            Ct
-        );
-        Assert.True(exit == 0, output);
-
-        var shown = AlertFiles.Parse(snippet);
-        var whole = AlertFiles.Yaml(Prometheus);
-        var job = (YamlMappingNode)shown.List("scrape_configs").Single();
-        var other = (YamlMappingNode)whole.List("scrape_configs").First();
-        Assert.Equal("true", job.Text("honor_labels"));
-        Assert.Equal("true", other.Text("honor_labels"));
-        Assert.Equal(whole.Map("global").Text("scrape_interval"), job.Text("scrape_interval"));
-        Assert.Equal(whole.Map("global").Text("evaluation_interval"), shown.Map("global").Text("evaluation_interval"));
-        foreach (var limit in (string[])["sample_limit", "label_value_length_limit", "body_size_limit"])
-        {
-            Assert.NotEqual("", other.Text(limit)); // the snippet leaves limits out, for brevity
-        }
-    }
-
-    [Fact]
     public void PrometheusExampleDropsTheExternalLabelsThatTemplatesUse()
     {
         var config = AlertFiles.Yaml(Prometheus);

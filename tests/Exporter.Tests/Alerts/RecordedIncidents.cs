@@ -24,7 +24,7 @@ internal static class RecordedIncidents
             or "leader-killed"
             or "leadership-transfer" => ["DiskBroken"],
             "quorum-lost" => ["DiskBroken", "Outage", "QuorumLost"],
-            "disks-expired" => ["ClientsCannotWrite", "DiskBroken", "Outage"],
+            "disks-expired" => ["ClientsCannotWrite", "DiskBroken"],
             _ => [],
         };
 

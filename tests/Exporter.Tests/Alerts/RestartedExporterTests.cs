@@ -12,6 +12,8 @@ public sealed class RestartedExporterTests
     [
         "a-nearly-empty-disk-returns-io-errors",
         "a-disk-is-slow",
+        "disks-are-silent-after-the-quorum-is-back",
+        "no-client-can-write-after-the-quorum-is-back",
         "writes-fail-soon-after-a-disk-paged-as-hung",
         "the-access-service-is-dead-beside-a-read-only-member",
         "a-partitioned-member-is-stopped-for-over-an-hour",

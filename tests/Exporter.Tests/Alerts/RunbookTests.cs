@@ -240,6 +240,7 @@ public sealed partial class RunbookTests
     [Theory]
     [InlineData(Runbooks)]
     [InlineData("docs/alerting.md")]
+    [InlineData("docs/alerting-reference.md")]
     public void EveryFileThatIsLinkedExists(string document) =>
         Assert.All(
             FileLink().Matches(AlertFiles.Text(document)),
@@ -253,6 +254,7 @@ public sealed partial class RunbookTests
     [Theory]
     [InlineData(Runbooks)]
     [InlineData("docs/alerting.md")]
+    [InlineData("docs/alerting-reference.md")]
     [InlineData("alerts/prometheus.example.yaml")]
     [InlineData("alerts/alertmanager.example.yaml")]
     public void SeriesAndAlertsMentionedInDocumentsExist(string document)

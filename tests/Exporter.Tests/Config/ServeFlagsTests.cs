@@ -282,6 +282,7 @@ public sealed class ServeFlagsTests
                             or "/sd"
                             or "/metrics.md"
                             or "/alerting.md"
+                            or "/alerting-reference.md"
                             or "/operations.md"
                         ),
                     TelemetryPath.Validate(path).Length > 0

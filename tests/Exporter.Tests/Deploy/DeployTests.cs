@@ -126,7 +126,7 @@ public sealed partial class DeployTests
     public void CommandLinesInDeployDocumentAreValid()
     {
         var calls = Markdown
-            .Blocks(AlertFiles.Text("docs/deploy.md").Split('\n'))
+            .Blocks(Documents.Split('\n'))
             .SelectMany(block => block.Text.Replace("\\\n", "", StringComparison.Ordinal).Split('\n'))
             .Where(line => line.StartsWith("clustermgr-exporter ", StringComparison.Ordinal))
             .SelectMany(CommandCalls.In)
@@ -138,7 +138,7 @@ public sealed partial class DeployTests
     [Fact]
     public void RepositoryPathsInDeployDocumentExist()
     {
-        var named = Named().Matches(AlertFiles.Text("docs/deploy.md")).Select(match => match.Groups[1].Value).ToList();
+        var named = Named().Matches(Documents).Select(match => match.Groups[1].Value).ToList();
         Assert.NotEmpty(named);
         Assert.All(named, path => Assert.True(Path.Exists(AlertFiles.InRepository(path)), path));
     }
@@ -164,4 +164,6 @@ public sealed partial class DeployTests
 
     [GeneratedRegex("""(?<![\w/.-])((?:deploy|alerts|dashboards)/[\w/.-]*\w)""")]
     private static partial Regex Named();
+
+    private static string Documents => AlertFiles.Text("docs/deploy.md") + AlertFiles.Text("docs/deploy-reference.md");
 }

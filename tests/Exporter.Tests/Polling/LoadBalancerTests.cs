@@ -22,6 +22,10 @@ public sealed class LoadBalancerTests
         Assert.Equal(isAccepted, member.Up);
         Assert.Equal(
             !isAccepted,
+            polled.Analysis.Incidents[0].Title == "Check the setup: s:9998 is a load balancer, not a member"
+        );
+        Assert.Equal(
+            !isAccepted,
             member.Detail.Contains("list each member by its own address", StringComparison.Ordinal)
         );
     }

@@ -56,7 +56,7 @@ public sealed class DocumentPageTests
             pages[file] = await site.TextAsync($"/{file}");
         }
         Assert.Contains("<td>clustermgr_cluster_quorum_margin</td>", pages["metrics.md"]);
-        Assert.Contains("<h2 id=\"without-prometheus\">", pages["alerting.md"]);
+        Assert.Contains("<h2 id=\"without-prometheus\">", pages["alerting-reference.md"]);
         foreach (var (file, page) in pages)
         {
             var main = page[page.IndexOf("<main", StringComparison.Ordinal)..];

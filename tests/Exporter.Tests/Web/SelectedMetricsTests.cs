@@ -164,6 +164,8 @@ public sealed class SelectedMetricsTests
         "title",
         "advice",
         "command",
+        "program",
+        "flags",
     ];
 
     /// <summary>A target label would override the series label of the same name, which the alert rules need.</summary>

@@ -1,6 +1,7 @@
-# Rules, routes and inhibitions for the Prometheus operator. Use this file together with one that has your clusters.
+# The classic rules, with their routes and inhibitions. Use this file together with one that has your clusters.
 # The receivers are webhooks whose URLs are in a Secret:
 #   kubectl create secret generic clustermgr-receivers -n monitoring --from-file=pages --from-file=tickets --from-file=watchdog
+rules: { profile: classic }
 serviceMonitor: { enabled: true }
 prometheusRule: { enabled: true }
 alertmanagerConfig:

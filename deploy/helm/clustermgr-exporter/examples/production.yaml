@@ -6,19 +6,22 @@ config:
     - name: prod-z0
       members: [http://10.0.0.1:9998, http://10.0.0.2:9998, http://10.0.0.3:9998]
       auth: { secret_file: secrets/clustermgr }
+  paging: { delays: { no_quorum_margin: 15m } }
 existingSecret: clustermgr-secrets
-externalUrl: https://monitoring.example.com/clustermgr/
+ingress:
+  enabled: true
+  hosts: [monitoring.example.com]
+  path: /clustermgr/
+  tls: [{ secretName: monitoring-tls, hosts: [monitoring.example.com] }]
 persistence: { enabled: true }
-networkPolicy: { enabled: true }
+networkPolicy: { enabled: true, ingressNamespaces: [monitoring, ingress-nginx] }
 commonLabels: { release: kube-prometheus-stack }
 serviceMonitor: { enabled: true }
 prometheusRule: { enabled: true }
 dashboards: { enabled: true }
 rules:
-  severity: { page: critical, ticket: warning }
-  set:
-    NoQuorumMargin: { for: 15m }
-    WritableSpaceRunway: { days: 60 }
-  drop: [TaskSwitchOff]
+  profile: compact
+  watchdog: true
+  set: { DiskBroken: { severity: warning } }
   dashboardUrl: https://grafana.example.com
   alertLabels: { team: storage }

@@ -9,3 +9,4 @@ config:
 commonLabels: { release: kube-prometheus-stack }
 serviceMonitor: { enabled: true }
 prometheusRule: { enabled: true }
+rules: { profile: compact }

@@ -8,3 +8,4 @@ config:
     alertmanagers: [{ url: http://alertmanager.monitoring.svc:9093 }]
     when: always
 persistence: { enabled: true }
+rules: { profile: compact }

@@ -2,6 +2,23 @@
 {{ .Values.nameOverride | default .Chart.Name | trunc 63 | trimSuffix "-" }}
 {{- end }}
 
+{{- define "clustermgr-exporter.namespace" -}}
+{{ .Values.namespaceOverride | default .Release.Namespace }}
+{{- end }}
+
+{{/* A tag that is a number is printed with toJson, because Helm would print 20261229 as 2.0261229e+07. */}}
+{{- define "clustermgr-exporter.image" -}}
+{{- $image := .Values.image }}
+{{- $tag := $image.tag | default .Chart.AppVersion | toJson | trimAll `"` }}
+{{- with $image.registry }}{{ . }}/{{ end }}{{ $image.repository }}:{{ $tag }}{{ with $image.digest }}@{{ . }}{{ end }}
+{{- end }}
+
+{{- define "clustermgr-exporter.externalUrl" -}}
+{{- $ingress := .Values.ingress }}
+{{- if or .Values.externalUrl (not (and $ingress.enabled $ingress.hosts)) }}{{ .Values.externalUrl }}
+{{- else }}http{{ if $ingress.tls }}s{{ end }}://{{ first $ingress.hosts }}{{ $ingress.path }}{{ end }}
+{{- end }}
+
 {{/* At most 42 characters: a StatefulSet's name may have 52, and a shard adds up to 10. */}}
 {{- define "clustermgr-exporter.fullname" -}}
 {{- $name := include "clustermgr-exporter.name" . }}
@@ -31,7 +48,7 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{/* The name, namespace and labels of an object. The arguments are those of clustermgr-exporter.labels. */}}
 {{- define "clustermgr-exporter.metadata" -}}
 name: {{ include "clustermgr-exporter.fullname" (first .) }}
-namespace: {{ (first .).Release.Namespace | quote }}
+namespace: {{ include "clustermgr-exporter.namespace" (first .) | quote }}
 labels: {{- include "clustermgr-exporter.labels" . | nindent 2 }}
 {{- end }}
 
@@ -42,12 +59,17 @@ labels: {{- include "clustermgr-exporter.labels" . | nindent 2 }}
 
 {{/* The exporter serves all its pages, including metrics and health checks, below the path of its external URL. */}}
 {{- define "clustermgr-exporter.pathPrefix" -}}
-{{ (urlParse .Values.externalUrl).path | trimSuffix "/" }}
+{{ (include "clustermgr-exporter.externalUrl" . | urlParse).path | trimSuffix "/" }}
 {{- end }}
 
 {{/* The files of the ConfigMap. The exporter has the shipped rules built in, and needs a file only if they differ. */}}
 {{- define "clustermgr-exporter.files" -}}
 {{- $config := deepCopy .Values.config }}
+{{- if not (or (hasKey $config "clusters") $config.cluster_files) }}
+  {{- $members := list }}
+  {{- range until 3 }}{{ $members = append $members (printf "http://clustermgr-%d.clustermgr-service.cubefs.svc:9998" .) }}{{ end }}
+  {{- $_ := set $config "clusters" (list (dict "name" "cubefs" "members" $members)) }}
+{{- end }}
 {{- if not (or $config.clusters $config.cluster_files) }}
   {{- fail "config has no clusters: set config.clusters or config.cluster_files" }}
 {{- end }}

@@ -7,13 +7,19 @@
   {{- fail "files/clustermgr.rules.yaml has no rules. It is a symbolic link: use a clone that has links, or the packaged chart" }}
 {{- end }}
 {{- $changes := .Values.rules }}
+{{- if eq $changes.profile "compact" }}
+  {{- if .Values.alertmanagerConfig.enabled }}{{ fail "the compact rules need no alertmanagerConfig: turn it off, or set rules.profile to classic" }}{{ end }}
+  {{- $watchdog := last (last $file.groups).rules }}
+  {{- $file = .Files.Get "files/clustermgr-compact.rules.yaml" | fromYaml }}
+  {{- if $changes.watchdog }}{{ $_ := set (last $file.groups) "rules" (append (last $file.groups).rules $watchdog) }}{{ end }}
+{{- end }}
 {{- $severities := $changes.severity | default dict }}
 {{- $thresholds := .Files.Get "files/thresholds.yaml" | fromYaml }}
 
 {{- /* By default the Prometheus operator restricts an AlertmanagerConfig to alerts with the label of its namespace. */}}
 {{- $alertLabels := deepCopy ($changes.alertLabels | default dict) }}
 {{- if .Values.alertmanagerConfig.enabled }}
-  {{- $alertLabels = merge $alertLabels (dict "namespace" .Release.Namespace) }}
+  {{- $alertLabels = merge $alertLabels (dict "namespace" (include "clustermgr-exporter.namespace" .)) }}
 {{- end }}
 
 {{- $alerts := dict }}
@@ -22,7 +28,7 @@
     {{- $_ := set $rule "expr" (include "clustermgr-exporter.renamePages" (list $ $rule.expr)) }}
     {{- if $rule.alert }}
       {{- $_ = set $alerts (trimPrefix "Clustermgr" $rule.alert) $rule }}
-      {{- $_ = set $rule.labels "severity" (get $severities $rule.labels.severity | default $rule.labels.severity) }}
+      {{- $_ = set $rule.labels "severity" (get $severities (get (dict "critical" "page" "warning" "ticket") $rule.labels.severity | default $rule.labels.severity) | default $rule.labels.severity) }}
       {{- $_ = merge $rule.labels $alertLabels }}
       {{- include "clustermgr-exporter.setLinks" (list $rule.annotations $changes) }}
     {{- end }}
@@ -40,7 +46,11 @@
   {{- $known := get $thresholds (trimPrefix "Clustermgr" $name) | default dict }}
   {{- range $key, $value := $settings }}
     {{- $path := printf "rules.set.%s.%s" $name $key }}
-    {{- if has $key (list "for" "keep_firing_for") }}
+    {{- if and (eq $key "for") (hasPrefix "last_over_time(cluster_page:" $rule.expr) }}
+      {{- fail (printf "%s: the exporter decides when this pages; set config.paging.delays" $path) }}
+    {{- else if and (eq $key "for") (eq $rule.alert "ClustermgrCommitWentBack") (ge (include "clustermgr-exporter.milliseconds" $value | int64) 3600000) }}
+      {{- fail (printf "%s: the alert compares with the last hour, and would never fire" $path) }}
+    {{- else if has $key (list "for" "keep_firing_for") }}
       {{- $_ := set $rule $key (include "clustermgr-exporter.duration" (list $path $value)) }}
     {{- else if eq $key "severity" }}
       {{- $_ := set $rule.labels "severity" (get $severities $value | default $value) }}
@@ -90,10 +100,7 @@
 {{/* Checks a duration, whose syntax values.schema.json has verified, and prints it in its shortest form: 90s is 1m30s. */}}
 {{- define "clustermgr-exporter.duration" -}}
 {{- $units := dict "d" 86400000 "h" 3600000 "m" 60000 "s" 1000 "ms" 1 }}
-{{- $milliseconds := 0 }}
-{{- range regexFindAll "[0-9]+[a-z]+" (last .) -1 }}
-  {{- $milliseconds = add $milliseconds (mul (regexFind "[0-9]+" . | atoi) (get $units (regexFind "[a-z]+" .))) }}
-{{- end }}
+{{- $milliseconds := include "clustermgr-exporter.milliseconds" (last .) | int64 }}
 {{- if gt $milliseconds (mul 30 $units.d) }}
   {{- fail (printf "%s must be a duration from 0s to 30d" (first .)) }}
 {{- end }}
@@ -121,4 +128,13 @@
   {{- fail (printf "%s: files/thresholds.yaml does not match the alert's expression; this is a bug in the chart" $path) }}
 {{- end }}
 {{- $_ := set $rule "expr" (regexReplaceAll $pattern $rule.expr (printf "${1}%s${2}" (toJson $number))) }}
+{{- end }}
+
+{{- define "clustermgr-exporter.milliseconds" -}}
+{{- $units := dict "d" 86400000 "h" 3600000 "m" 60000 "s" 1000 "ms" 1 }}
+{{- $sum := 0 }}
+{{- range regexFindAll "[0-9]+[a-z]+" . -1 }}
+  {{- $sum = add $sum (mul (regexFind "[0-9]+" . | atoi) (get $units (regexFind "[a-z]+" .))) }}
+{{- end }}
+{{- $sum }}
 {{- end }}

@@ -3,6 +3,9 @@
 {{- if not (and $receivers.pages $receivers.tickets) }}
   {{- fail "set alertmanagerConfig.receivers.pages and .tickets, or alerts reach nobody; see examples/alertmanager.yaml" }}
 {{- end }}
+{{- /* An AlertmanagerConfig cannot load a file, so each text that uses our template gets its definitions in front. */}}
+{{- $definitions := regexReplaceAll `(?s)\s*\{\{/\*.*?\*/\}\}\s*|\n\n` (.Files.Get "files/clustermgr.tmpl" | trim) "" | toRawJson | trimAll `"` | replace "$" "$$" }}
+{{- $receivers = regexReplaceAll `":"((?:[^"\\]|\\.)*template \\"clustermgr\.)` (toRawJson $receivers) (printf `":"%s${1}` $definitions) | fromJson }}
 {{- $example := .Files.Get "files/alertmanager.example.yaml" | fromYaml }}
 apiVersion: monitoring.coreos.com/v1alpha1
 kind: AlertmanagerConfig

@@ -27,5 +27,12 @@ spec:
         {{- range $policy.egressPorts }}
         - { protocol: TCP, port: {{ . }} }
         {{- end }}
+    {{- if gt (int .Values.shards) 1 }}
+    - to:
+        - podSelector:
+            matchLabels: {{- include "clustermgr-exporter.selectorLabels" . | nindent 14 }}
+      ports:
+        - { protocol: TCP, port: http }
+    {{- end }}
     {{- with $policy.extraEgress }}{{ toYaml . | nindent 4 }}{{ end }}
 {{- end }}

@@ -1,5 +1,11 @@
 {{- if .Values.serviceMonitor.enabled }}
-{{- $monitor := .Values.serviceMonitor }}
+{{- $monitor := deepCopy .Values.serviceMonitor }}
+{{- /* The operator rejects a timeout that is longer than the interval. */}}
+{{- if and $monitor.interval $monitor.scrapeTimeout }}
+  {{- if gt (include "clustermgr-exporter.milliseconds" $monitor.scrapeTimeout | int64) (include "clustermgr-exporter.milliseconds" $monitor.interval | int64) }}
+    {{- $_ := set $monitor "scrapeTimeout" $monitor.interval }}
+  {{- end }}
+{{- end }}
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata: {{- include "clustermgr-exporter.metadata" (list . $monitor.labels) | nindent 2 }}

@@ -15,7 +15,7 @@ apiVersion: apps/v1
 kind: {{ $values.persistence.enabled | ternary "StatefulSet" "Deployment" }}
 metadata:
   name: {{ $fullname }}{{ if $shard }}-shard-{{ $shard }}{{ end }}
-  namespace: {{ $.Release.Namespace | quote }}
+  namespace: {{ include "clustermgr-exporter.namespace" $ | quote }}
   labels: {{- include "clustermgr-exporter.labels" (list $ $shardLabel) | nindent 4 }}
 spec:
   replicas: {{ $values.replicas }}
@@ -65,17 +65,18 @@ spec:
       {{- end }}
       containers:
         - name: exporter
-          image: "{{ $values.image.repository }}:{{ $values.image.tag | default $.Chart.AppVersion }}{{ with $values.image.digest }}@{{ . }}{{ end }}"
+          image: {{ include "clustermgr-exporter.image" $ | quote }}
           imagePullPolicy: {{ $values.image.pullPolicy }}
           args:
             - --config.file=/etc/clustermgr-exporter/exporter.yaml
             - --storage.path=/var/lib/clustermgr-exporter
-            {{- with $values.externalUrl }}
+            {{- with include "clustermgr-exporter.externalUrl" $ }}
             - {{ printf "--web.external-url=%s" . | quote }}
             {{- end }}
             {{- if gt (int $values.shards) 1 }}
             - --shard={{ $shard }}
             - --total-shards={{ $values.shards }}
+            - --web.shard-url={{ $values.serviceMonitor.scheme }}://{{ $fullname }}-shard-{shard}:19998{{ $prefix }}/
             {{- end }}
             {{- with $values.extraArgs }}{{ toYaml . | nindent 12 }}{{ end }}
           env:
@@ -93,6 +94,7 @@ spec:
           {{- range $probe, $path := dict "startupProbe" "/-/ready" "readinessProbe" "/-/ready" "livenessProbe" "/-/healthy" }}
           {{- with get $values $probe }}
           {{- $request := dict "httpGet" (dict "path" (print $prefix $path) "port" "http") }}
+          {{- if or .tcpSocket .exec .grpc }}{{ $request = dict }}{{ end }}
           {{ $probe }}: {{- mergeOverwrite $request . | toYaml | nindent 12 }}
           {{- end }}
           {{- end }}

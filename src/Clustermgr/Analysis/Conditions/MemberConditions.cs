@@ -163,7 +163,7 @@ internal static class MemberConditions
         member.Outcome switch
         {
             Outcome.OtherCluster => "its URL belongs to another cluster",
-            Outcome.Invalid when member.Detail == ErrorResponse.DescribeMarkupPage(200) => member.Detail,
+            Outcome.Invalid when member.AddressHint == AddressHint.OtherService => member.Detail,
             // Omit the details of these failures: they contain a number that changes with every poll.
             Outcome.Timeout or Outcome.Invalid or Outcome.ReadIndex => LabelNames.ToLabel(member.Outcome.Value),
             _ when member.Reason.Length > 0 => member.Reason,

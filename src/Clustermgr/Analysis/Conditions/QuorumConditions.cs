@@ -199,6 +199,17 @@ internal static class QuorumConditions
             );
         }
 
+        if (
+            !snapshot.AreAllMembersDown
+            && UnlistedMembers.Find(snapshot) is [_, ..] unlisted
+            && (snapshot.LastVoters is null || UnlistedMembers.MayHaveQuorum(snapshot))
+        )
+        {
+            return ConditionKind.VoterMismatch.Yes(
+                $"The configuration lacks {string.Join(", ", unlisted)}.",
+                "Without all voters the quorum cannot be evaluated."
+            );
+        }
         if (snapshot.Settings.Sidecar || snapshot.LastVoters is not { } list || snapshot.AreAllMembersDown)
         {
             return ConditionKind.VoterMismatch.Unknown;

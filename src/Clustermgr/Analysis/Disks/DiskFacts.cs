@@ -39,6 +39,12 @@ public static class DiskFacts
     public static long? CountBroken(DiskAnalysis analysis) =>
         Sum(analysis, (type, idc) => Count(analysis.Snapshot, type, idc, DiskState.Broken));
 
+    /// <summary>Counts the disks that are failed, hung or being repaired.</summary>
+    public static long? CountOutOfService(DiskAnalysis analysis) =>
+        CountBroken(analysis)
+        + Sum(analysis, (type, idc) => Count(analysis.Snapshot, type, idc, DiskState.Repairing))
+        + analysis.Health.Unhealthy.Count(disk => disk.Health is DiskHealth.Failed or DiskHealth.Hung);
+
     /// <summary>Bytes of user data that the blobnodes can hold; null if the leader or code modes are unknown.</summary>
     public static long? GetCapacity(DiskAnalysis analysis) =>
         (long?)(analysis.LeaderStat?.Blobnodes?.Total * analysis.Snapshot.WidestCodeMode?.DataShare);

@@ -1,6 +1,6 @@
 namespace Clustermgr.Analysis.Disks;
 
-/// <summary>The measured health of a disk, worst first. docs/alerting.md explains the thresholds.</summary>
+/// <summary>The measured health of a disk, worst first. docs/alerting-reference.md explains the thresholds.</summary>
 public enum DiskHealth
 {
     /// <summary>The blobnode or clustermgr reports the disk as broken, in repair or repaired.</summary>

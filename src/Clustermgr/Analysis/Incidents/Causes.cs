@@ -60,6 +60,13 @@ internal static class Causes
             ImpactText = Messages.TheExporterIsBlind,
             FixedWhen = Messages.FixedClustersAnswer,
         },
+        new(SetupCauses.Name, SetupCauses.Find, [ClusterBlind, VoterMismatch, MemberDown])
+        {
+            Page = PageKind.MonitoringBlind,
+            Impact = Impact.None,
+            ImpactText = Messages.CheckTheSetup,
+            FixedWhen = Messages.FixedMembersAnswer,
+        },
         new("cluster_silent", MemberCauses.FindRejectedSecret, [ClusterBlind, MemberAuthRefused])
         {
             Page = PageKind.MonitoringBlind,

@@ -127,7 +127,9 @@ internal static partial class IncidentFinder
             fault.Members.IsEmpty ? fault.Idcs : fault.Members,
             impact,
             CreateHeadline(impactText, fault.What, fault.Shorter),
-            fault.Remediation,
+            analysis.Snapshot.Settings.RunsInPods
+                ? [.. fault.Remediation.Select(step => step with { IsInPod = true })]
+                : fault.Remediation,
             cause.Never,
             cause.FixedWhen,
             explained.Count == 0 && !fault.Hosts.IsEmpty

@@ -20,7 +20,9 @@ internal static class MemberCauses
     }
 
     public static IEnumerable<Fault> FindUnresponsiveCluster(ConditionAnalysis analysis) =>
-        analysis.Holds(ConditionKind.ClusterBlind) && !FindRejectedSecret(analysis).Any()
+        analysis.Holds(ConditionKind.ClusterBlind)
+        && !FindRejectedSecret(analysis).Any()
+        && !SetupCauses.Find(analysis).Any()
             ?
             [
                 new(Messages.NoMemberAnswers, Revive(analysis.Members))

@@ -85,6 +85,9 @@ public enum RemediationAction
 
     /// <summary>Restore connectivity from an access service to the blobnodes.</summary>
     ConnectAccess,
+
+    /// <summary>Correct or complete the members in the exporter's configuration.</summary>
+    ListMembers,
 }
 
 /// <param name="Targets">The members, hosts, disks or IDCs to act on; empty if unknown. For
@@ -94,6 +97,8 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
     private const int MaxNames = 5;
 
     public bool IsFallback { get; init; }
+
+    internal bool IsInPod { get; init; }
 
     /// <summary>Whether this StartMember step is displayed as a restart, because it absorbed a StopMember
     /// step.</summary>
@@ -123,6 +128,9 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
             RemediationAction.RestartBlobnode
             or RemediationAction.RestartProxy
             or RemediationAction.RestartScheduler when IsFallback => Messages.RestartIfRunning(Names),
+            RemediationAction.PowerMember or RemediationAction.PowerHost when IsInPod => Messages.CheckPod(Names),
+            RemediationAction.ListMembers when Targets.IsEmpty => Messages.ListOwnAddresses,
+            RemediationAction.ListMembers => Messages.ListMembers(Names),
             RemediationAction.StopMember => Messages.StopMember(Names),
             RemediationAction.StartMember when IsRestart => Messages.RestartMember(Names),
             RemediationAction.StartMember when Targets.IsEmpty => Messages.StartOtherMembers,

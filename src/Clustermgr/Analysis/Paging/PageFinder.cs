@@ -221,6 +221,7 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
             Scope = candidate.Key.Kind switch
             {
                 PageKind.DiskHung => OutageScope.Disk,
+                _ when candidate.Incident?.Cause == SetupCauses.Name => null,
                 _ when candidate.Incident is { IsLocal: true } => OutageScope.Local,
                 _ => OutageScope.Cluster,
             },

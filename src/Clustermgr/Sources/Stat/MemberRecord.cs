@@ -13,6 +13,8 @@ public sealed record MemberRecord
 
     public string Reason { get; init; } = "";
 
+    public AddressHint? AddressHint { get; init; }
+
     public int ConsecutiveOutcomes { get; init; }
 
     /// <summary>The outcome that was last logged. A change from one kind of failure to another is logged only after
@@ -55,6 +57,8 @@ public sealed record MemberRecord
 
     /// <summary>The node ID of the last leader that the member reported; kept while it reports none.</summary>
     public ulong? LastLeader { get; init; }
+
+    public string? LastLeaderHost { get; init; }
 
     public long LeaderChanges { get; init; }
 

@@ -51,7 +51,14 @@ public static class StatRequests
             }
             if (next.Value.Raft.NodeId != first.Raft.NodeId)
             {
-                return answer with { Outcome = Outcome.HttpError, Value = null, Detail = Reason, Reason = Reason };
+                return answer with
+                {
+                    Outcome = Outcome.HttpError,
+                    Value = null,
+                    Detail = Reason,
+                    Reason = Reason,
+                    AddressHint = AddressHint.LoadBalancer,
+                };
             }
         }
         return answer;

@@ -55,6 +55,7 @@ public static class StatUpdates
             Outcome = answer.Outcome,
             Detail = answer.Detail,
             Reason = answer.Reason ?? "",
+            AddressHint = answer.AddressHint,
             ConsecutiveOutcomes = sameOutcomes,
             ReportedOutcome =
                 hasUpChanged || sameOutcomes >= Thresholds.ReportAfterPolls ? answer.Outcome : member.ReportedOutcome,
@@ -99,6 +100,7 @@ public static class StatUpdates
             NodeId = reading.Raft.NodeId,
             IsNodeIdProven = member.IsNodeIdProven || MemberIdentity.Proves(member, reading),
             LastLeader = leader == 0 ? member.LastLeader : leader,
+            LastLeaderHost = leader == 0 ? member.LastLeaderHost : reading.LeaderHost,
             LeaderChanges = member.LeaderChanges + (changed ? 1 : 0),
             NoSpaceSince = reading.Blobnodes?.Writable is <= 0 ? member.NoSpaceSince ?? requestedAt : null,
             HadSpace = member.HadSpace || reading.Blobnodes?.Writable is > 0,

@@ -5,6 +5,8 @@ namespace ClustermgrExporter.Commands.Rehearse;
 /// <param name="InhibitedBy">The alert that suppresses the notification, if any.</param>
 internal sealed record ExpectedAlert(Rule Rule, TimeSpan FiresAt, TimeSpan NotifiedAt, string? InhibitedBy)
 {
+    public TimeSpan Wait => NotifiedAt - FiresAt;
+
     public static ImmutableArray<ExpectedAlert> FromFirings(
         IEnumerable<(Rule Rule, AlertMessage Message, TimeSpan At)> fired,
         AlertmanagerRouting routes,

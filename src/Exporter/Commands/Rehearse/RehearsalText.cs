@@ -38,8 +38,8 @@ internal static class RehearsalText
         else
         {
             text.AddTable([
-                ["ALERT", "SEVERITY", "FIRES", "REACHES ITS RECEIVER"],
-                .. expected.Select(Row),
+                ["ALERT", "SEVERITY", "FIRES ABOUT", "REACHES ITS RECEIVER"],
+                .. expected.Select(alert => Row(alert, duration)),
             ]);
         }
         return text.Add(
@@ -98,8 +98,13 @@ internal static class RehearsalText
         return text.ToString();
     }
 
-    private static ImmutableArray<string> Row(ExpectedAlert alert) =>
-        [alert.Rule.ShortName, alert.Rule.Severity, Rehearsal.Clock(alert.FiresAt), FormatNotified(alert)];
+    private static ImmutableArray<string> Row(ExpectedAlert alert, TimeSpan end) =>
+        [
+            alert.Rule.ShortName,
+            alert.Rule.Severity,
+            Rehearsal.Clock(alert.FiresAt),
+            FormatNotified(alert, alert.FiresAt, end),
+        ];
 
     private static ImmutableArray<string> Row(ExpectedAlert alert, Rehearsal rehearsal, bool sent)
     {
@@ -113,12 +118,12 @@ internal static class RehearsalText
             alert.Rule.ShortName,
             alert.Rule.Severity,
             when,
-            alert.InhibitedBy is null && alert.NotifiedAt > rehearsal.Age
-                ? "it resolved before it was sent"
-                : FormatNotified(alert),
+            sent && actual.Sent is null ? "never" : FormatNotified(alert, actual.Sent ?? actual.Fired, rehearsal.Age),
         ];
     }
 
-    private static string FormatNotified(ExpectedAlert alert) =>
-        alert.InhibitedBy is { } by ? $"never: {by} inhibits it" : $"about {Rehearsal.Clock(alert.NotifiedAt)}";
+    private static string FormatNotified(ExpectedAlert alert, TimeSpan fired, TimeSpan end) =>
+        alert.InhibitedBy is { } by ? $"never: {by} inhibits it"
+        : fired + alert.Wait > end ? "never: it resolves within group_wait"
+        : $"about {Rehearsal.Clock(fired + alert.Wait)}";
 }

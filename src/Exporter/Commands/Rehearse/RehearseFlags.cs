@@ -34,6 +34,11 @@ internal sealed partial class RehearseFlags
 
     private readonly LoginFlags _login = new("alertmanager");
 
+    private readonly Option<string> _authority = Flag.Text(
+        "--alertmanager.ca-file=FILE",
+        "PEM file with its CA certificate (default: the system's). Example: --alertmanager.ca-file=ca.pem"
+    );
+
     private readonly Option<string> _duration = Flag.Text(
         "--duration=DURATION",
         "How long it lasts (default: until every page has fired). Example: --duration=10m"
@@ -46,7 +51,8 @@ internal sealed partial class RehearseFlags
 
     private static string Names => string.Join(", ", Scenario.All.Select(scenario => scenario.Name));
 
-    public ImmutableArray<Symbol> All => [_scenario, _cluster, _alertmanager, .. _login.All, _duration, _force];
+    public ImmutableArray<Symbol> All =>
+        [_scenario, _cluster, _alertmanager, .. _login.All, _authority, _duration, _force];
 
     public RehearsalPlan? Read(FlagValues values)
     {
@@ -85,12 +91,22 @@ internal sealed partial class RehearseFlags
         }
         var duration = values.Read<TimeSpan?>(_duration, DurationText.Parse);
         var login = _login.Read(values);
+        var tls = values.Read<TlsOptions>(_authority, ExporterAddress.ReadAuthority) is null
+            ? null
+            : new TlsConfig(values.Text(_authority)!.Text, null, null, null, false);
         return values.Errors.Count > 0
             ? null
             : new RehearsalPlan(
                 scenario!,
                 cluster!.Text,
-                alertmanager is null ? null : new(alertmanager) { Login = login, Timeout = TimeSpan.FromSeconds(3) },
+                alertmanager is null
+                    ? null
+                    : new(alertmanager)
+                    {
+                        Login = login,
+                        Tls = tls,
+                        Timeout = TimeSpan.FromSeconds(3),
+                    },
                 duration,
                 force
             );

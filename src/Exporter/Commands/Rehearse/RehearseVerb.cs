@@ -100,7 +100,11 @@ internal static class RehearseVerb
         {
             var pages = predicted
                 .Where(alert => site.IsPage(alert.Rule))
-                .Max(alert => (TimeSpan?)(alert.InhibitedBy is null ? alert.NotifiedAt : alert.FiresAt));
+                .Max(alert =>
+                    (TimeSpan?)(
+                        alert.InhibitedBy is null && alert.Wait <= ExtraDuration ? alert.NotifiedAt : alert.FiresAt
+                    )
+                );
             var others = predicted.Select(alert => alert.FiresAt).Concat(_scenario.Steps.Select(step => step.At));
             return (pages ?? others.DefaultIfEmpty().Max()) + ExtraDuration;
         }

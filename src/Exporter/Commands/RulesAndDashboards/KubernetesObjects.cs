@@ -12,7 +12,7 @@ internal sealed record KubernetesObjects(string? Namespace, ImmutableArray<KeyVa
 
     private const string RulesHeader = """
         # Generated from clustermgr.rules.yaml, for the Prometheus operator: clustermgr-exporter rules --format=operator
-        # docs/alerting.md says what else the operator needs.
+        # docs/alerting-reference.md says what else the operator needs.
 
         """;
 

@@ -29,6 +29,12 @@ internal sealed class WebFlags
             + "--web.peers=https://shard-1.example.com/"
     );
 
+    private readonly Option<string> _shardUrl = Flag.Text(
+        "--web.shard-url=URL",
+        "URL of each shard, with {shard} for its number: any shard then shows the page of any cluster. Example: "
+            + "--web.shard-url=http://exporter-{shard}:19998/"
+    );
+
     private readonly Option<bool> _lifecycle = Flag.Switch(
         "--web.enable-lifecycle",
         "Reload the configuration on POST /-/reload, as on SIGHUP"
@@ -73,6 +79,7 @@ internal sealed class WebFlags
             _externalUrl,
             _routePrefix,
             _peers,
+            _shardUrl,
             _lifecycle,
             _maxConnections,
         ];
@@ -92,6 +99,7 @@ internal sealed class WebFlags
             ExternalUrl = external,
             RoutePrefix = values.Read<string>(_routePrefix, ParsePrefix) ?? external?.AbsolutePath.TrimEnd('/') ?? "",
             PeerUrls = values.ReadAll<Uri>(_peers, ParsePeer),
+            ShardUrl = values.Read<string>(_shardUrl, ParseShardUrl),
             EnableLifecycle = values.IsSet(_lifecycle),
             MaxConnections = values.Number(_maxConnections, 1, MaxConnections),
         };
@@ -191,6 +199,16 @@ internal sealed class WebFlags
     private static string ParseFile(string text, out string error)
     {
         error = string.IsNullOrWhiteSpace(text) ? "is empty; name a YAML file, such as --web.config.file=web.yaml" : "";
+        return text;
+    }
+
+    private static string? ParseShardUrl(string text, out string error)
+    {
+        var first = text.Replace(ShardForwarder.Placeholder, "0", StringComparison.Ordinal);
+        error =
+            first != text && WebUrl.ParsePlain(first) is not null
+                ? ""
+                : "is not a URL with {shard}; write one such as http://exporter-{shard}:19998/";
         return text;
     }
 }

@@ -118,6 +118,33 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
         };
     }
 
+    /// <summary>Fetches reports without knowing any member.</summary>
+    /// <param name="names">Empty for all clusters of the exporter.</param>
+    public static async Task<IClusterReport[]> FetchReportsAsync(
+        ExporterAddress exporter,
+        ImmutableArray<string> names,
+        CancellationToken ct
+    )
+    {
+        using var client = new ExporterClient(exporter, RequestTimeout);
+        names = names.IsEmpty
+            ? [.. (await client.GetClustersAsync(withReports: false, ct)).Clusters.Select(cluster => cluster.Name)]
+            : names;
+        var alerts = await FetchAsync(exporter, ExporterConfig.DefaultPageSeverities, names, ct);
+        return names.IsEmpty
+            ? throw new ExporterException("the exporter watches no cluster")
+            :
+            [
+                .. names.Select(name =>
+                    alerts.Reports.GetValueOrDefault(name)
+                    ?? throw new ExporterException(
+                        alerts.ForCluster(name).Note
+                            ?? $"the exporter sees only one member of {name}; give --clustermgr.url"
+                    )
+                ),
+            ];
+    }
+
     private static ExporterAlerts CreateUnknown(string why, string gap = "the exporter does not answer") =>
         new(Unknown, $"pending and firing alerts are not known: {why}") { Gap = gap };
 

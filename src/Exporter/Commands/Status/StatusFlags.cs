@@ -163,6 +163,9 @@ internal sealed class StatusFlags
         && args.Append(Environment.GetEnvironmentVariable("CLUSTERMGR_EXPORTER_EXIT_CODES"))
             .Any(word => word is "nagios" or "--exit-codes=nagios");
 
+    public bool NamesExporter(FlagValues values) =>
+        values.Repeated(_exporter.All[0]).Any() && !_exporter.IsNone(values);
+
     private static ulong? Disk(FlagValue given, FlagValues values) =>
         values.Id(given.Text, $"{given.Origin} is {Quoted.From(given.Text)}; write a disk's id, such as 5");
 }

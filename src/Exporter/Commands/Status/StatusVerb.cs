@@ -30,8 +30,12 @@ internal static class StatusVerb
             [.. clusters.All, .. flags.All],
             (values, session) =>
             {
-                var loaded = clusters.Load(values);
-                var options = flags.Read(values, loaded.Config?.Links.Exporter);
+                var loaded = clusters.HasSource(values) || !flags.NamesExporter(values) ? clusters.Load(values) : null;
+                var options = flags.Read(values, loaded?.Config?.Links.Exporter);
+                if (loaded is null && options.Scans)
+                {
+                    values.Errors.Add("volumes are read from the members; give --config.file or --clustermgr.url");
+                }
                 values.UsageCode = options.Exit.Unknown;
                 return async ct =>
                 {
@@ -39,10 +43,19 @@ internal static class StatusVerb
                     await using var log = LoggingSetup.Create(LogEventLevel.Error, LogFormat.Logfmt);
                     try
                     {
+                        if (loaded is null)
+                        {
+                            return await ShowAsync(
+                                _ => ExporterAlerts.FetchReportsAsync(options.Exporter!, clusters.GetNames(values), ct),
+                                options,
+                                session,
+                                ct
+                            );
+                        }
                         var config = await ClusterFlags.ResolveAsync(loaded, session, strict: false, ct);
                         return await PollAsync(config!, options, session, log, ct);
                     }
-                    catch (InvalidDataException e)
+                    catch (Exception e) when (e is InvalidDataException or ExporterException)
                     {
                         session.Fail(e.Message);
                         return options.Exit.Unknown;
@@ -64,40 +77,20 @@ internal static class StatusVerb
     }
 
     /// <summary>Polls and prints once, or repeatedly with --watch. Returns the exit code for the last report.</summary>
-    private static async Task<int> PollAsync(
-        ExporterConfig config,
+    private static async Task<int> ShowAsync(
+        Func<bool, Task<IClusterReport[]>> read,
         StatusOptions options,
         AdminSession session,
-        Logger log,
         CancellationToken ct
     )
     {
         var screen = new StatusScreen(options, ProgramConsole.Size, session.Environment);
-        var poll = new StatusPoll(config, session.CreateReadTransport, session.Time, log)
-        {
-            Exporter = new(
-                options.Exporter
-                    ?? (options.AsksLocalExporter && session.LocalExporter is { } local ? new(local, null) : null),
-                session
-            ),
-            Volumes = options.ScansAll,
-            SimulatedRemoval = options.SimulatedRemoval,
-            Progress = text => ProgramConsole.Error.WriteLine(text),
-        };
         int? last = null;
         try
         {
             while (true)
             {
-                var (exporterAlerts, polled) = await FetchAsync(config, options, PollAsync, ct);
-                IClusterReport[] reports =
-                [
-                    .. config.Clusters.Select(cluster =>
-                        polled.TryGetValue(cluster.Name, out var report)
-                            ? AddAlerts(report, exporterAlerts?.ForCluster(cluster.Name))
-                            : (IClusterReport)exporterAlerts!.Reports[cluster.Name]
-                    ),
-                ];
+                var reports = await read(last is null);
                 ProgramConsole.Out.Write(screen.Next(reports));
                 last = options.Exit.GetCode(reports);
                 if (options.Watch is not { } interval)
@@ -111,15 +104,59 @@ internal static class StatusVerb
         {
             return last.Value;
         }
+    }
+
+    private static Task<int> PollAsync(
+        ExporterConfig config,
+        StatusOptions options,
+        AdminSession session,
+        Logger log,
+        CancellationToken ct
+    )
+    {
+        var poll = new StatusPoll(config, session.CreateReadTransport, session.Time, log)
+        {
+            Exporter = new(
+                options.Exporter
+                    ?? (options.AsksLocalExporter && session.LocalExporter is { } local ? new(local, null) : null),
+                session
+            ),
+            Volumes = options.ScansAll,
+            SimulatedRemoval = options.SimulatedRemoval,
+            Progress = text => ProgramConsole.Error.WriteLine(text),
+        };
+        return ShowAsync(
+            async isFirst =>
+            {
+                var (exporterAlerts, polled) = await FetchAsync(
+                    config,
+                    options,
+                    (targets, stop) => PollAsync(targets, isFirst, stop),
+                    ct
+                );
+                return
+                [
+                    .. config.Clusters.Select(cluster =>
+                        polled.TryGetValue(cluster.Name, out var report)
+                            ? AddAlerts(report, exporterAlerts?.ForCluster(cluster.Name))
+                            : (IClusterReport)exporterAlerts!.Reports[cluster.Name]
+                    ),
+                ];
+            },
+            options,
+            session,
+            ct
+        );
 
         Task<IReadOnlyDictionary<string, StatusReport>> PollAsync(
             ImmutableArray<ClusterConfig> targets,
+            bool isFirst,
             CancellationToken stop
         ) =>
             SlowWork.AwaitWithNoticeAsync(
                 poll.PollAsync(targets.Contains, stop),
                 $"asking {Pluralizer.Count(targets.Sum(cluster => cluster.Members.Length), "member")} …",
-                last is null && ProgramConsole.Size() is not null ? ProgramConsole.Error.WriteLine : _ => { },
+                isFirst && ProgramConsole.Size() is not null ? ProgramConsole.Error.WriteLine : _ => { },
                 TimeProvider.System
             );
     }

@@ -93,8 +93,35 @@ internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageH
         var quoted = cluster
             .Replace("\\", "\\\\", StringComparison.Ordinal)
             .Replace("\"", "\\\"", StringComparison.Ordinal);
-        var answer = await RequestAsync(
+        var answer = await ReadJsonAsync(
             stop => _api.GetActiveAlertsAsync($"cluster=\"{quoted}\"", stop),
+            alerts =>
+                names.AddRange(
+                    alerts
+                        .EnumerateArray()
+                        .Select(alert => alert.GetProperty("labels"))
+                        .Where(labels => !labels.TryGetProperty("rehearsal", out _))
+                        .Select(labels => labels.GetProperty("alertname").GetString() ?? "")
+                        .Distinct()
+                ),
+            ct
+        );
+        return (answer, names);
+    }
+
+    public Task<AlertDelivery> ReadStatusAsync(Action<JsonElement> read, CancellationToken ct) =>
+        ReadJsonAsync(_api.GetStatusAsync, read, ct);
+
+    public Task<AlertDelivery> ReadSilencesAsync(Action<JsonElement> read, CancellationToken ct) =>
+        ReadJsonAsync(_api.GetSilencesAsync, read, ct);
+
+    private Task<AlertDelivery> ReadJsonAsync(
+        Func<CancellationToken, Task<HttpResponseMessage>> send,
+        Action<JsonElement> read,
+        CancellationToken ct
+    ) =>
+        RequestAsync(
+            send,
             async (response, stop) =>
             {
                 using var body = new PooledBody();
@@ -102,21 +129,12 @@ internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageH
                 {
                     throw new InvalidDataException($"it answers with more than {MaxListBytes} bytes");
                 }
-                using var alerts = JsonDocument.Parse(body.Memory);
-                names.AddRange(
-                    alerts
-                        .RootElement.EnumerateArray()
-                        .Select(alert => alert.GetProperty("labels"))
-                        .Where(labels => !labels.TryGetProperty("rehearsal", out _))
-                        .Select(labels => labels.GetProperty("alertname").GetString() ?? "")
-                        .Distinct()
-                );
+                using var json = JsonDocument.Parse(body.Memory);
+                read(json.RootElement);
                 return Success;
             },
             ct
         );
-        return (answer, names);
-    }
 
     private async Task<AlertDelivery> RequestAsync(
         Func<CancellationToken, Task<HttpResponseMessage>> send,

@@ -81,6 +81,13 @@ internal static class ConditionFamilies
                 }
             }
         ),
+        Lines(
+            "clustermgr_command_info",
+            "program flags",
+            "How the commands in alerts run this program for this cluster.",
+            "In Kubernetes, program has the kubectl exec form. Always present.",
+            (lines, analysis) => lines.Add(true, CommandText.Call, analysis.Snapshot.Settings.CommandFlags)
+        ),
         Each(
             "clustermgr_condition_impact",
             "condition",

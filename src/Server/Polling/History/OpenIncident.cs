@@ -1,5 +1,3 @@
-using System.Numerics;
-
 namespace ClustermgrExporter.Polling.History;
 
 /// <summary>An incident that is still being recorded. Its lists are bounded, however long the fault flaps.</summary>
@@ -34,12 +32,9 @@ internal sealed class OpenIncident(IncidentRecord record)
 
     public static OpenIncident Create(string cluster, Incident first, DateTimeOffset begin)
     {
-        var id = Encoding
-            .UTF8.GetBytes($"{cluster} {first.Cause} {begin.UtcTicks}")
-            .Aggregate(uint.MaxValue, BitOperations.Crc32C);
         return new(
             new(
-                $"{id:x8}",
+                IncidentId.Create(cluster, first.Cause, begin),
                 cluster,
                 first.Cause,
                 first.Title,

@@ -14,6 +14,7 @@ namespace ClustermgrExporter.Web.Api;
 [JsonSerializable(typeof(ClusterPageDocument))]
 [JsonSerializable(typeof(EventListDocument))]
 [JsonSerializable(typeof(AlertListDocument))]
+[JsonSerializable(typeof(ExporterDocument))]
 [JsonSerializable(typeof(ErrorDocument))]
 [JsonSerializable(typeof(SdTarget[]))]
 internal sealed partial class ApiJsonContext : JsonSerializerContext;

@@ -21,7 +21,11 @@ internal sealed class IncidentEndpoint(ClusterRegistry registry, TimeProvider ti
         {
             return ApiDocument.WriteErrorAsync(context, StatusCodes.Status400BadRequest, unknown ?? $"since={invalid}");
         }
-        var found = registry.Incidents.List(cluster).Where(incident => (id ?? incident.Id) == incident.Id).ToList();
+        var all = registry.Incidents.List(cluster);
+        List<IncidentRecord> found =
+            id is null ? [.. all]
+            : IncidentId.Find(all, id) is { } record ? [record]
+            : [];
         var missing =
             found.Count > 0 ? null
             : id is not null ? $"there is no incident {Quoted.From(id)}; incidents are kept for 30 days"

@@ -13,7 +13,7 @@ internal static class KeyFigures
     public static Markup Render(ClusterAnalysis analysis, ImmutableArray<Sample> samples)
     {
         var (up, members) = analysis.CountMembers();
-        var broken = DiskFacts.CountBroken(analysis);
+        var broken = DiskFacts.CountOutOfService(analysis);
         var silent = DiskFacts.Sum(analysis, analysis.CountExpired);
         var reads = analysis.Snapshot.LinearizableReadUp;
         var quorum = HtmlText.OrUnknown(

@@ -64,7 +64,7 @@ internal static class ListRow
             "broken",
             ReportColumn.From(PageMessages.BrokenDisks, isNumeric: true),
             Descending: true,
-            page => SortValue.From(DiskFacts.CountBroken(page.Analysis))
+            page => SortValue.From(DiskFacts.CountOutOfService(page.Analysis))
         ),
         new(
             "space",
@@ -142,7 +142,7 @@ internal static class ListRow
                     )
             ),
             HtmlText.OrUnknown(
-                DiskFacts.CountBroken(analysis),
+                DiskFacts.CountOutOfService(analysis),
                 disks => HtmlText.Highlight(disks > 0, HtmlText.Count((long?)disks))
             ),
             Space(WritableShare(analysis)),

@@ -40,7 +40,7 @@ internal static class ListView
             <div class="head"><h1 tabindex="-1">{PageMessages.Clusters}</h1>{Summary(clusters)}</div>
             {Search(query, FormatCount(first, last, found.Length, clusters.Length))}
             <table class="cards clusters" role="table"><caption class="spoken">{PageMessages.Clusters}</caption>
-            <thead role="rowgroup"><tr role="row">{ListRow.Columns.Select(column => Head(query, column))}</tr></thead>
+            <thead role="rowgroup"><tr role="row" data-label="{PageMessages.SortBy}">{ListRow.Columns.Select(column => Head(query, column))}</tr></thead>
             <tbody role="rowgroup">{rows}</tbody></table>
             {(found.IsEmpty ? None(clusters, query) : null)}
             {(pages > 1 ? Pages(query, page, pages) : null)}

@@ -53,12 +53,11 @@ internal enum StatusLevel
 
 internal static class VerdictText
 {
-    /// <summary>Derives the status level from the worst incident's impact, or from the alerts if there is no
-    /// incident.</summary>
+    /// <summary>A cluster is critical while it pages, or its clients are at risk.</summary>
     public static StatusLevel GetLevel(ClusterPage page) =>
         page.IsOver ? StatusLevel.Good
-        : page.Incidents is [var worst, ..] ? (worst.IsUrgent ? StatusLevel.Page : StatusLevel.Ticket)
         : page.FiringPages > 0 ? StatusLevel.Page
+        : page.Incidents is [var worst, ..] ? (worst.IsUrgent ? StatusLevel.Page : StatusLevel.Ticket)
         : page.Verdict.Kind switch
         {
             VerdictKind.Healthy => StatusLevel.Good,

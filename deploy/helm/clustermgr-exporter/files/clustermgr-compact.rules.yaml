@@ -1,0 +1,1 @@
+../../../../alerts/clustermgr-compact.rules.yaml

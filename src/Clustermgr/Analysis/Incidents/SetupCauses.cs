@@ -1,0 +1,38 @@
+namespace Clustermgr.Analysis.Incidents;
+
+/// <summary>Mistakes in the list of members, which say nothing about the cluster.</summary>
+internal static class SetupCauses
+{
+    public const string Name = "members_misconfigured";
+
+    public static IEnumerable<Fault> Find(ConditionAnalysis analysis)
+    {
+        var snapshot = analysis.Snapshot;
+        if (
+            snapshot.Members is [var first, ..]
+            && snapshot.Members.All(member =>
+                member is { NodeId: null, AddressHint: AddressHint.OtherService or AddressHint.LoadBalancer }
+            )
+        )
+        {
+            return
+            [
+                new(
+                    first.AddressHint == AddressHint.LoadBalancer
+                        ? Messages.IsLoadBalancer(first.Address)
+                        : Messages.IsWrongPort(first.Address),
+                    new RemediationStep(RemediationAction.ListMembers)
+                ),
+            ];
+        }
+        return UnlistedMembers.MayHaveQuorum(snapshot)
+            ?
+            [
+                new(
+                    snapshot.AreAllMembersDown ? Messages.ListedMembersDown : Messages.MembersUnlisted,
+                    new RemediationStep(RemediationAction.ListMembers, UnlistedMembers.Find(snapshot))
+                ),
+            ]
+            : [];
+    }
+}

@@ -1,0 +1,110 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+
+namespace ClustermgrExporter.Commands.Setup;
+
+internal static class AlertmanagerChecks
+{
+    public static async Task<List<Check>> RunAsync(
+        AlertmanagerClient client,
+        string name,
+        ExporterConfig config,
+        AlertSetup alerts,
+        CancellationToken ct
+    )
+    {
+        List<Check> checks = [];
+        var answer = await client.ReadStatusAsync(
+            status => checks.Add(CheckConfiguration(name, $"{status.GetProperty("config").GetProperty("original")}")),
+            ct
+        );
+        if (answer.Accepted)
+        {
+            answer = await client.ReadSilencesAsync(
+                silences => checks.Add(CheckSilences(silences, config, alerts)),
+                ct
+            );
+        }
+        return answer.Accepted
+            ? checks
+            :
+            [
+                Check.Fail(
+                    "alertmanager",
+                    $"{name}: {answer.Detail}",
+                    answer.Outcome switch
+                    {
+                        Outcome.Auth => "give --alertmanager.username and --alertmanager.password-file",
+                        Outcome.Tls => "give --alertmanager.ca-file",
+                        _ => "start it; if it has another address from here, give --alertmanager=URL",
+                    }
+                ),
+            ];
+    }
+
+    private static Check CheckConfiguration(string name, string yaml) =>
+        Regex.IsMatch(yaml, @"template\s+\S?""clustermgr\.")
+        && !Regex.IsMatch(yaml, @"define\s+\S?""clustermgr\.")
+        && yaml.Contains("\ntemplates: []", StringComparison.Ordinal)
+            ? Check.Fail(
+                "alertmanager",
+                $"{name}: a receiver uses our template, and none is loaded",
+                "save the output of clustermgr-exporter alerting template, and list it under templates"
+            )
+            : Check.Ok("alertmanager", name);
+
+    /// <summary>A silence that names a subject matches none of these label sets. Outage stands for every outage.</summary>
+    private static Check CheckSilences(JsonElement silences, ExporterConfig config, AlertSetup alerts)
+    {
+        var active = silences
+            .EnumerateArray()
+            .Where(silence => $"{silence.GetProperty("status").GetProperty("state")}" == "active")
+            .ToList();
+        var hiding = (
+            from cluster in config.Clusters
+            from silence in active
+            let hidden = alerts
+                .Pages.Where(page => Matches(silence, new(page) { ["cluster"] = cluster.Name }))
+                .Select(page => page["alertname"])
+                .ToList()
+            where hidden.Count > 0
+            let isFatal = hidden.Count == alerts.Pages.Count || hidden.Contains("ClustermgrOutage")
+            let id = silence.GetProperty("id")
+            let what = hidden.Count == alerts.Pages.Count ? "all pages" : Check.List(hidden)
+            select new Check(
+                "silences",
+                isFatal ? Check.Grade.Failed : Check.Grade.Warning,
+                $"{id} hides {what} of {cluster.Name}",
+                "expire that silence, or add a subject to it"
+            )
+        );
+        return hiding.MaxBy(check => check.Result) ?? Check.Ok("silences", "none hides a whole alert");
+    }
+
+    private static bool Matches(JsonElement silence, Dictionary<string, string> labels) =>
+        silence
+            .GetProperty("matchers")
+            .EnumerateArray()
+            .All(matcher =>
+            {
+                var (actual, value) = (
+                    labels.GetValueOrDefault($"{matcher.GetProperty("name")}", ""),
+                    $"{matcher.GetProperty("value")}"
+                );
+                var matches = matcher.GetProperty("isRegex").GetBoolean() ? IsMatch(actual, value) : actual == value;
+                return matches == (!matcher.TryGetProperty("isEqual", out var isEqual) || isEqual.GetBoolean());
+            });
+
+    private static bool IsMatch(string text, string pattern)
+    {
+        try
+        {
+            return Regex.IsMatch(text, $"^(?:{pattern})$", RegexOptions.None, TimeSpan.FromSeconds(1));
+        }
+        catch (Exception e) when (e is ArgumentException or RegexMatchTimeoutException)
+        {
+            // A pattern that only Go understands may match.
+            return true;
+        }
+    }
+}

@@ -1,0 +1,110 @@
+namespace ClustermgrExporter.Commands.Setup;
+
+/// <summary>Checks which processes of a cluster this machine can reach.</summary>
+internal static class ClusterChecks
+{
+    public static async Task<List<StatusReport>> PollAsync(
+        ConfigResult loaded,
+        AdminSession session,
+        CancellationToken ct
+    )
+    {
+        await using var log = LoggingSetup.Create(Serilog.Events.LogEventLevel.Error, LogFormat.Logfmt);
+        var config = await ClusterFlags.ResolveAsync(loaded, session, strict: false, ct);
+        var reports = await new StatusPoll(config!, session.CreateReadTransport, session.Time, log).PollAsync(
+            _ => true,
+            ct
+        );
+        return [.. config!.Clusters.Select(cluster => reports[cluster.Name])];
+    }
+
+    public static IEnumerable<Check> Run(StatusReport report)
+    {
+        var snapshot = report.Analysis.Snapshot;
+        Check[] checks = snapshot.AreAllMembersDown
+            ? [CheckMembers(report)]
+            : [CheckMembers(report), CheckBlobnodes(report.Analysis), CheckAccess(report.Analysis)];
+        return checks.Select(check => check with { Detail = $"{snapshot.Cluster}: {check.Detail}" });
+    }
+
+    private static Check CheckMembers(StatusReport report)
+    {
+        const string Link = "members";
+        var snapshot = report.Analysis.Snapshot;
+        var down = snapshot
+            .Members.Where(member => !member.Up)
+            .Select(member => $"{member.Address} ({member.Detail})")
+            .ToList();
+        if (down.Count > 0)
+        {
+            return Check.Fail(
+                Link,
+                $"cannot read {Check.List(down)}",
+                snapshot.Members.Any(member => member.Outcome == Outcome.Auth)
+                    ? "put auth.secret of clustermgr into a file: --secret-file for init, auth.secret_file in the configuration"
+                    : "use each member's own address with its HTTP port (9998), open that port, and start the member"
+            );
+        }
+        if (snapshot.Settings.Sidecar)
+        {
+            return Check.Fail(
+                Link,
+                $"not all members were found: {report.Notes.FirstOrDefault("only a leader lists them, and there is none")}",
+                "name every member"
+            );
+        }
+        return UnlistedMembers.Find(snapshot) is [_, ..] unlisted
+            ? Check.Fail(Link, $"not listed: {Check.List(unlisted)}", "name every member")
+            : Check.Ok(Link, Check.List([.. snapshot.Members.Select(member => member.Address)]));
+    }
+
+    private static Check CheckBlobnodes(ClusterAnalysis analysis)
+    {
+        const string Link = "blobnodes";
+        var all = analysis.Hosts.Get(ServiceRecord.Blobnode).Where(host => host.Liveness != Liveness.Retired).ToList();
+        var failed = all.Where(host => host.Probes.Last is not (null or ProbeOutcome.Answers))
+            .Select(host => host.Name)
+            .ToList();
+        var reached = all.Count(host => host.Probes.Last == ProbeOutcome.Answers);
+        return failed.Count > 0
+                ? Check.Fail(
+                    Link,
+                    $"cannot reach {Check.List(failed)}",
+                    "start them, or open their port: otherwise hung disks go unseen"
+                )
+            : reached > 0 ? Check.Ok(Link, $"{reached} of {all.Count} answer")
+            : Check.Warn(
+                Link,
+                "none was probed",
+                analysis.Snapshot.Settings.Probes
+                    ? "check that the cluster has a leader and blobnodes"
+                    : "remove probe_interval: 0"
+            );
+    }
+
+    private static Check CheckAccess(ClusterAnalysis analysis)
+    {
+        const string Link = "access";
+        var requests = analysis.Requests;
+        var all = analysis.Snapshot.Access.All;
+        if (all.IsEmpty)
+        {
+            return Check.Warn(
+                Link,
+                "errors of clients are not measured",
+                "list the access services under access in the configuration"
+            );
+        }
+        if (requests.DescribeGap() is not { } gap)
+        {
+            return Check.Ok(Link, Check.List([.. all.Select(access => access.Name)]));
+        }
+        return all.Except(requests.Measured)
+            .All(access =>
+                requests.GetState(access) is var state
+                && (state == AccessState.Shared || (access.IsCanary && state != AccessState.Down))
+            )
+            ? Check.Warn(Link, $"{gap}", "only a canary tests this address")
+            : Check.Fail(Link, $"{gap}", "use each service's own address, open its port (9500), and start it");
+    }
+}

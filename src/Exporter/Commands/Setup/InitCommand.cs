@@ -1,0 +1,145 @@
+namespace ClustermgrExporter.Commands.Setup;
+
+internal static class InitCommand
+{
+    private const string Help = """
+        Find a cluster from one member, and write the files that monitor it.
+
+        It writes a configuration, a scrape job, the compact rules and the dashboards, and never overwrites a file.
+
+        Exit code: 0 written, 1 not all members were found or a file cannot be written, 2 a flag is invalid.
+
+        Example: clustermgr-exporter init 10.0.0.1:9998 --access=10.4.0.1:9500
+        """;
+
+    public static Command Create()
+    {
+        var addresses = new Argument<string[]>("ADDRESS")
+        {
+            Arity = ArgumentArity.ZeroOrMore,
+            Description = "Any member; all of them if their ports differ. Example: 10.0.0.1:9998",
+        };
+        var name = Flag.Text(
+            "--cluster=NAME",
+            "Name of the cluster in alerts (default: blobstore). Example: --cluster=prod-z0"
+        );
+        var access = Flag.Texts(
+            "--access=ADDRESS",
+            "An access service, to see the errors of clients; may be repeated. Example: --access=10.4.0.1:9500"
+        );
+        var secret = Flag.Text(
+            "--secret-file=FILE",
+            "File with the auth secret of clustermgr. Example: --secret-file=/run/secrets/clustermgr"
+        );
+        var authority = Flag.Text("--ca-file=FILE", "PEM file with the CA of https members. Example: --ca-file=ca.pem");
+        var output = Flag.Text(
+            "--output=DIR",
+            "Directory to write (default: clustermgr). Example: --output=/etc/clustermgr-exporter"
+        );
+        var helm = Flag.Switch("--helm", "Write values for the Helm chart instead");
+        return new Verb(
+            "init",
+            Help,
+            [addresses, name, access, secret, authority, output, helm],
+            (values, session) =>
+            {
+                var services = values.Texts(access).Select(given => ToUrl(given.Text, 9500)).ToList();
+                (string Key, FlagValue? Value)[] settings =
+                [
+                    ("cluster", values.Given(name) ?? new("blobstore", name.Name, ByFlag: true)),
+                    ("access", services.Count == 0 ? null : new(string.Join(',', services), access.Name, ByFlag: true)),
+                    ("auth.secret_file", values.Text(secret)),
+                    ("tls.ca_file", values.Text(authority)),
+                ];
+                var source = new UrlSource(
+                    [
+                        .. (values.Parse.GetValue(addresses) ?? []).Select(text => new FlagValue(
+                            ToUrl(text, 9998),
+                            "ADDRESS",
+                            ByFlag: true
+                        )),
+                    ],
+                    values.MachineName
+                )
+                {
+                    Settings = new(
+                        settings
+                            .Where(setting => setting.Value is not null)
+                            .Select(setting => KeyValuePair.Create(setting.Key, setting.Value!))
+                    ),
+                };
+                var loaded = source.Urls.IsEmpty
+                    ? new(null, ["no member is named; write clustermgr-exporter init 10.0.0.1:9998"], [])
+                    : source.Load(values.Environment);
+                values.Errors.AddRange(loaded.Errors);
+                values.Warnings.AddRange(loaded.Warnings);
+                var directory = values.Given(output)?.Text is { Length: > 0 } chosen ? chosen : "clustermgr";
+                return async ct =>
+                {
+                    var report = (await ClusterChecks.PollAsync(loaded, session, ct))[0];
+                    foreach (var check in ClusterChecks.Run(report))
+                    {
+                        check.Print(session);
+                    }
+                    var snapshot = report.Analysis.Snapshot;
+                    if (
+                        report.Analysis.Leader is null
+                        || snapshot.Settings.Sidecar
+                        || !UnlistedMembers.Find(snapshot).IsEmpty
+                        || snapshot.Members.Any(member => member.Outcome == Outcome.OtherCluster)
+                    )
+                    {
+                        session.WriteError("nothing was written: the members could not be verified with their leader");
+                        return ExitCodes.Failed;
+                    }
+                    var cluster = loaded.Config!.Clusters[0];
+                    var members = cluster.Sidecar
+                        ? snapshot
+                            .Members.Select(member => $"{cluster.Members[0].Url.Scheme}://{member.Address}")
+                            .Order(StringComparer.Ordinal)
+                        : source.Urls.Select(url => url.Text);
+                    return Write(new(directory, cluster, [.. members], services, values.IsSet(helm)), session);
+                };
+            }
+        );
+    }
+
+    private static string ToUrl(string address, int port) =>
+        address.Contains("://", StringComparison.Ordinal) ? address
+        : address.LastIndexOf(':') > address.LastIndexOf(']') ? $"http://{address}"
+        : $"http://{address}:{port}";
+
+    private static int Write(SetupFiles setup, AdminSession session)
+    {
+        var files = setup.Render().ToDictionary(file => Path.Combine(setup.Directory, file.Name), file => file.Text);
+        if (files.Keys.FirstOrDefault(Path.Exists) is { } existing)
+        {
+            session.WriteError($"nothing was written: {existing} exists; choose another directory with --output=DIR");
+            return ExitCodes.Failed;
+        }
+        session.WriteLine("");
+        try
+        {
+            foreach (var (path, text) in files)
+            {
+                Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+                using (var file = new FileStream(path, FileMode.CreateNew))
+                {
+                    file.Write(Encoding.UTF8.GetBytes(text));
+                }
+                session.WriteLine($"wrote {path}");
+            }
+            if (!setup.IsForHelm)
+            {
+                Directory.CreateDirectory(Path.Combine(setup.Directory, SetupFiles.Data));
+            }
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            session.WriteError($"{e.Message.TrimEnd('.')}; choose another directory with --output=DIR");
+            return ExitCodes.Failed;
+        }
+        session.Out.Write($"\nNext steps:\n{setup.DescribeNextSteps()}\n");
+        return ExitCodes.Done;
+    }
+}

@@ -1,0 +1,121 @@
+namespace ClustermgrExporter.Commands.Setup;
+
+/// <summary>The files that init writes.</summary>
+internal sealed record SetupFiles(
+    string Directory,
+    ClusterConfig Cluster,
+    List<string> Members,
+    List<string> Access,
+    bool IsForHelm
+)
+{
+    public const string Data = "data";
+
+    private const string ScrapeJob = """
+        # Add these entries to the two lists in prometheus.yml. Replace localhost if Prometheus runs on another machine.
+        rule_files:
+          - clustermgr.rules.yaml
+        scrape_configs:
+          - job_name: clustermgr
+            scrape_interval: 15s
+            honor_labels: true
+            static_configs: [{ targets: ["localhost:19998"] }]
+
+        """;
+
+    /// <summary>The files that the configuration refers to, with their keys in the chart's Secret.</summary>
+    private IEnumerable<(string Section, string Key, string File)> Secrets =>
+        new (string Section, string Key, string? File)[]
+        {
+            ("auth", "secret_file", Cluster.Secret?.File),
+            ("tls", "ca_file", Cluster.Tls?.CaFile),
+        }
+            .Where(secret => secret.File is not null)
+            .Select(secret => (secret.Section, secret.Key, Path.GetFullPath(secret.File!)));
+
+    public IEnumerable<(string Name, string Text)> Render() =>
+        IsForHelm
+            ?
+            [
+                (
+                    "values.yaml",
+                    Join([
+                        "image: { repository: registry.example.com/clustermgr-exporter }",
+                        "commonLabels: { release: kube-prometheus-stack } # the name of your kube-prometheus-stack release",
+                        "externalUrl: \"\" # where browsers reach the exporter; links in alerts lead there",
+                        "rules: { profile: compact }",
+                        "serviceMonitor: { enabled: true }",
+                        "prometheusRule: { enabled: true }",
+                        "dashboards: { enabled: true }",
+                        .. Secrets.Take(1).Select(_ => "existingSecret: clustermgr-secrets"),
+                        "config:",
+                        .. RenderCluster().Select(line => $"  {line}"),
+                    ])
+                ),
+            ]
+            :
+            [
+                (
+                    "exporter.yaml",
+                    Join([
+                        .. RenderCluster(),
+                        $"rules_file: {DirectRules.ShippedFile} # the same rules as in Prometheus",
+                    ])
+                ),
+                ("scrape-job.yaml", ScrapeJob),
+                (DirectRules.ShippedFile, CompactRules.ReadText()),
+                .. DashboardsVerb
+                    .Names.Select(name => $"dashboards/{name}.json")
+                    .Select(file => (file, Assets.ReadText(file, typeof(SetupFiles)))),
+            ];
+
+    public string DescribeNextSteps()
+    {
+        var secrets = string.Concat(
+            Secrets.Select(secret => $" --from-file={secret.Key}={ShellText.Quote(secret.File)}")
+        );
+        string[] steps = IsForHelm
+            ?
+            [
+                $"Enter your image, label and URL in {Locate("values.yaml")}.",
+                .. Secrets
+                    .Take(1)
+                    .Select(_ =>
+                        $"Store the secret:\nkubectl create secret generic clustermgr-secrets -n monitoring{secrets}"
+                    ),
+                "Install the chart, which prints how to check it:\nhelm install clustermgr-exporter "
+                    + $"deploy/helm/clustermgr-exporter -n monitoring -f {Locate("values.yaml")}",
+            ]
+            :
+            [
+                $"Start the exporter:\nclustermgr-exporter --config.file={Locate("exporter.yaml")} "
+                    + $"--storage.path={Locate(Data)}",
+                $"Add {Locate("scrape-job.yaml")} to prometheus.yml, copy the rules next to it, and reload:\n"
+                    + $"cp {Locate(DirectRules.ShippedFile)} /etc/prometheus/ && systemctl reload prometheus",
+                $"Check the whole chain:\nclustermgr-exporter doctor --config.file={Locate("exporter.yaml")} "
+                    + "--prometheus=http://localhost:9090",
+                $"If you use Grafana, import the files in {Locate("dashboards")}.",
+            ];
+        return string.Join('\n', steps.Select((step, index) => $"{index + 1}. {step.ReplaceLineEndings("\n     ")}"));
+    }
+
+    private string Locate(string file) => ShellText.Quote(Path.Combine(Directory, file));
+
+    private IEnumerable<string> RenderCluster() =>
+        [
+            "clusters:",
+            $"  - name: {Quote(Cluster.Name)}",
+            "    members:",
+            .. Members.Select(member => $"      - {Quote(member)}"),
+            Access.Count > 0
+                ? $"    access: [{string.Join(", ", Access.Select(Quote))}]"
+                : "    # access: [http://ACCESS:9500] # shows the errors of clients",
+            .. from secret in Secrets
+            let file = IsForHelm ? $"secrets/{secret.Key}" : secret.File
+            select $"    {secret.Section}: {{ {secret.Key}: {Quote(file)} }}",
+        ];
+
+    private static string Quote(string text) => $"'{text.Replace("'", "''", StringComparison.Ordinal)}'";
+
+    private static string Join(IEnumerable<string> lines) => string.Join('\n', lines) + "\n";
+}

@@ -1,0 +1,39 @@
+using System.Numerics;
+
+namespace ClustermgrExporter.Polling.History;
+
+/// <summary>Replicas notice an incident at different moments, so their ids differ. An id therefore holds the cluster,
+/// the cause and the time, by which each replica finds its own record.</summary>
+internal static class IncidentId
+{
+    private const int ClusterDigits = 6,
+        HashDigits = 8;
+
+    private static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(2);
+
+    public static string Create(string cluster, string cause, DateTimeOffset begin) =>
+        $"{Hash(cluster)[..ClusterDigits]}{Hash(cause)[ClusterDigits..]}{(uint)begin.ToUnixTimeSeconds():x8}";
+
+    public static IncidentRecord? Find(IEnumerable<IncidentRecord> records, string id)
+    {
+        if (
+            id.Length <= HashDigits
+            || !uint.TryParse(id.AsSpan(HashDigits), NumberStyles.AllowHexSpecifier, null, out var seconds)
+        )
+        {
+            return records.FirstOrDefault(record => record.Id == id);
+        }
+        var begin = DateTimeOffset.FromUnixTimeSeconds(seconds);
+        return records
+            .Where(record =>
+                record.Id == id
+                || (Shares(record, ClusterDigits) && begin >= record.Begin - Tolerance && begin <= record.End)
+            )
+            .MinBy(record => (record.Id != id, !Shares(record, HashDigits), (record.Begin - begin).Duration()));
+
+        bool Shares(IncidentRecord record, int digits) => record.Id.StartsWith(id[..digits], StringComparison.Ordinal);
+    }
+
+    private static string Hash(string text) =>
+        $"{Encoding.UTF8.GetBytes(text).Aggregate(uint.MaxValue, BitOperations.Crc32C):x8}";
+}

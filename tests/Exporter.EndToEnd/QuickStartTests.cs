@@ -1,0 +1,104 @@
+namespace ClustermgrExporter.EndToEnd;
+
+/// <summary>Runs the README's lines in a shell. Only addresses, Prometheus' directory and its reload are replaced.</summary>
+[Trait("Run", "always")]
+public sealed class QuickStartTests
+{
+    private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task TheQuickStartEndsWithAPage()
+    {
+        AlertChain.Need();
+        var section = (await File.ReadAllTextAsync($"{ProgramUnderTest.Repository}/README.md", Ct))
+            .Split("## Quick start")[1]
+            .Split("\n## ")[0];
+        var steps = Regex
+            .Matches(section, "```(?:sh|yaml)\n(.*?)```", RegexOptions.Singleline)
+            .Select(block => block.Groups[1].Value)
+            .ToList();
+        var (init, start, job, reload, doctor, rehearse) = (steps[1], steps[2], steps[3], steps[4], steps[5], steps[6]);
+        await using var cluster = await LocalCluster.StartOnHostsAsync(new() { FirstLeader = 2 });
+        using var folder = new TempFolder();
+        using var receiver = new WebhookReceiver();
+        await using var alertmanager = await AlertmanagerProcess.StartAsync(
+            $$"""
+            route: { receiver: all, group_by: [alertname, cluster] }
+            receivers: [{ name: all, webhook_configs: [{ url: '{{receiver.Root}}all' }] }]
+            """,
+            Ct
+        );
+        await using var prometheus = await PrometheusProcess.StartAsync(_ => DoctorTests.Attach(alertmanager), Ct);
+        var address = $"127.0.0.1:{await FreePorts.FindAsync(1)}";
+
+        await RunAsync(init);
+        Assert.EndsWith(
+            job,
+            await File.ReadAllTextAsync($"{folder.Path}/clustermgr/scrape-job.yaml", Ct),
+            StringComparison.Ordinal
+        );
+        await using var exporter = Start($"CLUSTERMGR_EXPORTER_WEB_LISTEN_ADDRESS={address} {start}");
+        await Eventually.HoldsAsync(
+            ExporterProcess.Patience,
+            "it serves",
+            _ => Task.FromResult(exporter.Error.Contains("serving", StringComparison.Ordinal)),
+            () => exporter,
+            Ct
+        );
+        await File.AppendAllTextAsync(
+            $"{prometheus.Folder}/prometheus.yml",
+            job.Replace("localhost:19998", address, StringComparison.Ordinal),
+            Ct
+        );
+        await RunAsync(reload);
+        Assert.Contains(
+            Localize(rehearse),
+            await RunAsync($"CLUSTERMGR_EXPORTER_EXPORTER=http://{address} {doctor}"),
+            StringComparison.Ordinal
+        );
+        await using var rehearsal = Start(rehearse);
+
+        var page = await Eventually.FindAsync(
+            TimeSpan.FromMinutes(5),
+            "the page arrives",
+            _ => Task.FromResult(receiver.All.FirstOrDefault()),
+            () => rehearsal,
+            Ct
+        );
+        var alert = Assert.Single(page.Alerts);
+        Assert.Equal(("QuorumDown", "critical"), (alert.Name, alert.Labels["severity"]));
+        Assert.Contains("Start clustermgr on", alert.Annotations["description"], StringComparison.Ordinal);
+        Assert.StartsWith(
+            "blobstore: ",
+            await RunAsync($"clustermgr-exporter status --exporter=http://{address} --fail-on=firing"),
+            StringComparison.Ordinal
+        );
+
+        string Localize(string line) =>
+            new StringBuilder(line)
+                .Replace("10.0.0.1:9998", cluster.Members[0])
+                .Replace("localhost:9090", prometheus.Url.Authority)
+                .Replace("localhost:9093", alertmanager.Url.Authority)
+                .Replace("/etc/prometheus", prometheus.Folder)
+                .Replace("systemctl reload prometheus", $"kill -HUP {prometheus.Child.Id}")
+                .ToString();
+
+        ChildProcess Start(string line) =>
+            ChildProcess.Start(
+                "bash",
+                [
+                    "-ec",
+                    $"cd $0; p=(\"$@\"); clustermgr-exporter() {{ \"${{p[@]}}\" \"$@\"; }}; {Localize(line)}",
+                    folder.Path,
+                    .. ProgramUnderTest.Command,
+                ]
+            );
+
+        async Task<string> RunAsync(string line)
+        {
+            await using var shell = Start(line);
+            Assert.True(await shell.EndAsync(TimeSpan.FromMinutes(5), Ct) == 0, $"{shell}");
+            return shell.Output;
+        }
+    }
+}
