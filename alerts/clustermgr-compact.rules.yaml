@@ -161,7 +161,7 @@ groups:
 
   - alert: ClustermgrExporterOutdated
     expr: |
-      label_replace(max by (cluster, exported_cluster) (clustermgr_up) unless on (cluster, exported_cluster) (clustermgr_up and on (job, instance) clustermgr_exporter_rules_version >= 9 or clustermgr_page), "alertname", "ExporterOutdated", "", "")
+      label_replace(max by (cluster, exported_cluster) (clustermgr_up) unless on (cluster, exported_cluster) clustermgr_command_info, "alertname", "ExporterOutdated", "", "")
     for: 5m
     labels: { severity: critical }
     annotations:

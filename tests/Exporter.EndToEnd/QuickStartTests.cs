@@ -1,6 +1,7 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>Runs the README's lines in a shell. Only addresses, Prometheus' directory and its reload are replaced.</summary>
+/// <summary>Runs the README's lines in a shell. Only addresses, Prometheus' directory and its reload are
+/// replaced.</summary>
 [Trait("Run", "always")]
 public sealed class QuickStartTests
 {

@@ -1,6 +1,7 @@
 namespace Clustermgr.Analysis;
 
-/// <summary>The complete analysis of a cluster, whose last stages find incidents and pages. The analysis is a pure function
+/// <summary>The complete analysis of a cluster, whose last stages find incidents and pages. The analysis is a pure
+/// function
 /// of the snapshot and the memory; docs/architecture.md describes the stages.</summary>
 public sealed class ClusterAnalysis : ConditionAnalysis
 {

@@ -14,7 +14,8 @@ public sealed class ClusterState(ClusterAnalysis start, SteadyClock clock, Analy
 
     public ClusterAnalysis Analysis => _analysis;
 
-    /// <summary>Sets the check whether most clusters became unreachable together, as in a local network fault.</summary>
+    /// <summary>Sets the check whether most clusters became unreachable together, as in a local network
+    /// fault.</summary>
     public void UsePartitionCheck(Func<bool> check) => _tracker.IsExporterPartitioned = check;
 
     public void Apply(Func<ClusterSnapshot, ClusterSnapshot> answer)

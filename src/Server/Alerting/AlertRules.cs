@@ -35,6 +35,8 @@ internal sealed record Rule(
         && Name == name
         && Labels.All(expected => IsTemplate(expected.Value) || (label(expected.Key) ?? "") == expected.Value);
 
+    public override int GetHashCode() => Expression.GetHashCode();
+
     public static bool IsTemplate(string value) => value.Contains("{{", StringComparison.Ordinal);
 
     /// <summary>The metrics that the expression reads, each with its lookback and whether older samples

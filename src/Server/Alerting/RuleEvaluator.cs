@@ -178,7 +178,7 @@ internal class RuleEvaluator(AlertRules rules, SeriesStore store)
 
     private void UpdateAlerts(Rule rule, List<Element> found, Instant at, bool isComplete)
     {
-        if (found.Count == 0 && _active.Count == 0)
+        if (found.Count == 0 && !HasAlerts(rule))
         {
             return;
         }
@@ -201,7 +201,7 @@ internal class RuleEvaluator(AlertRules rules, SeriesStore store)
             alert.Value = value;
             alert.KeepFiringSince = null;
         }
-        foreach (var alert in _active.Values.Where(alert => alert.Rule == rule).ToList())
+        foreach (var alert in _active.Values.Where(alert => ReferenceEquals(alert.Rule, rule)).ToList())
         {
             var holds = alert.IsActiveNow = matching.ContainsKey(alert.Labels);
             alert.Restored &= !isComplete;
@@ -222,6 +222,18 @@ internal class RuleEvaluator(AlertRules rules, SeriesStore store)
             var state = alert.State == AlertState.Firing ? "firing" : "pending";
             store.Add(Alerts, alert.Labels.With("alertstate", state), at.Sample, 1);
         }
+    }
+
+    private bool HasAlerts(Rule rule)
+    {
+        foreach (var alert in _active.Values)
+        {
+            if (ReferenceEquals(alert.Rule, rule))
+            {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static LabelSet GetLabels(Rule rule, Element element, Instant at)

@@ -1,6 +1,7 @@
 namespace ClustermgrExporter.Web;
 
-/// <summary>Fetches a cluster's web pages from the shard that polls it, so that links work through one address.</summary>
+/// <summary>Fetches a cluster's web pages from the shard that polls it, so that links work through one
+/// address.</summary>
 /// <param name="shardUrl">The base URL of a shard, with {shard} for its number; null to forward nothing.</param>
 internal sealed class ShardForwarder(string? shardUrl, Func<ClusterShare?> getShare)
 {

@@ -1,5 +1,5 @@
-using ClustermgrExporter.Documents;
 using ClustermgrExporter.Alerting.PromQl;
+using ClustermgrExporter.Documents;
 
 namespace ClustermgrExporter.Tests.Admin;
 

@@ -152,7 +152,10 @@ public sealed class LeaderLocatorTests
         var config = StatusCliFixture.Config(cluster, "prod-z0", 2) with { Sidecar = false };
         var report = Assert.Single(_fixture.Judge(_ => new SimulatorHandler([cluster], _fixture.Clock), config));
         Assert.Single(report.Analysis.Snapshot.Members);
-        Assert.Equal(["LeaderNotListed"], report.Page.Evaluated!.Alerts.Select(finding => finding.Name));
+        Assert.Equal(
+            ["LeaderNotListed", "VoterMismatch"],
+            report.Page.Evaluated!.Alerts.Select(finding => finding.Name)
+        );
         Assert.Empty(report.Notes);
     }
 

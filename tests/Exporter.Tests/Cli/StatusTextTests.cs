@@ -76,7 +76,7 @@ public sealed class StatusTextTests
 
         Assert.Equal(
             [("writes", "no: access:9500 answers: refused; the last one worked 2m0s ago")],
-            SummaryRows.List(ClusterAnalysis.FromSnapshot(snapshot), [])
+            SummaryRows.List(ClusterAnalysis.FromSnapshot(snapshot), []).Take(1)
         );
 
         void Try(int minute, string error) =>

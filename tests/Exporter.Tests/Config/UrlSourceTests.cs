@@ -46,7 +46,7 @@ public sealed class UrlSourceTests(ConfigFolder folder) : IClassFixture<ConfigFo
             .Where(name => name is not ("--clustermgr.url" or "--clustermgr.auth.secret"))
             .Select(name => name["--clustermgr.".Length..].Replace('-', '_'))
             .ToList();
-        Assert.Equal(12, flags.Count);
+        Assert.Equal(13, flags.Count);
         Assert.Subset(keys.ToHashSet(), flags.ToHashSet());
         Assert.Subset(flags.ToHashSet(), keys.Where(key => key.Contains('.')).ToHashSet());
     }

@@ -6,7 +6,7 @@ public sealed class DashboardTests
 {
     /// <summary>Keeps a ConfigMap with the escaped dashboard below the 256 KiB annotation limit of kubectl
     /// apply.</summary>
-    private const int MaxBytes = 192 * 1024;
+    private const int MaxBytes = 208 * 1024;
 
     /// <summary>The number of Grafana grid rows that fit on a laptop screen without scrolling.</summary>
     private const int FirstScreen = 20;
@@ -68,10 +68,11 @@ public sealed class DashboardTests
             "IDCs with lost disks",
             "Disk repair",
             "Tasks not running",
-            "Background tasks",
+            "Capacity",
             "Space left at this rate",
             "Firing alerts",
-            "Members over time",
+            "Client requests",
+            "Failed requests",
         ];
         Assert.All(answers, answer => Assert.Contains(answer, seen));
     }

@@ -54,6 +54,7 @@ public sealed class CatalogueTests
                         or "clustermgr_incident"
                         or "clustermgr_page"
                         or "clustermgr_page_info"
+                        or "clustermgr_ticket"
                         or "clustermgr_client_requests_total"
                         or "clustermgr_access_state_info"
                         or "clustermgr_worst_volume_units_left"
@@ -90,7 +91,7 @@ public sealed class CatalogueTests
         // Series whose notes do not mention absence are always present: counters, and the exporter's own metrics.
         var always = All.Where(series => !series.Notes.Contains("bsent", StringComparison.Ordinal));
         Assert.Equal(
-            ["clustermgr_raft_leader_changes_total"],
+            ["clustermgr_raft_leader_changes_total", "clustermgr_command_info"],
             always.Select(series => series.Name).Except(ExporterSeries.All.Select(series => series.Name))
         );
     }

@@ -39,6 +39,7 @@ public sealed class GoldenPageTests
 
         var ofCluster = page.Families.Where(family =>
             family.Name.StartsWith("clustermgr_", StringComparison.Ordinal)
+            && family.Name != "clustermgr_command_info"
             && ExporterSeries.All.All(series => series.Name != family.Name)
         );
         Assert.Equal(

@@ -45,7 +45,7 @@ public sealed class HistoryVerbTests
     {
         await using var site = await StartAsync();
 
-        Assert.Contains("href=\"?incident=11111111\"", await site.TextAsync("/"), StringComparison.Ordinal);
+        Assert.Contains("href=\"?incident=11111111&amp;cluster=", await site.TextAsync("/"), StringComparison.Ordinal);
         Assert.Contains(
             "Alert MemberHangs fired",
             await site.TextAsync("/?incident=11111111"),

@@ -38,7 +38,8 @@ public sealed class DocumentPageTests
             targets,
             target =>
                 Assert.True(
-                    ids.Contains(target[1..]) || target.Split('.')[0] is "alerting" or "operations" or "runbooks",
+                    ids.Contains(target[1..])
+                        || target.Split('.')[0] is "alerting" or "alerting-reference" or "operations" or "runbooks",
                     target
                 )
         );

@@ -166,6 +166,8 @@ public sealed class SelectedMetricsTests
         "command",
         "program",
         "flags",
+        "operation",
+        "result",
     ];
 
     /// <summary>A target label would override the series label of the same name, which the alert rules need.</summary>

@@ -212,6 +212,8 @@ internal static class MemberCauses
     /// quorum, or blocks heartbeats. Otherwise it is only not responding.</summary>
     private static bool IsStuck(ConditionAnalysis analysis, MemberHealth member) =>
         member.Raft == RaftStanding.Stuck
+        // A leader that has just been elected pauses like this.
+        && !(IsElecting(analysis) && analysis.Snapshot.At - analysis.Snapshot.HighestTermSeen?.Since < ElectionLasts)
         && (
             Leads(analysis, member)
             || !CanElect(analysis)

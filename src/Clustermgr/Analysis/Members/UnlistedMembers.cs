@@ -1,6 +1,7 @@
 namespace Clustermgr.Analysis.Members;
 
-/// <summary>Finds the voters that the configuration lacks. Only a leader lists all; a follower names its leader.</summary>
+/// <summary>Finds the voters that the configuration lacks. Only a leader lists all; a follower names its
+/// leader.</summary>
 public static class UnlistedMembers
 {
     /// <summary>Empty while a member has never responded, because that may be any voter.</summary>

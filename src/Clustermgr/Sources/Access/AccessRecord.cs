@@ -17,7 +17,8 @@ public sealed record AccessRecord(Uri Url, bool IsCanary)
 
     public ProbeHistory Probes { get; init; } = ProbeHistory.None;
 
-    /// <summary>The ids of the clusters that it serves; null until it was asked, and empty if it does not say.</summary>
+    /// <summary>The ids of the clusters that it serves; null until it was asked, and empty if it does not
+    /// say.</summary>
     public IReadOnlyList<ulong>? Clusters { get; init; }
 
     /// <summary>Why /metrics could not be read the last time; null if it could.</summary>

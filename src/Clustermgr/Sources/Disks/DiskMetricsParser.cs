@@ -78,7 +78,8 @@ public static class DiskMetricsParser
         return new(disks, shards, errors);
     }
 
-    /// <summary>Of a blobnode's own statuses, only 603 (internal error) and 604 (overload) are its fault. The others mean
+    /// <summary>Of a blobnode's own statuses, only 603 (internal error) and 604 (overload) are its fault. The others
+    /// mean
     /// a missing shard, a full or moved unit, a client that has left, or a disk that is known to be broken.</summary>
     private static RequestCount AddShards(RequestCount shards, (int Status, long Count) responses) =>
         responses.Status is < 600 or 603 or 604 ? shards.Add(responses) : shards;

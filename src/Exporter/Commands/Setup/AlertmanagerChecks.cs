@@ -53,7 +53,8 @@ internal static class AlertmanagerChecks
             )
             : Check.Ok("alertmanager", name);
 
-    /// <summary>A silence that names a subject matches none of these label sets. Outage stands for every outage.</summary>
+    /// <summary>A silence that names a subject matches none of these label sets. Outage stands for every
+    /// outage.</summary>
     private static Check CheckSilences(JsonElement silences, ExporterConfig config, AlertSetup alerts)
     {
         var active = silences

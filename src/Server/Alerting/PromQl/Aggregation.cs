@@ -23,32 +23,66 @@ internal sealed class Aggregation(string operation, Grouping by, Expression oper
     public override List<Element> EvaluateVector(Instant at)
     {
         var elements = operand.EvaluateVector(at);
+        if (elements.Count == 0)
+        {
+            return elements;
+        }
         if (operation == "count_values")
         {
             return CountValues(elements);
         }
-        var groups = elements.GroupBy(element => element.Labels.Project(by));
         if (k is null)
         {
-            return [.. groups.Select(group => new Element(group.Key, Reduce(group.Select(element => element.Value))))];
+            return Reduce(elements);
         }
+        var groups = elements.GroupBy(element => element.Labels.Project(by));
         var count = (int)k.EvaluateScalar(at);
         return operation == "topk"
             ? [.. groups.SelectMany(group => group.OrderByDescending(element => element.Value).Take(count))]
             : [.. groups.SelectMany(group => group.OrderBy(element => element.Value).Take(count))];
     }
 
-    private double Reduce(IEnumerable<double> values) =>
+    private List<Element> Reduce(List<Element> elements)
+    {
+        if (elements is [var only])
+        {
+            return [new(only.Labels.Project(by), operation == "count" ? 1 : only.Value)];
+        }
+        var groups = new Dictionary<LabelSet, (double Value, int Count)>();
+        foreach (var (labels, value) in elements)
+        {
+            ref var group = ref System.Runtime.InteropServices.CollectionsMarshal.GetValueRefOrAddDefault(
+                groups,
+                labels.Project(by),
+                out var exists
+            );
+            group = (exists ? Combine(group.Value, value) : value, group.Count + 1);
+        }
+        var result = new List<Element>(groups.Count);
+        foreach (var (labels, (value, count)) in groups)
+        {
+            result.Add(
+                new(
+                    labels,
+                    operation switch
+                    {
+                        "count" => count,
+                        "avg" => value / count,
+                        _ => value,
+                    }
+                )
+            );
+        }
+        return result;
+    }
+
+    private double Combine(double first, double second) =>
         operation switch
         {
-            "min" => values.Aggregate(double.MinNumber),
-            "max" => values.Aggregate(double.MaxNumber),
-            "count" => values.Count(),
-            "avg" => values.Aggregate(Add) / values.Count(),
-            _ => values.Aggregate(Add),
+            "min" => double.MinNumber(first, second),
+            "max" => double.MaxNumber(first, second),
+            _ => first + second,
         };
-
-    private static double Add(double sum, double value) => sum + value;
 
     private List<Element> CountValues(List<Element> elements) =>
         [

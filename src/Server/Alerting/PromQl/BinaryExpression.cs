@@ -17,7 +17,7 @@ internal sealed class BinaryExpression(
 {
     private readonly bool _compares = operation is "==" or "!=" or ">" or "<" or ">=" or "<=";
 
-    public override bool IsScalar => left.IsScalar && right.IsScalar;
+    public override bool IsScalar { get; } = left.IsScalar && right.IsScalar;
 
     public override bool KeepsCluster =>
         base.KeepsCluster && (left.IsScalar || right.IsScalar || matching.By.Keeps("cluster"));
@@ -36,30 +36,32 @@ internal sealed class BinaryExpression(
         {
             return ApplyScalar(right.EvaluateVector(at), left.EvaluateScalar(at), isRight: false);
         }
-        return MatchVectors(left.EvaluateVector(at), right.EvaluateVector(at));
+        return left.EvaluateVector(at) is [_, ..] many ? MatchVectors(many, right.EvaluateVector(at)) : Nothing;
     }
 
     /// <summary>Applies the operator between each element and a scalar. Filtered elements keep their value.</summary>
     /// <param name="isRight">Whether the scalar is the right operand.</param>
     private List<Element> ApplyScalar(List<Element> elements, double number, bool isRight)
     {
-        var found = new List<Element>(elements.Count);
+        List<Element>? found = null;
         foreach (var element in elements)
         {
             var (first, second) = isRight ? (element.Value, number) : (number, element.Value);
             if (Keeps(first, second))
             {
-                found.Add(_compares && !returnsBool ? element : element with { Value = Result(first, second) });
+                (found ??= new(elements.Count)).Add(
+                    _compares && !returnsBool ? element : element with { Value = Result(first, second) }
+                );
             }
         }
-        return found;
+        return found ?? Nothing;
     }
 
     private List<Element> MatchVectors(List<Element> many, List<Element> partnerElements)
     {
-        if (many.Count == 0 || partnerElements.Count == 0)
+        if (partnerElements.Count == 0)
         {
-            return [];
+            return Nothing;
         }
         var partners = new Dictionary<LabelSet, double>(partnerElements.Count);
         foreach (var partner in partnerElements)
@@ -127,6 +129,10 @@ internal sealed class SetExpression(string operation, Expression left, Expressio
             return kept;
         }
         var others = right.EvaluateVector(at);
+        if (kept.Count == 0 || others.Count == 0)
+        {
+            return kept.Count == 0 || operation == "and" ? others : kept;
+        }
         return operation == "or"
             ? [.. kept, .. Select(others, kept, mustMatch: false)]
             : Select(kept, others, mustMatch: operation == "and");
@@ -135,6 +141,11 @@ internal sealed class SetExpression(string operation, Expression left, Expressio
     /// <summary>Returns the elements that have a match in <paramref name="others"/>, or those that have none.</summary>
     private List<Element> Select(List<Element> elements, List<Element> others, bool mustMatch)
     {
+        if (others is [var only])
+        {
+            var key = only.Labels.Project(by);
+            return elements.FindAll(element => (element.Labels.Project(by) == key) == mustMatch);
+        }
         var keys = others.Select(element => element.Labels.Project(by)).ToHashSet();
         return elements.FindAll(element => keys.Contains(element.Labels.Project(by)) == mustMatch);
     }

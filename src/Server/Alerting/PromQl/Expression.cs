@@ -18,6 +18,9 @@ internal sealed record Instant(SeriesStore Store, int Sample, double UnixSeconds
 /// supported; the parser rejects everything else.</summary>
 internal abstract class Expression
 {
+    /// <summary>Most results are empty. No caller changes a result, so they share one list.</summary>
+    protected static readonly List<Element> Nothing = [];
+
     public virtual bool IsScalar => false;
 
     /// <summary>Whether every result element has a cluster label and depends only on that cluster's series. Such an
@@ -93,20 +96,23 @@ internal sealed class Selector(string metric, ImmutableArray<Matcher> matchers, 
     public override List<Element> EvaluateVector(Instant at)
     {
         var sample = offset == 0 ? at.Sample : at.Store.Times.At(at.MonotonicSeconds - offset);
-        var found = new List<Element>();
+        List<Element>? found = null;
         if (sample < 0 || at.Store.Times[sample] <= at.MonotonicSeconds - offset - StalenessSeconds)
         {
-            return found; // no sample within the lookback
+            return Nothing; // no sample within the lookback
         }
+        var newest = metric == RuleEvaluator.Alerts ? (int?)null : at.Store.GetNewest(metric, sample);
         foreach (var series in at.Store.Find(metric))
         {
-            var rule = metric == RuleEvaluator.Alerts ? series.Labels["alertname"] : metric;
-            if (Matches(series.Labels) && series.At(at.Store.GetNewest(rule, sample)) is { } value)
+            if (
+                Matches(series.Labels)
+                && series.At(newest ?? at.Store.GetNewest(series.Labels["alertname"], sample)) is { } value
+            )
             {
-                found.Add(new(series.Labels, value));
+                (found ??= []).Add(new(series.Labels, value));
             }
         }
-        return found;
+        return found ?? Nothing;
     }
 }
 
@@ -160,16 +166,14 @@ internal sealed class LabelReplaceExpression(
     public override IEnumerable<Expression> Parts => [operand];
 
     public override List<Element> EvaluateVector(Instant at) =>
-        [
-            .. operand
-                .EvaluateVector(at)
-                .Select(element =>
-                    replace(element.Labels[source]) is { } value
-                        ? element with
-                        {
-                            Labels = element.Labels.With(destination, value),
-                        }
-                        : element
-                ),
-        ];
+        operand.EvaluateVector(at) is [_, ..] elements
+            ? elements.ConvertAll(element =>
+                replace(element.Labels[source]) is { } value
+                    ? element with
+                    {
+                        Labels = element.Labels.With(destination, value),
+                    }
+                    : element
+            )
+            : Nothing;
 }

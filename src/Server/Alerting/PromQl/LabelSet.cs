@@ -34,6 +34,11 @@ internal sealed class LabelSet(LabelTable table, KeyValuePair<string, string>[] 
                 return part;
             }
         }
+        return AddProjection(by);
+    }
+
+    private LabelSet AddProjection(Grouping by)
+    {
         var projection = table.Intern([.. pairs.Where(pair => by.Keeps(pair.Key))]);
         _projections = [.. _projections, (by, projection)];
         return projection;
@@ -42,13 +47,20 @@ internal sealed class LabelSet(LabelTable table, KeyValuePair<string, string>[] 
     public void ForgetProjections() => _projections = [];
 
     /// <summary>Returns a copy with one label set. An empty value removes the label.</summary>
-    public LabelSet With(string name, string value) =>
-        table.Intern([
-            .. pairs
-                .Where(pair => pair.Key != name)
-                .Concat(value.Length == 0 ? [] : [KeyValuePair.Create(name, value)])
-                .OrderBy(pair => pair.Key, StringComparer.Ordinal),
-        ]);
+    public LabelSet With(string name, string value)
+    {
+        var before = 0;
+        while (before < pairs.Length && string.CompareOrdinal(pairs[before].Key, name) < 0)
+        {
+            before++;
+        }
+        var after = pairs.AsSpan(before < pairs.Length && pairs[before].Key == name ? before + 1 : before);
+        return table.Intern(
+            value.Length == 0
+                ? [.. pairs.AsSpan(0, before), .. after]
+                : [.. pairs.AsSpan(0, before), new(name, value), .. after]
+        );
+    }
 
     public override string ToString() =>
         $"{{{string.Join(", ", pairs.Select(pair => $"{pair.Key}=\"{pair.Value}\""))}}}";
@@ -101,10 +113,14 @@ internal sealed class LabelTable
         public int GetHashCode(KeyValuePair<string, string>[] pairs)
         {
             var hash = new HashCode();
+
+            // Values tell the sets apart. Descriptions are long, and their end and length suffice.
             foreach (var (name, value) in pairs)
             {
-                hash.Add(name, StringComparer.Ordinal);
-                hash.Add(value, StringComparer.Ordinal);
+                hash.Add((name.Length << 16) + value.Length);
+                hash.AddBytes(
+                    System.Runtime.InteropServices.MemoryMarshal.AsBytes(value.AsSpan(Math.Max(0, value.Length - 16)))
+                );
             }
             return hash.ToHashCode();
         }

@@ -29,31 +29,35 @@ internal sealed class RangeExpression(string function, Selector selector, double
 
     public override List<Element> EvaluateVector(Instant at)
     {
+        if (at.Store.Find(selector.Metric) is not [_, ..] all)
+        {
+            return Nothing;
+        }
         var times = at.Store.Times;
         var end = at.MonotonicSeconds - selector.OffsetSeconds;
         // The range excludes its start time and includes its end time.
         var first = times.At(end - range) + 1;
         var last = selector.OffsetSeconds == 0 ? at.Sample : times.At(end);
-        var found = new List<Element>();
-        foreach (var series in at.Store.Find(selector.Metric))
+        List<Element>? found = null;
+        var isLast = function == "last_over_time";
+        foreach (var series in all)
         {
             if (
                 selector.Matches(series.Labels)
-                && series.GetRuns(first, last) is { Count: > 0 } runs
-                && Apply(runs, times, end) is { } value
+                && (isLast ? series.GetLast(first, last) : Apply(series.GetRuns(first, last), times, end)) is { } value
             )
             {
-                found.Add(new(series.Labels, value));
+                (found ??= []).Add(new(series.Labels, value));
             }
         }
-        return found;
+        return found ?? Nothing;
     }
 
     /// <summary>Applies the range function; returns null if there are too few samples.</summary>
     private double? Apply(List<Run> runs, SampleTimes times, double end) =>
         function switch
         {
-            "last_over_time" => runs[^1].Value,
+            _ when runs.Count == 0 => null,
             "min_over_time" => runs.Select(run => run.Value).Aggregate(double.MinNumber),
             "max_over_time" => runs.Select(run => run.Value).Aggregate(double.MaxNumber),
             "sum_over_time" => runs.Sum(run => run.Value * run.Count),

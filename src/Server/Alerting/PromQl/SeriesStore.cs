@@ -94,11 +94,14 @@ internal sealed class TimeSeries(LabelSet labels, List<Run> runs)
         runs.Add(new(sample, sample, value));
     }
 
-    public double? At(int sample)
+    public double? At(int sample) => GetLast(sample, sample);
+
+    /// <summary>Returns the newest value between two sample indexes (inclusive).</summary>
+    public double? GetLast(int first, int last)
     {
-        for (var i = runs.Count - 1; i >= 0 && runs[i].Last >= sample; i--)
+        for (var i = runs.Count - 1; i >= 0 && runs[i].Last >= first; i--)
         {
-            if (runs[i].First <= sample)
+            if (runs[i].First <= last)
             {
                 return runs[i].Value;
             }
@@ -132,6 +135,8 @@ internal readonly record struct Run(int First, int Last, double Value)
 /// <param name="labels">A label table to share with another store; null to create a new table.</param>
 internal sealed class SeriesStore(SampleTimes times, SeriesStore? others = null, LabelTable? labels = null)
 {
+    private static readonly List<TimeSeries> NoSeries = [];
+
     private readonly Dictionary<string, Metric> _metrics = new(StringComparer.Ordinal);
 
     private readonly Dictionary<string, int> _evaluated = new(StringComparer.Ordinal);
@@ -142,8 +147,9 @@ internal sealed class SeriesStore(SampleTimes times, SeriesStore? others = null,
 
     public List<TimeSeries> Find(string metric) =>
         _metrics.TryGetValue(metric, out var known) ? known.Series
-        : others is null ? []
-        : others.Find(metric).ConvertAll(series => series.WithLabels(Labels.Intern([.. series.Labels.Pairs])));
+        : others?.Find(metric) is [_, ..] foreign
+            ? foreign.ConvertAll(series => series.WithLabels(Labels.Intern([.. series.Labels.Pairs])))
+        : NoSeries;
 
     public void SetEvaluated(string rule, int sample) => _evaluated[rule] = sample;
 

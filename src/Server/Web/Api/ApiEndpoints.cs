@@ -33,7 +33,8 @@ internal sealed class ApiEndpoints(ClusterRegistry registry, string telemetryPat
         ApiDocument.WriteErrorAsync(
             context,
             StatusCodes.Status404NotFound,
-            $"no such path; there are {Clusters}, {Clusters}/NAME, {Events}, {Incidents}, {Alerts} and {OpenApi}"
+            $"no such path; there are {Clusters}, {Clusters}/NAME, {Events}, {Incidents}, {Alerts}, "
+                + $"{ExporterDocument.Path} and {OpenApi}"
         );
 
     public Task ListAsync(HttpContext context)
