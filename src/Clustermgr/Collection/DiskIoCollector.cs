@@ -75,7 +75,8 @@ public sealed class DiskIoCollector(
             if (round % 10 == 3)
             {
                 reportProgress?.Invoke(
-                    $"disk {FindOpen(hosts[0]).First()} has completed no operation for {round} s; watching it for up to 30 s"
+                    $"disk {FindOpen(hosts[0]).First()} has completed no operation for {round} s; "
+                        + "watching it for up to 30 s"
                 );
             }
             await clock.DelayAsync(OneOffInterval, ct);

@@ -25,7 +25,8 @@ internal static partial class IncidentMarkdown
             (
                 "Failed requests",
                 incident.FailedRequests is var (writes, reads)
-                    ? $"{Pluralizer.Count(writes, "write")} and {Pluralizer.Count(reads, "read")}, counted by running access services"
+                    ? $"{Pluralizer.Count(writes, "write")} and {Pluralizer.Count(reads, "read")}, "
+                        + "counted by running access services"
                     : "not measured"
             ),
             (

@@ -5,7 +5,8 @@ public sealed class CompactRulesTests
 {
     private const string Flapping =
         "2:00 service PROXY off z0; 3:30 service PROXY on z0; 7:00 service PROXY off z0; 8:30 service PROXY on z0; "
-        + "12:00 service PROXY off z0; 13:30 service PROXY on z0; 17:00 service PROXY off z0; 18:30 service PROXY on z0";
+        + "12:00 service PROXY off z0; 13:30 service PROXY on z0; "
+        + "17:00 service PROXY off z0; 18:30 service PROXY on z0";
 
     public static TheoryData<string> Names => Incidents.Names;
 

@@ -57,7 +57,8 @@ public sealed class LoadTests(ConfigFolder folder) : IClassFixture<ConfigFolder>
         Assert.Equal(
             [
                 "FOLDER/exporter.yaml:3: unknown key \"x\" under clusters[0]; known: name, members, beside, labels, "
-                    + "auth, tls, access, discover_peers, tasks, proxy_url, proxy_auth, schedulers, scheduler_auth, canary",
+                    + "auth, tls, access, discover_peers, tasks, proxy_url, "
+                    + "proxy_auth, schedulers, scheduler_auth, canary",
             ],
             ErrorsOf(Encoding.UTF8.GetBytes("clusters:\r\n- name: a\r\n  x: 1\r\n  members: [http://h:9998]\r\n"))
         );

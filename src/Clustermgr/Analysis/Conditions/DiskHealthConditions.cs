@@ -85,7 +85,7 @@ internal static class DiskHealthConditions
     /// <summary>Rounds a large number down, because it grows with every sample and becomes a label value.</summary>
     private static string DescribeDamage(DiskDamage damage) =>
         DiskHealthRules.IsWidespread(damage)
-            ? $"has at least {damage.BadShards - (damage.BadShards % (long)Math.Pow(10, Math.Floor(Math.Log10(damage.BadShards))))} bad shards"
+            ? $"has at least {RoundDown(damage.BadShards)} bad shards"
             : $"has {Pluralizer.Count(damage.BadShards, "bad shard")}";
 
     private static Finding About(DiskReading disk, string predicate) =>
@@ -148,4 +148,6 @@ internal static class DiskHealthConditions
     private static bool WasHung(DiskAnalysis analysis, DiskRecord disk) =>
         analysis.Memory.HungDisks.TryGetValue(disk.Disk.Id, out var hang)
         && hang.LastSeen - hang.Began >= analysis.Snapshot.Settings.Paging.GetDelay(PageTrigger.DiskHung);
+
+    private static long RoundDown(long count) => count - (count % (long)Math.Pow(10, Math.Floor(Math.Log10(count))));
 }

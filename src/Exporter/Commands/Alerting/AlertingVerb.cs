@@ -117,9 +117,10 @@ internal static class AlertingVerb
         else if (missed < answers.Count)
         {
             var timing = AlertmanagerRouting.LoadShipped();
+            var pages = timing.GetRoute(label => label == "severity" ? "page" : "");
             session.Out.WriteLine(
                 $"{Name} fires until {alert.EndsAt:HH:mm:ss} UTC. Your receiver is notified after the group_wait of "
-                    + $"its route: {DurationText.Format(timing.GetRoute(label => label == "severity" ? "page" : "").Wait)} for pages and "
+                    + $"its route: {DurationText.Format(pages.Wait)} for pages and "
                     + $"{DurationText.Format(timing.Routes[^1].Wait)} for tickets in alertmanager.example.yaml."
             );
         }

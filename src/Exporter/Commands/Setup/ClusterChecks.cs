@@ -41,7 +41,8 @@ internal static class ClusterChecks
                 Link,
                 $"cannot read {Check.List(down)}",
                 snapshot.Members.Any(member => member.Outcome == Outcome.Auth)
-                    ? "put auth.secret of clustermgr into a file: --secret-file for init, auth.secret_file in the configuration"
+                    ? "put auth.secret of clustermgr into a file: "
+                        + "--secret-file for init, auth.secret_file in the configuration"
                     : "use each member's own address with its HTTP port (9998), open that port, and start the member"
             );
         }
@@ -49,7 +50,8 @@ internal static class ClusterChecks
         {
             return Check.Fail(
                 Link,
-                $"not all members were found: {report.Notes.FirstOrDefault("only a leader lists them, and there is none")}",
+                "not all members were found: "
+                    + report.Notes.FirstOrDefault("only a leader lists them, and there is none"),
                 "name every member"
             );
         }

@@ -85,7 +85,8 @@ internal static class DoctorCommand
                         json ? CommandJson.Format(new DoctorDocument(failed == 0, [.. checks], next))
                         : failed > 0 ? $"\n{Pluralizer.Count(failed, "check")} failed.\n"
                         : next is null ? "\nNo check failed, but the way to Alertmanager was not checked.\n"
-                        : $"\nNo check failed. Send a test page, which wakes whoever is on call:\n  {Printable.From(next)}\n"
+                        : $"\nNo check failed. Send a test page, "
+                            + $"which wakes whoever is on call:\n  {Printable.From(next)}\n"
                     );
                     return failed == 0 ? ExitCodes.Done : ExitCodes.Findings;
 

@@ -196,7 +196,8 @@ internal sealed class PrometheusChecks(HttpClient http, ExporterConfig config, C
             );
         }
         var intact = await QueryAsync(
-            """count by (cluster) (clustermgr_page{page!=""} and on (cluster) clustermgr_up{member!=""} or clustermgr_up == 0)"""
+            """count by (cluster) (clustermgr_page{page!=""} """
+                + """and on (cluster) clustermgr_up{member!=""} or clustermgr_up == 0)"""
         );
         var missing = config
             .Clusters.Select(cluster => cluster.Name)

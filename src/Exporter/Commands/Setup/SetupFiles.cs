@@ -41,7 +41,8 @@ internal sealed record SetupFiles(
                     "values.yaml",
                     Join([
                         "image: { repository: registry.example.com/clustermgr-exporter }",
-                        "commonLabels: { release: kube-prometheus-stack } # the name of your kube-prometheus-stack release",
+                        "commonLabels: { release: kube-prometheus-stack } "
+                            + "# the name of your kube-prometheus-stack release",
                         "externalUrl: \"\" # where browsers reach the exporter; links in alerts lead there",
                         "rules: { profile: compact }",
                         "serviceMonitor: { enabled: true }",

@@ -12,7 +12,8 @@ internal static class PageFamilies
             "clustermgr_page",
             Labels,
             "1 to wake somebody, 0 once recovery was seen.",
-            "Absent while the exporter cannot tell, or a delay is running. 0 with an empty subject: no other subject of "
+            "Absent while the exporter cannot tell, or a delay is running. "
+                + "0 with an empty subject: no other subject of "
                 + "this page is faulty. At most 21 subjects of a page are 1.",
             (lines, analysis) =>
             {
@@ -31,7 +32,8 @@ internal static class PageFamilies
                 "clustermgr_page_info",
                 $"cluster {Labels} scope title advice command",
                 "The texts of an open page.",
-                "scope is cluster, local or disk while clients fail or soon will, and otherwise empty. Absent while no page is open.",
+                "scope is cluster, local or disk while clients fail or soon will, and otherwise empty. "
+                    + "Absent while no page is open.",
                 MetricType.Gauge
             ),
             (lines, analysis) =>
@@ -64,7 +66,8 @@ internal static class PageFamilies
             "clustermgr_ticket",
             "cluster ticket subject host disk_id title advice",
             "1 for a ticket that is firing in this exporter, 0 for one that is pending.",
-            "ticket is the name of its alert and runbook. The texts are empty while it is pending, and refreshed every 5 minutes. Absent otherwise."
+            "ticket is the name of its alert and runbook. "
+                + "The texts are empty while it is pending, and refreshed every 5 minutes. Absent otherwise."
         ),
         (lines, tickets) =>
         {

@@ -33,7 +33,8 @@ internal static class ServiceFamilies
             "service idc state",
             "Registered blobnodes, proxies and schedulers by their state, from heartbeat and probe.",
             "state: healthy, running, disconnected, down, hung, host_down, not_accepting, disk_lost, slow, unverified, "
-                + "unknown, retired, starting or foreign; see alerting-reference.md. Absent while 0, except for healthy.",
+                + "unknown, retired, starting or foreign; see alerting-reference.md. "
+                + "Absent while 0, except for healthy.",
             analysis => analysis.Hosts.All.GroupBy(host => (host.Service, host.Idc)),
             (lines, hosts) =>
             {

@@ -10,7 +10,7 @@ internal static class PastIncidents
         var more =
             finished.Length > MaxListed
                 ? Markup.From(
-                    $"""<p class="none">{PageMessages.OlderIncidents} <code>{CommandText.AddInvocation("clustermgr-exporter history")}</code></p>"""
+                    $"""<p class="none">{PageMessages.OlderIncidents} <code>{CommandText.Call} history</code></p>"""
                 )
                 : null;
         return finished.IsEmpty
@@ -21,9 +21,7 @@ internal static class PastIncidents
     }
 
     public static Markup RenderLink(IncidentRecord incident) =>
-        Markup.From(
-            $"""<a href="?incident={incident.Id}&amp;cluster={Uri.EscapeDataString(incident.Cluster)}">{incident.Headline}</a>"""
-        );
+        Markup.From($"""<a href="{GetUrl(incident)}">{incident.Headline}</a>""");
 
     /// <summary>Renders an incident as Markdown source that can be pasted into a post-mortem.</summary>
     public static Markup RenderOne(IncidentRecord incident) =>
@@ -46,4 +44,7 @@ internal static class PastIncidents
 
             """
         );
+
+    private static string GetUrl(IncidentRecord incident) =>
+        $"?incident={incident.Id}&cluster={Uri.EscapeDataString(incident.Cluster)}";
 }
