@@ -57,6 +57,7 @@ spec:
     - groupBy:
       - cluster
       - exported_cluster
+      - page
       - scope
       - rehearsal
       groupInterval: 10s
@@ -64,18 +65,18 @@ spec:
       matchers:
       - matchType: =~
         name: alertname
-        value: Clustermgr(Outage|DiskHung)
+        value: Clustermgr(Outage|DiskHung|DiskBroken|VolumeAtRisk)
       - matchType: =~
         name: severity
         value: page|critical
       receiver: clustermgr-pages
       repeatInterval: 1h
-    - groupInterval: 10s
-      groupWait: 3s
+    - groupInterval: 4m
+      groupWait: 4m
       matchers:
       - matchType: =~
         name: alertname
-        value: Clustermgr(VolumeAtRisk|DiskBroken)
+        value: Clustermgr(ClusterBlind|QuorumLost|NoLeader)
       - matchType: =~
         name: severity
         value: page|critical
@@ -104,7 +105,43 @@ spec:
       targetMatch:
       - matchType: =~
         name: alertname
-        value: Clustermgr(ClusterBlind|QuorumLost|NoLeader|MemberHangs|ClientsCannotWrite|ClientsCannotRead|ProxiesDown|SchedulerLeaderDown|NoQuorumMargin|MemberStillDown|LeaderFlapping|NoAllocatableVolumes)
+        value: Clustermgr(MemberHangs|ClientsCannotWrite|ClientsCannotRead|ProxiesDown|NoAllocatableVolumes)
+    - equal:
+      - cluster
+      - exported_cluster
+      - rehearsal
+      sourceMatch:
+      - matchType: =
+        name: alertname
+        value: ClustermgrOutage
+      - matchType: =~
+        name: severity
+        value: page|critical
+      - matchType: =~
+        name: page
+        value: quorum_down|member_fault
+      targetMatch:
+      - matchType: =~
+        name: alertname
+        value: Clustermgr(NoQuorumMargin|MemberStillDown|LeaderFlapping)
+    - equal:
+      - cluster
+      - exported_cluster
+      - rehearsal
+      sourceMatch:
+      - matchType: =
+        name: alertname
+        value: ClustermgrOutage
+      - matchType: =~
+        name: severity
+        value: page|critical
+      - matchType: =~
+        name: page
+        value: quorum_down|member_fault|hosts_down|out_of_space
+      targetMatch:
+      - matchType: =~
+        name: alertname
+        value: Clustermgr(ExpiredSurge|WritableSpaceCritical)
     - equal:
       - cluster
       - exported_cluster
@@ -131,7 +168,7 @@ spec:
         value: Clustermgr.+
       - matchType: '!~'
         name: alertname
-        value: Clustermgr(Outage|ClusterBlind|ClusterUnwatched|ExporterAbsent|StaleData|Watchdog)
+        value: Clustermgr(Outage|ClusterBlind|DiskHung|DiskBroken|ClusterUnwatched|ExporterAbsent|StaleData|Watchdog)
     - equal:
       - cluster
       - exported_cluster
@@ -143,7 +180,7 @@ spec:
       targetMatch:
       - matchType: =~
         name: alertname
-        value: Clustermgr(NoLeader|ClientsCannotWrite|LeaderFlapping|NoQuorumMargin|PeerLagging|PeerNotReplicating|PeerSnapshot|LearnerStuck|ExpiredSurge|DisksSilent|BrokenInTwoIdcs)
+        value: Clustermgr(NoLeader|ClientsCannotWrite|LeaderFlapping|NoQuorumMargin|PeerLagging|PeerNotReplicating|PeerSnapshot|LearnerStuck|DisksSilent)
     - equal:
       - cluster
       - exported_cluster
@@ -155,7 +192,7 @@ spec:
       targetMatch:
       - matchType: =~
         name: alertname
-        value: Clustermgr(ClientsCannotWrite|MemberDown|PeerNotReplicating|NoQuorumMargin|ExpiredSurge|DisksSilent|BrokenInTwoIdcs|NoAllocatableVolumes|NoSpareHost)
+        value: Clustermgr(ClientsCannotWrite|MemberDown|PeerNotReplicating|NoQuorumMargin|DisksSilent|NoAllocatableVolumes|NoSpareHost)
     - equal:
       - cluster
       - exported_cluster
@@ -179,19 +216,7 @@ spec:
       targetMatch:
       - matchType: =~
         name: alertname
-        value: Clustermgr(ExpiredSurge|DisksSilent|NoAllocatableVolumes|WritableSpaceCritical|WritableSpaceRunway|MemberIsolated|NoSpareHost|ConnectionsBlocked)
-    - equal:
-      - cluster
-      - exported_cluster
-      - rehearsal
-      sourceMatch:
-      - matchType: =
-        name: alertname
-        value: ClustermgrClientsCannotRead
-      targetMatch:
-      - matchType: =
-        name: alertname
-        value: ClustermgrProxiesDown
+        value: Clustermgr(DisksSilent|NoAllocatableVolumes|WritableSpaceRunway|MemberIsolated|NoSpareHost|ConnectionsBlocked)
     - equal:
       - cluster
       - exported_cluster
@@ -222,6 +247,7 @@ spec:
       - exported_cluster
       - rehearsal
       - scope
+      - subject
       sourceMatch:
       - matchType: =
         name: alertname
@@ -233,21 +259,6 @@ spec:
       - matchType: =
         name: alertname
         value: ClustermgrDiskHung
-    - equal:
-      - cluster
-      - exported_cluster
-      - rehearsal
-      sourceMatch:
-      - matchType: =
-        name: alertname
-        value: ClustermgrDiskBroken
-      - matchType: =~
-        name: severity
-        value: page|critical
-      targetMatch:
-      - matchType: =~
-        name: alertname
-        value: Clustermgr(RepairOffWithBrokenDisks|RepairHasNoTarget)
     - equal:
       - cluster
       - exported_cluster

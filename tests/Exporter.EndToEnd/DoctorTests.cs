@@ -39,7 +39,7 @@ public sealed class DoctorTests
                 "test",
                 "-c",
                 "test",
-                "severity=~crit.+",
+                "severity=~critical|page",
                 If("silence", "cluster=clustermgr", "subject=z0"),
             ],
             null,

@@ -51,6 +51,8 @@ public sealed class EssentialTests(Chromium chromium)
     {
         ["serve"] = ("--config.check --config.file=FILE", "valid"),
         ["status"] = ("--config.file=FILE", "prod: healthy"),
+        ["init"] = ("--help", "--access=ADDRESS"), // QuickStartTests runs it
+        ["doctor"] = ("--help", "--prometheus=URL"), // DoctorTests runs it
         ["history"] = ("--exporter=EXPORTER", "no incident was recorded"),
         ["task"] = ("disable balance --config.file=FILE --yes", "done: "),
         ["member"] = ("list --config.file=FILE", "3 voters"),

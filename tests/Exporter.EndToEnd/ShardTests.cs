@@ -83,7 +83,7 @@ public sealed class ShardTests
 
         foreach (var shard in (ExporterProcess[])[first, second])
         {
-            Assert.Contains("<title>prod", await shard.TextAsync("/?cluster=prod", Ct), StringComparison.Ordinal);
+            Assert.Contains(">prod</h1>", await shard.TextAsync("/?cluster=prod", Ct), StringComparison.Ordinal);
             Assert.Contains(
                 "--cluster=prod",
                 await shard.TextAsync("/runbooks.md?cluster=prod", Ct),

@@ -68,7 +68,7 @@ internal sealed class ClusterTracker(ClusterMemory memory)
             MemberFault = last.MemberFault,
             ExpiredDisks = last.FindUnexplainedExpiry(),
             HungDisks = last.FindHungDisks(),
-            Leading = LeadingIncident.Remember(last),
+            Leading = LeadingIncident.Remember(last, last.Incidents),
             FailedPercent = (last.Writes?.FailedPercent, last.Reads?.FailedPercent),
             Paging = last.Paging,
             RejectingSince = last.RejectingSince,

@@ -92,7 +92,10 @@ public sealed class ConditionsTests
     public void MemberDownTextMentionsAnHtmlResponseButNoVaryingDetails(string? detail, string? told)
     {
         var page = ErrorResponse.DescribeMarkupPage(200);
-        var answer = new Answer<StatReading>(Outcome.Invalid, null, detail ?? page, Start, TimeSpan.Zero);
+        var answer = new Answer<StatReading>(Outcome.Invalid, null, detail ?? page, Start, TimeSpan.Zero)
+        {
+            AddressHint = detail is null ? AddressHint.OtherService : null,
+        };
 
         Assert.Equal(
             $"b does not answer: {told ?? page}.",

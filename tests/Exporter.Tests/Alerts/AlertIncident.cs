@@ -19,9 +19,12 @@ internal sealed record AlertIncident(string Name, string Lasts, string[] Raises,
 
     public string[] Raises
     {
-        get;
-        init => field = AddOutage(value);
-    } = AddOutage(Raises);
+        get => IsSetupMistake ? field : AddOutage(field);
+        init;
+    } = Raises;
+
+    /// <summary>A mistake in the configuration raises symptoms, and no Outage.</summary>
+    public bool IsSetupMistake { get; init; }
 
     /// <summary>Adds the Outage alert, which must fire exactly when one of its symptom alerts does.</summary>
     public static string[] AddOutage(string[] alerts) =>

@@ -143,7 +143,7 @@ internal static class IncidentTable
             "poll" => incident with { PollSeconds = Number() },
             "scan" => incident with { VolumeScan = TimeSpan.FromMinutes(1) },
             "cause" => incident with { Cause = value },
-            "no-outage" => incident with { Raises = [.. incident.Raises.Except(["Outage"])] },
+            "no-outage" => incident with { IsSetupMistake = true },
             "access" => incident with { Access = true },
             "canary" => incident with { Canary = true },
             "simulated" => incident with { Simulated = true },

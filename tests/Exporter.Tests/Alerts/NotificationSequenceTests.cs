@@ -21,7 +21,7 @@ public sealed class NotificationSequenceTests
         ["writes-fail-soon-after-a-disk-paged-as-hung"] = (2, 1),
         ["writes-fail-long-after-a-disk-paged-as-hung"] = (3, 2),
         ["hung-disks-in-two-idcs-are-marked-broken"] = (1, 1),
-        ["a-repair-lacks-a-host"] = (2, 2),
+        ["a-repair-lacks-a-host"] = (2, 0),
         // Duplicates: an inhibition of these would hide them behind an unrelated or a silenced page, too.
         ["both-followers-killed"] = (2, 2),
         ["an-idc-with-the-leading-scheduler-dies-for-three-minutes"] = (2, 2),

@@ -12,6 +12,7 @@ public sealed class RestartedExporterTests
     [
         "a-nearly-empty-disk-returns-io-errors",
         "a-disk-is-slow",
+        "an-access-service-reaches-no-blobnode",
         "disks-are-silent-after-the-quorum-is-back",
         "no-client-can-write-after-the-quorum-is-back",
         "writes-fail-soon-after-a-disk-paged-as-hung",

@@ -39,6 +39,7 @@ public sealed class UrlSourceTests(ConfigFolder folder) : IClassFixture<ConfigFo
             .Concat(KnownKeys.Tls.Select(key => $"tls.{key}"))
             .Append("cluster")
             .Append("member")
+            .Append("access")
             .Append("discover_peers");
         var flags = new SourceFlags()
             .All.Select(option => option.Name)

@@ -237,8 +237,8 @@ public sealed class ApiTests
         "GET",
         "/api/v2/clusters",
         404,
-        "no such path; there are /api/v1/clusters, /api/v1/clusters/NAME, /api/v1/events, /api/v1/incidents, /api/v1/alerts and "
-            + "/api/v1/openapi.yaml"
+        "no such path; there are /api/v1/clusters, /api/v1/clusters/NAME, /api/v1/events, /api/v1/incidents, /api/v1/alerts, "
+            + "/api/v1/exporter and /api/v1/openapi.yaml"
     )]
     [InlineData("POST", Clusters, 405, "only GET and HEAD are allowed")]
     [InlineData("DELETE", Clusters + "/prod", 405, "only GET and HEAD are allowed")]

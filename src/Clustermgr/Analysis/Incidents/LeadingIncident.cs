@@ -85,9 +85,9 @@ internal static class LeadingIncident
 
     /// <summary>Saves the first incident for the next round, if it is urgent or concerns a member. The copy matches
     /// conditions by kind only, so that it does not keep the old analysis in memory.</summary>
-    public static PastIncident? Remember(ClusterAnalysis analysis)
+    public static PastIncident? Remember(ConditionAnalysis analysis, ImmutableArray<Incident> incidents)
     {
-        if (analysis.Incidents is not [var first, ..] || !(first.IsUrgent || IsAboutMembers(first)))
+        if (incidents is not [var first, ..] || !(first.IsUrgent || IsAboutMembers(first)))
         {
             return null;
         }

@@ -164,6 +164,9 @@ internal sealed class PrometheusChecks(HttpClient http, ExporterConfig config, C
             )
         : Check.Ok("target", $"up: {Check.List(targets.ConvertAll(target => $"{target["scrapeUrl"]}"))}");
 
+    private static bool ReadsPages(JsonNode rule) =>
+        $"{rule["query"]}".Contains("clustermgr_page", StringComparison.Ordinal);
+
     private static TimeSpan? GetInterval(JsonNode target) => DurationText.ParseUnbounded($"{target["scrapeInterval"]}");
 
     private static Check CheckInterval(List<JsonNode> targets, TimeSpan most)
@@ -228,6 +231,8 @@ internal sealed class PrometheusChecks(HttpClient http, ExporterConfig config, C
             : sets > 1 ? Check.Fail(Link, $"{sets} sets are loaded", PrintRules)
             : rules.Find(rule => $"{rule["health"]}" == "err") is { } broken
                 ? Check.Fail(Link, $"{broken["name"]} fails: {broken["lastError"]}", PrintRules)
+            : outdated is null && !rules.Exists(ReadsPages)
+                ? Check.Fail(Link, "they are from an older release", PrintRules)
             : outdated is null
                 ? Check.Warn(
                     Link,

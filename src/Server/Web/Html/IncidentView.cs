@@ -53,6 +53,8 @@ internal static class IncidentView
     {
         var level = incident.IsUrgent ? StatusLevel.Page : StatusLevel.Ticket;
         var title = isFirst ? "h2" : "h3";
+        var since = TimeText.For(page.Snapshot.ToWallClock(incident.Since));
+        var risk = incident.Risk is null ? null : Markup.From($"<p class=\"risk\">{incident.Risk}</p>");
         return Markup.From(
             $"""
             <section class="incident panel {VerdictText.GetCssClass(level)}" data-key="{incident.Cause} {string.Join(
@@ -62,7 +64,7 @@ internal static class IncidentView
             {Markup.FromHtml($"<{title}>")}{StateIcon.GetIcon(level)}<span>{incident.Headline}</span>{Markup.FromHtml(
                 $"</{title}>"
             )}
-            <p class="since quiet">{TimeText.For(page.Snapshot.ToWallClock(incident.Since))}{DescribePage(page, incident, explained)}</p>{(incident.Risk is null ? null : Markup.From($"<p class=\"risk\">{incident.Risk}</p>"))}
+            <p class="since quiet">{since}{DescribePage(page, incident, explained)}</p>{risk}
             {(incident.Remediation.IsEmpty ? null : RenderRemediation(page, incident))}
             {(explained.IsEmpty ? null : RenderExplained(page, explained))}
             </section>

@@ -32,6 +32,7 @@ internal static class ListView
         var page = Math.Clamp(query.Page, 1, pages);
         var first = (page - 1) * ListQuery.PageSize;
         var last = query.Page == ListQuery.All ? found.Length : Math.Min(first + ListQuery.PageSize, found.Length);
+        var heads = ListRow.Columns.Select(column => Head(query, column));
         var words = query.SearchTerms;
         var rows = found[first..last].Select(cluster => ListRow.Render(cluster, words));
         return Markup.From(
@@ -40,7 +41,7 @@ internal static class ListView
             <div class="head"><h1 tabindex="-1">{PageMessages.Clusters}</h1>{Summary(clusters)}</div>
             {Search(query, FormatCount(first, last, found.Length, clusters.Length))}
             <table class="cards clusters" role="table"><caption class="spoken">{PageMessages.Clusters}</caption>
-            <thead role="rowgroup"><tr role="row" data-label="{PageMessages.SortBy}">{ListRow.Columns.Select(column => Head(query, column))}</tr></thead>
+            <thead role="rowgroup"><tr role="row" data-label="{PageMessages.SortBy}">{heads}</tr></thead>
             <tbody role="rowgroup">{rows}</tbody></table>
             {(found.IsEmpty ? None(clusters, query) : null)}
             {(pages > 1 ? Pages(query, page, pages) : null)}
