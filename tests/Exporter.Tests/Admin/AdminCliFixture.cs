@@ -128,6 +128,11 @@ internal sealed class AdminCliFixture : IDisposable
         {
             Clock.Advance(TimeSpan.FromSeconds(0.1));
         }
+        // A command that has moved to the thread pool needs real time, too.
+        for (var i = 0; i < 6000 && !((IAsyncResult)running).AsyncWaitHandle.WaitOne(10); i++)
+        {
+            Clock.Advance(TimeSpan.FromSeconds(0.1));
+        }
         Assert.True(running.IsCompleted, "the command does not end");
         var exit = running.GetAwaiter().GetResult();
         Screen = screen.ToString();

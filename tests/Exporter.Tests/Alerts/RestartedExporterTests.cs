@@ -42,7 +42,7 @@ public sealed class RestartedExporterTests
 
     public static TheoryData<string> Watched =>
         Incidents.SelectSample(incident =>
-            incident is { Watching: ExporterPlacement.Central, Also: null, Raises.Length: > 0 }
+            incident is { Watching: ExporterPlacement.Central, Also: null, Raises.Length: > 0, IsSetupMistake: false }
         );
 
     public static TheoryData<string> Direct =>
