@@ -202,9 +202,7 @@ internal static class Incidents
                 "host-lost" => "hosts_down",
                 _ => "",
             },
-            // Sidecars agree on no page here, so there is no Outage. See Limits in deploy-reference.md.
-            RaisesWithSidecars =
-                $"{scenario.Name}{often}" == "member-isolated" ? ["ClientsCannotWrite", "MemberIsolated"] : null,
+
             VolumeScan = scenario.Name == "volume-at-risk" ? TimeSpan.FromMinutes(1) : TimeSpan.Zero,
         };
 

@@ -31,6 +31,7 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
             .Concat(FindSymptoms())
             .Concat(FindSecondCauses())
             .Concat(FindLeaderGaps())
+            .Concat(FindIsolatedSidecar())
             .Concat(_storage.Find())
             .Select(WaitForOtherSidecars);
 
@@ -186,6 +187,29 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
             };
         }
     }
+
+    /// <summary>Only its sidecar sees that a partitioned member rejects clients, and the others overrule that sidecar's
+    /// lost quorum. If the other hosts are really down, this page is a duplicate.</summary>
+    private IEnumerable<PageCandidate> FindIsolatedSidecar() =>
+        from member in analysis.Snapshot.Members
+        where
+            analysis.Snapshot.Settings.Sidecar
+            || (analysis.Snapshot.MayBePartitioned && member.Name == analysis.Snapshot.Settings.Beside)
+        where member is { Up: true, Reading: { Raft.Leader: 0, Blobnodes.Writable: 0 } }
+        select new PageCandidate(
+            new(PageKind.MemberFault, member.Name),
+            PageTrigger.MemberIsolated,
+            ConditionKind.ClientsCannotWrite.Yes(
+                $"{member.Name} reaches no majority, and rejects clients.",
+                "If the other members have a leader, stop it until connectivity is restored.",
+                "Otherwise restore the quorum first."
+            ),
+            null
+        )
+        {
+            Scope = OutageScope.Local,
+            Felt = Impact.SomeClients,
+        };
 
     /// <summary>Moves a symptom to the pages of its cause; empty if the cause has none.</summary>
     private IEnumerable<PageCandidate> Attribute(PageCandidate symptom) =>
